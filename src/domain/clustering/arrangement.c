@@ -2,10 +2,10 @@
 /* From labels to what a person sees. */
 #include "domain/clustering/arrangement.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/clustering/centroids.h"
 #include "domain/clustering/index_sort.h"
 #include "domain/clustering/representatives.h"
@@ -192,23 +192,22 @@ enum ica_status ica_clustering_arrange(struct ica_clustering *out,
     size_t n = partition->n;
     size_t n_labels = partition->n_clusters;
     enum ica_status status;
+    struct ica_scratch scratch = {0};
     struct arrangement arrangement = {
         .partition = partition,
         .n_found = n_found,
         .metric = &rows->base,
         .order = order,
-        .distances = ica_array_new(n, sizeof *arrangement.distances),
-        .nearest = ica_array_new(n, sizeof *arrangement.nearest),
-        .margins = ica_array_new(n, sizeof *arrangement.margins),
-        .begins = ica_array_new(n_labels + 1, sizeof *arrangement.begins),
-        .rows = ica_array_new(n, sizeof *arrangement.rows),
-        .firsts = ica_array_new(n_labels, sizeof *arrangement.firsts),
-        .labels = ica_array_new(n_labels, sizeof *arrangement.labels),
-        .places = ica_array_new(n_labels, sizeof *arrangement.places),
+        .distances = ica_scratch_array(&scratch, n, sizeof *arrangement.distances),
+        .nearest = ica_scratch_array(&scratch, n, sizeof *arrangement.nearest),
+        .margins = ica_scratch_array(&scratch, n, sizeof *arrangement.margins),
+        .begins = ica_scratch_array(&scratch, n_labels + 1, sizeof *arrangement.begins),
+        .rows = ica_scratch_array(&scratch, n, sizeof *arrangement.rows),
+        .firsts = ica_scratch_array(&scratch, n_labels, sizeof *arrangement.firsts),
+        .labels = ica_scratch_array(&scratch, n_labels, sizeof *arrangement.labels),
+        .places = ica_scratch_array(&scratch, n_labels, sizeof *arrangement.places),
     };
-    if (!arrangement.distances || !arrangement.nearest || !arrangement.margins ||
-        !arrangement.begins || !arrangement.rows || !arrangement.firsts || !arrangement.labels ||
-        !arrangement.places) {
+    if (scratch.failed) {
         status = ica_error_nomem(err, "arranging the clusters");
         goto out;
     }
@@ -225,13 +224,6 @@ enum ica_status ica_clustering_arrange(struct ica_clustering *out,
         fill_memberships(&arrangement, out);
     }
 out:
-    free(arrangement.places);
-    free(arrangement.labels);
-    free(arrangement.firsts);
-    free(arrangement.rows);
-    free(arrangement.begins);
-    free(arrangement.margins);
-    free(arrangement.nearest);
-    free(arrangement.distances);
+    ica_scratch_clear(&scratch);
     return status;
 }

@@ -3,10 +3,9 @@
 #include "domain/clustering/rating.h"
 
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
-#include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/clustering/centroids.h"
 
 #define NO_NEIGHBOUR 1.0 /* distance to the nearest other cluster where there is none */
@@ -56,11 +55,12 @@ enum ica_status ica_rate(struct ica_partition *partition, const struct ica_cosin
 {
     size_t n_clusters = partition->n_clusters;
     struct ica_centroids centroids = {0};
-    int32_t *nearest = ica_array_new(partition->n, sizeof *nearest);
-    double *own_distances = ica_array_new(partition->n, sizeof *own_distances);
-    double *most = ica_array_new(n_clusters, sizeof *most);
+    struct ica_scratch scratch = {0};
+    int32_t *nearest = ica_scratch_array(&scratch, partition->n, sizeof *nearest);
+    double *own_distances = ica_scratch_array(&scratch, partition->n, sizeof *own_distances);
+    double *most = ica_scratch_array(&scratch, n_clusters, sizeof *most);
     enum ica_status status;
-    if (!nearest || !own_distances || !most) {
+    if (scratch.failed) {
         status = ica_error_nomem(err, "rating images");
         goto out;
     }
@@ -74,8 +74,6 @@ enum ica_status ica_rate(struct ica_partition *partition, const struct ica_cosin
     }
 out:
     ica_centroids_clear(&centroids);
-    free(most);
-    free(own_distances);
-    free(nearest);
+    ica_scratch_clear(&scratch);
     return status;
 }

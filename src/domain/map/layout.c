@@ -8,9 +8,9 @@
 #include "domain/map/layout.h"
 
 #include <math.h>
-#include <stdlib.h>
 
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/map/repulsion.h"
 #include "domain/stages.h"
 
@@ -131,14 +131,15 @@ enum ica_status ica_layout_run(const struct ica_attraction *attraction, struct i
 {
     size_t n = attraction->n;
     work.parallel = n < FEW_POINTS ? NULL : work.parallel;
+    struct ica_scratch scratch = {0};
     struct arrangement a = {
         .attraction = attraction,
-        .next = ica_array_new(n, sizeof *a.next),
-        .forces = ica_array_new(n, sizeof *a.forces),
-        .motions = ica_array_new(n, sizeof *a.motions),
+        .next = ica_scratch_array(&scratch, n, sizeof *a.next),
+        .forces = ica_scratch_array(&scratch, n, sizeof *a.forces),
+        .motions = ica_scratch_array(&scratch, n, sizeof *a.motions),
     };
     enum ica_status status = ICA_OK;
-    if (a.next && a.forces && a.motions) {
+    if (!scratch.failed) {
         for (size_t i = 0; i < n; i++) {
             a.motions[i] = (struct motions){.x.gain = 1, .y.gain = 1};
         }
@@ -146,8 +147,6 @@ enum ica_status ica_layout_run(const struct ica_attraction *attraction, struct i
     } else {
         status = ica_error_nomem(err, "a map");
     }
-    free(a.next);
-    free(a.forces);
-    free(a.motions);
+    ica_scratch_clear(&scratch);
     return status;
 }

@@ -8,9 +8,8 @@
 #include "domain/clustering/agglomerative/linkage.h"
 
 #include <math.h>
-#include <stdlib.h>
 
-#include "base/memory.h"
+#include "base/scratch.h"
 
 struct linkage {
     struct ica_distance_matrix *distances;
@@ -121,16 +120,17 @@ static enum ica_status link_groups(struct ica_distance_matrix *distances, const 
 {
     size_t n = distances->base.n;
     enum ica_status status = ICA_OK;
+    struct ica_scratch scratch = {0};
     struct linkage linkage = {
         .distances = distances,
         .n = n,
-        .groups = ica_array_new(n, sizeof *linkage.groups),
+        .groups = ica_scratch_array(&scratch, n, sizeof *linkage.groups),
         .n_groups = n,
-        .sizes = ica_array_new(n, sizeof *linkage.sizes),
-        .chain = ica_array_new(n, sizeof *linkage.chain),
+        .sizes = ica_scratch_array(&scratch, n, sizeof *linkage.sizes),
+        .chain = ica_scratch_array(&scratch, n, sizeof *linkage.chain),
         .ward = weights != NULL,
     };
-    if (!linkage.groups || !linkage.sizes || !linkage.chain) {
+    if (scratch.failed) {
         status = ica_error_nomem(err, "linkage");
         goto out;
     }
@@ -141,9 +141,7 @@ static enum ica_status link_groups(struct ica_distance_matrix *distances, const 
     run_chains(&linkage, edges);
     status = ica_edges_sort(edges, n - 1, err);
 out:
-    free(linkage.chain);
-    free(linkage.sizes);
-    free(linkage.groups);
+    ica_scratch_clear(&scratch);
     return status;
 }
 

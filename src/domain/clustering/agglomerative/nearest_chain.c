@@ -19,10 +19,10 @@
 
 #include <math.h>
 #include <stdbool.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/clustering/cancellation.h"
 #include "domain/clustering/index_sort.h"
 
@@ -205,30 +205,25 @@ enum ica_status ica_nearest_chain(struct ica_group_metric *metric, struct ica_wo
     size_t n = metric->n;
     size_t n_tasks = n / OTHERS_A_TASK + 1;
     enum ica_status status;
+    struct ica_scratch scratch = {0};
     struct agglomeration a = {
         .metric = metric,
         .work = work,
-        .groups = ica_array_new(n, sizeof *a.groups),
+        .groups = ica_scratch_array(&scratch, n, sizeof *a.groups),
         .n_groups = n,
-        .nearest = ica_array_new(n, sizeof *a.nearest),
-        .versions = ica_array_new(n, sizeof *a.versions),
-        .seen = ica_array_new(n, sizeof *a.seen),
-        .heights = ica_array_new(n, sizeof *a.heights),
-        .chain = ica_array_new(n, sizeof *a.chain),
-        .found = ica_array_new(n_tasks, ICA_GROUP_METRIC_ROWS * sizeof *a.found),
+        .nearest = ica_scratch_array(&scratch, n, sizeof *a.nearest),
+        .versions = ica_scratch_array(&scratch, n, sizeof *a.versions),
+        .seen = ica_scratch_array(&scratch, n, sizeof *a.seen),
+        .heights = ica_scratch_array(&scratch, n, sizeof *a.heights),
+        .chain = ica_scratch_array(&scratch, n, sizeof *a.chain),
+        .found = ica_scratch_array(&scratch, n_tasks, ICA_GROUP_METRIC_ROWS * sizeof *a.found),
     };
-    if (!a.groups || !a.nearest || !a.versions || !a.seen || !a.heights || !a.chain || !a.found) {
+    if (scratch.failed) {
         status = ica_error_nomem(err, "linkage");
     } else {
         ica_index_fill(a.groups, n);
         status = n > 1 ? run(&a, edges, err) : ICA_OK;
     }
-    free(a.found);
-    free(a.chain);
-    free(a.heights);
-    free(a.seen);
-    free(a.versions);
-    free(a.nearest);
-    free(a.groups);
+    ica_scratch_clear(&scratch);
     return status;
 }

@@ -10,9 +10,8 @@
 
 #include <math.h>
 #include <stdint.h>
-#include <stdlib.h>
 
-#include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/clustering/cancellation.h"
 #include "domain/clustering/index_sort.h"
 #include "domain/vectors/distance_matrix.h"
@@ -161,17 +160,18 @@ enum ica_status ica_silhouette_cut(const struct ica_distance *rows, const struct
     size_t n = rows->n;
     size_t m = n < ICA_SILHOUETTE_SAMPLE ? n : ICA_SILHOUETTE_SAMPLE;
     enum ica_status status;
+    struct ica_scratch scratch = {0};
     struct cutting c = {
         .n = n,
         .m = m,
-        .lower = ica_array_new(n, sizeof *c.lower),
-        .lines = ica_array_new(n, sizeof *c.lines),
-        .owners = ica_array_new(m, sizeof *c.owners),
-        .sizes = ica_array_new(m, sizeof *c.sizes),
-        .sums = ica_array_new(m, m * sizeof *c.sums),
-        .nearest = ica_array_new(m, sizeof *c.nearest),
+        .lower = ica_scratch_array(&scratch, n, sizeof *c.lower),
+        .lines = ica_scratch_array(&scratch, n, sizeof *c.lines),
+        .owners = ica_scratch_array(&scratch, m, sizeof *c.owners),
+        .sizes = ica_scratch_array(&scratch, m, sizeof *c.sizes),
+        .sums = ica_scratch_array(&scratch, m, m * sizeof *c.sums),
+        .nearest = ica_scratch_array(&scratch, m, sizeof *c.nearest),
     };
-    if (!c.lower || !c.lines || !c.owners || !c.sizes || !c.sums || !c.nearest) {
+    if (scratch.failed) {
         status = ica_error_nomem(err, "silhouettes");
     } else {
         status = measure_sample(&c, rows, work.parallel, err);
@@ -179,11 +179,6 @@ enum ica_status ica_silhouette_cut(const struct ica_distance *rows, const struct
     if (!status) {
         status = try_cuts(&c, edges, max_groups, work.monitor, out, err);
     }
-    free(c.nearest);
-    free(c.sums);
-    free(c.sizes);
-    free(c.owners);
-    free(c.lines);
-    free(c.lower);
+    ica_scratch_clear(&scratch);
     return status;
 }

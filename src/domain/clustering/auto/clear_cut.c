@@ -24,6 +24,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/clustering/cancellation.h"
 #include "domain/clustering/index_sort.h"
 
@@ -200,17 +201,17 @@ enum ica_status ica_clear_cut_init(struct ica_clear_cut *cut, double *affinities
         .own = ica_array_new(n, sizeof *cut->own),
         .next = ica_array_new(n, sizeof *cut->next),
     };
+    struct ica_scratch scratch = {0};
     struct search search = {
         .n = n,
         .sums = affinities,
-        .groups = ica_array_new(n, sizeof *search.groups),
-        .sizes = ica_array_new(n, sizeof *search.sizes),
-        .remain = ica_array_new(n, sizeof *search.remain),
-        .nearest = ica_array_new(n, sizeof *search.nearest),
+        .groups = ica_scratch_array(&scratch, n, sizeof *search.groups),
+        .sizes = ica_scratch_array(&scratch, n, sizeof *search.sizes),
+        .remain = ica_scratch_array(&scratch, n, sizeof *search.remain),
+        .nearest = ica_scratch_array(&scratch, n, sizeof *search.nearest),
     };
     enum ica_status status = ICA_OK;
-    if (!cut->groups || !cut->own || !cut->next || !search.groups || !search.sizes ||
-        !search.remain || !search.nearest) {
+    if (!cut->groups || !cut->own || !cut->next || scratch.failed) {
         status = ica_error_nomem(err, "cutting the tree");
     } else {
         status = try_cuts(&search, edges, monitor, step, total_steps, cut, err);
@@ -218,10 +219,7 @@ enum ica_status ica_clear_cut_init(struct ica_clear_cut *cut, double *affinities
     if (status) {
         ica_clear_cut_clear(cut);
     }
-    free(search.nearest);
-    free(search.remain);
-    free(search.sizes);
-    free(search.groups);
+    ica_scratch_clear(&scratch);
     return status;
 }
 

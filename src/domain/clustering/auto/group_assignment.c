@@ -4,10 +4,9 @@
 #include "domain/clustering/auto/group_assignment.h"
 
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
-#include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/clustering/cancellation.h"
 
 #define BLOCK_ROWS ICA_PAIR_MODEL_BLOCK
@@ -81,21 +80,23 @@ enum ica_status ica_group_assignment(const struct ica_pair_model *model, const s
     size_t wave = WAVE * (work.parallel ? work.parallel->n_workers : 1);
     size_t n = model->set.n;
     enum ica_status status = ICA_OK;
+    struct ica_scratch scratch = {0};
     struct assignment a = {
         .model = model,
         .groups = groups,
         .n_groups = n_groups,
-        .sizes = ica_array_new(n_groups, sizeof *a.sizes),
+        .sizes = ica_scratch_array(&scratch, n_groups, sizeof *a.sizes),
         .images = images,
         .n_images = n_images,
         .matches = matches,
-        .log_odds = ica_array_new(wave * BLOCK_ROWS, n * sizeof *a.log_odds),
-        .rest = ica_array_new(wave * BLOCK_ROWS, n * sizeof *a.rest),
-        .alike = ica_array_new(wave, n * sizeof *a.alike),
-        .contexts = ica_array_new(wave * BLOCK_ROWS, model->set.n_landmarks * sizeof *a.contexts),
-        .means = ica_array_new(wave, n_groups * sizeof *a.means),
+        .log_odds = ica_scratch_array(&scratch, wave * BLOCK_ROWS, n * sizeof *a.log_odds),
+        .rest = ica_scratch_array(&scratch, wave * BLOCK_ROWS, n * sizeof *a.rest),
+        .alike = ica_scratch_array(&scratch, wave, n * sizeof *a.alike),
+        .contexts = ica_scratch_array(&scratch, wave * BLOCK_ROWS,
+                                      model->set.n_landmarks * sizeof *a.contexts),
+        .means = ica_scratch_array(&scratch, wave, n_groups * sizeof *a.means),
     };
-    if (!a.sizes || !a.log_odds || !a.rest || !a.alike || !a.contexts || !a.means) {
+    if (scratch.failed) {
         status = ica_error_nomem(err, "assigning images");
         goto out;
     }
@@ -112,11 +113,6 @@ enum ica_status ica_group_assignment(const struct ica_pair_model *model, const s
         ica_parallel_run(work.parallel, rest < wave ? rest : wave, assign_block, &a);
     }
 out:
-    free(a.means);
-    free(a.contexts);
-    free(a.alike);
-    free(a.rest);
-    free(a.log_odds);
-    free(a.sizes);
+    ica_scratch_clear(&scratch);
     return status;
 }

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/clustering/canonical_order.h"
 
 enum ica_status ica_placement_init(struct ica_placement *placement, size_t n, struct ica_error *err)
@@ -51,11 +52,12 @@ enum ica_status ica_placement_fill(const struct ica_placement *placement, struct
                                    struct ica_error *err)
 {
     size_t n_clusters = 0;
-    size_t *sizes = ica_array_new(placement->n_groups, sizeof *sizes);
-    int32_t *labels = ica_array_new(placement->n_groups, sizeof *labels);
-    double *most = ica_array_new(placement->n_groups, sizeof *most);
+    struct ica_scratch scratch = {0};
+    size_t *sizes = ica_scratch_array(&scratch, placement->n_groups, sizeof *sizes);
+    int32_t *labels = ica_scratch_array(&scratch, placement->n_groups, sizeof *labels);
+    double *most = ica_scratch_array(&scratch, placement->n_groups, sizeof *most);
     enum ica_status status;
-    if (!sizes || !labels || !most) {
+    if (scratch.failed) {
         status = ica_error_nomem(err, "the clusters");
         goto out;
     }
@@ -90,9 +92,7 @@ enum ica_status ica_placement_fill(const struct ica_placement *placement, struct
         }
     }
 out:
-    free(most);
-    free(labels);
-    free(sizes);
+    ica_scratch_clear(&scratch);
     return status;
 }
 

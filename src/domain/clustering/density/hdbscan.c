@@ -19,6 +19,7 @@
 #include <stdlib.h>
 
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/clustering/density/cluster_selection.h"
 #include "domain/clustering/density/condensed_tree.h"
 #include "domain/clustering/density/core_distance.h"
@@ -100,11 +101,12 @@ static enum ica_status flatten(const struct ica_condensed_tree *tree,
                                const struct ica_hdbscan_options *options, struct ica_partition *out,
                                struct ica_error *err)
 {
-    bool *selected = ica_array_new(tree->n_clusters, sizeof *selected);
-    double *masses = ica_array_new(tree->n_clusters, sizeof *masses);
-    int32_t *owners = ica_array_new(tree->n_clusters, sizeof *owners);
+    struct ica_scratch scratch = {0};
+    bool *selected = ica_scratch_array(&scratch, tree->n_clusters, sizeof *selected);
+    double *masses = ica_scratch_array(&scratch, tree->n_clusters, sizeof *masses);
+    int32_t *owners = ica_scratch_array(&scratch, tree->n_clusters, sizeof *owners);
     enum ica_status status;
-    if (!selected || !masses || !owners) {
+    if (scratch.failed) {
         status = ica_error_nomem(err, "clusters");
         goto out;
     }
@@ -121,9 +123,7 @@ static enum ica_status flatten(const struct ica_condensed_tree *tree,
         status = ica_outlier_scores(tree, out->outlier_scores, err);
     }
 out:
-    free(owners);
-    free(masses);
-    free(selected);
+    ica_scratch_clear(&scratch);
     return status;
 }
 

@@ -12,9 +12,8 @@
 
 #include <math.h>
 #include <stdint.h>
-#include <stdlib.h>
 
-#include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/clustering/cancellation.h"
 
 #define SLOTS_PER_ROW_AHEAD 8
@@ -206,18 +205,19 @@ enum ica_status ica_spanning_tree(const struct ica_distance *distance, const dou
     size_t n = distance->n;
     size_t n_slots = SLOTS_PER_ROW_AHEAD * distance->look_ahead;
     enum ica_status status;
+    struct ica_scratch scratch = {0};
     struct prim prim = {
         .distance = distance,
         .cores = cores,
         .parallel = work.parallel,
         .n = n,
-        .rows = ica_array_new(n, sizeof *prim.rows),
-        .open = ica_array_new(n, sizeof *prim.open),
-        .slots = ica_array_new(n, n_slots * sizeof *prim.slots),
+        .rows = ica_scratch_array(&scratch, n, sizeof *prim.rows),
+        .open = ica_scratch_array(&scratch, n, sizeof *prim.open),
+        .slots = ica_scratch_array(&scratch, n, n_slots * sizeof *prim.slots),
         .n_slots = n_slots,
-        .free_slots = ica_array_new(n_slots, sizeof *prim.free_slots),
+        .free_slots = ica_scratch_array(&scratch, n_slots, sizeof *prim.free_slots),
     };
-    if (!prim.rows || !prim.open || !prim.slots || !prim.free_slots) {
+    if (scratch.failed) {
         status = ica_error_nomem(err, "a spanning tree");
         goto out;
     }
@@ -229,9 +229,6 @@ enum ica_status ica_spanning_tree(const struct ica_distance *distance, const dou
     }
     status = grow(&prim, work.monitor, first_step, total_steps, edges, err);
 out:
-    free(prim.free_slots);
-    free(prim.slots);
-    free(prim.open);
-    free(prim.rows);
+    ica_scratch_clear(&scratch);
     return status;
 }

@@ -22,6 +22,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/clustering/disjoint_sets.h"
 #include "domain/clustering/duplicates/close_pairs.h"
 #include "domain/clustering/index_sort.h"
@@ -177,23 +178,20 @@ static enum ica_status collect_sets(struct finder *f, struct ica_near_duplicates
 {
     size_t n = f->sets.n;
     enum ica_status status = ICA_ENOMEM;
-    size_t *sets = ica_array_new(n, sizeof *sets);
-    f->begins = ica_array_new(n + 1, sizeof *f->begins);
-    f->by_set = ica_array_new(n, sizeof *f->by_set);
-    f->closeness = ica_array_new(n, sizeof *f->closeness);
-    f->sum = ica_array_new(f->rows->dim, sizeof *f->sum);
-    if (sets && f->begins && f->by_set && f->closeness && f->sum) {
+    struct ica_scratch scratch = {0};
+    size_t *sets = ica_scratch_array(&scratch, n, sizeof *sets);
+    f->begins = ica_scratch_array(&scratch, n + 1, sizeof *f->begins);
+    f->by_set = ica_scratch_array(&scratch, n, sizeof *f->by_set);
+    f->closeness = ica_scratch_array(&scratch, n, sizeof *f->closeness);
+    f->sum = ica_scratch_array(&scratch, f->rows->dim, sizeof *f->sum);
+    if (!scratch.failed) {
         size_t n_sets = sort_by_set(f);
         ica_index_fill(sets, n_sets);
         if (ica_index_sort(sets, n_sets, compare_sets, f)) {
             status = fill_sets(f, sets, n_sets, out);
         }
     }
-    free(f->sum);
-    free(f->closeness);
-    free(f->by_set);
-    free(f->begins);
-    free(sets);
+    ica_scratch_clear(&scratch);
     return !status ? ICA_OK : ica_error_nomem(err, "near-duplicates");
 }
 

@@ -10,9 +10,8 @@
 
 #include <inttypes.h>
 #include <stdbool.h>
-#include <stdlib.h>
 
-#include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/clustering/index_sort.h"
 
 #define NOBODY SIZE_MAX
@@ -181,50 +180,34 @@ static void place_row(struct matching *m, size_t row)
     m->n_reached = 0;
 }
 
-static enum ica_status match(struct matching *m, const struct overlap *o)
+static enum ica_status match(struct matching *m, const struct overlap *o,
+                             struct ica_scratch *scratch)
 {
     size_t n_columns = m->n_new + m->n_old;
-    enum ica_status status = ICA_ENOMEM;
-    m->begins = ica_array_new(m->n_old + 1, sizeof *m->begins);
-    m->columns = ica_array_new(o->n_rows, sizeof *m->columns);
-    m->weights = ica_array_new(o->n_rows, sizeof *m->weights);
-    m->row_potentials = ica_array_new(m->n_old, sizeof *m->row_potentials);
-    m->column_potentials = ica_array_new(n_columns, sizeof *m->column_potentials);
-    m->mates = ica_array_new(n_columns, sizeof *m->mates);
-    m->places = ica_array_new(m->n_old, sizeof *m->places);
-    m->distances = ica_array_new(n_columns, sizeof *m->distances);
-    m->via = ica_array_new(n_columns, sizeof *m->via);
-    m->settled = ica_array_new(n_columns, sizeof *m->settled);
-    m->reached = ica_array_new(n_columns, sizeof *m->reached);
-    if (m->begins && m->columns && m->weights && m->row_potentials && m->column_potentials &&
-        m->mates && m->places && m->distances && m->via && m->settled && m->reached) {
-        list_edges(m, o);
-        for (size_t c = 0; c < n_columns; c++) {
-            m->mates[c] = NOBODY;
-            m->via[c] = NOBODY;
-        }
-        for (size_t row = 0; row < m->n_old; row++) {
-            m->places[row] = NOBODY;
-            place_row(m, row);
-        }
-        status = ICA_OK;
+    m->begins = ica_scratch_array(scratch, m->n_old + 1, sizeof *m->begins);
+    m->columns = ica_scratch_array(scratch, o->n_rows, sizeof *m->columns);
+    m->weights = ica_scratch_array(scratch, o->n_rows, sizeof *m->weights);
+    m->row_potentials = ica_scratch_array(scratch, m->n_old, sizeof *m->row_potentials);
+    m->column_potentials = ica_scratch_array(scratch, n_columns, sizeof *m->column_potentials);
+    m->mates = ica_scratch_array(scratch, n_columns, sizeof *m->mates);
+    m->places = ica_scratch_array(scratch, m->n_old, sizeof *m->places);
+    m->distances = ica_scratch_array(scratch, n_columns, sizeof *m->distances);
+    m->via = ica_scratch_array(scratch, n_columns, sizeof *m->via);
+    m->settled = ica_scratch_array(scratch, n_columns, sizeof *m->settled);
+    m->reached = ica_scratch_array(scratch, n_columns, sizeof *m->reached);
+    if (scratch->failed) {
+        return ICA_ENOMEM;
     }
-    return status;
-}
-
-static void matching_clear(struct matching *m)
-{
-    free(m->begins);
-    free(m->columns);
-    free(m->weights);
-    free(m->row_potentials);
-    free(m->column_potentials);
-    free(m->mates);
-    free(m->places);
-    free(m->distances);
-    free(m->via);
-    free(m->settled);
-    free(m->reached);
+    list_edges(m, o);
+    for (size_t c = 0; c < n_columns; c++) {
+        m->mates[c] = NOBODY;
+        m->via[c] = NOBODY;
+    }
+    for (size_t row = 0; row < m->n_old; row++) {
+        m->places[row] = NOBODY;
+        place_row(m, row);
+    }
+    return ICA_OK;
 }
 
 static enum ica_status name_clusters(const struct matching *m, const struct overlap *o,
@@ -257,25 +240,21 @@ enum ica_status ica_cluster_ids_carry_over(const int64_t *old_ids, const int32_t
         }
     }
     struct matching m = {.n_new = n_clusters};
+    struct ica_scratch scratch = {0};
     struct overlap o = {
         .old_ids = old_ids,
         .labels = labels,
-        .rows = ica_array_new(n, sizeof *o.rows),
-        .row_ids = ica_array_new(n, sizeof *o.row_ids),
-        .old_sizes = ica_array_new(n, sizeof *o.old_sizes),
-        .new_sizes = ica_array_new(n_clusters, sizeof *o.new_sizes),
+        .rows = ica_scratch_array(&scratch, n, sizeof *o.rows),
+        .row_ids = ica_scratch_array(&scratch, n, sizeof *o.row_ids),
+        .old_sizes = ica_scratch_array(&scratch, n, sizeof *o.old_sizes),
+        .new_sizes = ica_scratch_array(&scratch, n_clusters, sizeof *o.new_sizes),
     };
     enum ica_status status = ICA_ENOMEM;
-    if (o.rows && o.row_ids && o.old_sizes && o.new_sizes &&
-        sort_rows(&o, n, n_clusters, &m.n_old)) {
-        status = match(&m, &o);
+    if (!scratch.failed && sort_rows(&o, n, n_clusters, &m.n_old)) {
+        status = match(&m, &o, &scratch);
     }
     status =
         status ? ica_error_nomem(err, "ids of clusters") : name_clusters(&m, &o, next_id, ids, err);
-    matching_clear(&m);
-    free(o.rows);
-    free(o.row_ids);
-    free(o.old_sizes);
-    free(o.new_sizes);
+    ica_scratch_clear(&scratch);
     return status;
 }

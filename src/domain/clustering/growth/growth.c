@@ -22,6 +22,7 @@
 #include <stdlib.h>
 
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/clustering/canonical_order.h"
 #include "domain/clustering/growth/growth_rounds.h"
 #include "domain/clustering/index_sort.h"
@@ -238,14 +239,15 @@ static enum ica_status fill_result(const struct growing *g, struct ica_growth *o
 {
     size_t n = g->constraints.n;
     size_t n_units = g->constraints.n_units;
-    size_t *sizes = ica_array_new(n_units, sizeof *sizes);
-    size_t *firsts = ica_array_new(n_units, sizeof *firsts);
-    size_t *born = ica_array_new(n_units, sizeof *born);
-    int64_t *ids = ica_array_new(n_units, sizeof *ids);
+    struct ica_scratch scratch = {0};
+    size_t *sizes = ica_scratch_array(&scratch, n_units, sizeof *sizes);
+    size_t *firsts = ica_scratch_array(&scratch, n_units, sizeof *firsts);
+    size_t *born = ica_scratch_array(&scratch, n_units, sizeof *born);
+    int64_t *ids = ica_scratch_array(&scratch, n_units, sizeof *ids);
     out->n = n;
     out->clusters = ica_array_new(n, sizeof *out->clusters);
     out->changes = ica_array_new(n, sizeof *out->changes);
-    enum ica_status status = sizes && firsts && born && ids && out->clusters && out->changes
+    enum ica_status status = !scratch.failed && out->clusters && out->changes
                                  ? name_groups(g, sizes, firsts, born, ids, out, err)
                                  : ica_error_nomem(err, "the clusters");
     for (size_t place = 0; place < n && !status; place++) {
@@ -254,10 +256,7 @@ static enum ica_status fill_result(const struct growing *g, struct ica_growth *o
         out->clusters[row] = id;
         out->changes[row] = change_of(g->input, row, id);
     }
-    free(ids);
-    free(born);
-    free(firsts);
-    free(sizes);
+    ica_scratch_clear(&scratch);
     return status;
 }
 

@@ -11,9 +11,8 @@
 
 #include <math.h>
 #include <stdbool.h>
-#include <stdlib.h>
 
-#include "base/memory.h"
+#include "base/scratch.h"
 
 /* A group's images differ, so that one that belongs is like some and unlike others. Tried from -0.5
  * to -1.6 on sets of clothes and of objects, 70 % clustered before: lower is a little better where
@@ -129,25 +128,23 @@ enum ica_status ica_growth_linkage(const struct ica_distance_matrix *distances, 
                                    const size_t *units, size_t n_nodes,
                                    struct ica_growth_groups *groups, struct ica_error *err)
 {
+    struct ica_scratch scratch = {0};
     struct linkage l = {
         .groups = groups,
         .units = units,
         .n = n_nodes,
-        .sums = ica_array_new(n_nodes, n_nodes * sizeof *l.sums),
-        .sizes = ica_array_new(n_nodes, sizeof *l.sizes),
-        .partners = ica_array_new(n_nodes, sizeof *l.partners),
-        .gains = ica_array_new(n_nodes, sizeof *l.gains),
+        .sums = ica_scratch_array(&scratch, n_nodes, n_nodes * sizeof *l.sums),
+        .sizes = ica_scratch_array(&scratch, n_nodes, sizeof *l.sizes),
+        .partners = ica_scratch_array(&scratch, n_nodes, sizeof *l.partners),
+        .gains = ica_scratch_array(&scratch, n_nodes, sizeof *l.gains),
     };
     enum ica_status status = ICA_OK;
-    if (!l.sums || !l.sizes || !l.partners || !l.gains) {
+    if (scratch.failed) {
         status = ica_error_nomem(err, "growing groups");
     } else if (n_nodes > 0) {
         sum_up(&l, distances, nodes);
         join_all(&l);
     }
-    free(l.gains);
-    free(l.partners);
-    free(l.sizes);
-    free(l.sums);
+    ica_scratch_clear(&scratch);
     return status;
 }

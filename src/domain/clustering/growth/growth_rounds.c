@@ -12,9 +12,8 @@
 
 #include <stdbool.h>
 #include <stdint.h>
-#include <stdlib.h>
 
-#include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/clustering/auto/pair_model.h"
 #include "domain/clustering/cancellation.h"
 #include "domain/clustering/growth/growth_linkage.h"
@@ -243,36 +242,28 @@ enum ica_status ica_growth_rounds(const struct ica_growth_scene *scene,
 {
     size_t n = scene->rows->base.n;
     size_t n_units = groups->sets.n;
+    struct ica_scratch scratch = {0};
     struct rounds r = {
         .scene = scene,
         .groups = groups,
         .n = n,
         .n_units = n_units,
-        .pending = ica_array_new(n_units, sizeof *r.pending),
-        .seen = ica_array_new(n_units, sizeof *r.seen),
-        .labels = ica_array_new(n, sizeof *r.labels),
-        .chosen = ica_array_new(n, sizeof *r.chosen),
-        .node_of = ica_array_new(n_units, sizeof *r.node_of),
-        .set = ica_array_new(n, sizeof *r.set),
-        .nodes = ica_array_new(n, sizeof *r.nodes),
-        .node_units = ica_array_new(n, sizeof *r.node_units),
-        .open = ica_array_new(n, sizeof *r.open),
+        .pending = ica_scratch_array(&scratch, n_units, sizeof *r.pending),
+        .seen = ica_scratch_array(&scratch, n_units, sizeof *r.seen),
+        .labels = ica_scratch_array(&scratch, n, sizeof *r.labels),
+        .chosen = ica_scratch_array(&scratch, n, sizeof *r.chosen),
+        .node_of = ica_scratch_array(&scratch, n_units, sizeof *r.node_of),
+        .set = ica_scratch_array(&scratch, n, sizeof *r.set),
+        .nodes = ica_scratch_array(&scratch, n, sizeof *r.nodes),
+        .node_units = ica_scratch_array(&scratch, n, sizeof *r.node_units),
+        .open = ica_scratch_array(&scratch, n, sizeof *r.open),
     };
     enum ica_status status;
-    if (!r.pending || !r.seen || !r.labels || !r.chosen || !r.node_of || !r.set || !r.nodes ||
-        !r.node_units || !r.open) {
+    if (scratch.failed) {
         status = ica_error_nomem(err, "growing groups");
     } else {
         status = run_passes(&r, err);
     }
-    free(r.open);
-    free(r.node_units);
-    free(r.nodes);
-    free(r.set);
-    free(r.node_of);
-    free(r.chosen);
-    free(r.labels);
-    free(r.seen);
-    free(r.pending);
+    ica_scratch_clear(&scratch);
     return status;
 }

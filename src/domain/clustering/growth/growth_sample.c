@@ -9,6 +9,7 @@
 #include <stdlib.h>
 
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/clustering/centroids.h"
 #include "domain/clustering/index_sort.h"
 
@@ -87,14 +88,15 @@ enum ica_status ica_growth_sample(const struct ica_cosine_distance *rows, const 
         return ICA_OK;
     }
     struct ica_centroids centroids = {0};
+    struct ica_scratch scratch = {0};
     struct search search = {
         .centroids = &centroids,
         .open = open,
-        .nearest = ica_array_new(n_open, sizeof *search.nearest),
+        .nearest = ica_scratch_array(&scratch, n_open, sizeof *search.nearest),
     };
-    size_t *ranks = ica_array_new(n_clusters, sizeof *ranks);
-    bool *is_near = ica_array_new(n_clusters, sizeof *is_near);
-    enum ica_status status = search.nearest && ranks && is_near
+    size_t *ranks = ica_scratch_array(&scratch, n_clusters, sizeof *ranks);
+    bool *is_near = ica_scratch_array(&scratch, n_clusters, sizeof *is_near);
+    enum ica_status status = !scratch.failed
                                  ? ica_centroids_init(&centroids, rows, labels, n_clusters, err)
                                  : ica_error_nomem(err, "a sample");
     if (!status) {
@@ -104,9 +106,7 @@ enum ica_status ica_growth_sample(const struct ica_cosine_distance *rows, const 
         choose_evenly(labels, n, n_clustered - n_near, ICA_GROWTH_SAMPLE - n_near, chosen);
     }
     ica_centroids_clear(&centroids);
-    free(is_near);
-    free(ranks);
-    free(search.nearest);
+    ica_scratch_clear(&scratch);
     return status;
 }
 

@@ -13,10 +13,10 @@
 
 #include <math.h>
 #include <stdbool.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/clustering/cancellation.h"
 #include "domain/clustering/index_sort.h"
 #include "domain/vectors/dot.h"
@@ -37,7 +37,7 @@ struct division {
     size_t n_blocks;
     double *products;  /* per place in `points`: with `direction` */
     bool *sides;       /* per place */
-    size_t *scratch;   /* per place */
+    size_t *spare;     /* per place */
     double *direction; /* dim */
     double *sums;      /* 2 x dim: of the points of either side */
 };
@@ -183,12 +183,12 @@ static int compare_products(const void *context, size_t a, size_t b)
 static enum ica_status cut_at_median(const struct split *split, struct ica_error *err)
 {
     struct division *d = split->division;
-    ica_index_fill(d->scratch, split->n);
-    if (!ica_index_sort(d->scratch, split->n, compare_products, d->products + split->begin)) {
+    ica_index_fill(d->spare, split->n);
+    if (!ica_index_sort(d->spare, split->n, compare_products, d->products + split->begin)) {
         return ica_error_nomem(err, "dividing images");
     }
     for (size_t rank = 0; rank < split->n; rank++) {
-        d->sides[split->begin + d->scratch[rank]] = rank >= split->n / 2;
+        d->sides[split->begin + d->spare[rank]] = rank >= split->n / 2;
     }
     return ICA_OK;
 }
@@ -201,12 +201,12 @@ static size_t part(const struct split *split)
     size_t n_second = 0;
     for (size_t place = split->begin; place < split->begin + split->n; place++) {
         if (d->sides[place]) {
-            d->scratch[n_second++] = d->points[place];
+            d->spare[n_second++] = d->points[place];
         } else {
             d->points[split->begin + n_first++] = d->points[place];
         }
     }
-    memcpy(d->points + split->begin + n_first, d->scratch, n_second * sizeof *d->points);
+    memcpy(d->points + split->begin + n_first, d->spare, n_second * sizeof *d->points);
     return n_first;
 }
 
@@ -260,6 +260,7 @@ enum ica_status ica_divide(const struct ica_means *means, size_t *points, size_t
 {
     size_t dim = means->directions.dim;
     enum ica_status status;
+    struct ica_scratch scratch = {0};
     struct division division = {
         .means = means,
         .points = points,
@@ -267,24 +268,19 @@ enum ica_status ica_divide(const struct ica_means *means, size_t *points, size_t
         .work = work,
         .n_rows = n_rows,
         .begins = begins,
-        .products = ica_array_new(n, sizeof *division.products),
-        .sides = ica_array_new(n, sizeof *division.sides),
-        .scratch = ica_array_new(n, sizeof *division.scratch),
-        .direction = ica_array_new(dim, sizeof *division.direction),
-        .sums = ica_array_new(2, dim * sizeof *division.sums),
+        .products = ica_scratch_array(&scratch, n, sizeof *division.products),
+        .sides = ica_scratch_array(&scratch, n, sizeof *division.sides),
+        .spare = ica_scratch_array(&scratch, n, sizeof *division.spare),
+        .direction = ica_scratch_array(&scratch, dim, sizeof *division.direction),
+        .sums = ica_scratch_array(&scratch, 2, dim * sizeof *division.sums),
     };
-    if (!division.products || !division.sides || !division.scratch || !division.direction ||
-        !division.sums) {
+    if (scratch.failed) {
         status = ica_error_nomem(err, "dividing images");
     } else {
         status = divide(&division, 0, n, MAX_PEELS, err);
         begins[division.n_blocks] = n;
         *n_blocks = division.n_blocks;
     }
-    free(division.sums);
-    free(division.direction);
-    free(division.scratch);
-    free(division.sides);
-    free(division.products);
+    ica_scratch_clear(&scratch);
     return status;
 }

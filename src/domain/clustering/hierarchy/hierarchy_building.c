@@ -14,6 +14,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/clustering/cancellation.h"
 #include "domain/clustering/centroids.h"
 #include "domain/clustering/hierarchy/dendrogram.h"
@@ -297,20 +298,21 @@ enum ica_status ica_hierarchy_build(struct ica_hierarchy *out,
                                     struct ica_work work, struct ica_error *err)
 {
     size_t n = partition->n;
+    struct ica_scratch scratch = {0};
     struct building b = {
         .hierarchy = out,
         .rows = rows,
         .order = order,
         .monitor = work.monitor,
-        .parents = ica_array_new(n, sizeof *b.parents),
-        .turns = ica_array_new(n, sizeof *b.turns),
-        .leaves = ica_array_new(n, sizeof *b.leaves),
-        .begins = ica_array_new(2 * n, sizeof *b.begins),
-        .labels = ica_array_new(n, sizeof *b.labels),
-        .distances = ica_array_new(n, sizeof *b.distances),
+        .parents = ica_scratch_array(&scratch, n, sizeof *b.parents),
+        .turns = ica_scratch_array(&scratch, n, sizeof *b.turns),
+        .leaves = ica_scratch_array(&scratch, n, sizeof *b.leaves),
+        .begins = ica_scratch_array(&scratch, 2 * n, sizeof *b.begins),
+        .labels = ica_scratch_array(&scratch, n, sizeof *b.labels),
+        .distances = ica_scratch_array(&scratch, n, sizeof *b.distances),
     };
     enum ica_status status;
-    if (!b.parents || !b.turns || !b.leaves || !b.begins || !b.labels || !b.distances) {
+    if (scratch.failed) {
         status = ica_error_nomem(err, "the hierarchy");
         goto out;
     }
@@ -329,12 +331,7 @@ enum ica_status ica_hierarchy_build(struct ica_hierarchy *out,
         rename_rows(out, order);
     }
 out:
-    free(b.distances);
-    free(b.labels);
-    free(b.begins);
-    free(b.leaves);
-    free(b.turns);
-    free(b.parents);
+    ica_scratch_clear(&scratch);
     if (status) {
         ica_hierarchy_clear(out);
     }

@@ -17,6 +17,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/clustering/agglomerative/agglomerative.h"
 #include "domain/clustering/agglomerative/silhouette_cut.h"
 #include "domain/clustering/kmeans/centres.h"
@@ -133,10 +134,11 @@ static enum ica_status run_restarts(struct kmeans *k, struct ica_error *err)
 {
     size_t n = k->rows->base.n;
     enum ica_status status = ica_centres_init(&k->centres, k->rows, k->n_clusters, err);
-    k->seeds = ica_array_new(k->n_clusters, sizeof *k->seeds);
-    k->nearest = ica_array_new(n, sizeof *k->nearest);
-    k->before = ica_array_new(n, sizeof *k->before);
-    if (!status && (!k->seeds || !k->nearest || !k->before)) {
+    struct ica_scratch scratch = {0};
+    k->seeds = ica_scratch_array(&scratch, k->n_clusters, sizeof *k->seeds);
+    k->nearest = ica_scratch_array(&scratch, n, sizeof *k->nearest);
+    k->before = ica_scratch_array(&scratch, n, sizeof *k->before);
+    if (!status && scratch.failed) {
         status = ica_error_nomem(err, "k-means");
     }
     k->inertia = HUGE_VAL;
@@ -145,9 +147,7 @@ static enum ica_status run_restarts(struct kmeans *k, struct ica_error *err)
         k->n_done = n * restart / n_restarts;
         status = run_once(k, err);
     }
-    free(k->before);
-    free(k->nearest);
-    free(k->seeds);
+    ica_scratch_clear(&scratch);
     ica_centres_clear(&k->centres);
     return status;
 }

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "base/scratch.h"
+
+#include <stdint.h>
+#include <stdlib.h>
+
+#include "base/memory.h"
+
+void *ica_scratch_array(struct ica_scratch *scratch, size_t count, size_t element_size)
+{
+    bool has_place = !scratch->failed &&
+                     ica_array_reserve((void **)&scratch->arrays, &scratch->capacity,
+                                       scratch->n_arrays + 1, SIZE_MAX, sizeof *scratch->arrays);
+    void *array = has_place ? ica_array_new(count, element_size) : NULL;
+    if (!array) {
+        scratch->failed = true;
+        return NULL;
+    }
+    scratch->arrays[scratch->n_arrays++] = array;
+    return array;
+}
+
+void ica_scratch_clear(struct ica_scratch *scratch)
+{
+    while (scratch->n_arrays > 0) {
+        free(scratch->arrays[--scratch->n_arrays]);
+    }
+    free(scratch->arrays);
+    *scratch = (struct ica_scratch){0};
+}
