@@ -75,6 +75,35 @@ class CollectionLists(CollectionTest):
             deep = server.send_json("POST", "/v1/collections", {"name": "x", "folder": "/x" * 2000})
             self.assertEqual(deep.status, 404, deep.body)
 
+    def test_the_chosen_copies_stay(self):
+        (self.photos / "red" / "copy.png").write_bytes(photo("red", 0))
+        self.command("update", "photos")
+        with self.serve() as server:
+            server.wait()
+            shop = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
+            names = server.names(shop)
+
+            def copies():
+                return next(one for one in server.get(shop + "/duplicates")["sets"]
+                            if "red/copy.png" in map(names.get, one["images"]))
+
+            first = copies()
+            self.assertEqual(first["kept"], [])
+            other = next(image for image in first["images"] if image != first["best"])
+            for choice in (first["images"], [other]):  # the last one counts
+                self.assertEqual(server.decide(shop, kind="keep", images=choice).status, 200)
+                self.assertEqual(copies()["kept"], choice)
+            self.assertIn(f"keep  {names[other]} (your choice)\n", self.command("duplicates", "photos"))
+            rest = self.command("duplicates", "photos", "--rest").splitlines()
+            self.assertEqual((names[first["best"]] in rest, names[other] in rest), (True, False))
+            self.command("undo", "photos")
+            self.assertEqual(copies()["kept"], first["images"])
+            (self.photos / "red" / "later.png").write_bytes(photo("red", 0))
+            self.command("update", "photos")
+            self.assertEqual(copies()["kept"], [], "nobody has seen the new copy")
+            for bad in ({"kind": "keep"}, {"kind": "label", "images": [other], "text": "maybe"}):
+                self.assertEqual(server.decide(shop, **bad).status, 400)
+
     def test_copies_are_moved(self):
         copy = self.photos / "red" / "copy.png"
         copy.write_bytes(photo("red", 0))

@@ -25,7 +25,7 @@ static json_t *decision_json(const struct ica_decision *decision)
     if (gathers && (decision->group == ICA_NO_CLUSTER || decision->group_size == 0)) {
         (void)json_object_set_new(json, "into",
                                   json_string(decision->group == ICA_NO_CLUSTER ? "none" : "new"));
-    } else if (decision->kind != ICA_DECISION_DISTINCT) {
+    } else if (ica_decision_has_group(decision->kind)) {
         (void)json_object_set_new(json, "group", json_integer(decision->group));
     }
     if (is_switch) {

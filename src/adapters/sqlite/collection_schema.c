@@ -155,6 +155,9 @@ static const char *const upgrades[] = {
     "ALTER TABLE images ADD COLUMN sidecar TEXT;"
     "ALTER TABLE images ADD COLUMN sidecar_naming INTEGER NOT NULL DEFAULT 0;"
     "CREATE INDEX images_by_sidecar ON images (sidecar) WHERE sidecar IS NOT NULL;",
+
+    /* Decisions of the kinds keep, label and fits, which older programs would take for damage. */
+    "",
 };
 
 const struct ica_schema ica_collection_schema = {

@@ -317,15 +317,20 @@ size_t ica_album_find_image(const struct ica_album *album, int64_t number)
     return ica_number_find(album->images->numbers, album->images->n, number);
 }
 
-const char *ica_album_group_name(const struct ica_album *album, size_t grouping,
-                                 const struct ica_decided_group *group)
+const struct ica_group_text *ica_album_group_text(const struct ica_album *album, size_t grouping,
+                                                  const struct ica_decided_group *group)
 {
     const struct ica_grouping *of = &album->groupings->items[grouping];
     const struct ica_group_text wanted = {.group = group->id};
+    return bsearch(&wanted, of->texts, of->n_texts, sizeof *of->texts, ica_group_text_compare);
+}
+
+const char *ica_album_group_name(const struct ica_album *album, size_t grouping,
+                                 const struct ica_decided_group *group)
+{
     if (group->name) {
         return group->name;
     }
-    const struct ica_group_text *found =
-        bsearch(&wanted, of->texts, of->n_texts, sizeof *of->texts, ica_group_text_compare);
+    const struct ica_group_text *found = ica_album_group_text(album, grouping, group);
     return found ? found->text : "";
 }

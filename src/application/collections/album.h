@@ -81,6 +81,10 @@ size_t ica_album_find_grouping(const struct ica_album *album, int64_t id);
 /* The index of an image, or SIZE_MAX. */
 size_t ica_album_find_image(const struct ica_album *album, int64_t number);
 
+/* What the program says of a group; NULL if nothing. */
+const struct ica_group_text *ica_album_group_text(const struct ica_album *album, size_t grouping,
+                                                  const struct ica_decided_group *group);
+
 /* What a group is called: by its user, or else by the program; "" if by neither. */
 const char *ica_album_group_name(const struct ica_album *album, size_t grouping,
                                  const struct ica_decided_group *group);

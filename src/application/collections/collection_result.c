@@ -9,6 +9,7 @@
 #include "application/collections/grouping_settings.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "domain/best_copy.h"
 #include "domain/reason.h"
 
 /* Which images are shown, and the group of each as a number from 0 on. */
@@ -102,15 +103,6 @@ static enum ica_status add_previews(struct ica_collection_result *out,
     return status;
 }
 
-static bool names_image(const struct ica_decision *decision, int64_t number)
-{
-    bool found = false;
-    for (size_t i = 0; i < decision->n_images && !found; i++) {
-        found = decision->images[i] == number;
-    }
-    return found;
-}
-
 /* Of the images that a decision tells apart, leave only the first in the set. */
 static void tell_apart(struct ica_collection_result *out, size_t s,
                        const struct ica_decision *decision)
@@ -119,7 +111,7 @@ static void tell_apart(struct ica_collection_result *out, size_t s,
     size_t n = 0;
     bool has_one = false;
     for (size_t m = 0; m < set->n_members; m++) {
-        bool is_named = names_image(decision, out->images[set->members[m]]->number);
+        bool is_named = ica_decision_names(decision, out->images[set->members[m]]->number);
         if (is_named && has_one) {
             out->result.clustering.memberships[set->members[m]].duplicate_set = ICA_NOISE;
         } else {
@@ -161,6 +153,35 @@ static void apply_distinct(struct ica_collection_result *out, const struct ica_a
         }
     }
     drop_singles(&out->result.clustering);
+}
+
+static enum ica_status choose_copies(struct ica_collection_result *out,
+                                     const struct ica_album *album, struct ica_error *err)
+{
+    const struct ica_near_duplicates *found = &out->result.clustering.near_duplicates;
+    int64_t *copies = ica_array_new(out->result.n_images, sizeof *copies);
+    out->is_decided = ica_array_new(found->n_sets, sizeof *out->is_decided);
+    out->stays = ica_array_new(out->result.n_images, sizeof *out->stays);
+    if (!copies || !out->is_decided || !out->stays) {
+        free(copies);
+        return ica_error_nomem(err, "near-duplicates");
+    }
+    for (size_t s = 0; s < found->n_sets; s++) {
+        const struct ica_duplicate_set *set = &found->sets[s];
+        for (size_t m = 0; m < set->n_members; m++) {
+            copies[m] = out->images[set->members[m]]->number;
+        }
+        const struct ica_decision *choice = ica_decision_on_copies(
+            album->decisions->items, album->decisions->n, copies, set->n_members);
+        size_t best = ica_best_copy(&out->result, s).row;
+        out->is_decided[s] = choice != NULL;
+        for (size_t m = 0; m < set->n_members; m++) {
+            out->stays[set->members[m]] =
+                choice ? ica_decision_names(choice, copies[m]) : set->members[m] == best;
+        }
+    }
+    free(copies);
+    return ICA_OK;
 }
 
 /* ---- All of it --------------------------------------------------------------------------------
@@ -217,7 +238,8 @@ static enum ica_status make(struct ica_collection_result *out, struct ica_collec
         ica_reason_write_corrected(&out->result.clustering, options.language, out->result.reason);
     }
     apply_distinct(out, album);
-    return wish->previews ? add_previews(out, config->store, album, err) : ICA_OK;
+    status = choose_copies(out, album, err);
+    return !status && wish->previews ? add_previews(out, config->store, album, err) : status;
 }
 
 enum ica_status ica_collection_result_make(struct ica_collection_result *out,
@@ -247,5 +269,7 @@ void ica_collection_result_clear(struct ica_collection_result *result)
     ica_result_clear(&result->result);
     free(result->images);
     free(result->groups);
+    free(result->is_decided);
+    free(result->stays);
     *result = (struct ica_collection_result){0};
 }

@@ -97,14 +97,31 @@ static enum ica_status choose_witnesses(struct edit_maker *maker, const struct i
     return ICA_OK;
 }
 
+static size_t images_needed(enum ica_decision_kind kind)
+{
+    switch (kind) {
+    case ICA_DECISION_DISTINCT:
+        return 2;
+    case ICA_DECISION_GATHER:
+    case ICA_DECISION_KEEP:
+    case ICA_DECISION_LABEL:
+    case ICA_DECISION_FITS:
+        return 1;
+    default:
+        return 0;
+    }
+}
+
 static enum ica_status check_edit(const struct edit_maker *maker, struct ica_error *err)
 {
     const struct ica_edit *edit = maker->edit;
     size_t size = edit->text ? strlen(edit->text) : 0;
-    size_t least = edit->kind == ICA_DECISION_GATHER ? 1 : 2;
-    bool lacks_images = edit->kind == ICA_DECISION_GATHER || edit->kind == ICA_DECISION_DISTINCT;
-    if (lacks_images && maker->n_images < least) {
+    if (maker->n_images < images_needed(edit->kind)) {
         return ica_error_set(err, ICA_EINVALID, "The decision lacks images.");
+    }
+    if (edit->kind == ICA_DECISION_LABEL && size && strcmp(edit->text, "right") != 0 &&
+        strcmp(edit->text, "wrong") != 0) {
+        return ica_error_set(err, ICA_EINVALID, "A label is \"right\" or \"wrong\".");
     }
     if (size > ICA_MAX_DECISION_TEXT || (size && !ica_text_is_utf8(edit->text, size))) {
         return ica_error_set(err, ICA_EINVALID, "A text has up to %d bytes of UTF-8.",
@@ -127,7 +144,7 @@ static enum ica_status make_decision(struct ica_change_maker *base, const struct
     }
     bool gathers = edit->kind == ICA_DECISION_GATHER;
     bool is_new = gathers && edit->group == ICA_NEW_GROUP;
-    bool has_group = edit->kind != ICA_DECISION_DISTINCT && !is_new &&
+    bool has_group = ica_decision_has_group(edit->kind) && !is_new &&
                      !(gathers && edit->group == ICA_NO_CLUSTER);
     maker->decision = (struct ica_decision){
         .number = decisions->n ? decisions->items[decisions->n - 1].number + 1 : 1,

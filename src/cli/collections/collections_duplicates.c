@@ -18,41 +18,47 @@
 /* ---- As a list --------------------------------------------------------------------------------
  */
 
-/* "keep a.jpg (sharper, has its date)", then the others. */
-static enum ica_status append_set(struct ica_buffer *out, const struct ica_result *result, size_t s,
-                                  struct ica_error *err)
+/* "keep  a.jpg (sharper, has its date)", or the path alone. */
+static enum ica_status append_copy(struct ica_buffer *out, const struct ica_collection_result *made,
+                                   size_t s, size_t row, struct ica_error *err)
 {
-    const struct ica_duplicate_set *set = &result->clustering.near_duplicates.sets[s];
-    struct ica_best_copy best = ica_best_copy(result, s);
-    enum ica_status status = ica_buffer_append_text(out, "keep  ", err);
+    enum ica_status status =
+        ica_buffer_append_text(out, made->stays[row] ? "keep  " : "      ", err);
     if (!status) {
-        status = ica_console_append(out, result->images[best.row].id, SIZE_MAX, err);
+        status = ica_console_append(out, made->result.images[row].id, SIZE_MAX, err);
     }
-    if (!status) {
+    if (!status && made->stays[row] && made->is_decided[s]) {
+        status = ica_buffer_append_text(out, " (your choice)", err);
+    } else if (!status && made->stays[row]) {
+        struct ica_best_copy best = ica_best_copy(&made->result, s);
         status = ica_table_append_merits(&best, out, err);
     }
-    if (!status) {
-        status = ica_buffer_append_text(out, "\n", err);
-    }
+    return status ? status : ica_buffer_append_text(out, "\n", err);
+}
+
+/* The copies of a set that stay, or the others. */
+static enum ica_status append_copies(struct ica_buffer *out,
+                                     const struct ica_collection_result *made, size_t s,
+                                     bool staying, struct ica_error *err)
+{
+    const struct ica_duplicate_set *set = &made->result.clustering.near_duplicates.sets[s];
+    enum ica_status status = ICA_OK;
     for (size_t m = 0; m < set->n_members && !status; m++) {
-        if (set->members[m] != best.row) {
-            status = ica_buffer_append_text(out, "      ", err);
-            status =
-                status ? status
-                       : ica_console_append(out, result->images[set->members[m]].id, SIZE_MAX, err);
-            status = status ? status : ica_buffer_append_text(out, "\n", err);
+        if (made->stays[set->members[m]] == staying) {
+            status = append_copy(out, made, s, set->members[m], err);
         }
     }
     return status;
 }
 
-static enum ica_status append_sets(struct ica_buffer *out, const struct ica_result *result,
+static enum ica_status append_sets(struct ica_buffer *out, const struct ica_collection_result *made,
                                    struct ica_error *err)
 {
-    size_t n = result->clustering.near_duplicates.n_sets;
+    size_t n = made->result.clustering.near_duplicates.n_sets;
     enum ica_status status = ICA_OK;
     for (size_t s = 0; s < n && !status; s++) {
-        status = append_set(out, result, s, err);
+        status = append_copies(out, made, s, true, err);
+        status = status ? status : append_copies(out, made, s, false, err);
     }
     return status ? status
                   : ica_buffer_printf(out, err, "%zu %s of near-duplicates\n", n,
@@ -62,15 +68,15 @@ static enum ica_status append_sets(struct ica_buffer *out, const struct ica_resu
 /* What to do with a photo that another one is kept for. */
 typedef enum ica_status visit_rest(void *context, const char *path, struct ica_error *err);
 
-static enum ica_status for_the_rest(const struct ica_result *result, visit_rest *visit,
+static enum ica_status for_the_rest(const struct ica_collection_result *made, visit_rest *visit,
                                     void *context, struct ica_error *err)
 {
+    const struct ica_result *result = &made->result;
     enum ica_status status = ICA_OK;
     for (size_t s = 0; s < result->clustering.near_duplicates.n_sets; s++) {
         const struct ica_duplicate_set *set = &result->clustering.near_duplicates.sets[s];
-        size_t best = ica_best_copy(result, s).row;
         for (size_t m = 0; m < set->n_members && !status; m++) {
-            if (set->members[m] != best) {
+            if (!made->stays[set->members[m]]) {
                 status = visit(context, result->images[set->members[m]].id, err);
             }
         }
@@ -151,8 +157,8 @@ static enum ica_status find_companions(struct moving *moving, const struct ica_a
 
 /* The collection forgets them then: their best copies are in it. */
 static enum ica_status move_rest(const struct ica_collection_command *command,
-                                 const struct ica_album *album, const struct ica_result *result,
-                                 struct ica_error *err)
+                                 const struct ica_album *album,
+                                 const struct ica_collection_result *result, struct ica_error *err)
 {
     struct moving moving = {.from = album->collection.folder, .to = command->settings->move_rest};
     if (!*moving.from) {
@@ -180,7 +186,8 @@ static enum ica_status move_rest(const struct ica_collection_command *command,
 /* ---- The verb ---------------------------------------------------------------------------------
  */
 
-static enum ica_status print(const struct ica_result *result, bool only_rest, struct ica_error *err)
+static enum ica_status print(const struct ica_collection_result *result, bool only_rest,
+                             struct ica_error *err)
 {
     struct ica_buffer text;
     ica_buffer_init(&text, MAX_TEXT_BYTES);
@@ -211,8 +218,8 @@ enum ica_status ica_collections_duplicates_verb(const struct ica_collection_comm
     status = ica_collection_result_make(&made, command->tools.collections, album, &wish, err);
     ica_progress_erase(&progress);
     if (!status) {
-        status = *settings->move_rest ? move_rest(command, album, &made.result, err)
-                                      : print(&made.result, settings->rest, err);
+        status = *settings->move_rest ? move_rest(command, album, &made, err)
+                                      : print(&made, settings->rest, err);
     }
     ica_collection_result_clear(&made);
     ica_album_release(album);

@@ -220,8 +220,12 @@ static bool say(struct fold *fold, const struct ica_decision *decision)
                            ? ica_number_find(fold->numbers, fold->n, decision->images[0])
                            : NOWHERE;
         return group->cover != NOWHERE || decision->n_images == 0;
+    case ICA_DECISION_FITS:
+        return true;
     case ICA_DECISION_GATHER:
     case ICA_DECISION_DISTINCT:
+    case ICA_DECISION_KEEP:
+    case ICA_DECISION_LABEL:
     case ICA_DECISION_UNSET:
     default:
         return false;
@@ -234,7 +238,7 @@ static bool apply(struct fold *fold, const struct ica_decision *decision)
         return false;
     }
     count_up_to(fold, decision->last_image);
-    return decision->kind == ICA_DECISION_DISTINCT ? true
+    return !ica_decision_has_group(decision->kind) ? true
            : decision->kind == ICA_DECISION_GATHER ? gather(fold, decision)
                                                    : say(fold, decision);
 }

@@ -1,12 +1,51 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "domain/collection/decision.h"
 
+#include "domain/collection/collection.h"
+
 const struct ica_choice ica_decision_kinds[] = {
-    {"gather", ICA_DECISION_GATHER},     {"name", ICA_DECISION_NAME},
-    {"describe", ICA_DECISION_DESCRIBE}, {"cover", ICA_DECISION_COVER},
-    {"hide", ICA_DECISION_HIDE},         {"pin", ICA_DECISION_PIN},
-    {"distinct", ICA_DECISION_DISTINCT}, {0},
+    {"gather", ICA_DECISION_GATHER},
+    {"name", ICA_DECISION_NAME},
+    {"describe", ICA_DECISION_DESCRIBE},
+    {"cover", ICA_DECISION_COVER},
+    {"hide", ICA_DECISION_HIDE},
+    {"pin", ICA_DECISION_PIN},
+    {"distinct", ICA_DECISION_DISTINCT},
+    {"keep", ICA_DECISION_KEEP},
+    {"label", ICA_DECISION_LABEL},
+    {"fits", ICA_DECISION_FITS},
+    {0},
 };
+
+bool ica_decision_has_group(enum ica_decision_kind kind)
+{
+    return kind != ICA_DECISION_DISTINCT && kind != ICA_DECISION_KEEP && kind != ICA_DECISION_LABEL;
+}
+
+bool ica_decision_names(const struct ica_decision *decision, int64_t image)
+{
+    return ica_number_find(decision->images, decision->n_images, image) != SIZE_MAX;
+}
+
+const struct ica_decision *ica_decision_on_copies(const struct ica_decision decisions[],
+                                                  size_t n_decisions, const int64_t copies[],
+                                                  size_t n_copies)
+{
+    for (size_t d = n_decisions; d-- > 0;) {
+        const struct ica_decision *decision = &decisions[d];
+        bool counts = decision->kind == ICA_DECISION_KEEP && !decision->is_undone;
+        bool names_one = false;
+        bool knew_all = true;
+        for (size_t i = 0; i < n_copies && counts; i++) {
+            names_one |= ica_decision_names(decision, copies[i]);
+            knew_all &= copies[i] <= decision->last_image;
+        }
+        if (names_one) {
+            return knew_all ? decision : NULL;
+        }
+    }
+    return NULL;
+}
 
 size_t ica_witnesses_choose(const int64_t images[], size_t n, int64_t out[ICA_MAX_WITNESSES])
 {

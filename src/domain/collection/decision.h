@@ -23,6 +23,9 @@ enum ica_decision_kind {
     ICA_DECISION_HIDE,     /* it is not shown; with the text "" it is again */
     ICA_DECISION_PIN,      /* it comes first; likewise */
     ICA_DECISION_DISTINCT, /* these images are no copies of each other */
+    ICA_DECISION_KEEP,     /* these images stay; their other copies can go */
+    ICA_DECISION_LABEL,    /* their folder is "right" or "wrong"; "" = not judged */
+    ICA_DECISION_FITS,     /* they belong to the group, though they are unusual there */
 };
 
 struct ica_decision {
@@ -43,6 +46,17 @@ struct ica_decision {
 
 /* "gather", "name", ... */
 extern const struct ica_choice ica_decision_kinds[];
+
+/* Whether decisions of this kind are about a group; the others are about images alone. */
+bool ica_decision_has_group(enum ica_decision_kind kind);
+
+bool ica_decision_names(const struct ica_decision *decision, int64_t image);
+
+/* Which of some copies of one picture stay: those that the decision names. NULL if nobody has
+ * decided that, or another copy has come since. */
+const struct ica_decision *ica_decision_on_copies(const struct ica_decision decisions[],
+                                                  size_t n_decisions, const int64_t copies[],
+                                                  size_t n_copies);
 
 /* Choose up to ICA_MAX_WITNESSES of the `n` images, evenly; returns how many. */
 size_t ica_witnesses_choose(const int64_t images[], size_t n, int64_t out[ICA_MAX_WITNESSES]);

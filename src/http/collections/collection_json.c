@@ -86,20 +86,35 @@ json_t *ica_http_grouping_json(const struct ica_album *album, size_t grouping)
                      (json_int_t)album->groups[grouping].n_groups);
 }
 
+static json_t *last_date_json(const struct ica_album *album, const struct ica_decided_group *group)
+{
+    char date[ICA_TAKEN_AT_SIZE];
+    const struct ica_image_info *last = &album->images->items[group->members[0]].info;
+    for (size_t m = 1; m < group->n_members; m++) {
+        const struct ica_image_info *info = &album->images->items[group->members[m]].info;
+        last = strcmp(info->taken_at, last->taken_at) > 0 ? info : last;
+    }
+    ica_image_date(last, date);
+    return text_or_null(date);
+}
+
 json_t *ica_http_group_json(const struct ica_album *album, size_t grouping,
                             const struct ica_decided_group *group, size_t n_members)
 {
+    const struct ica_group_text *text = ica_album_group_text(album, grouping, group);
     json_t *members = json_array();
     for (size_t m = 0; m < group->n_members && m < n_members; m++) {
         (void)json_array_append_new(members,
                                     json_integer(album->images->numbers[group->members[m]]));
     }
-    return json_pack("{s:I, s:o, s:b, s:o, s:I, s:I, s:b, s:b, s:o}", "id", (json_int_t)group->id,
-                     "name", text_or_null(ica_album_group_name(album, grouping, group)),
-                     "named_by_user", (int)(group->name != NULL), "description",
-                     text_or_null(group->description), "images", (json_int_t)group->n_members,
-                     "cover", (json_int_t)album->images->numbers[group->cover], "hidden",
-                     (int)group->is_hidden, "pinned", (int)group->is_pinned, "members", members);
+    return json_pack(
+        "{s:I, s:o, s:b, s:o, s:I, s:I, s:b, s:b, s:o, s:o, s:o}", "id", (json_int_t)group->id,
+        "name", text_or_null(ica_album_group_name(album, grouping, group)), "named_by_user",
+        (int)(group->name != NULL), "description", text_or_null(group->description), "images",
+        (json_int_t)group->n_members, "cover", (json_int_t)album->images->numbers[group->cover],
+        "hidden", (int)group->is_hidden, "pinned", (int)group->is_pinned, "score",
+        text ? json_real(text->score) : json_null(), "last_taken_at", last_date_json(album, group),
+        "members", members);
 }
 
 /* ["dog", "outdoors"] of "dog, outdoors" */

@@ -152,16 +152,21 @@ static json_t *set_json(const struct ica_collection_result *made, size_t s)
     struct ica_best_copy best = ica_best_copy(&made->result, s);
     json_t *images = json_array();
     json_t *because = json_array();
+    json_t *kept = json_array();
     for (size_t m = 0; m < set->n_members; m++) {
-        images = ica_http_json_append(images, json_integer(made->images[set->members[m]]->number));
+        int64_t number = made->images[set->members[m]]->number;
+        images = ica_http_json_append(images, json_integer(number));
+        if (made->is_decided[s] && made->stays[set->members[m]]) {
+            kept = ica_http_json_append(kept, json_integer(number));
+        }
     }
     for (size_t i = 0; i < ICA_N_MERITS; i++) {
         if (best.because[i]) {
             because = ica_http_json_append(because, json_string(ica_merit_names[i]));
         }
     }
-    return json_pack("{s:o, s:I, s:o}", "images", images, "best",
-                     (json_int_t)made->images[best.row]->number, "because", because);
+    return json_pack("{s:o, s:I, s:o, s:o}", "images", images, "best",
+                     (json_int_t)made->images[best.row]->number, "because", because, "kept", kept);
 }
 
 enum MHD_Result ica_http_duplicates_reply(struct ica_http_request *request)
