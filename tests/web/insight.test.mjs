@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { CopyChoices, compareCopies } from "../../web/js/insight/copies.js";
+import { compareCopies, spareOf } from "../../web/js/insight/copies.js";
 import { facetsOf, isEmpty, passes, withoutWords } from "../../web/js/insight/filters.js";
 import { pathOf, toLines, toTable } from "../../web/js/insight/lists.js";
 import { MapPoints } from "../../web/js/insight/map-points.js";
@@ -14,21 +14,9 @@ import { spacingOf, spread } from "../../web/js/insight/map-spread.js";
 const image = (more) => ({ id: 1, name: "a/b.jpg", size: 1000, format: "jpeg", width: 400, height: 300,
   taken_at: null, camera: null, place: null, tags: [], colours: [], group: 1, sharpness: 10, ...more });
 
-test("only copies of decided sets can go, and a set that changed is undecided again", () => {
-  const sets = [{ images: [1, 2, 3], best: 2, because: [] }, { images: [7, 8], best: 7, because: [] }];
-  const choices = new CopyChoices();
-  assert.deepEqual(choices.keptOf(sets[0]), [2]);
-  assert.deepEqual(choices.spare(sets), []);
-  choices.decide(sets[0], [1, 3]);
-  assert.deepEqual(choices.spare(sets), [{ image: 2, instead: 1, set: 1 }]);
-
-  const again = new CopyChoices(JSON.parse(JSON.stringify(choices)));
-  assert.ok(again.isDecided({ ...sets[0], images: [3, 1, 2] }), "the order does not matter");
-  assert.ok(!again.isDecided({ ...sets[0], images: [1, 2, 3, 4] }));
-  assert.deepEqual(again.decideRest(sets), [sets[1]]);
-  assert.deepEqual(again.spare(sets).map((one) => one.image), [2, 8]);
-  again.reopen(sets[1]);
-  assert.deepEqual(again.spare(sets).map((one) => one.image), [2]);
+test("only copies of decided sets can go", () => {
+  const sets = [{ images: [7, 8], best: 7, kept: [] }, { images: [1, 2, 3], best: 2, kept: [1, 3] }];
+  assert.deepEqual(spareOf(sets), [{ image: 2, instead: 1, set: 2 }]);
 });
 
 test("copies are told apart by what the suggestion goes by", () => {

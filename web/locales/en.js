@@ -246,6 +246,13 @@ export default {
     jumpUnusual: { one: "{count} unusual", other: "{count} unusual" },
     errors: { one: "{count} file could not be read", other: "{count} files could not be read" },
     errorsWhy: "They are in none of the groups; all others are not affected.",
+    order: "Order of the groups",
+    orders: {
+      size: "Largest first",
+      name: "By name",
+      date: "Newest first",
+      certainty: "Surest first",
+    },
   },
   kept: {
     yours: "Your collections",
@@ -313,6 +320,14 @@ export default {
     setCover: "Use as cover",
     isCover: "This is the cover of the group.",
     zipWhy: "One folder per group, with the original files",
+    looking: "Going through the images …",
+    noted: {
+      describe: "Described “{title}”",
+      distinct: "Told images apart that looked like copies",
+      keep: "Chose which copies to keep",
+      label: "Checked the folder of an image",
+      fits: "Left an unusual image in “{title}”",
+    },
   },
   cluster: {
     untitled: "Group without a name",
@@ -429,6 +444,7 @@ export default {
     keyZoom: "Zoom in, out, whole photo",
     keyDetails: "Details of the photo",
     keyHelp: "Show this list",
+    download: "Download",
   },
   copies: {
     title: "Duplicates",
@@ -509,7 +525,6 @@ export default {
     moreLike: "More like {name}",
     moreLikeThis: "More like this",
     select: "Select {name}",
-    download: "Download",
     any: "any",
     tag: "Shows",
     camera: "Camera",
@@ -528,6 +543,8 @@ export default {
     eastWest: "EW",
     takenAt: { one: "{place}: {count} image", other: "{place}: {count} images" },
     nearThis: "Taken near here",
+    min_size: "{size} or more",
+    max_size: "up to {size}",
   },
   map: {
     title: "Map",

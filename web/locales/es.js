@@ -251,6 +251,13 @@ export default {
       other: "{count} archivos no se pudieron leer",
     },
     errorsWhy: "No están en ningún grupo; a los demás no les afecta.",
+    order: "Orden de los grupos",
+    orders: {
+      size: "Por tamaño",
+      name: "Por nombre",
+      date: "Por fecha",
+      certainty: "Por certeza",
+    },
   },
   kept: {
     yours: "Tus colecciones",
@@ -319,6 +326,14 @@ export default {
     setCover: "Usar como portada",
     isCover: "Es la portada del grupo.",
     zipWhy: "Una carpeta por grupo, con los archivos originales",
+    looking: "Revisando las imágenes …",
+    noted: {
+      describe: "Descripción de «{title}»",
+      distinct: "Imágenes marcadas como distintas",
+      keep: "Elección de las copias que se conservan",
+      label: "Revisión de la carpeta de una imagen",
+      fits: "Una imagen inusual se queda en «{title}»",
+    },
   },
   cluster: {
     untitled: "Grupo sin nombre",
@@ -438,6 +453,7 @@ export default {
     keyZoom: "Acercar, alejar, foto entera",
     keyDetails: "Detalles de la foto",
     keyHelp: "Mostrar esta lista",
+    download: "Descargar",
   },
   copies: {
     title: "Duplicados",
@@ -518,7 +534,6 @@ export default {
     moreLike: "Más como {name}",
     moreLikeThis: "Más como esta",
     select: "Seleccionar {name}",
-    download: "Descargar",
     any: "todo",
     tag: "Muestra",
     camera: "Cámara",
@@ -537,6 +552,8 @@ export default {
     eastWest: "EO",
     takenAt: { one: "{place}: {count} imagen", other: "{place}: {count} imágenes" },
     nearThis: "Tomadas cerca de aquí",
+    min_size: "{size} o más",
+    max_size: "hasta {size}",
   },
   map: {
     title: "Mapa",

@@ -251,6 +251,13 @@ export default {
       other: "{count} arquivos não puderam ser lidos",
     },
     errorsWhy: "Eles não estão em nenhum grupo; os demais não são afetados.",
+    order: "Ordem dos grupos",
+    orders: {
+      size: "Por tamanho",
+      name: "Por nome",
+      date: "Por data",
+      certainty: "Por certeza",
+    },
   },
   kept: {
     yours: "Suas coleções",
@@ -319,6 +326,14 @@ export default {
     setCover: "Usar como capa",
     isCover: "É a capa do grupo.",
     zipWhy: "Uma pasta por grupo, com os arquivos originais",
+    looking: "Examinando as imagens …",
+    noted: {
+      describe: "Descrição de “{title}”",
+      distinct: "Imagens marcadas como diferentes",
+      keep: "Escolha das cópias a manter",
+      label: "Verificação da pasta de uma imagem",
+      fits: "Uma imagem incomum fica em “{title}”",
+    },
   },
   cluster: {
     untitled: "Grupo sem nome",
@@ -438,6 +453,7 @@ export default {
     keyZoom: "Ampliar, reduzir, foto inteira",
     keyDetails: "Detalhes da foto",
     keyHelp: "Mostrar esta lista",
+    download: "Baixar",
   },
   copies: {
     title: "Duplicados",
@@ -518,7 +534,6 @@ export default {
     moreLike: "Mais como {name}",
     moreLikeThis: "Mais como esta",
     select: "Selecionar {name}",
-    download: "Baixar",
     any: "tudo",
     tag: "Mostra",
     camera: "Câmera",
@@ -537,6 +552,8 @@ export default {
     eastWest: "LO",
     takenAt: { one: "{place}: {count} imagem", other: "{place}: {count} imagens" },
     nearThis: "Tiradas perto daqui",
+    min_size: "{size} ou mais",
+    max_size: "até {size}",
   },
   map: {
     title: "Mapa",

@@ -19,7 +19,8 @@ import { ApiError, problem } from "./client.js";
  *   due: boolean, groups: number}} Grouping
  * @typedef {Summary & {groupings: Grouping[], revision: Revision}} Collection
  * @typedef {{id: number, name: string|null, named_by_user: boolean, description: string|null,
- *   images: number, cover: number, hidden: boolean, pinned: boolean, members: number[]}} Group
+ *   images: number, cover: number, hidden: boolean, pinned: boolean, score: number|null,
+ *   last_taken_at: string|null, members: number[]}} Group
  * @typedef {{latitude: number, longitude: number}} Place in degrees
  * @typedef {{id: number, name: string, size: number, format: string|null, width: number,
  *   height: number, taken_at: string|null, camera: string|null, place: Place|null, tags: string[],
@@ -399,7 +400,7 @@ export const outliers = (id, which, how) => ask(withQuery(pathOf(id, "outliers")
 
 /**
  * @type {(id: string, how?: How) =>
- *   Promise<{sets: {images: number[], best: number, because: string[]}[], revision: Revision}>}
+ *   Promise<{sets: {images: number[], best: number, because: string[], kept: number[]}[], revision: Revision}>}
  */
 export const duplicates = (id, how) => ask(pathOf(id, "duplicates"), how);
 

@@ -45,6 +45,8 @@ export class KeptCollection extends EventTarget {
   levels = GRANULARITIES;
   chosenLevelIndex = GRANULARITIES.indexOf(0);
   showsHidden = false;
+  /** @type {{kind: string|null, keys: string[]}} what one view hands on to the next */
+  selected = { kind: null, keys: [] };
   /** @type {api.Job|null} the work that goes on, or went on last */
   job = null;
   /** @type {State} */
@@ -61,6 +63,7 @@ export class KeptCollection extends EventTarget {
   #level = null;
   #timer = 0;
   #isGone = false;
+  #isBehind = false;
   /** @type {Set<string|null>} keys of groups whose images are asked for */
   #learning = new Set();
 
@@ -134,6 +137,12 @@ export class KeptCollection extends EventTarget {
     return this.#state.loose;
   }
 
+  /** Those that are selected, themselves or by their group. @returns {string[]} */
+  get selectedImages() {
+    const { kind, keys } = this.selected;
+    return kind === "group" ? keys.flatMap((key) => this.cluster(key)?.ids ?? []) : keys;
+  }
+
   /** How many images the wall shows. */
   get size() {
     return this.clusters.reduce((sum, { ids }) => sum + ids.length, this.unclustered.length);
@@ -163,6 +172,11 @@ export class KeptCollection extends EventTarget {
   /** @param {string} id */
   clusterOf(id) {
     return this.#places.get(id) ?? null;
+  }
+
+  /** When the newest photo of a group was taken; "" if none says. @param {KeptGroup} group */
+  dateOf({ date }) {
+    return date;
   }
 
   /** What is known of an image; null if there is none. @param {string} id */
@@ -394,6 +408,18 @@ export class KeptCollection extends EventTarget {
     return this.job !== null && !api.isOver(this.job);
   }
 
+  /** Read what a view of this page has decided; once for all that it decides meanwhile. */
+  catchUp() {
+    if (!this.#isBehind) {
+      this.#isBehind = true;
+      this.#inTurn(async () => {
+        this.#isBehind = false;
+        await this.#read();
+        this.dispatchEvent(new CollectionEvent("grown"));
+      }).catch(() => {}); // `check` looks again soon
+    }
+  }
+
   /** Look whether another window or program has changed something, or has work going on. */
   async check() {
     const work = await this.#inTurn(async () => {
@@ -454,7 +480,7 @@ export class KeptCollection extends EventTarget {
     }
     nearest.set(id, null); // asked for once
     const { images: [image] } = await api.outliers(this.id, { images: id }).catch(() => ({ images: [] }));
-    nearest.set(id, image?.nearest ? String(image.nearest) : null);
+    nearest.set(id, typeof image?.nearest === "number" ? String(image.nearest) : null);
     return nearest === this.#nearest && nearest.get(id) !== null;
   }
 

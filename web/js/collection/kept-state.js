@@ -6,20 +6,22 @@ import { makeGroup } from "./group.js";
 /**
  * @typedef {import("../api/collections.js").Group} ServerGroup
  * @typedef {import("../api/collections.js").MadeDecision} MadeDecision
- * @typedef {ReturnType<typeof makeGroup> & {hidden: boolean, pinned: boolean}} KeptGroup
+ * @typedef {ReturnType<typeof makeGroup> & {hidden: boolean, pinned: boolean, date: string}} KeptGroup
  * @typedef {{kind: string, count: number, title: string, key: string|null, target?: string}} Action
  */
 
 /** @type {(group: ServerGroup) => KeptGroup} */
-export function readGroup({ id, name, named_by_user: renamed, cover, members, hidden, pinned }) {
+export function readGroup({ id, name, named_by_user: renamed, cover, members, hidden, pinned, score,
+  last_taken_at: date }) {
   const group = makeGroup({
     key: String(id),
     ids: members.map(String),
     name: renamed ? name ?? "" : "",
     description: renamed ? "" : name ?? "",
+    score,
     representatives: [String(cover)],
   });
-  return Object.freeze({ ...group, hidden, pinned });
+  return Object.freeze({ ...group, hidden, pinned, date: date ?? "" });
 }
 
 /** The places of all images: the key of their group, or null. */

@@ -18,6 +18,8 @@ const BYTE_ORDER_MARK = "\uFEFF"; // without it, Excel shows accents as other le
 /**
  * @typedef {object} ExportOptions
  * @property {(state: {done: number, total: number}) => void} [onProgress] bytes or images
+ * @property {string[]} [only] the images of an archive, if not all
+ * @property {string} [title] what the file is called
  * @property {AbortSignal} [signal]
  * @property {(id: string, error: Error) => void} [onUnreadable] an image whose file cannot be read
  *   any more; it is left out
@@ -70,6 +72,15 @@ function foldersOf({ clusters, unclustered }, count) {
   return [...folders, { name: UNCLUSTERED, ids: unclustered }];
 }
 
+/** The folders and the table with some images alone; those of hidden groups are in the last folder. */
+function narrowed(collection, folders, result, only) {
+  const left = new Set(only);
+  const names = new Set(only.map((id) => collection.image(id)?.id));
+  const some = folders.map(({ name, ids }) => ({ name, ids: ids.filter((id) => left.delete(id)) }));
+  some.at(-1).ids = some.at(-1).ids.concat([...left]);
+  return [some, { ...result, images: result.images.filter(({ id }) => names.has(id)), errors: [] }];
+}
+
 /** An image and what belongs to it. */
 const filesOf = ({ id, file, path, companions = [] }) => [{ file, path: path ?? id }, ...companions];
 
@@ -95,9 +106,10 @@ function* archiveFiles(table, folders, images, onRenamed) {
 
 /** @returns {AsyncGenerator<Uint8Array|Blob>} the archive in parts, files as they were chosen */
 export async function* exportZipParts(collection, images, options = {}) {
-  const { onProgress, signal, onUnreadable, onRenamed } = options;
-  const result = collection.toDocument(); // as it is now: the reader may go on editing
-  const folders = foldersOf(collection, result.clusters.length);
+  const { onProgress, signal, onUnreadable, onRenamed, only } = options;
+  const whole = collection.toDocument(); // as it is now: the reader may go on editing
+  const all = foldersOf(collection, whole.clusters.length);
+  const [folders, result] = only ? narrowed(collection, all, whole, only) : [all, whole];
   const ids = folders.flatMap((folder) => folder.ids);
   await pause();
   const table = { name: CSV_NAME, blob: tableOf(result), date: new Date() };
@@ -141,11 +153,11 @@ const KINDS = {
 };
 
 /** Such as "Groups 2026-03-14.zip". */
-function suggestedName(kind) {
+function suggestedName(kind, title) {
   const now = new Date();
   const day = [now.getFullYear(), now.getMonth() + 1, now.getDate()]
     .map((number) => String(number).padStart(2, "0")).join("-");
-  return fileName(`${t("export.fileName", { day })}.${KINDS[kind].extension}`);
+  return fileName(`${title ?? t("export.fileName", { day })}.${KINDS[kind].extension}`);
 }
 
 /**
@@ -157,11 +169,11 @@ function suggestedName(kind) {
  *   closed the dialog; leftOut are paths of images that could not be read any more, renamed such as
  *   "a:b.jpg → a_b.jpg"
  */
-export async function exportAs(kind, collection, images, { onProgress, signal } = {}) {
-  const name = suggestedName(kind);
+export async function exportAs(kind, collection, images, { onProgress, signal, only, title } = {}) {
+  const name = suggestedName(kind, title);
   const leftOut = [];
   const renamed = [];
-  const options = { onProgress, signal, onUnreadable: (id) => leftOut.push(images.get(id).path),
+  const options = { onProgress, signal, only, onUnreadable: (id) => leftOut.push(images.get(id).path),
     onRenamed: (path, given) => renamed.push(`${path} → ${given}`) };
   if (kind === "zip" && canSaveAs()) {
     const handle = await saveAs(name, { "application/zip": [".zip"] });

@@ -3,7 +3,8 @@
 
 /**
  * @typedef {import("../api/collections.js").Image} Image
- * @typedef {{images: number[], best: number, because: string[]}} CopySet as the server answers it
+ * @typedef {{images: number[], best: number, because: string[], kept: number[]}} CopySet as the server
+ *   answers it; `kept` is empty until somebody decides
  * @typedef {{image: number, instead: number, set: number}} Spare an image that can go, one that stays
  *   instead, and the place of their set in the list
  */
@@ -13,66 +14,13 @@ const SMALLER = 0.97; // of another's pixels
 const LIGHTER = 0.8; // of another's bytes
 const BLURRED = 0.6; // of a smaller one's sharpness: enlarged, not only saved again
 
-/** @type {(set: CopySet) => string} */
-const keyOf = ({ images }) => [...images].sort((a, b) => a - b).join();
+/** @type {(set: CopySet) => boolean} */
+export const isDecided = ({ kept }) => kept.length > 0;
 
-/** The sets without some images; one image alone has no copies. @type {(sets: CopySet[], gone: Set<number>) => CopySet[]} */
-export const withoutImages = (sets, gone) => sets.flatMap((set) => {
-  const images = set.images.filter((image) => !gone.has(image));
-  return images.length < 2 ? [] : [images.length === set.images.length ? set
-    : { ...set, images, best: gone.has(set.best) ? images[0] : set.best }];
-});
-
-/** Which images of which sets are kept. Sets that are no longer the same are undecided again. */
-export class CopyChoices {
-  /** @type {Map<string, number[]>} key of a set -> the images that stay */
-  #kept;
-
-  /** @param {Record<string, number[]>} [stored] what `toJSON` gave */
-  constructor(stored = {}) {
-    this.#kept = new Map(Object.entries(stored));
-  }
-
-  /** @param {CopySet} set */
-  isDecided(set) {
-    return this.#kept.has(keyOf(set));
-  }
-
-  /** The images to keep: those chosen, or the one that the server suggests. @param {CopySet} set */
-  keptOf(set) {
-    return this.#kept.get(keyOf(set)) ?? [set.best];
-  }
-
-  /** @param {CopySet} set @param {number[]} images one at least */
-  decide(set, images) {
-    this.#kept.set(keyOf(set), images);
-  }
-
-  /** @param {CopySet} set */
-  reopen(set) {
-    this.#kept.delete(keyOf(set));
-  }
-
-  /** Take the suggestion for all sets that are undecided, and return those. @param {CopySet[]} sets */
-  decideRest(sets) {
-    const open = sets.filter((set) => !this.isDecided(set));
-    open.forEach((set) => this.decide(set, [set.best]));
-    return open;
-  }
-
-  /** What need not be kept. @param {CopySet[]} sets @returns {Spare[]} */
-  spare(sets) {
-    return sets.flatMap((set, index) => {
-      const stay = this.isDecided(set) ? this.keptOf(set) : set.images;
-      return set.images.filter((image) => !stay.includes(image))
-        .map((image) => ({ image, instead: stay[0], set: index + 1 }));
-    });
-  }
-
-  toJSON() {
-    return Object.fromEntries(this.#kept);
-  }
-}
+/** What need not be kept. @type {(sets: CopySet[]) => Spare[]} */
+export const spareOf = (sets) => sets.flatMap((set, index) => (isDecided(set) ? set.images : [])
+  .filter((image) => !set.kept.includes(image))
+  .map((image) => ({ image, instead: set.kept[0], set: index + 1 })));
 
 /** @type {(image: Image) => number} */
 const pixels = ({ width, height }) => width * height;

@@ -7,14 +7,16 @@ import { isNear, placesOf, readPlace } from "./places.js";
  * @typedef {import("../api/collections.js").Image} Image
  * @typedef {import("../api/collections.js").Facet} Facet
  * @typedef {{tag?: string, colour?: string, camera?: string, near?: string, name?: string,
- *   taken_from?: string, taken_to?: string, group?: "none"}} Filters as GET .../images takes them
+ *   taken_from?: string, taken_to?: string, min_size?: string, max_size?: string, group?: "none"}} Filters
+ *   as GET .../images takes them
  */
 
 /** @type {(filters: Filters) => boolean} */
 export const isEmpty = (filters) => Object.values(filters).every((value) => !value);
 
 /** Whether an image is let through, by the rules of the server. @type {(image: Image, filters: Filters) => boolean} */
-export function passes(image, { tag, colour, camera, near, name, taken_from: from, taken_to: to, group }) {
+export function passes(image, { tag, colour, camera, near, name, taken_from: from, taken_to: to, group,
+  min_size: least, max_size: most }) {
   const date = image.taken_at ?? "";
   return (!tag || image.tags.includes(tag))
     && (!colour || image.colours.includes(colour))
@@ -23,6 +25,8 @@ export function passes(image, { tag, colour, camera, near, name, taken_from: fro
     && (!name || image.name.toLowerCase().includes(name.toLowerCase()))
     && (!from || date >= from)
     && (!to || (date !== "" && date.slice(0, to.length) <= to))
+    && (!least || image.size >= Number(least))
+    && (!most || image.size <= Number(most))
     && (group !== "none" || image.group === null);
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the page keeps in this browser about a collection: choices that the server has no place for.
+// What the page keeps in this browser about a collection: how the reader looked at it.
 
 /** @type {(what: string, collection: string) => string} */
 const nameOf = (what, collection) => `${what}:${collection}`;

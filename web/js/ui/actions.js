@@ -1,6 +1,8 @@
 // What the reader can do with the result, whichever button, key or gesture asks for it.
 
+import { inOrder } from "../collection/order.js";
 import { t } from "../i18n.js";
+import { kept } from "../insight/kept.js";
 import { button, element } from "./element.js";
 import { icon } from "./icons.js";
 import { say } from "./live.js";
@@ -24,6 +26,17 @@ export class Actions {
     Object.assign(this, { collection, images, signal, 
       route: new Route(signal, collection.address) });
     collection.addEventListener("change", () => this.#forget(), { signal });
+    this.order = kept("order", collection.id ?? "", "size");
+    if (collection.selected) {
+      const { kind, keys } = collection.selected;
+      this.selection.set(keys.length ? kind : null, keys);
+      collection.selected = this.selection;
+    }
+  }
+
+  /** The groups as the wall has them. */
+  get groups() {
+    return inOrder(this.collection.clusters, this.order, (group) => this.collection.dateOf(group));
   }
 
   /** The name of a group, of the wall's other places, or of a group that has none. */

@@ -72,7 +72,7 @@ export class ClusterView extends HTMLElement {
     this.#title.textContent = this.#actions.titleOf(key);
     this.#facts.replaceChildren(group ? this.#describe(group)
       : `${plural("wall.images", ids.length)}. ${t(`${WORDS[key]}Why`)}`);
-    const [before, after] = neighbours(collection.clusters, key);
+    const [before, after] = neighbours(this.#actions.groups, key);
     this.#steps.replaceChildren(...(group ? [
       this.#step("left", before, "cluster.previous"), this.#step("right", after, "cluster.next"),
     ] : []));
@@ -112,6 +112,9 @@ export class ClusterView extends HTMLElement {
       collection.clusters.length > 1 && button("button small", [icon("merge", 16),
         t("edit.mergeWith")], () => this.#actions.askMerge([group.key])),
       ...this.#actions.marksFor([group.key], "button small"),
+      collection.address && element("a", { className: "button small",
+        href: `#${collection.address}/search?like=${group.representatives}` },
+      icon("alike", 16), t("find.moreLikeThis")),
       selectAll,
     ].filter(Boolean);
   }

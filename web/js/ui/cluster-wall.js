@@ -62,6 +62,7 @@ export class ClusterWall extends HTMLElement {
   #actions;
   #grid = new VirtualGrid();
   #places;
+  #touched = new Set(); // keys of the groups that have selected images
 
   /** @param {import("./actions.js").Actions} actions */
   constructor(actions) {
@@ -77,7 +78,13 @@ export class ClusterWall extends HTMLElement {
       order: () => this.#grid.items.map(({ key }) => key) });
     dragFrom(this.#grid, { kind: "group", selection });
     this.#acceptDrops();
-    selection.addEventListener("change", () => this.#grid.markAll());
+    selection.addEventListener("change", () => this.#mark());
+  }
+
+  #mark() {
+    const { collection, selection: { kind, keys } } = this.#actions;
+    this.#touched = new Set(kind === "image" ? keys.map((id) => collection.clusterOf(id)) : []);
+    this.#grid.markAll();
   }
 
   connectedCallback() {
@@ -110,6 +117,7 @@ export class ClusterWall extends HTMLElement {
       mark: (card, { key }) => {
         const selected = selection.kind === "group" && selection.has(key);
         card.classList.toggle("selected", selected);
+        card.classList.toggle("has-selected", this.#touched.has(key));
         card.querySelector(".tick").setAttribute("aria-checked", selected);
       },
     });
@@ -139,8 +147,8 @@ export class ClusterWall extends HTMLElement {
       grid.classList.add("gliding");
       setTimeout(() => grid.classList.remove("gliding"), GLIDE_MS);
     }
-    grid.items = this.#actions.collection.clusters;
-    grid.markAll();
+    grid.items = this.#actions.groups;
+    this.#mark();
     for (const place of this.#places) {
       place.draw();
     }

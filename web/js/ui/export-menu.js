@@ -9,8 +9,15 @@ import { menuOf } from "./menu.js";
 
 const KINDS = ["zip", "gallery", "csv", "json"];
 
+function outcome({ name, leftOut, renamed }) {
+  return [t("edit.exported", { name }),
+    leftOut.length > 0 && plural("edit.leftOut", leftOut.length),
+    renamed.length > 0 && plural("edit.otherNames", renamed.length, { first: renamed[0] }),
+  ].filter(Boolean).join(" ");
+}
+
 /** The bar that says how far an export is, with a button to stop it. */
-class ExportProgress {
+export class ExportProgress {
   #text = element("span", { className: "dock-text" });
   #bar = element("progress", { max: 1, value: 0 });
   #cancel = button("button quiet small", t("edit.cancel"), () => this.#abort?.abort());
@@ -21,8 +28,20 @@ class ExportProgress {
   node = element("div", { className: "dock-bar export-bar", hidden: true }, this.#text, this.#bar,
     this.#cancel, this.#close);
 
-  get busy() {
-    return this.#abort !== null;
+  /** Make a file as `exportAs` does, unless one is being made. */
+  async run(kind, collection, images, which = {}) {
+    if (this.#abort) {
+      return;
+    }
+    const signal = this.start(t("edit.exporting"));
+    try {
+      const made = await exportAs(kind, collection, images, { ...which, signal,
+        onProgress: (progress) => this.update(progress) });
+      this.end(made ? outcome(made) : "");
+    } catch (error) {
+      const cancelled = error.name === "AbortError";
+      this.end(cancelled ? t("edit.exportCancelled") : t("edit.exportFailed", { why: error.message }));
+    }
   }
 
   /** @returns {AbortSignal} */
@@ -99,29 +118,16 @@ export class ExportMenu extends HTMLElement {
     ], () => this.#export(kind), { role: "menuitem", tabIndex: -1 }));
   }
 
-  async #export(kind) {
+  #export(kind) {
     this.#menu.hidePopover();
-    if (this.#progress.busy) {
-      return;
-    }
-    const { collection, images } = this.#actions;
-    const signal = this.#progress.start(t("edit.exporting"));
-    try {
-      const made = await exportAs(kind, collection, images, { signal,
-        onProgress: (progress) => this.#progress.update(progress) });
-      this.#progress.end(made ? this.#outcome(made) : "");
-    } catch (error) {
-      const cancelled = error.name === "AbortError";
-      this.#progress.end(cancelled ? t("edit.exportCancelled")
-        : t("edit.exportFailed", { why: error.message }));
-    }
+    this.#progress.run(kind, this.#actions.collection, this.#actions.images);
   }
 
-  #outcome({ name, leftOut, renamed }) {
-    return [t("edit.exported", { name }),
-      leftOut.length > 0 && plural("edit.leftOut", leftOut.length),
-      renamed.length > 0 && plural("edit.otherNames", renamed.length, { first: renamed[0] }),
-    ].filter(Boolean).join(" ");
+  /** The files of what is selected, as an archive. */
+  exportSelection() {
+    const { collection, images, selection: { kind, keys } } = this.#actions;
+    const only = kind === "group" ? keys.flatMap((key) => collection.cluster(key).ids) : keys;
+    this.#progress.run("zip", collection, images, { only });
   }
 }
 

@@ -90,7 +90,8 @@ export class PickBar extends HTMLElement {
     this.content = () => [this.#text, element("span", { className: "dock-tools" },
       tool("move", "edit.moveTo", () => move(view, selection)),
       tool("add", "edit.newGroup", take((images) => gather(view, images, "new"))),
-      tool("alone", "edit.putAlone", take((images) => gather(view, images, ALONE)))),
+      tool("alone", "edit.putAlone", take((images) => gather(view, images, ALONE))),
+      tool("download", "edit.download", () => view.exportImages(selection.keys))),
     button("icon-button", icon("close", 18), () => selection.clear(),
       { "aria-label": t("edit.clearSelection"), title: t("edit.clearSelection") })];
     this.#selection = selection;

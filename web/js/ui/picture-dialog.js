@@ -24,6 +24,6 @@ export function showPicture(view, image, actions = []) {
         act();
       })),
       element("a", { className: "button small", href: view.client.originalUrl(view.collection.id, id),
-        download: name.split("/").at(-1) }, icon("download", 18), t("find.download"))),
+        download: name.split("/").at(-1) }, icon("download", 18), t("edit.download"))),
   ], { className: "picture-sheet" });
 }

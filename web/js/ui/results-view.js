@@ -1,6 +1,8 @@
 // <ic-results>: the result as a whole, and its keys.
 
+import { ORDERS } from "../collection/order.js";
 import { formatDuration, plural, t } from "../i18n.js";
+import { keep } from "../insight/kept.js";
 import { reasonOf } from "../reason.js";
 import { Actions } from "./actions.js";
 import { ClusterView } from "./cluster-view.js";
@@ -28,6 +30,7 @@ export class Results extends HTMLElement {
   #title;
   #reason;
   #jumps;
+  #wallBar;
   #head;
   #back;
   #undo;
@@ -88,6 +91,7 @@ export class Results extends HTMLElement {
     const { collection } = actions;
     this.#title = element("h2", { tabIndex: -1 });
     this.#jumps = element("div", { className: "jumps" });
+    this.#wallBar = element("div", { className: "wall-bar" }, this.#jumps, this.#makeOrder());
     this.#reason = element("p", { className: "reason", "data-first": reasonOf(collection).text });
     const unused = (collection.answer.warnings ?? []).map(({ option, message }) =>
       element("p", { className: "hint", title: message },
@@ -101,8 +105,8 @@ export class Results extends HTMLElement {
     this.#lightBox = new LightBox(actions);
     const exports = new ExportMenu(actions);
     const dock = element("div", { className: "dock" }, exports.progressBar, new UndoBar(actions),
-      new SelectionBar(actions, (key) => this.#rename(key)));
-    this.replaceChildren(this.#head, this.#makeToolbar(exports), this.#jumps, this.#wall, this.#group,
+      new SelectionBar(actions, (key) => this.#rename(key), () => exports.exportSelection()));
+    this.replaceChildren(this.#head, this.#makeToolbar(exports), this.#wallBar, this.#wall, this.#group,
       dock, new DropTray(actions), this.#lightBox.node);
     this.#place = { group: null, image: null };
     this.#draw();
@@ -124,6 +128,18 @@ export class Results extends HTMLElement {
         this.#actions.collection.suggested && button("button restart",
           [icon("refresh", 18), element("span", {}, t("wall.newProcess"))],
           () => this.dispatchEvent(new Event("restart")))));
+  }
+
+  #makeOrder() {
+    const actions = this.#actions;
+    const onchange = ({ target }) => {
+      actions.order = target.value;
+      keep("order", actions.collection.id ?? "", actions.order);
+      this.#wall.draw({ glide: true });
+    };
+    return element("select", { className: "select", "aria-label": t("wall.order"), onchange },
+      ...ORDERS.map((value) =>
+        element("option", { value, selected: value === actions.order }, t(`wall.orders.${value}`))));
   }
 
   // ---- What is shown ----
@@ -221,7 +237,10 @@ export class Results extends HTMLElement {
     }
     this.#place = now;
     if (now.group !== before.group) {
-      selection.clear();
+      if (before.group !== null || !selection.keys.some((id) =>
+        selection.kind === "image" && collection.clusterOf(id) === now.group)) {
+        selection.clear(); // unless the group is opened to see what is selected in it
+      }
       this.#enter(before.group, now.group);
     }
     if (now.image !== null) {
@@ -241,7 +260,7 @@ export class Results extends HTMLElement {
     }
     const inGroup = to !== null;
     this.classList.toggle("in-group", inGroup);
-    this.#jumps.hidden = this.#head.hidden = inGroup;
+    this.#wallBar.hidden = this.#head.hidden = inGroup;
     this.#slider.classList.toggle("away", inGroup);
     this.#back.hidden = !inGroup;
     this.#wall.hidden = inGroup;

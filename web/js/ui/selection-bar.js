@@ -8,17 +8,21 @@ import { ALONE } from "./route.js";
 export class SelectionBar extends HTMLElement {
   #actions;
   #rename;
+  #download;
   #text = element("span", { className: "dock-text" });
   #tools = element("span", { className: "dock-tools" });
 
   /**
    * @param {import("./actions.js").Actions} actions
    * @param {(key: string) => void} rename  begins to rename a group
+   * @param {() => void} download  saves the files of what is selected
    */
-  constructor(actions, rename) {
+  constructor(actions, rename, download) {
     super();
     this.#actions = actions;
     this.#rename = rename;
+    this.#download = button("button quiet small",
+      [icon("download", 18), element("span", {}, t("edit.download"))], download);
     this.className = "dock-bar";
     this.setAttribute("role", "region");
     this.setAttribute("aria-label", t("edit.selection"));
@@ -28,6 +32,7 @@ export class SelectionBar extends HTMLElement {
 
   connectedCallback() {
     if (!this.firstChild) {
+      this.#draw();
       this.append(this.#text, this.#tools, button("icon-button", icon("close", 18),
         () => this.#actions.selection.clear(),
         { "aria-label": t("edit.clearSelection"), title: t("edit.clearSelection") }));
@@ -47,7 +52,7 @@ export class SelectionBar extends HTMLElement {
     const shape = `${selection.kind} ${selection.size > 1} ${marked}`;
     if (this.#tools.dataset.shape !== shape) { // else a focused button would be lost
       this.#tools.dataset.shape = shape;
-      this.#tools.replaceChildren(...(images ? this.#forImages() : this.#forGroups()));
+      this.#tools.replaceChildren(...(images ? this.#forImages() : this.#forGroups()), this.#download);
     }
   }
 

@@ -18,6 +18,7 @@ import "../notice-list.js";
 import { renameInPlace } from "../rename-field.js";
 import { Results } from "../results-view.js";
 import { keptPlace } from "../route.js";
+import { SideBar } from "./side-bar.js";
 import { stageText } from "../stage-text.js";
 import { WorkBar } from "./work-bar.js";
 
@@ -49,6 +50,18 @@ function showGroups(collection) {
   return results;
 }
 
+/** Leads from any view to the search. @param {KeptCollection} collection */
+function searchField({ address }) {
+  return element("input", { className: "input kept-search", type: "search", enterKeyHint: "search",
+    placeholder: t("find.title"), "aria-label": t("find.title"),
+    onkeydown: (/** @type {any} */ { key, isComposing, target }) => {
+      if (key === "Enter" && !isComposing) {
+        location.hash = `${address}/search?${new URLSearchParams({ words: target.value.trim() })}`;
+        target.value = "";
+      }
+    } });
+}
+
 /** Sends "gone" when the collection was forgotten or is not there. */
 export class CollectionPage extends HTMLElement {
   /** @type {KeptCollection|null} */
@@ -62,6 +75,7 @@ export class CollectionPage extends HTMLElement {
   #tools = element("div", { className: "kept-tools" });
   #views = element("nav", { className: "kept-views" });
   #body = element("div", { className: "kept-body" });
+  #side = new SideBar();
   #work = new WorkBar();
   /** @type {any} its messages */
   #notices = element("ic-notices", { className: "notices" });
@@ -73,7 +87,7 @@ export class CollectionPage extends HTMLElement {
     const input = (/** @type {object} */ properties) =>
       element("input", { type: "file", multiple: true, hidden: true, ...properties });
     const back = element("a", { className: "icon-button", href: "#" }, icon("back"));
-    this.append(element("header", { className: "kept-head" }, back,
+    this.append(this.#side.node, element("header", { className: "kept-head" }, back,
       element("div", { className: "kept-names" }, this.#title, this.#facts, this.#work.node), this.#tools,
       input({ className: "files" }), input({ className: "folder", webkitdirectory: true }),
       element("span", { hidden: true }, button("choose-files", ""), button("choose-folder", ""))),
@@ -207,6 +221,7 @@ export class CollectionPage extends HTMLElement {
     if (!collection) {
       return;
     }
+    this.#side.update(collection.id);
     this.#title.textContent = collection.name;
     document.title = `${collection.name} – Image Cluster AI`;
     const more = /** @type {HTMLButtonElement} */ (button("icon-button", icon("more"), null,
@@ -214,8 +229,8 @@ export class CollectionPage extends HTMLElement {
     const add = collection.folder === null
       ? button("button", [icon("add", 18), element("span", {}, t("kept.add"))], () => this.#choose("files"))
       : button("button", [icon("refresh", 18), element("span", {}, t("kept.update"))], () => this.#update());
-    this.#tools.replaceChildren(add, more, menuOf(more, { id: "kept-menu", label: t("kept.more"),
-      items: () => this.#menuItems(collection) }));
+    this.#tools.replaceChildren(searchField(collection), add, more,
+      menuOf(more, { id: "kept-menu", label: t("kept.more"), items: () => this.#menuItems(collection) }));
     this.#drawViews();
     this.#drawWork();
   }

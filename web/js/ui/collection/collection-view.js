@@ -5,8 +5,10 @@ import * as api from "../../api/collections.js";
 import { capitalised } from "../../collection/group.js";
 import { t } from "../../i18n.js";
 import { button, element } from "../element.js";
+import { ExportProgress } from "../export-menu.js";
 import { icon } from "../icons.js";
 import { say } from "../live.js";
+import { Selection } from "../selection.js";
 
 /**
  * @typedef {import("../../api/collections.js").Image} Image
@@ -27,7 +29,12 @@ export const titleOf = (group) => (group?.named_by_user ? group.name : capitalis
 export const viewOf = (View) => (collection) => {
   const view = new View();
   const { id, revision, folder, count } = collection;
-  view.addEventListener("decided", () => collection.check().catch(() => {})); // it looks again soon
+  view.addEventListener("decided", () => collection.catchUp());
+  view.selection.set("image", collection.selectedImages);
+  view.selection.addEventListener("change", () => {
+    collection.selected = view.selection;
+  });
+  view.whole = collection;
   view.show(api, { id, revision, folder, images: count });
   return view;
 };
@@ -40,12 +47,20 @@ export class CollectionView extends HTMLElement {
   #life = new AbortController();
   /** @type {Map<number, Image>} */
   #known = new Map();
+  /** @type {Promise<unknown>} decisions, one after the other */
+  #queue = Promise.resolve();
+  #exporting = new ExportProgress();
+  selection = new Selection();
+  /** Stays at the bottom of the window. */
+  dock = element("div", { className: "dock" }, this.#exporting.node);
   #told = element("div", { className: "notice told", hidden: true });
 
   constructor() {
     super();
     /** @type {typeof import("../../api/collections.js")} */
     this.client = /** @type {any} */ (null); // until `show`
+    /** @type {import("../../collection/kept-collection.js").KeptCollection} with all its groups */
+    this.whole = /** @type {any} */ (null);
     /** @type {Shown} */
     this.collection = /** @type {any} */ (null);
   }
@@ -82,11 +97,15 @@ export class CollectionView extends HTMLElement {
   /** Ask for everything anew. */
   async reload() {
     this.ariaBusy = "true";
+    if (!this.firstChild) {
+      this.append(element("p", { className: "view-empty view-waits" }, t("kept.looking")));
+    }
     await this.attempt(async () => {
       await this.load();
       this.#told.hidden = true;
       this.draw();
     });
+    this.querySelector(".view-waits")?.remove();
     this.ariaBusy = "false";
   }
 
@@ -145,14 +164,21 @@ export class CollectionView extends HTMLElement {
 
   /** Put the view's content in place of what was there. @param {...(Node|false|null)} nodes */
   fill(...nodes) {
-    this.replaceChildren(this.#told, ...nodes.filter((node) => node instanceof Node));
+    this.replaceChildren(this.#told, ...nodes.filter((node) => node instanceof Node), this.dock);
   }
 
   /**
    * Send a decision. What it names are images, so it holds although others decided meanwhile.
    * @param {import("../../api/collections.js").Decision} decision
    */
-  async decide(decision) {
+  decide(decision) {
+    const answer = this.#queue.then(() => this.#send(decision));
+    this.#queue = answer.catch(() => {});
+    return answer;
+  }
+
+  /** @param {import("../../api/collections.js").Decision} decision */
+  async #send(decision) {
     const { id } = this.collection;
     const send = () => this.client.decide(id, this.collection.revision, decision);
     const answer = await send().catch(async (error) => {
@@ -164,6 +190,24 @@ export class CollectionView extends HTMLElement {
     });
     this.#hasChanged(answer);
     return answer;
+  }
+
+  /**
+   * What the last decision of a kind says of each image that one names.
+   * @template T
+   * @param {string} kind
+   * @param {(decision: import("../../api/collections.js").MadeDecision) => T} said
+   * @returns {Promise<Record<string, T>>}
+   */
+  async decidedOfImages(kind, said) {
+    const decisions = await this.client.decisions(this.collection.id, { signal: this.life });
+    return Object.fromEntries(decisions.filter((one) => one.kind === kind && !one.undone)
+      .flatMap((one) => one.images.map((image) => [image, said(one)])));
+  }
+
+  /** Save the files of some images as a ZIP archive. @param {string[]} only @param {string} [title] */
+  exportImages(only, title) {
+    return this.#exporting.run("zip", this.whole, this.whole.images, { only, title });
   }
 
   /** Take the last decisions back, and read everything anew. @param {number} [steps] */

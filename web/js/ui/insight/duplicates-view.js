@@ -3,8 +3,7 @@
 
 import { download } from "../../export/download.js";
 import { formatSize, language, plural, t } from "../../i18n.js";
-import { CopyChoices, compareCopies, withoutImages } from "../../insight/copies.js";
-import { keep, kept } from "../../insight/kept.js";
+import { compareCopies, isDecided, spareOf } from "../../insight/copies.js";
 import { pathOf, toLines, toTable } from "../../insight/lists.js";
 import { CollectionView, viewOf } from "../collection/collection-view.js";
 import { button, element } from "../element.js";
@@ -19,7 +18,6 @@ import { listenForKeys } from "../shortcuts.js";
  */
 
 const STEP = 1.5; // of the zoom buttons and keys
-const STORE = "copies";
 const SHOWN_BY_BROWSERS = new Set(["jpeg", "png", "webp", "gif", "avif", "bmp"]);
 
 /** @type {(words: string) => object} */
@@ -38,7 +36,8 @@ export class DuplicatesView extends CollectionView {
   #index = 0;
   /** @type {import("../../api/collections.js").Group|undefined} the hidden group that copies were put into */
   #away;
-  #choices = new CopyChoices();
+  /** @type {CopySet|null} the set in sight, while it waits for a decision: keys may come faster than sets */
+  #open = null;
   /** @type {Set<number>} images of the shown set that are to be kept */
   #stay = new Set();
   #summary = element("p", { className: "view-lead" });
@@ -72,12 +71,10 @@ export class DuplicatesView extends CollectionView {
     const { id } = this.collection;
     const how = { signal: this.life };
     const [{ sets }, { groups }] = await Promise.all([
-      this.client.duplicates(id, how), this.client.allGroups(id, how)]);
-    const hidden = groups.filter((group) => group.hidden);
-    this.#away = hidden.find(({ name }) => name === t("copies.awayName"));
-    this.#sets = withoutImages(sets, new Set(hidden.flatMap(({ members }) => members)));
-    this.#choices = new CopyChoices(kept(STORE, id, {}));
-    this.#index = Math.max(0, this.#sets.findIndex((set) => !this.#choices.isDecided(set)));
+      this.client.duplicates(id, how), this.client.allGroups(id, { ...how, members: 0 })]);
+    this.#away = groups.find(({ hidden, name }) => hidden && name === t("copies.awayName"));
+    this.#sets = sets;
+    this.#index = Math.max(0, this.#sets.findIndex((set) => !isDecided(set)));
   }
 
   draw() {
@@ -94,19 +91,20 @@ export class DuplicatesView extends CollectionView {
 
   #tools() {
     return element("div", { className: "view-tools" },
-      this.#sets.some((set) => !this.#choices.isDecided(set))
+      this.#sets.some((set) => !isDecided(set))
         && button("button quiet small", t("copies.acceptAll"), () => this.#acceptAll()),
       button("button small", [icon("hide", 18), t("copies.putAway")], () => this.#putAway()),
       button("button small", [icon("download", 18), t("copies.csv")], () => this.#export("csv")),
-      button("button small", [icon("download", 18), t("copies.text")], () => this.#export("txt")));
+      button("button small", [icon("download", 18), t("copies.text")], () => this.#export("txt")),
+      button("button small", [icon("download", 18), t("edit.zip")], () => this.#export("zip")));
   }
 
   /** How far one is, and what can go. */
   async #summarize() {
-    const spare = this.#choices.spare(this.#sets).map(({ image }) => image);
+    const spare = spareOf(this.#sets).map(({ image }) => image);
     const images = await this.attempt(() => this.imagesOf(spare)) ?? [];
     const size = formatSize(images.reduce((sum, image) => sum + image.size, 0));
-    const done = this.#sets.filter((set) => this.#choices.isDecided(set)).length;
+    const done = this.#sets.filter((set) => isDecided(set)).length;
     this.#summary.textContent = this.#sets.length === 0 ? "" : [
       plural("copies.decided", this.#sets.length, { done }),
       spare.length > 0 && plural("copies.spare", spare.length, { size }),
@@ -122,7 +120,8 @@ export class DuplicatesView extends CollectionView {
     if (!images || set !== this.#sets[this.#index]) {
       return; // gone on meanwhile
     }
-    this.#stay = new Set(this.#choices.keptOf(set));
+    this.#stay = new Set(isDecided(set) ? set.kept : [set.best]);
+    this.#open = set;
     const facts = compareCopies(images);
     const copies = images.map((image, i) => this.#copy(set, image, facts[i], i));
     const hadFocus = this.#panel.contains(document.activeElement);
@@ -144,7 +143,6 @@ export class DuplicatesView extends CollectionView {
 
   #setBar() {
     const count = this.#sets.length;
-    const isDecided = this.#choices.isDecided(this.#sets[this.#index]);
     this.#out = /** @type {HTMLButtonElement} */ (button("icon-button", icon("zoomOut"),
       () => this.#zoom.by(1 / STEP), named("lightbox.zoomOut")));
     return element("div", { className: "copies-bar" },
@@ -153,7 +151,8 @@ export class DuplicatesView extends CollectionView {
       element("h3", {}, t("copies.position", { index: this.#index + 1, count })),
       button("icon-button", icon("right"), () => this.#go(this.#index + 1),
         { ...named("copies.next"), disabled: this.#index === count - 1 }),
-      isDecided && element("span", { className: "badge" }, icon("check", 14), t("copies.done")),
+      isDecided(this.#sets[this.#index])
+        && element("span", { className: "badge" }, icon("check", 14), t("copies.done")),
       element("span", { className: "copies-zoom" }, this.#out,
         button("icon-button", icon("zoomIn"), () => this.#zoom.by(STEP), named("lightbox.zoomIn"))));
   }
@@ -213,10 +212,10 @@ export class DuplicatesView extends CollectionView {
   #goOn() {
     const count = this.#sets.length;
     const next = this.#sets.map((_, i) => (this.#index + 1 + i) % count)
-      .find((i) => !this.#choices.isDecided(this.#sets[i]));
+      .find((i) => !isDecided(this.#sets[i]));
     this.#summarize();
     if (next === undefined) {
-      this.#drawSet();
+      this.draw();
       this.tell(t("copies.allDecided"), { label: t("copies.putAway"), act: () => this.#putAway() });
     } else {
       this.#go(next);
@@ -241,44 +240,58 @@ export class DuplicatesView extends CollectionView {
     return true;
   }
 
-  #accept() {
-    const set = this.#sets[this.#index];
-    if (set && this.#stay.size === 0) {
-      this.tell(t("copies.keepOne"));
-    } else if (set) {
-      this.#choices.decide(set, set.images.filter((image) => this.#stay.has(image)));
-      keep(STORE, this.collection.id, this.#choices);
-      this.#goOn();
+  /**
+   * Decide about the set in sight.
+   * @param {(set: CopySet) => import("../../api/collections.js").Decision} decisionOf
+   * @param {(set: CopySet, images: number[]) => void} then when the server has it
+   */
+  async #decideOpen(decisionOf, then) {
+    const set = this.#open;
+    if (set && set === this.#sets[this.#index]) {
+      const decision = decisionOf(set);
+      this.#open = null;
+      await this.attempt(async () => {
+        await this.decide(decision);
+        then(set, decision.images ?? []);
+      });
+      this.#open ??= set;
     }
-    return Boolean(set);
+  }
+
+  #accept() {
+    if (this.#open && this.#stay.size === 0) {
+      return this.tell(t("copies.keepOne"));
+    }
+    return this.#decideOpen(() => ({ kind: "keep", images: [...this.#stay] }), (set, images) => {
+      set.kept = images;
+      this.#goOn();
+    });
   }
 
   #acceptAll() {
-    const taken = this.#choices.decideRest(this.#sets);
-    const store = () => {
-      keep(STORE, this.collection.id, this.#choices);
+    const open = this.#sets.filter((set) => !isDecided(set));
+    return this.attempt(async () => {
+      await this.decide({ kind: "keep", images: open.map(({ best }) => best) });
+      for (const set of open) {
+        set.kept = [set.best];
+      }
       this.draw();
-    };
-    store();
-    this.tell(plural("copies.acceptedAll", taken.length), { label: t("edit.undo"), act: () => {
-      taken.forEach((set) => this.#choices.reopen(set));
-      store();
-    } });
+      this.tell(plural("copies.acceptedAll", open.length), { label: t("edit.undo"), act: () => this.undo() });
+    });
   }
 
-  async #tellDistinct() {
-    const set = this.#sets[this.#index];
-    if (set && await this.attempt(() => this.decide({ kind: "distinct", images: set.images }))) {
+  #tellDistinct() {
+    return this.#decideOpen(({ images }) => ({ kind: "distinct", images }), (set) => {
       this.#sets = this.#sets.filter((one) => one !== set);
       this.#index = Math.min(this.#index, Math.max(0, this.#sets.length - 1));
       this.draw();
       this.tell(t("copies.notedDistinct"), { label: t("edit.undo"), act: () => this.undo() });
-    }
+    });
   }
 
   /** What need not be kept goes into a hidden group: out of sight, and out of what is exported. */
   async #putAway() {
-    const images = this.#choices.spare(this.#sets).map(({ image }) => image);
+    const images = spareOf(this.#sets).map(({ image }) => image);
     if (images.length === 0) {
       this.tell(t("copies.nothingSpare"));
       return;
@@ -300,11 +313,15 @@ export class DuplicatesView extends CollectionView {
     }
   }
 
-  /** What need not be kept, as a list: nothing is deleted here. @param {"csv"|"txt"} kind */
+  /** What need not be kept, to take along: nothing is deleted here. @param {"csv"|"txt"|"zip"} kind */
   async #export(kind) {
-    const spare = this.#choices.spare(this.#sets);
+    const spare = spareOf(this.#sets);
     if (spare.length === 0) {
       this.tell(t("copies.nothingSpare"));
+      return;
+    }
+    if (kind === "zip") {
+      await this.exportImages(spare.map(({ image }) => String(image)), t("copies.fileName"));
       return;
     }
     await this.attempt(async () => {

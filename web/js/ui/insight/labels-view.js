@@ -4,7 +4,6 @@
 
 import { download } from "../../export/download.js";
 import { plural, t } from "../../i18n.js";
-import { keep, kept } from "../../insight/kept.js";
 import { pathOf, toTable } from "../../insight/lists.js";
 import { CollectionView, viewOf } from "../collection/collection-view.js";
 import { button, element } from "../element.js";
@@ -20,7 +19,6 @@ import { VirtualGrid } from "../virtual-grid.js";
  * @typedef {{doubt: Doubt, image: Image}} Row
  */
 
-const STORE = "labels";
 const MOST = 2000; // doubtful images, the surest first
 const ROW_PX = 132;
 
@@ -32,7 +30,7 @@ export class LabelsView extends CollectionView {
   #found = null;
   /** @type {Row[]} */
   #rows = [];
-  /** @type {Record<string, Verdict>} by the number of the image */
+  /** @type {Record<string, string|null>} by the number of the image */
   #verdicts = {};
   #grid = new VirtualGrid();
   #progress = element("p", { className: "hint", role: "status" });
@@ -50,7 +48,7 @@ export class LabelsView extends CollectionView {
   async load() {
     const { id } = this.collection;
     this.#found = await this.client.labels(id, { limit: MOST }, { signal: this.life });
-    this.#verdicts = kept(STORE, id, {});
+    this.#verdicts = await this.decidedOfImages("label", ({ text }) => text);
     /** @type {Doubt[]} */
     const doubts = this.#found.doubts;
     const images = new Map((await this.imagesOf(doubts.map(({ image }) => image)))
@@ -120,14 +118,13 @@ export class LabelsView extends CollectionView {
 
   /** Judge, or take the same judgement back. @param {Row} row @param {Verdict} verdict @param {boolean} [goesOn] */
   #judge({ image }, verdict, goesOn = false) {
-    if (this.#verdicts[image.id] === verdict) {
-      delete this.#verdicts[image.id];
-    } else {
-      this.#verdicts[image.id] = verdict;
-    }
-    keep(STORE, this.collection.id, this.#verdicts);
-    this.#grid.refresh([String(image.id)]);
-    this.#count();
+    const text = this.#verdicts[image.id] === verdict ? null : verdict;
+    this.attempt(async () => {
+      await this.decide({ kind: "label", images: [image.id], ...(text && { text }) });
+      this.#verdicts[image.id] = text;
+      this.#grid.refresh([String(image.id)]);
+      this.#count();
+    });
     const next = this.#rows[this.#rows.findIndex((row) => row.image === image) + 1];
     if (goesOn && next) {
       this.#grid.focusItem(String(next.image.id));

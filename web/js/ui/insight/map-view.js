@@ -14,7 +14,6 @@ import { say } from "../live.js";
 import { listenForGestures } from "./map-gestures.js";
 import { MapPainter } from "./map-painter.js";
 import { showPicture } from "../picture-dialog.js";
-import { Selection } from "../selection.js";
 
 /**
  * @typedef {import("../../insight/map-points.js").Point} Point
@@ -42,8 +41,6 @@ export class MapView extends CollectionView {
   #canvas = /** @type {HTMLCanvasElement} */ (element("canvas", { className: "map", tabIndex: 0,
     role: "application" }));
   #painter = new MapPainter(this.#canvas);
-  #selection = new Selection();
-  #pickBar = new PickBar(this, this.#selection);
   /** @type {Map<number, ImageBitmap|null>} the ones used last at the end; null: not there yet */
   #pictures = new Map();
   /** @type {Set<number>} images whose pictures were asked for */
@@ -63,7 +60,8 @@ export class MapView extends CollectionView {
 
   constructor() {
     super();
-    this.#selection.addEventListener("change", () => this.#takeScene());
+    this.dock.append(new PickBar(this, this.selection));
+    this.selection.addEventListener("change", () => this.#takeScene());
     this.#canvas.addEventListener("keydown", (event) => this.#onKey(event));
     this.#canvas.addEventListener("focus", () => this.#paint());
     this.#canvas.addEventListener("blur", () => this.#paint());
@@ -122,8 +120,7 @@ export class MapView extends CollectionView {
     this.fill(heading, element("div", { className: "view-head" },
       element("div", {}, element("p", { className: "view-lead" }, t("map.lead"))), this.#tools()),
       element("div", { className: "map-frame" }, this.#canvas, this.#peek),
-      element("p", { className: "hint keys-hint" }, t("map.keys")),
-      element("div", { className: "dock" }, this.#pickBar));
+      element("p", { className: "hint keys-hint" }, t("map.keys")));
     this.#takeScene();
   }
 
@@ -158,7 +155,7 @@ export class MapView extends CollectionView {
       return;
     }
     const style = getComputedStyle(document.documentElement);
-    const selected = new Set(this.#selection.keys);
+    const selected = new Set(this.selection.keys);
     /** @type {Set<number>} */
     const indices = new Set();
     if (selected.size > 0) {
@@ -298,8 +295,8 @@ export class MapView extends CollectionView {
         this.#points.group[i] === label.group), true);
     } else if (label) {
       this.#goTo(label.group);
-    } else if (point >= 0 && (adds || this.#draws || this.#selection.size > 0)) {
-      this.#selection.toggle("image", String(this.#points.images[point]));
+    } else if (point >= 0 && (adds || this.#draws || this.selection.size > 0)) {
+      this.selection.toggle("image", String(this.#points.images[point]));
     } else if (point >= 0) {
       this.#open(this.#points.images[point]);
     }
@@ -307,9 +304,9 @@ export class MapView extends CollectionView {
 
   /** @param {number[]} points @param {boolean} adds to what is selected */
   #pick(points, adds) {
-    this.#selection.set("image", [...(adds ? this.#selection.keys : []),
+    this.selection.set("image", [...(adds ? this.selection.keys : []),
       ...points.map((i) => String(this.#points.images[i]))]);
-    say(plural("edit.imagesSelected", this.#selection.size));
+    say(plural("edit.imagesSelected", this.selection.size));
   }
 
   /** @param {number} number */
@@ -353,8 +350,8 @@ export class MapView extends CollectionView {
       "+": () => this.#zoom(STEP), "=": () => this.#zoom(STEP), "-": () => this.#zoom(1 / STEP),
       0: () => this.#showAll(),
       Enter: withImage((image) => this.#open(image)),
-      " ": withImage((image) => this.#selection.toggle("image", String(image))),
-      Escape: () => this.#selection.clear(),
+      " ": withImage((image) => this.selection.toggle("image", String(image))),
+      Escape: () => this.selection.clear(),
     };
     const act = event.ctrlKey || event.metaKey || event.altKey ? null : keys[event.key];
     if (act) {

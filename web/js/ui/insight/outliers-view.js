@@ -2,7 +2,6 @@
 // <ic-outliers>: images that fit their groups least, each to be moved, put on its own or left.
 
 import { plural, t } from "../../i18n.js";
-import { keep, kept } from "../../insight/kept.js";
 import { CollectionView, titleOf, viewOf } from "../collection/collection-view.js";
 import { button, element } from "../element.js";
 import { showPicture } from "../picture-dialog.js";
@@ -14,7 +13,6 @@ import { VirtualGrid } from "../virtual-grid.js";
  * @typedef {import("../../api/collections.js").Image & {nearest: number|null}} Outlier
  */
 
-const STORE = "outliers";
 const MOST = 500;
 const LEAST_SCORE = 0.3; // below, an image is much like the others of its group
 const ROW_PX = 164;
@@ -24,8 +22,6 @@ export class OutliersView extends CollectionView {
   #images = [];
   /** @type {Map<number|null, Group>} */
   #groups = new Map();
-  /** @type {Record<string, number>} images that fit, each with the group that it was in then */
-  #fitting = {};
   #count = element("p", { className: "view-lead", role: "status" });
   #grid = new VirtualGrid();
 
@@ -48,8 +44,8 @@ export class OutliersView extends CollectionView {
       this.client.outliers(id, { limit: MOST, threshold: LEAST_SCORE }, how),
       this.client.allGroups(id, { ...how, members: 0 })]);
     this.#groups = new Map(groups.map((group) => [group.id, group]));
-    this.#fitting = kept(STORE, id, {});
-    this.#images = images.filter((image) => this.#fitting[image.id] !== image.group);
+    const fitting = await this.decidedOfImages("fits", ({ group }) => group);
+    this.#images = images.filter((image) => fitting[image.id] !== image.group);
   }
 
   draw() {
@@ -102,11 +98,10 @@ export class OutliersView extends CollectionView {
 
   /** It fits: do not ask again while it is in this group. @param {Outlier} image */
   #leave(image) {
-    const { id } = this.collection;
-    keep(STORE, id, { ...this.#fitting, [image.id]: image.group });
-    this.#fitting = kept(STORE, id, {});
-    this.#goOn(image);
-    return true;
+    return this.attempt(async () => {
+      await this.decide({ kind: "fits", images: [image.id], group: Number(image.group) });
+      this.#goOn(image);
+    });
   }
 
   /** Show the others, with the focus on the one that takes its place. @param {Outlier} image */

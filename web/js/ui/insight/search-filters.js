@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What narrows a search down, and what there is to choose from among the images found.
 
-import { plural, t } from "../../i18n.js";
+import { formatSize, plural, t } from "../../i18n.js";
 import { isEmpty } from "../../insight/filters.js";
 import { isNear, nameOfPlace, readPlace, writePlace } from "../../insight/places.js";
 import { element } from "../element.js";
@@ -14,6 +14,8 @@ import { element } from "../element.js";
 
 const WIDE = matchMedia("(min-width: 44rem)"); // room for filters above the images
 const MOST_PLACES = 12;
+/** @type {["min_size"|"max_size", number][]} */
+const SIZES = [["max_size", 1e5], ["max_size", 1e6], ["min_size", 1e6], ["min_size", 1e7]];
 
 export class SearchFilters {
   node = /** @type {HTMLDetailsElement} */ (element("details"));
@@ -61,7 +63,7 @@ export class SearchFilters {
     this.node.replaceChildren(element("summary", {}, t("find.filters")),
       element("div", { className: "filters" }, field("find.tag", this.#selects.tag),
         field("find.camera", this.#selects.camera), typed("name", "search"),
-        typed("taken_from", "date"), typed("taken_to", "date"),
+        typed("taken_from", "date"), typed("taken_to", "date"), field("lightbox.size", this.#sizes()),
         element("label", { className: "check" }, alone, t("find.alone"))),
       element("div", { className: "filters-seen" }, this.#colours, this.#places));
   }
@@ -84,6 +86,16 @@ export class SearchFilters {
   #select(name) {
     return /** @type {HTMLSelectElement} */ (element("select", { className: "select",
       onchange: (/** @type {any} */ { target }) => this.#change({ [name]: target.value }) }));
+  }
+
+  #sizes() {
+    const onchange = (/** @type {any} */ { target }) => {
+      const [name, bytes] = SIZES[target.selectedIndex - 1] ?? [];
+      this.#change({ min_size: undefined, max_size: undefined, ...(name && { [name]: String(bytes) }) });
+    };
+    return element("select", { className: "select", onchange }, element("option", {}, t("find.any")),
+      ...SIZES.map(([name, bytes]) => element("option", { selected: this.#values[name] === String(bytes) },
+        t(`find.${name}`, { size: formatSize(bytes) }))));
   }
 
   /** Also how many images have it. @param {"tag"|"camera"} name @param {Facet} facet */

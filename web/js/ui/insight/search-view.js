@@ -15,7 +15,7 @@ import { say } from "../live.js";
 import { chooseModel } from "../model-dialog.js";
 import { showPicture } from "../picture-dialog.js";
 import { SearchFilters } from "./search-filters.js";
-import { Selection, selectIn } from "../selection.js";
+import { selectIn } from "../selection.js";
 import { VirtualGrid } from "../virtual-grid.js";
 
 /**
@@ -23,7 +23,7 @@ import { VirtualGrid } from "../virtual-grid.js";
  * @typedef {import("../../api/collections.js").Facet} Facet
  * @typedef {{found: number, total: number, images: Image[], next: string|null,
  *   facets?: import("../../api/collections.js").Facets}} Page
- * @typedef {{name: string, image: number}|{name: string, file: File, picture: string}} Example an image
+ * @typedef {{name: string, images: number[]}|{name: string, file: File, picture: string}} Example images
  *   of the collection, or a file and the address of its picture
  */
 
@@ -45,23 +45,22 @@ export class SearchView extends CollectionView {
   #canGetWords = false; // it can take up a model that does
   /** @type {Facet} of all images */
   #tags = [];
-  #selection = new Selection();
   #count = element("p", { className: "found", role: "status" });
   #note = element("p", { className: "hint find-note" });
   #likeness = element("p", { className: "likeness", hidden: true });
   #more = element("div", { className: "more" });
   #grid = new VirtualGrid();
   #filters = new SearchFilters((image) => this.preview(image), () => this.#later());
-  #pickBar = new PickBar(this, this.#selection);
   #observer = new IntersectionObserver(([{ isIntersecting }]) => isIntersecting && this.#goOn(),
     { rootMargin: "800px" });
 
   constructor() {
     super();
+    this.dock.append(new PickBar(this, this.selection));
     const order = () => this.#grid.items.map(({ id }) => String(id));
-    selectIn(this.#grid, { kind: "image", selection: this.#selection, order,
+    selectIn(this.#grid, { kind: "image", selection: this.selection, order,
       open: (id) => this.#open(Number(id)) });
-    this.#selection.addEventListener("change", () => this.#grid.markAll());
+    this.selection.addEventListener("change", () => this.#grid.markAll());
   }
 
   connectedCallback() {
@@ -79,7 +78,7 @@ export class SearchView extends CollectionView {
   /** Find what is like an image of the collection. @param {number} image */
   async findLike(image) {
     const [{ name }] = await this.imagesOf([image]);
-    return this.#findLike({ name, image });
+    return this.#findLike({ name, images: [image] });
   }
 
   /**
@@ -117,12 +116,14 @@ export class SearchView extends CollectionView {
 
   /** The address has the search: a reload, a bookmark and links such as "More like this" find it. */
   async load() {
-    const { like, words = "", ...filters } = Object.fromEntries(
+    const { like: numbers = "", words = "", ...filters } = Object.fromEntries(
       new URLSearchParams(location.hash.split("?")[1]));
     this.#words = words;
     this.#filters.values = filters;
-    const [image] = like ? await this.imagesOf([Number(like)]) : [];
-    this.#setExample(image ? { name: image.name, image: image.id } : null);
+    const like = await this.imagesOf(numbers.split(",").map(Number).filter(Boolean));
+    const group = like.length > 1 ? this.whole.cluster(String(like[0].group)) : null;
+    this.#setExample(like.length === 0 ? null
+      : { name: group?.title || like[0].name, images: like.map(({ id }) => id) });
     if (words || !isEmpty(filters)) { // the tags of all images are needed to read words
       this.#tags = (await this.client.images(this.collection.id, { facets: true, limit: 1 },
         { signal: this.life })).facets?.tags ?? [];
@@ -131,7 +132,7 @@ export class SearchView extends CollectionView {
   }
 
   #keepAddress() {
-    const like = this.#example && "image" in this.#example ? this.#example.image : "";
+    const like = this.#example && "images" in this.#example ? this.#example.images.join() : "";
     const values = { like, words: this.#words, ...this.#filters.values };
     const query = new URLSearchParams(Object.entries(values).flatMap(([name, value]) =>
       (value ? [[name, String(value)]] : [])));
@@ -149,7 +150,7 @@ export class SearchView extends CollectionView {
       rowHeight: (/** @type {number} */ width) => width + CAPTION_PX,
       key: ({ id }) => String(id), render: (image) => this.#cell(image),
       mark: (cell, { id }) => {
-        const selected = this.#selection.has(String(id));
+        const selected = this.selection.has(String(id));
         cell.classList.toggle("selected", selected);
         cell.querySelector(".tick")?.setAttribute("aria-checked", String(selected));
       } });
@@ -166,8 +167,7 @@ export class SearchView extends CollectionView {
         button("icon-button", icon("camera"), () => file.click(),
           { "aria-label": t("find.byPicture"), title: t("find.byPicture") }), file),
       this.#likeness, this.#filters.node),
-      this.#note, this.#count, this.#grid, this.#more,
-      element("div", { className: "dock" }, this.#pickBar));
+      this.#note, this.#count, this.#grid, this.#more);
     this.#write();
   }
 
@@ -255,7 +255,7 @@ export class SearchView extends CollectionView {
     const { images } = example && "file" in example
       ? await this.client.searchByFile(id, example.file, how, { signal })
       : await this.client.search(id,
-        { ...(example ? { images: [example.image] } : { text: this.#words }), ...how }, { signal });
+        { ...(example ? { images: example.images } : { text: this.#words }), ...how }, { signal });
     const found = images.filter((image) => passes(image, filters)).slice(0, ALIKE);
     return { found: found.length, total: this.collection.images, images: found, next: null,
       facets: facetsOf(found) };
@@ -295,7 +295,7 @@ export class SearchView extends CollectionView {
     this.#likeness.hidden = !this.#example;
     if (this.#example) {
       const { name } = this.#example;
-      const picture = "image" in this.#example ? this.preview(this.#example.image)
+      const picture = "images" in this.#example ? this.preview(this.#example.images[0])
         : element("img", { alt: "", src: this.#example.picture });
       this.#likeness.replaceChildren(picture, element("span", {}, t("find.like", { name })),
         button("icon-button", icon("close", 18), () => {

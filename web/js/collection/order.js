@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// The orders in which the wall shows groups.
+
+import { language } from "../i18n.js";
+
+/** @typedef {import("./group.js").Group & {pinned?: boolean}} Group */
+
+export const ORDERS = ["size", "name", "date", "certainty"];
+
+/**
+ * Pinned groups stay first; those without a name, date or score come last, the larger ones first.
+ * @param {Group[]} groups the largest first
+ * @param {string} order one of ORDERS
+ * @param {(group: Group) => string} dateOf in ISO 8601, or ""
+ */
+export function inOrder(groups, order, dateOf) {
+  if (order === "size") {
+    return groups;
+  }
+  const { compare } = new Intl.Collator(language, { numeric: true });
+  const values = new Map(groups.map((group) =>
+    [group, (order === "date" ? Date.parse(dateOf(group)) : group.score) || -Number.MAX_VALUE]));
+  /** @type {(a: Group, b: Group) => number} */
+  const before = order === "name"
+    ? (a, b) => Number(!a.title) - Number(!b.title) || compare(a.title, b.title)
+    : (a, b) => Number(values.get(b)) - Number(values.get(a));
+  return [...groups].sort((a, b) => Number(!a.pinned) - Number(!b.pinned) || before(a, b));
+}
