@@ -191,6 +191,57 @@ test("merges: the server's words where it has some, the user's names always", ()
   assert.equal(collection.merge(["nobody", key]), null);
 });
 
+test("moves and merges hold at every level, and are as they were back at their own", () => {
+  const collection = fresh();
+  const [a, b, c, d] = collection.clusters;
+  collection.rename(collection.merge([a.key, d.key]), "Mine");
+  collection.move([b.ids[1]], c.key);
+  collection.move([b.ids[2]], "unclustered");
+  const own = collection.move([b.ids[3], c.ids[3]], "new");
+  const shown = () => sorted(collection.clusters.map(({ key, title, ids }) => `${key} ${title} ${ids}`));
+  const before = shown();
+  for (const level of collection.levels.keys()) {
+    collection.setLevel(level);
+    check(collection);
+    assert.equal(new Set([...a.ids, ...d.ids].map((id) => collection.clusterOf(id) ?? id)).size, 1);
+    assert.ok(collection.cluster(collection.clusterOf(b.ids[1])).ids.some((id) => c.ids.includes(id)));
+    assert.equal(collection.clusterOf(b.ids[2]), null);
+    assert.deepEqual(collection.cluster(own).ids, [b.ids[3], c.ids[3]]);
+    if (level > collection.chosenLevelIndex) {
+      assert.equal(collection.cluster(a.key).title, "Mine");
+    }
+  }
+  collection.setLevel(collection.chosenLevelIndex);
+  assert.deepEqual(shown(), before);
+});
+
+test("merged groups are called like the coarser group that they are most of", () => {
+  const collection = fresh({ n: 120, groups: 12, alone: 0 });
+  collection.setLevel(1);
+  const [coarse] = collection.clusters;
+  collection.undo();
+  const parts = collection.clusters.filter(({ cover }) => coarse.ids.includes(cover));
+  collection.move([parts[0].ids.at(-1)], "unclustered");
+  const key = collection.merge(parts.map((part) => part.key));
+  assert.equal(collection.cluster(key).description, coarse.description);
+});
+
+test("a journal makes the same groups again, with their way back", () => {
+  const collection = fresh();
+  const [a, b, c] = collection.clusters;
+  collection.rename(collection.move(a.ids.slice(2), "new"), "Mine");
+  collection.setLevel(1);
+  collection.undo();
+  collection.merge([b.key, c.key]);
+  const again = new Collection(collection.answer);
+  again.replay(structuredClone(collection.journal.slice(0, 2)));
+  again.replay(structuredClone(collection.journal));
+  do {
+    assert.deepEqual(again.toDocument(), collection.toDocument());
+    again.undo();
+  } while (collection.undo());
+});
+
 test("the steps of one drag of the slider are one step", () => {
   const collection = fresh();
   collection.rename(keysOf(collection)[0], "mine");

@@ -34,6 +34,8 @@ export class Collection extends EventTarget {
   #first; // the state as the server gave it
   #made = 0; // groups made by the user
   #outliers = new WeakMap(); // by state
+  /** Every edit so far as `[method, ...arguments]`, for `replay`. */
+  journal = [];
 
   /**
    * @param {object} document the server's result document
@@ -127,7 +129,7 @@ export class Collection extends EventTarget {
     return this.#state !== this.#first;
   }
 
-  /** Whether images were moved or groups merged since the level was cut. */
+  /** Whether images were moved or groups merged. */
   get rearranged() {
     return this.#state.rearranged;
   }
@@ -140,6 +142,12 @@ export class Collection extends EventTarget {
   /** @returns {import("./group.js").Group|null} */
   cluster(key) {
     return this.clusters.find((group) => group.key === key) ?? null;
+  }
+
+  /** @returns {string} when the newest photo of a group was taken; "" if none says */
+  dateOf({ ids }) {
+    return ids.map((id) => this.answer.images[this.#answer.rows.get(id)].taken_at ?? "")
+      .reduce((last, date) => (date > last ? date : last));
   }
 
   /** @returns {string|null} the key of the group that an image is in */
@@ -189,20 +197,19 @@ export class Collection extends EventTarget {
   }
 
   /**
-   * Cut the hierarchy into levels[index] groups. Moves and merges are lost (until `undo`); a name
-   * stays with the images it was given to.
+   * Cut the hierarchy into levels[index] groups. Moves, merges and names stay.
    * @param {number} index
    * @param {{continued?: boolean}} [options] continued: goes on with the level step just made, as
    *   while a slider is dragged; one `undo` takes back all of it
    */
   setLevel(index, { continued = false } = {}) {
     const amend = continued && this.lastAction?.kind === "level";
-    this.#take(relevelled(this.#state, this.#cutter, index), amend);
+    this.#take(["setLevel", index, { continued }], relevelled(this.#state, this.#cutter, index), amend);
   }
 
   /** Name a group; "" brings its description back. */
   rename(key, name) {
-    this.#take(withName(this.#state, key, name));
+    this.#take(["rename", key, name], withName(this.#state, key, name));
   }
 
   /**
@@ -215,7 +222,7 @@ export class Collection extends EventTarget {
     const known = new Set([...ids].filter((id) => this.#answer.rows.has(id)));
     const step = moved(this.#state, known, target, `u${this.#made}`);
     this.#made += step && target === "new" ? 1 : 0;
-    return this.#take(step)?.key ?? null;
+    return this.#take(["move", [...known], target], step)?.key ?? null;
   }
 
   /**
@@ -224,7 +231,8 @@ export class Collection extends EventTarget {
    * @returns {string|null} the key of the group: that of the largest; null if nothing was done
    */
   merge(keys) {
-    return this.#take(merged(this.#state, this.#cutter, new Set(keys)))?.key ?? null;
+    const parts = new Set(keys);
+    return this.#take(["merge", [...parts]], merged(this.#state, this.#cutter, parts))?.key ?? null;
   }
 
   /** @returns {boolean} whether there was a step to take back */
@@ -237,17 +245,25 @@ export class Collection extends EventTarget {
     return this.#travel("redo");
   }
 
+  /** Make the edits of a journal of the same answer that were not made here yet. */
+  replay(journal) {
+    for (const [method, ...values] of journal.slice(this.journal.length)) {
+      this[method](...values);
+    }
+  }
+
   /** @returns {object} the result with the edits in it, in the form of the server's */
   toDocument() {
     return this.edited ? editedDocument(this.answer, this.#state) : this.answer;
   }
 
   /** @param {?import("./edits.js").Step} step null: nothing to do */
-  #take(step, amend = false) {
+  #take(entry, step, amend = false) {
     if (!step) {
       return null;
     }
     const before = this.#state;
+    this.journal.push(entry);
     this.#history[amend ? "amend" : "push"](step.state, step.action);
     this.dispatchEvent(new CollectionEvent(step.action.kind, touched(before, step.state)));
     return step.action;
@@ -257,6 +273,7 @@ export class Collection extends EventTarget {
     const before = this.#state;
     const moved = this.#history[direction]() !== null;
     if (moved) {
+      this.journal.push([direction]);
       this.dispatchEvent(new CollectionEvent(direction, touched(before, this.#state)));
     }
     return moved;

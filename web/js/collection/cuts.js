@@ -27,6 +27,7 @@ export class Cutter {
     this.#central = answer.document.clusters.flatMap(({ image_ids: ids }) => ids)
       .map((id) => answer.rows.get(id));
     answer.tree?.nodeOfCluster.forEach((node, c) => this.#clusterOfNode.set(node, c));
+    this.language = answer.document.language ?? "en";
     /** Numbers of clusters, ascending. */
     this.levels = answer.tree?.levels ?? [answer.document.clusters.length];
     /** Which of the levels the server's clusters are. */
@@ -45,6 +46,21 @@ export class Cutter {
   nodeOf(ids) {
     const { tree, rows } = this.#answer;
     return tree ? tree.hierarchy.nodeOf(ids.map((id) => rows.get(id))) : -1;
+  }
+
+  /**
+   * What the server calls the smallest group of any level that has all these groups, such as "dogs"
+   * for five breeds; "" if they are less than half of it, or if only the group of all images has them.
+   */
+  commonDescription(groups) {
+    const { tree, rows } = this.#answer;
+    const count = groups.reduce((sum, { ids }) => sum + ids.length, 0);
+    const size = (node) => tree.hierarchy.size(node);
+    const [smallest] = [...tree?.texts.keys() ?? []]
+      .filter((node) => size(node) < Math.min(rows.size, 2 * count + 1)
+        && groups.every(({ cover }) => tree.hierarchy.has(node, rows.get(cover))))
+      .sort((a, b) => size(a) - size(b));
+    return tree?.texts.get(smallest)?.description ?? "";
   }
 
   /** @returns {import("./group.js").Group} the group that a node of two or more rows is */

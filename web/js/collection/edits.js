@@ -1,16 +1,18 @@
 // What the user can do to a result. Each edit makes a new state of an old one and shares with it
 // all that stays the same.
 
+import { corrected, takenOut } from "./corrections.js";
 import { largestFirst } from "./cuts.js";
-import { changed, makeGroup, renamed, united, withMore, without } from "./group.js";
+import { changed, makeGroup, renamed, united, withMore } from "./group.js";
 
 /**
  * @typedef {object} State
  * @property {number} level index into the levels
  * @property {import("./group.js").Group[]} groups the largest first
  * @property {string[]} unclustered
- * @property {Map<number, string>} names that the user gave at this and other levels, by node
- * @property {boolean} rearranged images were moved or groups merged since the level was cut
+ * @property {Map<string, string>} names that the user gave at this and other levels, by key
+ * @property {import("./corrections.js").Correction[]} corrections moves and merges, in their order
+ * @property {boolean} rearranged there are some
  */
 
 /**
@@ -34,33 +36,29 @@ export function placeOf(state, id) {
   return places.get(state).get(id) ?? null;
 }
 
-/** @returns {State} a level before any edit; groups of `present` that are in it stay as they are */
-export function cutState(cutter, level, names = new Map(), present = []) {
-  const known = new Map(present.map((group) => [group.key, group]));
-  const { groups, unclustered } = cutter.cut(level);
-  const named = groups.map((group) => {
-    const same = known.get(group.key);
-    const name = names.get(group.node) ?? "";
-    return same && !same.edited ? same : name ? changed(group, { name }) : group;
-  });
-  return { level, groups: named, unclustered, names, rearranged: false };
+/** @returns {State} a level before any edit */
+export function cutState(cutter, level) {
+  return { level, ...cutter.cut(level), names: new Map(), corrections: [], rearranged: false };
 }
 
-/** Another level: moves and merges are gone, names stay with the images that they were given to. */
+const givenName = (group) => (group.renamed ? group.title : "");
+
+/** Another level, with the moves and merges made so far; a name comes back with its group. */
 export function relevelled(state, cutter, level) {
   if (level === state.level || !(level in cutter.levels)) {
     return null;
   }
-  const names = new Map(state.names);
-  for (const group of state.groups) {
-    const node = group.edited ? cutter.nodeOf(group.ids) : group.node;
-    names.delete(node);
-    if (node >= 0 && group.renamed) {
-      names.set(node, group.title);
-    }
-  }
+  const present = new Map(state.groups.map((group) => [group.key, group]));
+  const names = new Map([...state.names, ...state.groups.map((group) => [group.key, givenName(group)])]);
+  const { groups, unclustered } = state.corrections.reduce(corrected, cutter.cut(level));
+  const named = groups.map((group) => {
+    const same = present.get(group.key);
+    const name = names.get(group.key) ?? "";
+    return same && !same.edited && !group.edited ? same
+      : name === givenName(group) ? group : changed(group, { name });
+  });
   return {
-    state: cutState(cutter, level, names, state.groups),
+    state: { ...state, level, groups: largestFirst(named), unclustered, names },
     action: { kind: "level", count: cutter.levels[level] },
   };
 }
@@ -76,15 +74,6 @@ export function withName(state, key, name) {
   return {
     state: { ...state, groups },
     action: { kind: "rename", count: group.ids.length, title: named.title, key },
-  };
-}
-
-/** Take images out of where they are. */
-function takenOut(state, leaving) {
-  return {
-    groups: state.groups.map((group) =>
-      (group.ids.some((id) => leaving.has(id)) ? without(group, leaving) : group)).filter(Boolean),
-    unclustered: state.unclustered.filter((id) => !leaving.has(id)),
   };
 }
 
@@ -114,9 +103,11 @@ export function moved(state, ids, target, newKey) {
   } else {
     return null; // no such group
   }
-  const title = groups.find((group) => group.key === key)?.title ?? "";
+  const group = groups.find((one) => one.key === key) ?? null;
+  const title = group?.title ?? "";
   return {
-    state: { ...state, groups: largestFirst(groups), unclustered, rearranged: true },
+    state: { ...state, groups: largestFirst(groups), unclustered, rearranged: true,
+      corrections: [...state.corrections, { ids: list, group, isApart: target === "new" }] },
     action: { kind: "move", count: list.length, title, key, target },
   };
 }
@@ -130,15 +121,18 @@ export function merged(state, cutter, keys) {
   if (parts.length < 2) {
     return null;
   }
-  let whole = united(parts);
+  let whole = united(parts, cutter.language);
   const node = cutter.nodeOf(whole.ids);
   if (node >= 0) { // the server has words and a face for exactly these images
     const { description, ids, representatives } = cutter.group(node);
     whole = changed(whole, { ids, representatives, description: description || whole.description });
+  } else {
+    whole = changed(whole, { description: cutter.commonDescription(parts) || whole.description });
   }
   const others = state.groups.filter((group) => !keys.has(group.key));
   return {
-    state: { ...state, groups: largestFirst([whole, ...others]), rearranged: true },
+    state: { ...state, groups: largestFirst([whole, ...others]), rearranged: true,
+      corrections: [...state.corrections, { ids: whole.ids, group: whole, isApart: false }] },
     action: { kind: "merge", count: parts.length, title: whole.title, key: whole.key },
   };
 }

@@ -93,24 +93,25 @@ export function withMore(group, ids) {
   return changed(group, { ...OUTDATED, ids: [...group.ids, ...ids] });
 }
 
-/** "a", "a and b", "a, b and c", "a, b, c and more" */
-function joined(texts) {
+/** "a", "a and b", "a, b and c", "a, b, c …" */
+function joined(texts, language) {
   const distinct = [...new Set(texts.filter(Boolean))];
-  const shown = distinct.length > 3 ? [...distinct.slice(0, 3), "more"] : distinct;
-  return new Intl.ListFormat("en-GB", { type: "conjunction" }).format(shown);
+  return distinct.length > 3 ? `${distinct.slice(0, 3).join(", ")} …`
+    : new Intl.ListFormat(language === "en" ? "en-GB" : language).format(distinct);
 }
 
 /**
  * Several groups as one. It keeps the key of the first and every name that the user gave.
  * @param {Group[]} groups the largest first
+ * @param {string} language of their descriptions
  * @returns {Group}
  */
-export function united(groups) {
+export function united(groups, language) {
   return changed(groups[0], {
     ...OUTDATED,
     ids: groups.flatMap(({ ids }) => ids),
     representatives: groups.map(({ cover }) => cover),
-    description: joined(groups.map(({ description }) => description)),
+    description: joined(groups.map(({ description }) => description), language),
     name: cleanName([...new Set(groups.filter((group) => group.renamed)
       .map(({ title }) => title))].join(" + ")),
   });

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// The orders of the wall.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { inOrder } from "../../web/js/collection/order.js";
+
+test("pinned groups come first in every order, those that lack what it goes by last", () => {
+  const groups = [{ key: "p", title: "Zoo", score: 0.1, date: "", pinned: true },
+    { key: "a", title: "", score: null, date: "" },
+    { key: "b", title: "Éire 10", score: 0.5, date: "2024-05-01T10:00:00" },
+    { key: "c", title: "eire 9", score: 0.4, date: "1965-05-01T10:00:00" },
+    { key: "d", title: "Farm", score: 0.9, date: "2020-05-01T10:00:00" }];
+  for (const [order, keys] of Object.entries({ size: "pabcd", name: "pcbda", date: "pbdca", certainty: "pdbca" })) {
+    assert.equal(inOrder(groups, order, ({ date }) => date).map(({ key }) => key).join(""), keys, order);
+  }
+});
