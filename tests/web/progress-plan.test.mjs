@@ -48,3 +48,10 @@ test("nothing to do is no division by zero", () => {
   assert.equal(plan.share, 0);
   assert.equal(plan.secondsLeft(0), null);
 });
+
+test("a slow upload is not taken for a slow server", () => {
+  const plan = new ProgressPlan({ pending: 0, now: 0 });
+  plan.update({ stage: "sending", done: 0, total: 100 }, 0);
+  plan.update({ stage: "sending", done: 50, total: 100 }, 10_000);
+  assert.equal(plan.secondsLeft(10_000), 10);
+});

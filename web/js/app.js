@@ -1,10 +1,13 @@
 // The page: choose images, let the server work, show the groups.
 
 import { ApiError, cluster, info, session } from "./api/client.js";
+import { LastResult, photosOf } from "./collection/last-result.js";
 import { startLanguage, t } from "./i18n.js";
 import { ImageStore } from "./images/image-store.js";
-import { button, element } from "./ui/element.js";
-import { icon } from "./ui/icons.js";
+import { describePhotos } from "./images/metadata.js";
+import { offerSharing, takeShared } from "./images/shared.js";
+import { button } from "./ui/element.js";
+import { keepNote } from "./ui/keep-note.js";
 import { say } from "./ui/live.js";
 import { keptPlace } from "./ui/route.js";
 import "./ui/image-chooser.js";
@@ -17,6 +20,7 @@ const part = (selector) => document.querySelector(selector);
 const notices = part("ic-notices");
 const chooser = part("ic-chooser");
 const progress = part("ic-progress");
+const last = new LastResult();
 let results = null; // <ic-results>, once there was a result
 
 let images = new ImageStore();
@@ -99,6 +103,7 @@ async function signIn() {
 async function signOut() {
   const api = await import("./api/session.js");
   await api.signOut();
+  await last.forget();
   location.reload(); // nothing of theirs stays on the screen
 }
 
@@ -130,6 +135,7 @@ async function showCollections() {
     list ??= new CollectionList();
     chooser.after(list);
   }
+  list.hidden = chooser.hidden;
   canKeep = await list.update();
 }
 
@@ -146,21 +152,24 @@ async function showKept() {
   await kept.open();
 }
 
-/** A line below a one-off result that offers to keep it. */
-function keepNote() {
-  return canKeep ? [element("p", { className: "keep" }, t("kept.offer"), " ",
-    button("button small", [icon("keep", 16), t("kept.keepThis")], keepResult))] : [];
+function notes() {
+  const { collection } = shown;
+  return [keepNote({ copies: collection.answer.near_duplicates?.length ?? 0,
+    keep: canKeep ? keepResult : null, forget: last.holds(collection) ? forgetResult : null })];
 }
 
-async function keepResult() {
+async function keepResult(view) {
   const { askToKeep } = await import("./ui/collection/keep-dialog.js");
   const { collection, images: sent, options } = shown;
   const id = await askToKeep(collection, sent, options);
   if (id !== null) {
     sent.clear();
     shown = null; // the collection has it all
+    if (last.holds(collection)) {
+      last.forget();
+    }
     clearChoice();
-    history.pushState({ view: "kept" }, "", `${location.pathname}#/c/${id}`);
+    history.pushState({ view: "kept" }, "", `${location.pathname}#/c/${id}${view}`);
     await showKept();
     say(t("kept.done"));
   }
@@ -190,17 +199,59 @@ function restart() {
   chooser.focus();
 }
 
-function offerLastResult() {
-  if (shown) {
+// ---- The last result ----
+
+async function offerLastResult() {
+  const found = shown ? null : await last.find();
+  const forget = () => (found ? [{ label: t("kept.forget"), run: forgetResult }] : []);
+  if (shown || found?.photos) {
     notices.show("last", () => ({ tone: "info", text: t("choose.lastResult"),
-      actions: [{ label: t("choose.backToResult"), run: backToResult }] }));
+      actions: [{ label: t("choose.backToResult"), run: backToResult }, ...forget()] }));
+  } else if (found) {
+    notices.show("last", () => ({ tone: "info", text: t("last.needsPhotos"), actions: forget(),
+      list: () => found.files.map(({ path }) => path) }));
   }
 }
 
-function backToResult() {
-  history.pushState({ view: "results" }, "", location.pathname);
-  showResults();
-  say(t("app.restored"));
+/** Take up what the browser has kept, with its own photos or those chosen again. */
+async function restore(found) {
+  const photos = found && (found.photos ?? photosOf(found, [...images]));
+  if (!photos) {
+    return false;
+  }
+  const [[{ Collection }, { Results }]] = await Promise.all([loadResults(), showCollections()]);
+  const collection = new Collection(found.answer);
+  const store = new ImageStore();
+  store.add(photos);
+  store.takeThumbnails(found.answer);
+  collection.replay(found.journal);
+  results ??= new Results();
+  shown = { collection, images: store, how: { seconds: found.seconds, notes }, options: found.options };
+  last.follow(found.id, collection);
+  return true;
+}
+
+async function backToResult() {
+  if (shown || await restore(await last.find())) {
+    history.pushState({ view: "results" }, "", location.pathname);
+    showResults();
+    say(t("app.restored"));
+  }
+}
+
+/** Photos that the browser had no room for may have been chosen again. */
+async function resumeIfChosen() {
+  const found = shown ? null : await last.find();
+  if (found && !found.photos && await restore(found)) {
+    images.clear();
+    await backToResult();
+  }
+}
+
+async function forgetResult() {
+  await last.forget();
+  results?.querySelector("h2")?.focus();
+  say(t("last.forgotten"));
 }
 
 // ---- Working ----
@@ -225,13 +276,12 @@ async function work() {
       options: images.anyForeign ? { ...options, thumbnails: "foreign" } : options,
       onProgress: (event) => progress.update(event) });
     const seconds = progress.stop();
-    for (const { id, thumbnail } of answer.images ?? []) {
-      if (thumbnail) {
-        images.setThumbnail(id, thumbnail);
-      }
-    }
+    const collection = new Collection(answer);
+    images.takeThumbnails(answer);
+    describePhotos(answer, (id) => (!originals && images.get(id)?.format ? images.get(id) : null));
     results ??= new Results();
-    finish(new Collection(answer), { seconds, notes: keepNote }, options);
+    last.save(collection, [...images], { options, seconds });
+    finish(collection, { seconds, notes }, options);
   } catch (error) {
     await giveUp(error);
   }
@@ -317,9 +367,28 @@ function onHistory({ state }) {
 
 // ---- Beginning ----
 
+/** Show what was shown before a reload, at the same place. */
+async function begin() {
+  const { view, top = 0 } = history.state ?? {};
+  const isShared = location.hash === "#shared";
+  chooser.hidden = view === "results";
+  if (keptPlace()) {
+    await showKept();
+  } else if (view === "results" && await restore(await last.find()).catch(() => false)) {
+    showResults();
+    requestAnimationFrame(() => requestAnimationFrame(() => scrollTo(0, top))); // the wall has its height
+  } else {
+    history.replaceState({ view: "choose" }, "", location.pathname);
+    show("choose");
+    await (isShared ? chooser.take(takeShared()) : offerLastResult());
+  }
+}
+
+last.addEventListener("change", () => shown && results.querySelector(".keep")?.replaceWith(...notes()));
 chooser.notices = notices;
 chooser.store = images;
 chooser.addEventListener("start", work);
+chooser.addEventListener("chosen", resumeIfChosen);
 progress.addEventListener("cancel", () => abort?.abort());
 progress.addEventListener("again", work);
 progress.addEventListener("back", () => {
@@ -328,18 +397,15 @@ progress.addEventListener("back", () => {
 });
 addEventListener("popstate", onHistory);
 addEventListener("beforeunload", (event) => {
-  if (abort || shown?.collection.canUndo) {
+  history.replaceState({ ...history.state, top: scrollY }, "");
+  if (abort || (shown?.collection.canUndo && !last.holds(shown.collection))) {
     event.preventDefault(); // the browser asks whether to leave
   }
 });
 document.addEventListener("languagechange", showServer);
 part(".models").addEventListener("click", chooseModel);
 startLanguage();
-if (keptPlace()) {
-  showKept();
-} else {
-  history.replaceState({ view: "choose" }, "", location.pathname);
-  show("choose");
-}
+offerSharing();
+begin();
 askServer();
 (window.requestIdleCallback ?? setTimeout)(() => loadResults().catch(() => {}));

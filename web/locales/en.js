@@ -617,4 +617,13 @@ export default {
     "no-after": "dissolved",
     movedTitle: { one: "{count} image elsewhere", other: "{count} images elsewhere" },
   },
+  last: {
+    where: "Stays in this browser until the next result.",
+    copies: {
+      one: "Review {count} set of duplicates",
+      other: "Review {count} sets of duplicates",
+    },
+    needsPhotos: "Your last groups and changes are still here, but not their photos. Choose the same ones again to go on.",
+    forgotten: "This browser no longer keeps the result and its photos.",
+  },
 };

@@ -626,4 +626,13 @@ export default {
     "no-after": "disuelto",
     movedTitle: { one: "{count} imagen en otro sitio", other: "{count} imágenes en otro sitio" },
   },
+  last: {
+    where: "Queda en este navegador hasta el próximo resultado.",
+    copies: {
+      one: "Revisar {count} conjunto de duplicados",
+      other: "Revisar {count} conjuntos de duplicados",
+    },
+    needsPhotos: "Tus últimos grupos y cambios siguen aquí, pero no sus fotos. Vuelve a elegir las mismas para continuar.",
+    forgotten: "Este navegador ya no guarda el resultado ni sus fotos.",
+  },
 };

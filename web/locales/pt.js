@@ -626,4 +626,13 @@ export default {
     "no-after": "desfeito",
     movedTitle: { one: "{count} imagem em outro lugar", other: "{count} imagens em outro lugar" },
   },
+  last: {
+    where: "Fica neste navegador até o próximo resultado.",
+    copies: {
+      one: "Revisar {count} conjunto de duplicatas",
+      other: "Revisar {count} conjuntos de duplicatas",
+    },
+    needsPhotos: "Seus últimos grupos e alterações ainda estão aqui, mas não as fotos. Escolha as mesmas de novo para continuar.",
+    forgotten: "Este navegador não guarda mais o resultado nem as fotos.",
+  },
 };

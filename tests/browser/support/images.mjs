@@ -7,7 +7,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
-const SHARED = process.env.ICA_TEST_SHARED ?? join(ROOT, "..", "shared");
+export const SHARED = process.env.ICA_TEST_SHARED ?? join(ROOT, "..", "shared");
 
 const jpegs = (folder) => readdirSync(folder).filter((name) => name.endsWith(".jpg")).sort()
   .map((name) => join(folder, name));

@@ -126,7 +126,7 @@ export function merged(state, cutter, keys) {
   if (node >= 0) { // the server has words and a face for exactly these images
     const { description, ids, representatives } = cutter.group(node);
     whole = changed(whole, { ids, representatives, description: description || whole.description });
-  } else {
+  } else if (parts.length > 3) { // too many to list
     whole = changed(whole, { description: cutter.commonDescription(parts) || whole.description });
   }
   const others = state.groups.filter((group) => !keys.has(group.key));

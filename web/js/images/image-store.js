@@ -21,6 +21,7 @@ const pool = new ShrinkPool();
  * @property {number} height
  * @property {string} ground CSS colour to see it on, if it is transparent
  * @property {Blob} upload what is sent: a smaller copy, or the file
+ * @property {string|null} format of the original, where a copy is sent
  * @property {"unreadable"|"damaged"|"no-image"|null} error why it failed
  */
 export class ChosenImage extends EventTarget {
@@ -82,7 +83,7 @@ export class ChosenImage extends EventTarget {
     }
   }
 
-  #finish({ thumbnail, upload, width = 0, height = 0, ground = "", foreign, error }) {
+  #finish({ thumbnail, upload, width = 0, height = 0, ground = "", format, foreign, error }) {
     if (this.#holders === 0) {
       return; // removed while it was looked at
     }
@@ -93,7 +94,7 @@ export class ChosenImage extends EventTarget {
     this.state = thumbnail ? "ready" : foreign ? "foreign" : "failed";
     this.thumbnailBlob = thumbnail ?? null;
     this.upload = upload ?? this.file;
-    Object.assign(this, { width, height, ground, error: error ?? null });
+    Object.assign(this, { width, height, ground, format, error: error ?? null });
     this.tell();
   }
 }
@@ -137,19 +138,19 @@ export class ImageStore extends EventTarget {
 
   /**
    * Add images.
-   * @param {{file: File, path: string, companions?: object[]}[]} files
+   * @param {{file: File, path: string, companions?: object[], id?: string}[]} files
    * @returns {{added: ChosenImage[], rejected: {path: string, why: "twice"}[]}}
    */
   add(files) {
     const added = [];
     const rejected = [];
-    for (const { file, path, companions } of files) {
+    for (const { file, path, companions, id = path } of files) {
       const key = keyOf(file, path);
       if (this.#keys.has(key)) {
         rejected.push({ path, why: "twice" });
         continue;
       }
-      const image = new ChosenImage(this.#ids.add(path), file, path, companions);
+      const image = new ChosenImage(this.#ids.add(id), file, path, companions);
       this.#insert(image);
       added.push(image);
     }
@@ -192,11 +193,13 @@ export class ImageStore extends EventTarget {
     return copy;
   }
 
-  /** Give an image that the browser cannot show the picture that the server made of it. */
-  setThumbnail(id, url) {
-    const image = this.get(id);
-    if (image && !image.thumbnail) {
-      image.thumbnail = url;
+  /** Give images that the browser cannot show the pictures that the server made of them. */
+  takeThumbnails(answer) {
+    for (const { id, thumbnail } of answer.images) {
+      const image = this.get(id);
+      if (thumbnail && image && !image.thumbnail) {
+        image.thumbnail = thumbnail;
+      }
     }
   }
 

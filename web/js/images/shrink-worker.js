@@ -2,6 +2,7 @@
 
 import { sniff } from "./files.js";
 import { LARGE_BYTES } from "./limits.js";
+import { withMetadata } from "./metadata.js";
 
 const THUMBNAIL_SIDE = 256; // pixels of the shorter side, as is the next one
 const UPLOAD_SIDE = 640; // far above what the server's model looks at
@@ -42,6 +43,8 @@ function encoded(canvas, ground, quality) {
   return canvas.convertToBlob({ type: "image/jpeg", quality });
 }
 
+const formatOf = async (file) => sniff(new Uint8Array(await file.slice(0, 16).arrayBuffer()));
+
 async function shrink(file) {
   const bitmap = await createImageBitmap(file); // turned as its EXIF orientation says
   try {
@@ -50,8 +53,9 @@ async function shrink(file) {
     const tiny = drawn(small, THUMBNAIL_SIDE);
     const ground = groundOf(tiny);
     const thumbnail = await encoded(tiny, ground, 0.85);
-    const smaller = file.size > LARGE_BYTES ? await encoded(small, ground, 0.9) : null;
-    return { width, height, ground, thumbnail, upload: smaller?.size < file.size ? smaller : null };
+    const smaller = file.size > LARGE_BYTES ? await withMetadata(await encoded(small, ground, 0.9), file) : null;
+    const upload = smaller?.size < file.size ? smaller : null;
+    return { width, height, ground, thumbnail, upload, format: upload && await formatOf(file) };
   } finally {
     bitmap.close();
   }
@@ -59,13 +63,12 @@ async function shrink(file) {
 
 /** Why the browser cannot show a file. */
 async function explain(file) {
-  let head;
+  let format;
   try {
-    head = new Uint8Array(await file.slice(0, 16).arrayBuffer());
+    format = await formatOf(file);
   } catch {
     return { error: "unreadable" };
   }
-  const format = sniff(head);
   if (format === "heif" || format === "tiff") {
     return { foreign: true };
   }

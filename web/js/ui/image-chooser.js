@@ -18,7 +18,7 @@ const SLOW_MS = 300;
 const SLICE = 500; // images that are added at once
 const UPDATE_MS = 200; // thumbnails come by the thousand
 
-/** Sends "start" when the images are to be grouped. Needs `notices`, then `store`. */
+/** Sends "chosen" when images came, "start" when they are to be grouped. Needs `notices`, then `store`. */
 export class ImageChooser extends HTMLElement {
   #notices;
   #limitNotices;
@@ -48,7 +48,7 @@ export class ImageChooser extends HTMLElement {
     this.append(this.#chosen);
     listenForFiles(this.#find(".drop"), {
       isOpen: () => !this.hidden && !document.querySelector("dialog[open]"),
-      onFiles: (found) => this.#take(found),
+      onFiles: (found) => this.take(found),
     });
     document.addEventListener("languagechange", () => this.#write());
   }
@@ -98,7 +98,8 @@ export class ImageChooser extends HTMLElement {
 
   // ---- Coming ----
 
-  async #take(found) {
+  /** Add files as drop-area.js gives them. */
+  async take(found) {
     const slow = setTimeout(() => this.#setBusy(true), SLOW_MS);
     try {
       const { files, unreadable } = await found;
@@ -114,6 +115,7 @@ export class ImageChooser extends HTMLElement {
     }
     clearTimeout(slow);
     this.#setBusy(false);
+    this.dispatchEvent(new Event("chosen"));
   }
 
   /** Thousands at once would hold up the page. @returns {Promise<object[]>} those rejected */

@@ -72,7 +72,7 @@ export class ProgressPlan {
     return seconds >= SOONEST_S && done > 0 ? done / seconds : null;
   }
 
-  /** Seconds that are left of all stages; null: too early to say. */
+  /** Seconds that are left of this stage, and on the server of those after it; null: too early to say. */
   secondsLeft(now) {
     const rate = this.rate(now);
     let left = this.#left === null ? null : this.#left - (now - this.#leftAt) / 1000;
@@ -81,6 +81,9 @@ export class ProgressPlan {
     }
     if (left === null) {
       return null;
+    }
+    if (STAGES.indexOf(this.#stage) < STAGES.indexOf("embedding")) {
+      return Math.max(0, left); // how fast this device and the network are says nothing of the server
     }
     // The stages to come take as much longer than this one as they weigh more.
     const seconds = (now - this.#stageStart) / 1000;

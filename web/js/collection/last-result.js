@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+// The last one-off result, kept in this browser (IndexedDB) so that a reload or a crash loses nothing:
+// the server's answer, the journal of edits and, where there is room, the photos.
+
+const FORMAT = 1; // the database's version
+const MAX_PHOTO_BYTES = 2e9; // the browser copies them
+const PART = 200; // photos that are written at once
+
+/**
+ * @typedef {import("./collection.js").Collection} Collection
+ * @typedef {{id: string, file: File, path: string, companions: {file: File, path: string}[]}} Photo
+ * @typedef {{id: number, answer: object, options: Record<string, string>, seconds: number,
+ *   files: {id: string, path: string, size: number}[]}} Run
+ * @typedef {Run & {journal: unknown[][], photos: Photo[]|null}} Found without photos unless all are there
+ */
+
+/** @type {Promise<IDBDatabase>|undefined} */
+let opened;
+
+function open() {
+  opened ??= new Promise((resolve, reject) => {
+    const request = indexedDB.open("last-result", FORMAT);
+    request.onupgradeneeded = () => ["run", "journal", "photos"].forEach((name) =>
+      request.result.createObjectStore(name));
+    request.onsuccess = () => resolve(request.result);
+    request.onerror = () => reject(request.error);
+  });
+  return opened;
+}
+
+/**
+ * Do something whole or not at all.
+ * @template T
+ * @param {string[]} names of the stores that `work` is given
+ * @param {(...stores: IDBObjectStore[]) => T} work
+ * @returns {Promise<T>}
+ */
+async function transact(names, work) {
+  const transaction = (await open()).transaction(names, "readwrite");
+  const value = work(...names.map((name) => transaction.objectStore(name)));
+  return new Promise((resolve, reject) => {
+    transaction.oncomplete = () => resolve(value);
+    transaction.onabort = () => reject(transaction.error);
+  });
+}
+
+/** Sends "change" when `holds` may say something else. Windows that show the same result edit it together. */
+export class LastResult extends EventTarget {
+  /** @type {{id: number, collection: Collection}|null} */
+  #held = null;
+  #windows = new BroadcastChannel("last-result");
+  #isReplaying = false;
+
+  constructor() {
+    super();
+    this.#windows.onmessage = ({ data: { id, journal } }) => {
+      if (this.#held && id === this.#held.id) {
+        this.#isReplaying = true;
+        this.#held.collection.replay(journal);
+        this.#isReplaying = false;
+      } else {
+        this.#hold(null);
+      }
+    };
+  }
+
+  /** Whether this result would be there after a reload. @param {Collection} collection */
+  holds(collection) {
+    return this.#held?.collection === collection;
+  }
+
+  /** @returns {Promise<Found|null>} null also where storage is forbidden */
+  async find() {
+    const requests = await transact(["run", "journal", "photos"],
+      (...stores) => stores.map((store) => store.getAll())).catch(() => []);
+    const [[run] = [], journals, parts] = requests.map(({ result }) => result);
+    if (!run) {
+      return null;
+    }
+    const own = (/** @type {Run} */ { id }) => id === run.id; // another window may have been writing still
+    const photos = parts.filter(own).flatMap((part) => part.photos);
+    return { ...run, journal: journals.find(own)?.journal ?? [],
+      photos: photos.length === run.files.length ? photos : null };
+  }
+
+  /**
+   * Keep a result in place of the one before.
+   * @param {Collection} collection
+   * @param {Photo[]} photos
+   * @param {{options: Record<string, string>, seconds: number}} how it was made
+   */
+  async save(collection, photos, how) {
+    const run = { ...how, id: Math.random(), answer: collection.answer,
+      files: photos.map(({ id, path, file }) => ({ id, path, size: file.size })) };
+    this.forget();
+    this.follow(run.id, collection);
+    await transact(["run"], (store) => store.put(run, run.id)).catch(() => this.#hold(null));
+    await this.#savePhotos(run.id, photos)
+      .catch(() => transact(["photos"], (store) => store.clear())) // no room: they are asked for again
+      .catch(() => {});
+  }
+
+  /** @param {number} run @param {Photo[]} all */
+  async #savePhotos(run, all) {
+    const bytes = all.flatMap((photo) => [photo, ...photo.companions]).reduce((sum, { file }) => sum + file.size, 0);
+    for (let at = 0; at < all.length && bytes <= MAX_PHOTO_BYTES && this.#held?.id === run; at += PART) {
+      const photos = all.slice(at, at + PART).map(({ id, file, path, companions }) => ({ id, file, path, companions }));
+      await transact(["photos"], (store) => store.put({ id: run, photos }, [run, at]));
+    }
+  }
+
+  /** Keep the edits of a result that is saved. @param {number} id @param {Collection} collection */
+  follow(id, collection) {
+    this.#hold({ id, collection });
+    collection.addEventListener("change", () => {
+      if (this.holds(collection) && !this.#isReplaying) {
+        const record = { id, journal: collection.journal };
+        this.#windows.postMessage(record);
+        transact(["journal"], (store) => {
+          store.put(record, id);
+          store.transaction.commit(); // the page may be closed in a moment
+        }).catch(() => this.#hold(null));
+      }
+    });
+  }
+
+  async forget() {
+    this.#hold(null);
+    this.#windows.postMessage({});
+    await transact(["run", "journal", "photos"], (...stores) => stores.forEach((store) => store.clear()))
+      .catch(() => {}); // where storage is forbidden, there is nothing
+  }
+
+  /** @param {{id: number, collection: Collection}|null} held */
+  #hold(held) {
+    this.#held = held;
+    this.dispatchEvent(new Event("change"));
+  }
+}
+
+/**
+ * The photos of a result among those that were chosen again; null while one is missing.
+ * @type {(run: Run, chosen: Photo[]) => Photo[]|null}
+ */
+export function photosOf({ files }, chosen) {
+  const byName = new Map(chosen.map((photo) => [`${photo.file.size} ${photo.path}`, photo]));
+  const found = files.flatMap(({ id, path, size }) => {
+    const photo = byName.get(`${size} ${path}`);
+    return photo ? [{ id, path, file: photo.file, companions: photo.companions }] : [];
+  });
+  return found.length === files.length ? found : null;
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// Photos that other apps share with the page once it is installed; see share/worker.js.
+
+import { filesOfInput } from "./files.js";
+
+/** Browsers allow this over HTTPS and on the server's own machine. */
+export function offerSharing() {
+  const register = () => navigator.serviceWorker?.register("share/worker.js");
+  addEventListener("appinstalled", register);
+  if (matchMedia("(display-mode: standalone)").matches) {
+    register();
+  }
+}
+
+/** What was shared, once. */
+export async function takeShared() {
+  const form = await (await caches.match("share/form"))?.formData();
+  await caches.delete("shared");
+  return { files: filesOfInput(form?.getAll("files").filter((file) => file instanceof File) ?? []), unreadable: [] };
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// The line below a one-off result: where it is kept, and the ways to keep it for good or to forget it.
+
+import { plural, t } from "../i18n.js";
+import { button, element } from "./element.js";
+import { icon } from "./icons.js";
+
+/**
+ * @param {object} how
+ * @param {number} how.copies sets of duplicates, which only a collection can review
+ * @param {((view: string) => void)|null} how.keep makes a collection and opens that view of it; null where
+ *   the server keeps none
+ * @param {(() => void)|null} how.forget null unless the browser has the result
+ */
+export function keepNote({ copies, keep, forget }) {
+  return element("p", { className: "keep" }, t(forget ? "last.where" : "kept.offer"),
+    keep && button("button small", [icon("keep", 16), t("kept.keepThis")], () => keep("")),
+    keep && copies > 0 && button("button small", plural("last.copies", copies), () => keep("/duplicates")),
+    forget && button("button quiet small", t("kept.forget"), forget));
+}
