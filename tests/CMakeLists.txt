@@ -10,7 +10,7 @@ set(ICA_TEST_ENVIRONMENT
   ASAN_OPTIONS=detect_leaks=1:strict_string_checks=1
   UBSAN_OPTIONS=print_stacktrace=1
   LSAN_OPTIONS=suppressions=${CMAKE_CURRENT_SOURCE_DIR}/suppressions/leak.txt
-  TSAN_OPTIONS=suppressions=${CMAKE_CURRENT_SOURCE_DIR}/suppressions/thread.txt:halt_on_error=1)
+  TSAN_OPTIONS=suppressions=${CMAKE_CURRENT_SOURCE_DIR}/suppressions/thread.txt:halt_on_error=1:atexit_sleep_ms=0)
 
 file(GLOB support_sources CONFIGURE_DEPENDS support/*.c)
 add_library(ica_test_support STATIC ${support_sources})
@@ -184,7 +184,7 @@ endforeach()
 # These take longest: who starts them first does not wait for them at the end.
 foreach(slow integration/openapi integration/v1 integration/cli integration/search integration/library
         integration/http browser/accessibility browser/failures browser/results browser/choose browser/album
-        unit/clustering unit/growth contract/auto_reference)
+        integration/collection_faults style/c unit/clustering unit/growth contract/auto_reference)
   if(TEST ${slow})
     set_tests_properties(${slow} PROPERTIES COST 100)
   endif()

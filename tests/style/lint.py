@@ -10,9 +10,11 @@ Ends with 77 (skipped) and one line that says why where a linter cannot be had.
 import json
 import os
 import pathlib
+import shlex
 import shutil
 import subprocess
 import sys
+import time
 from collections.abc import Iterator
 from typing import NoReturn
 
@@ -103,13 +105,35 @@ def check_javascript(files: list[str]) -> bool:
     return all(results)
 
 
+def changed_sources(build: pathlib.Path, since: float) -> set[str]:
+    """The object file tells of headers and flags: it is made anew when they change."""
+    changed = set()
+    for entry in json.loads((build / "compile_commands.json").read_text()):
+        words = shlex.split(entry["command"])
+        paths = (pathlib.Path(entry["file"]), pathlib.Path(entry["directory"], words[words.index("-o") + 1]))
+        if any(not path.exists() or path.stat().st_mtime >= since for path in paths):
+            changed.add(entry["file"])
+    return changed
+
+
 def check_c(files: list[str]) -> bool:
+    """Those that have changed since all passed in this build folder."""
     tidy = shutil.which("clang-tidy-14")
     if not tidy:
         skip("there is no clang-tidy-14: other versions find other things")
-    compiled = {entry["file"] for entry in json.loads(pathlib.Path(sys.argv[2], "compile_commands.json").read_text())}
-    files = [file for file in files if str(ROOT / file) in compiled]
-    return passes(tidy, "-p", sys.argv[2], "--quiet", *files, stderr=subprocess.DEVNULL)  # it counts there
+    build = pathlib.Path(sys.argv[2])
+    passed = build / "clang-tidy.passed"
+    since = passed.stat().st_mtime if passed.exists() else 0
+    if (ROOT / ".clang-tidy").stat().st_mtime >= since:
+        since = 0
+    start = time.time()
+    changed = changed_sources(build, since)
+    files = [file for file in files if str(ROOT / file) in changed]
+    if files and not passes(tidy, "-p", build, "--quiet", *files, stderr=subprocess.DEVNULL):  # it counts there
+        return False
+    passed.touch()
+    os.utime(passed, (start, start))
+    return True
 
 
 def check_shell(files: list[str]) -> bool:

@@ -70,7 +70,8 @@ enum ica_status ica_table_next(struct ica_table *table, bool *more, struct ica_e
     *more = false;
     while (table->rest && !*more) {
         char *line = table->rest;
-        char *end = strchr(line, '\n');
+        size_t n_left = table->text.size - (size_t)(line - (char *)table->text.data);
+        char *end = memchr(line, '\n', n_left);
         table->rest = end ? end + 1 : NULL;
         table->line_number++;
         if (end) {
