@@ -304,6 +304,10 @@ export interface components {
             hidden: boolean;
             /** @description It comes first. */
             pinned: boolean;
+            /** @description How well its images support the program's name for it, 0 to 1. */
+            score: number | null;
+            /** @description When its newest photo was taken, in the camera's local time. */
+            last_taken_at: string | null;
             /** @description Its first images, the most typical first. */
             members: number[];
         };
@@ -348,13 +352,13 @@ export interface components {
          * @description What kind of decision it is.
          * @enum {string}
          */
-        DecisionKind: "gather" | "name" | "describe" | "cover" | "hide" | "pin" | "distinct";
+        DecisionKind: "gather" | "name" | "describe" | "cover" | "hide" | "pin" | "distinct" | "keep" | "label" | "fits";
         Decisions: {
             /** @description The first first. */
             decisions: components["schemas"]["Decision"][];
         };
         NewDecision: {
-            /** @description `gather` puts images and whole groups into one group: a merge, a move or, with `into`, a split. `name`, `describe`, `cover`, `hide` and `pin` are about a group. `distinct` says that images are no duplicates of each other. */
+            /** @description `gather` puts images and whole groups into one group: a merge, a move or, with `into`, a split. `name`, `describe`, `cover`, `hide` and `pin` are about a group. `distinct` says that images are no duplicates of each other, `keep` that they stay and their other copies can go, `label` whether their folder is right, `fits` that they belong to the group though they are unusual there. */
             kind: components["schemas"]["DecisionKind"];
             /**
              * @description In which the groups are meant; 0 is the first.
@@ -370,9 +374,9 @@ export interface components {
             into?: "new" | "none";
             /** @description `gather`: groups whose images go along. */
             groups?: number[];
-            /** @description `gather`, `distinct`: which; `cover`: the one. */
+            /** @description `gather`, `distinct`, `keep`, `label`, `fits`: which; `cover`: the one. */
             images?: number[];
-            /** @description `name`, `describe`; without, the program's own words count again. */
+            /** @description `name`, `describe`; without, the program's own words count again. `label`: `right` or `wrong`; without, it is not judged. */
             text?: string;
             /**
              * @description `hide`, `pin`: false takes it back.
@@ -393,6 +397,8 @@ export interface components {
                 images: number[];
                 /** @description The one to keep. */
                 best: number;
+                /** @description Those that a decision `keep` chose. Empty without one, or if another copy has come since. */
+                kept: number[];
                 /** @description What the others fall short in. */
                 because: ("sharpness" | "resolution" | "compression" | "date")[];
             }[];

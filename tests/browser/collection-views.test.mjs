@@ -4,10 +4,11 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { after, before } from "node:test";
+import { after, afterEach, before } from "node:test";
 
+import { readArchive } from "./support/archive.mjs";
 import { assertAccessible, assertFits, dropFiles, pageTest } from "./support/browser.mjs";
-import { plural, t } from "./support/client.mjs";
+import { Client, plural, t } from "./support/client.mjs";
 import { samples, Scratch } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
 
@@ -57,9 +58,23 @@ after(async () => {
   kept.remove();
 });
 
+afterEach(async () => {
+  const { decisions } = await ask(`collections/${collection.id}/decisions`);
+  for (let left = decisions.filter(({ undone }) => !undone).length; left > 0; left--) {
+    await ask(`collections/${collection.id}/undo`, {});
+  }
+});
+
 const at = (view) => () => `${server.url}#/c/${collection.id}/${view}`;
 const count = samples().length + COPIES;
 const button = (page, key, values) => page.getByRole("button", { name: t(key, values), exact: true });
+
+/** The names in the archive that a button makes. */
+async function archiveOf(page, key) {
+  await page.evaluate(() => { delete window.showSaveFilePicker; });
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, key).click()]);
+  return readArchive(await download.path()).map(({ name }) => basename(name));
+}
 
 async function assertGood(page, what) {
   await assertFits(page, what);
@@ -92,7 +107,9 @@ pageTest("duplicates are compared, decided by key and listed", at("duplicates"),
   assert.deepEqual(others, []);
   assert.ok(path.startsWith(photos.path) && !path.includes("heavier"), path);
   assert.ok(readFileSync(path).length > 0, "nothing is deleted");
+  assert.deepEqual(await archiveOf(page, "edit.zip"), ["groups.csv", basename(path)]);
 
+  await page.evaluate(() => localStorage.clear()); // as on another device
   await page.reload();
   await view.getByText(plural("copies.decided", COPIES, { done: 1 })).waitFor();
   await button(page, "copies.putAway").click();
@@ -107,7 +124,7 @@ pageTest("images are found by words, filters and likeness, and make a group", at
   { tolerate: /status of 400/ }, async (page, width) => { // the model reads no words, one file is none
     const view = page.locator("ic-search");
     const found = view.locator(".found");
-    await found.getByText(plural("wall.images", count)).waitFor();
+    await found.getByText(plural("wall.images", count), { exact: true }).waitFor();
     await assertGood(page, "search");
     if (width < 600) {
       await view.getByText(t("find.filters")).click(); // folded away where there is little room
@@ -120,7 +137,7 @@ pageTest("images are found by words, filters and likeness, and make a group", at
     await view.getByLabel(t("find.name")).fill("COPIES/");
     await found.getByText(plural("find.count", COPIES, { total: count })).waitFor();
     await view.getByLabel(t("find.name")).fill("");
-    await found.getByText(plural("wall.images", count)).waitFor();
+    await found.getByText(plural("wall.images", count), { exact: true }).waitFor();
 
     const colours = view.getByRole("group", { name: t("find.colour") }).getByRole("button");
     const colour = await colours.last().getAttribute("data-colour");
@@ -128,7 +145,7 @@ pageTest("images are found by words, filters and likeness, and make a group", at
     await page.waitForURL(({ hash }) => hash.includes(`colour=${colour}`)); // a reload finds it there
     await page.reload();
     await view.locator(`[data-colour=${colour}][aria-pressed=true]`).click();
-    await found.getByText(plural("wall.images", count)).waitFor();
+    await found.getByText(plural("wall.images", count), { exact: true }).waitFor();
 
     await dropFiles(page, view.locator(".find-words"), [kept.file("none.jpg", "no image")]);
     await view.getByText(t("error.title.refused")).waitFor();
@@ -185,6 +202,35 @@ pageTest("images are selected on the map and leave their groups", at("map"), {},
   assert.ok(total > 1, `${total} groups after undo`);
 });
 
+pageTest("groups are sorted, and a selection goes from view to view and into an archive", at(""),
+  { widths: [1440], tolerate: /status of 400/ }, async (page) => {
+    const client = new Client(page);
+    await page.getByLabel(t("wall.order")).selectOption("name");
+    await page.reload();
+    await client.waitForResults();
+    const groups = await client.groups();
+    const titles = groups.map(({ title }) => title);
+    assert.deepEqual(titles, [...titles].sort());
+
+    await client.select(groups[0].key);
+    await page.getByRole("link", { name: t("map.title") }).click();
+    await page.getByText(plural("edit.imagesSelected", groups[0].count)).waitFor();
+    assert.equal((await archiveOf(page, "edit.download")).length, groups[0].count + 1);
+    await button(page, "edit.clearSelection").click();
+
+    await page.locator(".kept-search").fill("heavier");
+    await page.keyboard.press("Enter");
+    await page.locator(".found").getByText(plural("find.count", COPIES, { total: count })).waitFor();
+    await page.locator(".find-cell .tick").first().click({ force: true });
+    await page.locator("ic-search").getByLabel(t("lightbox.size")).selectOption({ index: 4 });
+    await page.locator(".found").getByText(t("find.none")).waitFor();
+    await page.getByRole("link", { name: t("wall.groups") }).click();
+    await page.locator(".card.has-selected .card-open").click();
+    await client.view.locator(".selected").waitFor();
+    await page.getByRole("link", { name: t("find.moreLikeThis") }).click();
+    await page.locator(".likeness").getByText(t("find.like", { name: titles[0] })).waitFor();
+  });
+
 pageTest("another grouping is made, compared with the first and removed", at("compare"), {}, async (page) => {
   await button(page, "compare.add").click();
   const dialog = page.getByRole("dialog");
@@ -220,7 +266,6 @@ pageTest("an image that fits its group least is moved, or left", at("outliers"),
   await page.reload();
   await view.getByRole("status").filter({ hasText: /./ }).waitFor();
   assert.equal(await view.getByTitle(name).count(), 0, "not asked again");
-  await ask(`collections/${collection.id}/undo`, {});
 });
 
 pageTest("images in a wrong folder are found, judged and listed", at("labels"), {}, async (page, width) => {
