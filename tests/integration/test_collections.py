@@ -8,7 +8,7 @@ import shutil
 import sqlite3
 
 import server as support
-from collection_server import CollectionTest, photo, photos
+from collection_server import CollectionTest, Keeper, photo, photos
 
 FORMATS = pathlib.Path(__file__).resolve().parents[1] / "data" / "collections"
 TWO_GROUPS = {"strategy": "kmeans", "clusters": 2}
@@ -210,6 +210,20 @@ class Collections(CollectionTest):
         text = "\n".join([*marks, *database.iterdump()]) + "\n"
         database.close()
         return FORMATS / f"store-{version}.sql", text
+
+    def test_new_photos_join_merged_groups(self):
+        kinds = ("balloon", "clock", "mushroom")
+        samples = support.samples()
+        late = [(name, content) for name, content in samples if name.startswith(kinds) and name[-5] in "45"]
+        with Keeper("--collections", str(self.store)) as server:
+            shop = server.create("Shop")
+            server.send(shop, [one for one in samples if one not in late])
+            server.wait()
+            first, *others = (server.group_of(shop, f"{kind}-1") for kind in kinds)
+            server.decide(shop, kind="gather", group=first, groups=others)
+            server.send(shop, late)
+            server.wait()
+            self.assertEqual({server.group_of(shop, name[:-4]) for name, _ in late}, {first})
 
     def test_formats(self):
         """Stores of all formats that ever were are opened, whole."""

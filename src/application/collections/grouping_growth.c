@@ -26,6 +26,7 @@ struct growing {
     float *embeddings;
     float *probabilities;
     bool *is_seen;
+    int64_t *homes; /* owned, per id of a group so far: the one that it is a part of now */
 };
 
 static void growing_clear(struct growing *growing)
@@ -36,6 +37,52 @@ static void growing_clear(struct growing *growing)
     free(growing->embeddings);
     free(growing->probabilities);
     free(growing->is_seen);
+    free(growing->homes);
+}
+
+/* Groups that a user has merged grow each by itself: a new shoe is like the shoes, but not like
+ * shoes and shirts on average. This is the part for an image that was `found` in one group and is
+ * `now` in another. */
+static int64_t part_of(struct growing *growing, int64_t found, int64_t now)
+{
+    if (found < 0 || found >= growing->album->collection.next_group || now == ICA_NO_CLUSTER) {
+        return now;
+    }
+    if (growing->homes[found] == ICA_NO_CLUSTER) {
+        growing->homes[found] = now;
+    }
+    return growing->homes[found] == now ? found : now;
+}
+
+static int64_t home_of(const struct growing *growing, int64_t part)
+{
+    return part >= 0 && part < growing->album->collection.next_group ? growing->homes[part] : part;
+}
+
+/* Let the known rows stand for the parts of their groups. */
+static enum ica_status find_parts(struct growing *growing, struct ica_error *err)
+{
+    const struct ica_grouping *grouping = growing->grouping;
+    size_t n_ids = (size_t)growing->album->collection.next_group;
+    growing->homes = ica_array_new(n_ids, sizeof *growing->homes);
+    if (!growing->homes) {
+        return ica_error_nomem(err, "the groups");
+    }
+    for (size_t id = 0; id < n_ids; id++) {
+        growing->homes[id] = ICA_NO_CLUSTER;
+    }
+    for (size_t g = 0; g < growing->groups->n_groups; g++) {
+        int64_t id = growing->groups->items[g].id;
+        (void)part_of(growing, id, id); /* it is its own home */
+    }
+    for (size_t p = 0; p < grouping->n_places; p++) {
+        size_t image = ica_album_find_image(growing->album, grouping->places[p].image);
+        if (image != SIZE_MAX) {
+            int64_t *cluster = &growing->clusters[growing->rows[image]];
+            *cluster = part_of(growing, grouping->places[p].group, *cluster);
+        }
+    }
+    return ICA_OK;
 }
 
 /* Give each image a row. */
@@ -72,7 +119,7 @@ static enum ica_status growing_init(struct growing *growing, struct ica_error *e
         growing->clusters[*row] = growing->groups->groups[i];
     }
     growing->n = images->n;
-    return ICA_OK;
+    return find_parts(growing, err);
 }
 
 static enum ica_status take_features(void *context, int64_t number,
@@ -137,8 +184,9 @@ static struct ica_place *make_places(const struct growing *growing, const struct
     }
     *n = grouping->n_places;
     for (size_t row = 0; row < growing->n; row++) {
-        struct ica_place place = {
-            .image = growing->numbers[row], .group = growth->clusters[row], .position = UINT32_MAX};
+        struct ica_place place = {.image = growing->numbers[row],
+                                  .group = home_of(growing, growth->clusters[row]),
+                                  .position = UINT32_MAX};
         if (row >= growing->n_known) {
             places[(*n)++] = place;
         } else if (growth->changes[row] != ICA_GROWTH_KEPT) {
