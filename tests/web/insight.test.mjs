@@ -5,11 +5,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { compareCopies, spareOf } from "../../web/js/insight/copies.js";
-import { facetsOf, isEmpty, passes, withoutWords } from "../../web/js/insight/filters.js";
+import { facetsOf, isEmpty, passes } from "../../web/js/insight/filters.js";
 import { pathOf, toLines, toTable } from "../../web/js/insight/lists.js";
 import { MapPoints } from "../../web/js/insight/map-points.js";
 import { regionsOf } from "../../web/js/insight/map-regions.js";
 import { spacingOf, spread } from "../../web/js/insight/map-spread.js";
+import { filtersOf } from "../../web/js/insight/words.js";
 
 const image = (more) => ({ id: 1, name: "a/b.jpg", size: 1000, format: "jpeg", width: 400, height: 300,
   taken_at: null, camera: null, place: null, tags: [], colours: [], group: 1, sharpness: 10, ...more });
@@ -51,11 +52,18 @@ test("filters let through what the server would", () => {
     places: [{ latitude: 41.38, longitude: 2.17, images: 2, image: 1 }] });
 });
 
-test("words that no model reads are looked for in tags, else in names", () => {
-  const tags = [{ name: "dog", images: 3 }, { name: "sea turtle", images: 2 }];
-  assert.deepEqual(withoutWords("Dogs", tags), { tag: "dog" });
-  assert.deepEqual(withoutWords("sea", tags), { tag: "sea turtle" });
-  assert.deepEqual(withoutWords("IMG_2", tags), { name: "IMG_2" });
+test("words that no model reads are looked for in tags, colours and groups, else in names", () => {
+  const known = {
+    tags: ["hot dog", "dog", "sea turtle", "dress", "baby", "shoe or boot", "red panda"].map((name) => ({ name })),
+    groups: [{ key: "1", title: "Dogs", renamed: false }, { key: "2", title: "São Paulo, 2024", renamed: true },
+      { key: "3", title: "Montañas", renamed: false }],
+    colours: [{ name: "red", word: "red" }] };
+  for (const [words, filters] of Object.entries({ Dogs: { tag: "dog" }, tur: { tag: "sea turtle" },
+    babies: { tag: "baby" }, shoes: { tag: "shoe or boot" }, "red dresses": { tag: "dress", colour: "red" },
+    red: { colour: "red" }, "red pandas": { tag: "red panda" }, "sao paulo": { group: "2" },
+    montana: { group: "3" }, IMG_2: { name: "IMG_2" }, "red 12": { name: "red 12" } })) {
+    assert.deepEqual(filtersOf(words, known), filters, words);
+  }
 });
 
 test("lists can be read by other programs", () => {

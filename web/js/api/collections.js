@@ -209,7 +209,7 @@ export const redo = (id, revision) => ask(pathOf(id, "redo"), { method: "POST", 
  * One page of images, 100 unless told, and how many the filters let through on all pages; with
  * `facets` also what they can be narrowed down by. `images` lists up to 100 numbers: "12,15"; `near` is
  * a latitude and a longitude.
- * @type {(id: string, filters?: {group?: number|"none", tag?: string, name?: string, camera?: string,
+ * @type {(id: string, filters?: {group?: number|string, tag?: string, name?: string, camera?: string,
  *   colour?: string, near?: string, taken_from?: string, taken_to?: string, problem?: boolean,
  *   images?: string, facets?: boolean, grouping?: number, limit?: number, cursor?: string|null},
  *   how?: How) => Promise<{total: number, found: number, images: Image[], next: string|null,

@@ -7,8 +7,8 @@ import { ApiError } from "../api/client.js";
 import { sidecarOf } from "../images/companions.js";
 
 /**
- * @typedef {{ids: string[], renamed: boolean, title: string}} Shown a group that the reader sees
- * @typedef {{id: number, members: number[]}} Kept a group of the server
+ * @typedef {{ids: string[], renamed: boolean, edited?: boolean, title: string}} Shown a group that the reader sees
+ * @typedef {{id: number, name?: string|null, members: number[]}} Kept a group of the server
  * @typedef {{group: number|null, images: number[], name: string|null}} Step `images` go into `group`,
  *   null for a new one, which is called `name` then
  */
@@ -52,11 +52,12 @@ export function planDecisions({ clusters, unclustered }, numbers, kept) {
   const numbersOf = (ids) => ids.flatMap((id) => numbers.get(id) ?? []);
   const shown = clusters.map(({ ids }) => numbersOf(ids));
   const partners = pairs(shown, kept);
-  const steps = clusters.map(({ renamed, title }, index) => {
+  const steps = clusters.map(({ renamed, edited, title }, index) => {
     const partner = partners.get(index);
     const there = new Set(partner?.members);
+    const isMerged = edited && title && title.toLowerCase() !== partner?.name?.toLowerCase(); // "Cats and dogs"
     return { group: partner?.id ?? null, images: shown[index].filter((image) => !there.has(image)),
-      name: renamed ? title : null };
+      name: renamed || isMerged ? title : null };
   }).filter(({ group, images, name }) => images.length > 0 || (group !== null && name !== null));
   const grouped = new Set(kept.flatMap(({ members }) => members));
   return { steps, alone: numbersOf(unclustered).filter((image) => grouped.has(image)) };

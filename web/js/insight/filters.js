@@ -7,7 +7,7 @@ import { isNear, placesOf, readPlace } from "./places.js";
  * @typedef {import("../api/collections.js").Image} Image
  * @typedef {import("../api/collections.js").Facet} Facet
  * @typedef {{tag?: string, colour?: string, camera?: string, near?: string, name?: string,
- *   taken_from?: string, taken_to?: string, min_size?: string, max_size?: string, group?: "none"}} Filters
+ *   taken_from?: string, taken_to?: string, min_size?: string, max_size?: string, group?: string}} Filters
  *   as GET .../images takes them
  */
 
@@ -48,15 +48,3 @@ export const facetsOf = (images) => ({
   cameras: count(images.flatMap(({ camera }) => camera ?? [])),
   places: placesOf(images),
 });
-
-/**
- * What comes nearest to a search by words where the model reads none: a tag that they begin or that
- * begins them, such as "dog" for "dogs", else a part of the name.
- * @type {(words: string, tags: Facet) => Filters}
- */
-export function withoutWords(words, tags) {
-  const wanted = words.toLowerCase();
-  const tag = tags.find(({ name }) => name === wanted)
-    ?? tags.find(({ name }) => name.startsWith(wanted) || `${name}s` === wanted);
-  return tag ? { tag: tag.name } : { name: words };
-}

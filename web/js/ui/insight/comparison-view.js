@@ -137,7 +137,7 @@ export class ComparisonView extends CollectionView {
   // ---- What became of what ----
 
   #drawPairs() {
-    this.#pairs.configure({ role: "list", label: t("compare.pairs"), gap: 12, minColumn: 330,
+    this.#pairs.configure({ role: "list", label: t("compare.pairs"), gap: 12, minColumn: 440,
       rowHeight: () => (NARROW.matches ? 152 : 96), key: ({ before, after }) => `${before}-${after}`,
       render: (match) => this.#pair(match) });
     this.#pairs.items = this.#matches;

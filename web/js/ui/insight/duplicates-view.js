@@ -81,10 +81,10 @@ export class DuplicatesView extends CollectionView {
     const count = this.#sets.length;
     const heading = element("h2", { className: "visually-hidden", tabIndex: -1 }, t("copies.title"));
     this.fill(
-      element("div", { className: "view-head" }, element("div", {}, heading, this.#summary),
-        count > 0 && this.#tools()),
+      element("div", { className: "view-head" }, element("div", {}, heading, this.#summary)),
       count > 0 ? this.#panel : element("p", { className: "view-empty" },
-        this.#away ? plural("copies.areAway", this.#away.images) : t("copies.none")));
+        this.#away ? plural("copies.areAway", this.#away.images) : t("copies.none")),
+      count > 0 && this.#tools());
     this.#summarize();
     this.#drawSet();
   }

@@ -100,7 +100,7 @@ export class MapView extends CollectionView {
     const [{ places }, { groups }] = await Promise.all([
       this.client.map(id, { signal: this.life }), this.client.allGroups(id, { signal: this.life, members: 0 })]);
     const byNumber = new Map(groups.map((group) => [group.id, group]));
-    const points = new MapPoints(places);
+    const points = new MapPoints(places.filter(([, , , group]) => !byNumber.get(group ?? -1)?.hidden));
     await spread(points);
     this.#regions = await regionsOf(points);
     await pause();

@@ -5,8 +5,9 @@ import { models } from "../../api/models.js";
 import { plural, t } from "../../i18n.js";
 import { acceptedTypes } from "../../images/file-types.js";
 import { filesOfInput } from "../../images/files.js";
-import { facetsOf, isEmpty, passes, withoutWords } from "../../insight/filters.js";
+import { facetsOf, isEmpty, passes } from "../../insight/filters.js";
 import { writePlace } from "../../insight/places.js";
+import { filtersOf } from "../../insight/words.js";
 import { CollectionView, viewOf } from "../collection/collection-view.js";
 import { button, element } from "../element.js";
 import { PickBar } from "../group-choice.js";
@@ -43,8 +44,8 @@ export class SearchView extends CollectionView {
   #timer = 0;
   #readsWords = true; // until the server says otherwise
   #canGetWords = false; // it can take up a model that does
-  /** @type {Facet} of all images */
-  #tags = [];
+  /** @type {{tags: Facet, colours: Facet}|undefined} of all images, once words were looked for */
+  #facets;
   #count = element("p", { className: "found", role: "status" });
   #note = element("p", { className: "hint find-note" });
   #likeness = element("p", { className: "likeness", hidden: true });
@@ -124,10 +125,6 @@ export class SearchView extends CollectionView {
     const group = like.length > 1 ? this.whole.cluster(String(like[0].group)) : null;
     this.#setExample(like.length === 0 ? null
       : { name: group?.title || like[0].name, images: like.map(({ id }) => id) });
-    if (words || !isEmpty(filters)) { // the tags of all images are needed to read words
-      this.#tags = (await this.client.images(this.collection.id, { facets: true, limit: 1 },
-        { signal: this.life })).facets?.tags ?? [];
-    }
     await this.#ask();
   }
 
@@ -219,9 +216,6 @@ export class SearchView extends CollectionView {
       }
     }
     this.#page = await this.#list(null, signal);
-    if (!this.#words && isEmpty(this.#filters.values)) {
-      this.#tags = this.#page.facets?.tags ?? [];
-    }
   }
 
   /** Have the server take up a model that reads words, which looks at all images again. */
@@ -240,10 +234,18 @@ export class SearchView extends CollectionView {
   }
 
   /** @param {string|null} cursor @param {AbortSignal} signal @returns {Promise<Page>} */
-  #list(cursor, signal) {
-    const instead = this.#words ? withoutWords(this.#words, this.#tags) : {};
+  async #list(cursor, signal) {
+    const instead = this.#words ? filtersOf(this.#words, await this.#known(signal)) : {};
     return this.client.images(this.collection.id,
       { ...this.#filters.values, ...instead, facets: true, limit: PAGE, cursor }, { signal });
+  }
+
+  /** @param {AbortSignal} signal @returns {Promise<import("../../insight/words.js").Known>} */
+  async #known(signal) {
+    this.#facets ??= (await this.client.images(this.collection.id, { facets: true, limit: 1 }, { signal })).facets;
+    const { tags = [], colours = [] } = this.#facets ?? {};
+    return { tags, groups: this.whole.clusters,
+      colours: colours.map(({ name }) => ({ name, word: t(`find.colours.${name}`) })) };
   }
 
   /** @param {AbortSignal} signal @returns {Promise<Page>} */

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+// What comes nearest to a search by words where the model reads none: tags, colours and names of groups.
+
+/**
+ * @typedef {import("./filters.js").Filters} Filters
+ * @typedef {object} Known what a collection has words for
+ * @property {{name: string}[]} tags the most frequent first
+ * @property {{key: string, title: string, renamed: boolean}[]} groups
+ * @property {{name: string, word: string}[]} colours with their words in the page's language
+ */
+
+/** Singular and plural alike: "babies" and "baby" are "bab". @type {(word: string) => string} */
+const stemOf = (word) => (word.length > 3 ? word.replace(/(?:ies?|es?|y|(?<!s)s)$/, "") : word);
+
+/** Without case and accents, each word behind a space. @type {(text: string) => string} */
+const plain = (text) => ` ${text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase().replace(/[\s,]+/g, " ").trim()}`;
+
+/** @type {(text: string) => string} */
+const stems = (text) => `${plain(text).split(" ").map(stemOf).join(" ")} `;
+
+/** The same words are best, then some of its words, then a word's beginning. @type {((name: string, words: string) => boolean)[]} */
+const MATCHES = [
+  (name, words) => stems(name) === stems(words),
+  (name, words) => stems(name).includes(stems(words)),
+  (name, words) => plain(name).includes(plain(words)),
+];
+
+/** The user's own names come before tags, the program's after them. @type {(words: string, known: Known) => Filters|undefined} */
+function thingOf(words, { tags, groups }) {
+  const named = (/** @type {boolean} */ byUser) => groups.filter(({ renamed }) => renamed === byUser)
+    .map(({ key, title }) => ({ name: title, filters: { group: key } }));
+  const things = [...named(true), ...tags.map(({ name }) => ({ name, filters: { tag: name } })), ...named(false)];
+  return MATCHES.map((matches) => things.find(({ name }) => matches(name, words))).find(Boolean)?.filters;
+}
+
+/** "red dresses" is a colour and a tag; what is nothing known is a part of a file's name. @type {(words: string, known: Known) => Filters} */
+export function filtersOf(words, known) {
+  const whole = thingOf(words, known);
+  const colour = known.colours.find(({ word }) => stems(words).includes(stems(word)));
+  if (!colour) {
+    return whole ?? { name: words };
+  }
+  const rest = words.split(/\s+/).filter((word) => stems(word) !== stems(colour.word)).join(" ");
+  if (!rest) {
+    return { colour: colour.name };
+  }
+  const thing = thingOf(rest, known);
+  return whole ?? (thing ? { ...thing, colour: colour.name } : { name: words });
+}
