@@ -5,10 +5,12 @@
  *
  * MODEL_DIR is what tools/export_blip.py wrote, or an installed model's folder. Prints the seconds
  * for reading the model, the seconds for the captions, decoding of the files included, and the
- * seconds that all threads together worked on these; then for each file the tokens of its caption.
- * bench_captions.py compares them. */
+ * seconds that all threads together worked on these, and the peak of memory in MB; then for each
+ * file the tokens of its caption. bench_captions.py compares them. ICA_CACHE_DIR names a folder for
+ * compiled graphs. */
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <time.h>
 
 #include "adapters/captioning/network_captioner.h"
@@ -46,6 +48,22 @@ static double now_s(clockid_t clock)
     struct timespec now;
     (void)clock_gettime(clock, &now);
     return (double)now.tv_sec + (double)now.tv_nsec * 1e-9;
+}
+
+/* Not by getrusage(), which counts the process that this one was forked from. */
+static double peak_mb(void)
+{
+    char line[256];
+    double kib = 0;
+    FILE *file = fopen("/proc/self/status", "r");
+    if (!file) {
+        die("cannot read", "/proc/self/status");
+    }
+    while (fgets(line, sizeof line, file)) {
+        kib = strncmp(line, "VmHWM:", 6) == 0 ? strtod(line + 6, NULL) : kib;
+    }
+    (void)fclose(file);
+    return kib * 1024 / 1e6;
 }
 
 static void decode(struct ica_decoder *decoder, const char *path, struct ica_crop crop,
@@ -136,6 +154,7 @@ int main(int argc, char *argv[])
         .package = &package,
         .folder = argv[1],
         .open_tokenizer = ica_tokenizer_json_open,
+        .cache_dir = getenv("ICA_CACHE_DIR"),
         .device = "cpu",
         .n_threads = number(argv[2], 1024),
         .max_pictures = ICA_DEFAULT_CAPTIONER_PICTURES,
@@ -159,7 +178,7 @@ int main(int argc, char *argv[])
     double worked_s = now_s(CLOCK_PROCESS_CPUTIME_ID);
     double took_s = caption_all(&job);
     worked_s = now_s(CLOCK_PROCESS_CPUTIME_ID) - worked_s;
-    (void)printf("%.3f %.3f %.3f\n", read_s, took_s, worked_s);
+    (void)printf("%.3f %.3f %.3f %.0f\n", read_s, took_s, worked_s, peak_mb());
     for (size_t i = 0; i < job.n; i++) {
         for (size_t t = 0; t < job.captions[i].tokens.n; t++) {
             (void)printf("%s%u", t > 0 ? " " : "", job.captions[i].tokens.ids[t]);

@@ -9,6 +9,9 @@ the first run, which makes DIR, what tools/export_blip.py needs too. The model h
 BLIP-base and random weights: the work is that of the real one, the words are not, and no caption ends
 before the longest length of 20 tokens.
 
+With --florence, DIR is the installed folder of `tools/export_florence.py --random base --int8`, and the
+captions have 32 tokens. PyTorch computes in float32, so the tokens may differ.
+
 The proof of concept's way: one photo after another through transformers' generate(), with its
 defaults but for that length. Both are given the files; both decode and resize within the time that is
 measured. They take turns, some photos each, so that whatever else the machine does meets both.
@@ -21,12 +24,14 @@ import pathlib
 import statistics
 import subprocess
 import sys
+import tempfile
 import time
 
 from measure import clean_environment, find_images, machine, spread, warm_files
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(ROOT / "tools"))
+CACHE = tempfile.TemporaryDirectory()
 TURN = 8  # photos: what the describer captions at once
 
 
@@ -36,6 +41,7 @@ def parse_arguments():
     parser.add_argument("program")
     parser.add_argument("folder")
     parser.add_argument("--model", metavar="DIR", default="/tmp/blip-random-base")
+    parser.add_argument("--florence", action="store_true")
     parser.add_argument("--photos", type=int, default=24)
     parser.add_argument("--runs", type=int, default=3)
     parser.add_argument("--beams", type=int, default=1)
@@ -44,10 +50,10 @@ def parse_arguments():
 
 
 def run_ours(arguments, files):
-    """Seconds to read the model, seconds for the captions, seconds worked, and the tokens."""
+    """Seconds to read the model, seconds for the captions, seconds worked, MB, and the tokens."""
     done = subprocess.run([arguments.program, arguments.model, str(arguments.threads),
                            str(arguments.beams), *files], check=True, capture_output=True,
-                          text=True, env=clean_environment())
+                          text=True, env={**clean_environment(), "ICA_CACHE_DIR": CACHE.name})
     seconds, *rows = done.stdout.splitlines()
     return (*map(float, seconds.split()), [[int(token) for token in row.split()] for row in rows])
 
@@ -79,12 +85,37 @@ class ProofOfConcept:
         return time.monotonic() - start, time.process_time() - worked, rows
 
 
+class Florence(ProofOfConcept):
+    def __init__(self, arguments: argparse.Namespace) -> None:
+        import export_florence
+        import torch
+        self.torch, self.tool, self.beams = torch, export_florence, arguments.beams
+        torch.set_num_threads(arguments.threads)
+        torch.manual_seed(self.tool.RANDOM_SEED)
+        self.model, tokenizer, self.side = self.tool.base_model()
+        self.model.eval()
+        patches = [self.model.config.image_token_id] * ((self.side // self.tool.PATCH) ** 2 + 1)
+        self.ids = torch.tensor([patches + tokenizer.encode(self.tool.QUESTIONS["caption"]).ids])
+
+    def caption(self, path: str) -> list[int]:
+        import numpy
+        from PIL import Image
+        image = Image.open(path).convert("RGB").resize((self.side, self.side), Image.BICUBIC)
+        pixels = self.torch.from_numpy((numpy.array(image) / 255 - self.tool.MEAN) / self.tool.STD).float()
+        with self.torch.inference_mode():
+            return self.model.generate(
+                input_ids=self.ids, pixel_values=pixels.permute(2, 0, 1)[None], num_beams=self.beams,
+                max_length=self.tool.MAX_LENGTH, forced_bos_token_id=self.tool.FIRST,
+                no_repeat_ngram_size=self.tool.NO_REPEAT)[0].tolist()
+
+
 def one_run(arguments, files, theirs):
     """Sums over all photos: {"read", "ours", "ours worked", "theirs", "theirs worked"}, and the tokens."""
     sums, rows = dict.fromkeys(("ours", "ours worked", "theirs", "theirs worked"), 0.0), []
     for begin in range(0, len(files), TURN):
         some = files[begin:begin + TURN]
-        read, ours, ours_worked, our_rows = run_ours(arguments, some)
+        read, ours, ours_worked, peak, our_rows = run_ours(arguments, some)
+        print("peak     %.0f MB" % peak)
         seconds, worked, their_rows = theirs.run(some)
         for key, value in zip(sums, (ours, ours_worked, seconds, worked)):
             sums[key] += value
@@ -103,7 +134,7 @@ def main():
     print("photos   %d, %.1f MB; %d threads, %d beams" % (
         len(files), warm_files(files) / (1 << 20), arguments.threads, arguments.beams), flush=True)
     start = time.monotonic()
-    theirs = ProofOfConcept(arguments)
+    theirs = (Florence if arguments.florence else ProofOfConcept)(arguments)
     theirs.caption(files[0])
     print("PyTorch ready after %.1f s" % (time.monotonic() - start), flush=True)
     runs = []

@@ -9,6 +9,9 @@
                                                       transformers makes of 12 pictures with it, for tests
     export_florence.py --random base OUT_DIR          the published size with random weights, for timing
 
+With --int8 the three graphs for text have weights of 8 bits, like those that `models pull` brings; that
+needs onnxruntime.
+
 needs: torch transformers onnx numpy pillow
 
 OUT_DIR gets, complete or not at all, with inputs and outputs named as in the published files:
@@ -227,6 +230,13 @@ def write_graphs(model: Any, side: int, folder: pathlib.Path) -> None:
     write_decoder(model, folder)
 
 
+def quantize_text_graphs(folder: pathlib.Path) -> None:
+    from onnxruntime.quantization import QuantType, quantize_dynamic
+    for name in ("embed_tokens.onnx", "encoder_model.onnx", "decoder_model_merged.onnx"):
+        quantize_dynamic(folder / name, folder / name, weight_type=QuantType.QInt8,
+                         extra_options={"EnableSubgraph": True})
+
+
 # ---- models --------------------------------------------------------------------------------------
 
 def tiny_tokenizer() -> Any:
@@ -335,6 +345,7 @@ def main() -> None:
     source.add_argument("--weights", metavar="DIR_OR_NAME")
     source.add_argument("--random", choices=("base", "tiny"))
     parser.add_argument("--reference", metavar="FILE", help="with --random tiny")
+    parser.add_argument("--int8", action="store_true")
     parser.add_argument("out", metavar="OUT_DIR")
     arguments = parser.parse_args()
     if arguments.reference and arguments.random != "tiny":
@@ -350,6 +361,8 @@ def main() -> None:
     with Replaced(arguments.out) as folder:
         tokenizer.save(str(folder / "tokenizer.json"), pretty=False)
         write_graphs(model, side, folder)
+        if arguments.int8:
+            quantize_text_graphs(folder)
         write_manifest(folder, manifest_of(model, side, name, folder))
 
 

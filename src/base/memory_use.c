@@ -3,6 +3,8 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
 #include <unistd.h>
 
 #define MAX_LINE_BYTES 128
@@ -37,4 +39,34 @@ uint64_t ica_memory_own(void)
 {
     const struct pages pages = read_pages();
     return (pages.resident - pages.shared) * (uint64_t)sysconf(_SC_PAGESIZE);
+}
+
+/* A line of /proc/self/maps: "7f00-7f80 r--p 00000000 fe:00 12   /folder/file". */
+static void release_if_in(const char *line, const char *folder)
+{
+    char *rest;
+    uintptr_t begin = strtoull(line, &rest, 16);
+    uintptr_t end = strtoull(rest + 1, &rest, 16);
+    const char *path = strchr(rest, '/');
+    size_t length = strlen(folder);
+    if (strncmp(rest, " r--", 4) == 0 && path && strncmp(path, folder, length) == 0 &&
+        path[length] == '/') {
+        (void)madvise((void *)begin, end - begin, MADV_DONTNEED);
+    }
+}
+
+void ica_memory_release_files(const char *folder)
+{
+    char *real = realpath(folder, NULL);
+    FILE *maps = real ? fopen("/proc/self/maps", "re") : NULL;
+    char *line = NULL;
+    size_t size = 0;
+    if (maps) {
+        while (getline(&line, &size, maps) > 0) {
+            release_if_in(line, real);
+        }
+        (void)fclose(maps);
+    }
+    free(line);
+    free(real);
 }

@@ -24,11 +24,12 @@ struct ica_captioner_config {
     const struct ica_model_package *package;
     const char *folder; /* that holds its files */
     ica_open_tokenizer *open_tokenizer;
-    const char *device;  /* as struct ica_network_config has it */
-    size_t n_threads;    /* > 0 */
-    size_t max_pictures; /* of one call, > 0 */
-    bool exact;          /* single precision, also where the processor is faster with less */
-    bool is_detailed;    /* all that is seen instead of the most striking, if the model can */
+    const char *cache_dir; /* compiled graphs are kept here; NULL = nowhere */
+    const char *device;    /* as struct ica_network_config has it */
+    size_t n_threads;      /* > 0 */
+    size_t max_pictures;   /* of one call, > 0 */
+    bool exact;            /* single precision, also where the processor is faster with less */
+    bool is_detailed;      /* all that is seen instead of the most striking, if the model can */
 };
 
 struct ica_captioner;

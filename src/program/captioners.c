@@ -64,6 +64,7 @@ static enum ica_status open_entry(struct program *program, const struct ica_cata
         .package = &entry->package,
         .folder = entry->folder,
         .open_tokenizer = ica_tokenizer_json_open,
+        .cache_dir = program->cache_dir[0] ? program->cache_dir : NULL,
         .device = settings->device,
         .n_threads = n_threads,
         .max_pictures = ICA_DEFAULT_CAPTIONER_PICTURES,

@@ -15,6 +15,7 @@ enum ica_status ica_captioning_open_network(const struct ica_captioner_config *c
     }
     how.graph_path = path;
     how.folder = config->folder;
+    how.cache_dir = config->cache_dir;
     how.device = config->device;
     how.precision = config->exact ? ICA_PRECISION_F32 : ICA_PRECISION_AUTO;
     how.n_threads = config->n_threads;

@@ -12,14 +12,14 @@ struct ica_captioning_ops {
     const char *architecture; /* as manifests and users name it */
     bool takes_floats;        /* numbers as the manifest's normalisation makes them; else pixels */
 
-    /* Read all files of the model, which borrows `config`. ICA_ENOTFOUND, ICA_EMODEL, ICA_EINVALID
-     * (a damaged vocabulary), ICA_ENOMEM. */
+    /* Read what the model keeps between calls; it borrows `config`. ICA_ENOTFOUND, ICA_EMODEL,
+     * ICA_EINVALID (a damaged vocabulary), ICA_ENOMEM. */
     enum ica_status (*open)(struct ica_captioning_model **out,
                             const struct ica_captioner_config *config, struct ica_error *err);
 
     /* Look at `n` pictures, of which the monitor hears one by one, and prepare their captions of
      * `n_beams` each: `*out` lives until the next call or the end of the model, and borrows
-     * `monitor`. ICA_ECANCELLED, ICA_EMODEL, ICA_ENOMEM. */
+     * `monitor`. ICA_ECANCELLED, ICA_ENOTFOUND, ICA_EMODEL, ICA_ENOMEM. */
     enum ica_status (*look)(struct ica_captioning_model *self, size_t n,
                             const struct ica_pixels pictures[], size_t n_beams,
                             const struct ica_monitor *monitor, struct ica_token_model **out,

@@ -2,7 +2,11 @@
 /* Florence-2 (Xiao et al. 2023, "Florence-2: Advancing a Unified Representation for a Variety of
  * Vision Tasks", arXiv 2311.06242) in the graphs that are published of it. The encoder reads a
  * picture and a question about it; what it says goes to the decoder as keys and values. Pictures
- * are looked at one by one, each by all threads; captions of several are then written together. */
+ * are looked at one by one, each by all threads; captions of several are then written together.
+ *
+ * The graph for pictures and those for text are loaded in turn for each batch. That costs less than
+ * one more picture would, nearly halves the peak of memory, and leaves none taken between batches.
+ */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -23,11 +27,12 @@ struct florence_model {
     struct ica_captioning_model base;
     const struct ica_captioner_config *config;
     struct ica_tokenizer *tokenizer;
-    struct ica_network *vision;
+    /* From look() to forget() */
     struct ica_network *embedding;
     struct ica_network *encoder;
     struct ica_network *memory;
     struct ica_network *decoder;
+    int64_t question[MAX_QUESTION];
     size_t n_seen; /* patches and tokens of the question */
     size_t width;  /* numbers of each */
     /* Owned; of the picture at hand */
@@ -40,18 +45,19 @@ struct florence_model {
 
 static void forget(struct ica_captioning_model *self)
 {
-    ica_florence_steps_clear(&((struct florence_model *)self)->steps);
+    struct florence_model *model = (struct florence_model *)self;
+    ica_florence_steps_clear(&model->steps);
+    ica_network_destroy(model->embedding);
+    ica_network_destroy(model->encoder);
+    ica_network_destroy(model->memory);
+    ica_network_destroy(model->decoder);
+    model->embedding = model->encoder = model->memory = model->decoder = NULL;
 }
 
 static void close_model(struct ica_captioning_model *self)
 {
     struct florence_model *model = (struct florence_model *)self;
     forget(self);
-    ica_network_destroy(model->vision);
-    ica_network_destroy(model->embedding);
-    ica_network_destroy(model->encoder);
-    ica_network_destroy(model->memory);
-    ica_network_destroy(model->decoder);
     ica_tokenizer_destroy(model->tokenizer);
     free(model->pixels);
     free(model->seen);
@@ -63,8 +69,7 @@ static void close_model(struct ica_captioning_model *self)
 /* ---- Opening ----------------------------------------------------------------------------------
  */
 
-/* The engine compares all files with their hashes when it opens the first graph. */
-static enum ica_status open_files(struct florence_model *model, struct ica_error *err)
+static enum ica_status open_text_graphs(struct florence_model *model, struct ica_error *err)
 {
     const struct ica_captioner_config *config = model->config;
     const struct ica_model_package *package = config->package;
@@ -73,37 +78,41 @@ static enum ica_status open_files(struct florence_model *model, struct ica_error
         struct ica_network_config how;
         struct ica_network **out;
     } graphs[] = {
-        {package->graph, {.package = package, .n_streams = 1}, &model->vision},
-        {package->question.embedding, {.n_streams = 1}, &model->embedding},
-        {package->question.encoder, {.n_streams = 1}, &model->encoder},
-        {package->question.memory, {.n_streams = 1}, &model->memory},
-        {package->text_graph, {.n_streams = 1, .is_growing = true}, &model->decoder},
+        {package->question.embedding, {.package = package, .n_streams = 1}, &model->embedding},
+        {package->question.encoder, {.package = package, .n_streams = 1}, &model->encoder},
+        {package->question.memory, {.package = package, .n_streams = 1}, &model->memory},
+        {package->text_graph,
+         {.package = package, .n_streams = 1, .is_growing = true},
+         &model->decoder},
     };
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < sizeof graphs / sizeof *graphs && !status; i++) {
         status =
             ica_captioning_open_network(config, graphs[i].name, graphs[i].how, graphs[i].out, err);
     }
-    if (status) {
-        return status;
-    }
-    char *path = ica_file_path(config->folder, package->tokenizer);
-    status = path ? config->open_tokenizer(&model->tokenizer, path, &config->model->text, err)
-                  : ica_error_nomem(err, "the tokenizer");
+    return status;
+}
+
+static enum ica_status open_tokenizer(struct florence_model *model, struct ica_error *err)
+{
+    const struct ica_captioner_config *config = model->config;
+    char *path = ica_file_path(config->folder, config->package->tokenizer);
+    enum ica_status status =
+        path ? config->open_tokenizer(&model->tokenizer, path, &config->model->text, err)
+             : ica_error_nomem(err, "the tokenizer");
     free(path);
     return status;
 }
 
-/* Put the question behind the place for a picture's patches. */
-static enum ica_status ask(struct florence_model *model, struct ica_error *err)
+/* Read the question, and make room for it and one picture. */
+static enum ica_status prepare(struct florence_model *model, struct ica_error *err)
 {
     const struct ica_model *what = model->config->model;
     const char *question = model->config->is_detailed ? DETAILED_QUESTION : QUESTION;
     size_t side = what->crop.size;
     size_t n_ids;
-    int64_t ids[MAX_QUESTION];
     enum ica_status status = ica_tokenizer_encode(model->tokenizer, question, strlen(question),
-                                                  MAX_QUESTION, ids, &n_ids, err);
+                                                  MAX_QUESTION, model->question, &n_ids, err);
     if (status) {
         return status;
     }
@@ -119,13 +128,7 @@ static enum ica_status ask(struct florence_model *model, struct ica_error *err)
     for (size_t i = 0; i < model->n_seen; i++) {
         model->mask[i] = 1;
     }
-    const struct ica_tensor input = {"input_ids", ICA_ELEMENT_I64, 2, {1, n_ids}, ids};
-    const struct ica_tensor output = {"inputs_embeds",
-                                      ICA_ELEMENT_F32,
-                                      3,
-                                      {1, n_ids, model->width},
-                                      model->seen + what->caption.n_patches * model->width};
-    return ica_network_run(model->embedding, 1, &input, 1, &output, err);
+    return ICA_OK;
 }
 
 static enum ica_status open_model(struct ica_captioning_model **out,
@@ -137,8 +140,8 @@ static enum ica_status open_model(struct ica_captioning_model **out,
     }
     model->base.ops = &ica_florence_model;
     model->config = config;
-    enum ica_status status = open_files(model, err);
-    status = status ? status : ask(model, err);
+    enum ica_status status = open_tokenizer(model, err);
+    status = status ? status : prepare(model, err);
     if (status) {
         close_model(&model->base);
         return status;
@@ -150,35 +153,81 @@ static enum ica_status open_model(struct ica_captioning_model **out,
 /* ---- Looking ----------------------------------------------------------------------------------
  */
 
-/* Fill `said` with what the encoder makes of the picture and the question. */
-static enum ica_status see(struct florence_model *model, const struct ica_pixels *picture,
-                           struct ica_error *err)
+/* Numbers of all patches of one picture. */
+static size_t patches_size(const struct florence_model *model)
 {
-    const struct ica_model_input *input = &model->config->model->input;
+    return model->config->model->caption.n_patches * model->width;
+}
+
+static enum ica_status see(struct florence_model *model, struct ica_network *vision,
+                           const struct ica_pixels *picture, float out[], struct ica_error *err)
+{
+    const struct ica_model *what = model->config->model;
     size_t side = picture->width;
-    size_t n = model->n_seen;
     struct ica_tensor pixels = {
-        input->name, ICA_ELEMENT_F32, 4, {1, side, side, ICA_PIXELS_RGB}, model->pixels};
+        what->input.name, ICA_ELEMENT_F32, 4, {1, side, side, ICA_PIXELS_RGB}, model->pixels};
     const struct ica_tensor patches = {
-        "image_features",
-        ICA_ELEMENT_F32,
-        3,
-        {1, model->config->model->caption.n_patches, model->width},
-        model->seen,
-    };
+        "image_features", ICA_ELEMENT_F32, 3, {1, what->caption.n_patches, model->width}, out};
+    if (what->input.layout == ICA_LAYOUT_NCHW) {
+        pixels.sides[1] = ICA_PIXELS_RGB;
+        pixels.sides[3] = side;
+    }
+    ica_model_pixels_write(&what->input, picture, model->pixels);
+    return ica_network_run(vision, 1, &pixels, 1, &patches, err);
+}
+
+static enum ica_status report(const struct ica_monitor *monitor, size_t n_done, size_t n,
+                              struct ica_error *err)
+{
+    return ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, n_done, n)
+               ? ICA_OK
+               : ica_error_set(err, ICA_ECANCELLED, "The description was cancelled.");
+}
+
+/* Fill `patches` with those of one picture after the other. */
+static enum ica_status see_all(struct florence_model *model, size_t n,
+                               const struct ica_pixels pictures[],
+                               const struct ica_monitor *monitor, float patches[],
+                               struct ica_error *err)
+{
+    const struct ica_network_config how = {.package = model->config->package, .n_streams = 1};
+    struct ica_network *vision = NULL;
+    enum ica_status status =
+        ica_captioning_open_network(model->config, how.package->graph, how, &vision, err);
+    for (size_t i = 0; i < n && !status; i++) {
+        status = see(model, vision, &pictures[i], patches + i * patches_size(model), err);
+        status = status ? status : report(monitor, i + 1, n, err);
+    }
+    ica_network_destroy(vision);
+    return status;
+}
+
+/* Put the question behind the place for a picture's patches. */
+static enum ica_status ask(struct florence_model *model, struct ica_error *err)
+{
+    size_t n = model->n_seen - model->config->model->caption.n_patches;
+    const struct ica_tensor ids = {"input_ids", ICA_ELEMENT_I64, 2, {1, n}, model->question};
+    const struct ica_tensor rows = {"inputs_embeds",
+                                    ICA_ELEMENT_F32,
+                                    3,
+                                    {1, n, model->width},
+                                    model->seen + patches_size(model)};
+    return ica_network_run(model->embedding, 1, &ids, 1, &rows, err);
+}
+
+/* Fill `said` with what the encoder makes of a picture and the question. */
+static enum ica_status encode(struct florence_model *model, const float patches[],
+                              struct ica_error *err)
+{
+    size_t n = model->n_seen;
     const struct ica_tensor both[] = {
         {"attention_mask", ICA_ELEMENT_I64, 2, {1, n}, model->mask},
         {"inputs_embeds", ICA_ELEMENT_F32, 3, {1, n, model->width}, model->seen},
     };
     const struct ica_tensor said = {
         "last_hidden_state", ICA_ELEMENT_F32, 3, {1, n, model->width}, model->said};
-    if (input->layout == ICA_LAYOUT_NCHW) {
-        pixels.sides[1] = ICA_PIXELS_RGB;
-        pixels.sides[3] = side;
-    }
-    ica_model_pixels_write(input, picture, model->pixels);
-    enum ica_status status = ica_network_run(model->vision, 1, &pixels, 1, &patches, err);
-    return status ? status : ica_network_run(model->encoder, 2, both, 1, &said, err);
+    memcpy(model->seen, patches, patches_size(model) * sizeof *patches);
+    return ica_network_run(model->encoder, 2, both, 1, &said, err);
 }
 
 /* Put the keys and values of `said` into the rows from `row` on, one for each beam. */
@@ -218,6 +267,11 @@ static enum ica_status look(struct ica_captioning_model *self, size_t n,
                             struct ica_error *err)
 {
     struct florence_model *model = (struct florence_model *)self;
+    float *patches = ica_array_new(n, patches_size(model) * sizeof *patches);
+    enum ica_status status = patches ? see_all(model, n, pictures, monitor, patches, err)
+                                     : ica_error_nomem(err, "the captions");
+    status = status ? status : open_text_graphs(model, err);
+    status = status ? status : ask(model, err);
     model->steps = (struct ica_florence_steps){
         .shape = &model->config->model->caption,
         .embedding = model->embedding,
@@ -228,14 +282,13 @@ static enum ica_status look(struct ica_captioning_model *self, size_t n,
         .n_seen = model->n_seen,
     };
     *out = &model->steps.base;
-    enum ica_status status = ica_florence_steps_init(&model->steps, err);
+    status = status ? status : ica_florence_steps_init(&model->steps, err);
     for (size_t i = 0; i < n && !status; i++) {
-        status = see(model, &pictures[i], err);
+        status = encode(model, patches + i * patches_size(model), err);
         status = status ? status : remember(model, i * n_beams, n_beams, err);
-        if (!status && !ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, i + 1, n)) {
-            status = ica_error_set(err, ICA_ECANCELLED, "The description was cancelled.");
-        }
+        status = status ? status : report(monitor, n, n, err);
     }
+    free(patches);
     return status;
 }
 

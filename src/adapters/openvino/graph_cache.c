@@ -143,12 +143,12 @@ void ica_graph_cache_close(struct ica_graph_cache *cache)
     cache->folder = NULL;
 }
 
-void ica_graph_cache_seal(const struct ica_graph_cache *cache)
+void ica_graph_cache_seal(struct ica_graph_cache *cache)
 {
     char text[ICA_SHA256_TEXT_SIZE];
     char *path = ica_file_path(cache->folder, SEAL);
     if (path && hash_graph(cache->folder, text)) {
-        (void)!ica_file_replace(path, text, strlen(text), NULL);
+        cache->is_sealed_anew = !ica_file_replace(path, text, strlen(text), NULL);
     }
     free(path);
 }

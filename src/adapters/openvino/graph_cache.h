@@ -9,8 +9,9 @@
 #include "ports/inference.h"
 
 struct ica_graph_cache {
-    char *folder; /* owned; NULL where nothing can be kept */
-    int lock;     /* others leave the folder alone meanwhile */
+    char *folder;        /* owned; NULL where nothing can be kept */
+    int lock;            /* others leave the folder alone meanwhile */
+    bool is_sealed_anew; /* a graph was put there since it was opened */
 };
 
 /* Open the folder for the graph as `config` wants it compiled. It holds what was sealed there,
@@ -18,7 +19,7 @@ struct ica_graph_cache {
 struct ica_graph_cache ica_graph_cache_open(const struct ica_network_config *config);
 
 /* Keep what OpenVINO has put into the folder. What fails costs time only. */
-void ica_graph_cache_seal(const struct ica_graph_cache *cache);
+void ica_graph_cache_seal(struct ica_graph_cache *cache);
 
 void ica_graph_cache_close(struct ica_graph_cache *cache);
 

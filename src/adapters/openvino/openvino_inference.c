@@ -14,6 +14,7 @@
 #include "adapters/openvino/openvino_error.h"
 #include "adapters/openvino/openvino_graph.h"
 #include "adapters/openvino/openvino_network.h"
+#include "base/memory.h"
 
 #define MAX_PROPERTIES 7
 
@@ -171,7 +172,7 @@ static bool is_from_cache(const ov_compiled_model_t *compiled)
 /* Compile, or take what was compiled before. */
 static enum ica_status compile(struct openvino_inference *engine,
                                const struct ica_network_config *config, const char *device,
-                               const struct ica_graph_cache *cache, ov_compiled_model_t **out,
+                               struct ica_graph_cache *cache, ov_compiled_model_t **out,
                                struct ica_error *err)
 {
     char numbers[2][24];
@@ -214,8 +215,17 @@ static enum ica_status open_network(struct ica_inference *self,
     const struct ica_network_config chosen = choose_form(config, strcmp(device, "CPU") == 0);
     struct ica_graph_cache cache = ica_graph_cache_open(&chosen);
     status = compile(engine, &chosen, device, &cache, &compiled, err);
+    if (!status &&
+        cache.is_sealed_anew) { /* what comes from the cache holds its weights once, not twice */
+        ov_compiled_model_free(compiled);
+        ica_memory_return();
+        status = compile(engine, &chosen, device, &cache, &compiled, err);
+    }
+    if (!status) {
+        status = ica_openvino_network_open(out, compiled, config->n_streams, cache.folder, err);
+    }
     ica_graph_cache_close(&cache);
-    return status ? status : ica_openvino_network_open(out, compiled, config->n_streams, err);
+    return status;
 }
 
 static void destroy(struct ica_inference *self)

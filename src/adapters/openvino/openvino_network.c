@@ -3,11 +3,14 @@
 #include "adapters/openvino/openvino_network.h"
 
 #include <pthread.h>
+#include <stdatomic.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "adapters/openvino/openvino_error.h"
 #include "adapters/openvino/openvino_tensor.h"
 #include "base/memory.h"
+#include "base/memory_use.h"
 
 struct ica_network_run {
     ov_infer_request_t *request;
@@ -18,6 +21,8 @@ struct ica_network_run {
 struct openvino_network {
     struct ica_network base;
     ov_compiled_model_t *compiled;
+    char *cache_folder; /* owned; NULL without */
+    atomic_bool has_run;
     size_t n_inputs;
     struct ica_network_run *runs; /* one per stream */
     size_t n_runs;
@@ -27,6 +32,15 @@ struct openvino_network {
     struct ica_network_run **idle;
     size_t n_idle;
 };
+
+/* OpenVINO maps the cached graph and copies most weights into the order that its kernels want: at
+ * once, or in the first run where sides are open. The file's pages are dead weight from then on. */
+static void release_copied_weights(const struct openvino_network *network)
+{
+    if (network->cache_folder) {
+        ica_memory_release_files(network->cache_folder);
+    }
+}
 
 static struct ica_network_run *take_run(struct openvino_network *network)
 {
@@ -86,6 +100,9 @@ static enum ica_status end(struct ica_network *self, struct ica_network_run *run
     for (size_t i = 0; i < run->n_outputs && !status; i++) {
         status = ica_openvino_tensor_copy(run->request, &run->outputs[i], err);
     }
+    if (!atomic_exchange(&network->has_run, true)) {
+        release_copied_weights(network);
+    }
     give_run(network, run);
     return status;
 }
@@ -114,11 +131,13 @@ static void destroy(struct ica_network *self)
         ov_infer_request_free(network->runs[i].request);
     }
     ov_compiled_model_free(network->compiled);
+    free(network->cache_folder);
     free(network->runs);
     free(network->idle);
     (void)pthread_cond_destroy(&network->available);
     (void)pthread_mutex_destroy(&network->mutex);
     free(network);
+    ica_memory_return();
 }
 
 static const struct ica_network_ops network_ops = {
@@ -149,7 +168,8 @@ static enum ica_status make_runs(struct openvino_network *network, size_t n_stre
 }
 
 enum ica_status ica_openvino_network_open(struct ica_network **out, ov_compiled_model_t *compiled,
-                                          size_t n_streams, struct ica_error *err)
+                                          size_t n_streams, const char *cache_folder,
+                                          struct ica_error *err)
 {
     struct openvino_network *network = calloc(1, sizeof *network);
     *out = NULL;
@@ -159,6 +179,7 @@ enum ica_status ica_openvino_network_open(struct ica_network **out, ov_compiled_
     }
     network->base.ops = &network_ops;
     network->compiled = compiled;
+    network->cache_folder = cache_folder ? strdup(cache_folder) : NULL;
     (void)pthread_mutex_init(&network->mutex, NULL);
     (void)pthread_cond_init(&network->available, NULL);
     enum ica_status status = make_runs(network, n_streams, err);
@@ -166,6 +187,7 @@ enum ica_status ica_openvino_network_open(struct ica_network **out, ov_compiled_
         destroy(&network->base);
         return status;
     }
+    release_copied_weights(network);
     *out = &network->base;
     return ICA_OK;
 }

@@ -7,9 +7,10 @@
 
 #include "ports/inference.h"
 
-/* Takes `compiled`, also where it fails. `n_streams` > 0 runs can be under way at once. ICA_EMODEL,
- * ICA_ENOMEM. */
+/* Takes `compiled`, also where it fails. `n_streams` > 0 runs can be under way at once.
+ * `cache_folder` is where it was read from, or NULL. ICA_EMODEL, ICA_ENOMEM. */
 enum ica_status ica_openvino_network_open(struct ica_network **out, ov_compiled_model_t *compiled,
-                                          size_t n_streams, struct ica_error *err) ICA_MUST_CHECK;
+                                          size_t n_streams, const char *cache_folder,
+                                          struct ica_error *err) ICA_MUST_CHECK;
 
 #endif
