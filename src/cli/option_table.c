@@ -171,6 +171,9 @@ const struct ica_option ica_options[] = {
      .commands = CLUSTER | COLLECTIONS | SERVE, .group = "Model and descriptions", .argument = "FILE",
      .help = "zero-shot: describe each group by the phrase of FILE, one a line, that fits best, such as "
              "\"running shoes\""},
+    {.name = "detailed-captions", .type = ICA_OPTION_FLAG, INTO(detailed_captions),
+     .commands = CLUSTER | COLLECTIONS | SERVE, .group = "Model and descriptions",
+     .help = "florence: tell all that the pictures show, not only the most striking"},
     {.name = "own-concepts", .type = ICA_OPTION_TEXT, INTO(own_concepts),
      .commands = CLUSTER | COLLECTIONS | SERVE | CONCEPTS, .group = "Model and descriptions", .argument = "FILE",
      .help = "what `image-cluster-ai concepts add` has taught, if not with the user's data"},

@@ -93,8 +93,9 @@ struct ica_settings {
     uint64_t grouping_id;    /* 0: the first */
 
     /* Model and description */
-    const char *model;           /* "": the store's default; search, index: of those that will do */
-    int exact_pixels;            /* bool */
+    const char *model; /* "": the store's default; search, index: of those that will do */
+    int exact_pixels;  /* bool */
+    bool detailed_captions;
     const char *phrases;         /* a file; "": the program's own words */
     const char *own_concepts;    /* "": in the user's data */
     uint64_t threads;            /* 0: one per processor */

@@ -67,6 +67,7 @@ static enum ica_status open_entry(struct program *program, const struct ica_cata
         .cache_dir = program->cache_dir[0] ? program->cache_dir : NULL,
         .device = settings->device,
         .n_threads = n_threads,
+        .is_detailed = settings->detailed_captions,
         .max_pictures = ICA_DEFAULT_CAPTIONER_PICTURES,
     };
     if (entry->problem) {

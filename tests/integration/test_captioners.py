@@ -171,6 +171,9 @@ class CaptionersTest(unittest.TestCase):
             self.assertIn(f"--describer {describer}", self.models("pull", name, "--quiet", *there))
             self.captions("--models-dir", self.store, *there, describer=describer)
         self.assertEqual([entry["name"] for entry in self.listed()], ["blip", "florence-2"])
+        short, detailed = (self.captions("--models-dir", self.store, *there, *flags, describer="florence")
+                           for flags in ((), ("--detailed-captions",)))
+        self.assertNotEqual(short, detailed)
 
     def test_others_are_offered_where_images_are_embedded(self):
         shutil.copytree(RELEASED, self.store / "blip")

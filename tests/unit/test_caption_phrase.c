@@ -35,6 +35,9 @@ static void test_empty_starts_go(void **state)
 {
     (void)state;
     check("a dog in the snow", 1, 1, (const char *const[]){"there is a dog in the snow"});
+    check("a green car", 1, 2, (const char *const[]){"A green car.", "Green car"});
+    check("a bus", 1, 1, (const char *const[]){"The image shows a close up of a bus."});
+    check("TV sets", 1, 1, (const char *const[]){"TV sets."});
     check("two cats", 1, 1, (const char *const[]){"there are two cats"});
     check("a bus", 1, 1, (const char *const[]){"this is a picture of a bus"});
     check("a picture on the wall", 1, 1, (const char *const[]){"a picture on the wall"});

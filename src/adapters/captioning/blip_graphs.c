@@ -37,7 +37,7 @@ enum ica_status ica_blip_graphs_open(struct ica_blip_graphs *graphs,
     }
     enum ica_status status = graphs->looks ? ICA_OK : ica_error_nomem(err, "the captioning model");
     if (!status) {
-        const struct ica_network_config how = {.package = package, .n_streams = graphs->n_looks};
+        const struct ica_network_config how = {.n_streams = graphs->n_looks};
         status = ica_captioning_open_network(config, package->graph, how, &graphs->vision, err);
     }
     if (!status) {

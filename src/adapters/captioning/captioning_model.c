@@ -14,6 +14,7 @@ enum ica_status ica_captioning_open_network(const struct ica_captioner_config *c
         return ica_error_nomem(err, "the captioning model");
     }
     how.graph_path = path;
+    how.package = config->package;
     how.folder = config->folder;
     how.cache_dir = config->cache_dir;
     how.device = config->device;

@@ -40,9 +40,8 @@ struct ica_captioning_model {
     const struct ica_captioning_ops *ops;
 };
 
-/* Let the engine compile the graph `name` of the model. `how` says what `config` does not; with the
- * `package` the engine first looks whether all files are what they should be. As ica_inference_open
- * fails. */
+/* Let the engine compile the graph `name` of the model. `how` says what `config` does not. As
+ * ica_inference_open fails. */
 enum ica_status ica_captioning_open_network(const struct ica_captioner_config *config,
                                             const char *name, struct ica_network_config how,
                                             struct ica_network **out,

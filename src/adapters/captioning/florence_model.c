@@ -78,12 +78,10 @@ static enum ica_status open_text_graphs(struct florence_model *model, struct ica
         struct ica_network_config how;
         struct ica_network **out;
     } graphs[] = {
-        {package->question.embedding, {.package = package, .n_streams = 1}, &model->embedding},
-        {package->question.encoder, {.package = package, .n_streams = 1}, &model->encoder},
-        {package->question.memory, {.package = package, .n_streams = 1}, &model->memory},
-        {package->text_graph,
-         {.package = package, .n_streams = 1, .is_growing = true},
-         &model->decoder},
+        {package->question.embedding, {.n_streams = 1}, &model->embedding},
+        {package->question.encoder, {.n_streams = 1}, &model->encoder},
+        {package->question.memory, {.n_streams = 1}, &model->memory},
+        {package->text_graph, {.n_streams = 1, .is_growing = true}, &model->decoder},
     };
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < sizeof graphs / sizeof *graphs && !status; i++) {
@@ -190,10 +188,10 @@ static enum ica_status see_all(struct florence_model *model, size_t n,
                                const struct ica_monitor *monitor, float patches[],
                                struct ica_error *err)
 {
-    const struct ica_network_config how = {.package = model->config->package, .n_streams = 1};
+    const struct ica_network_config how = {.n_streams = 1};
     struct ica_network *vision = NULL;
-    enum ica_status status =
-        ica_captioning_open_network(model->config, how.package->graph, how, &vision, err);
+    enum ica_status status = ica_captioning_open_network(
+        model->config, model->config->package->graph, how, &vision, err);
     for (size_t i = 0; i < n && !status; i++) {
         status = see(model, vision, &pictures[i], patches + i * patches_size(model), err);
         status = status ? status : report(monitor, i + 1, n, err);

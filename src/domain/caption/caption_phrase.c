@@ -7,6 +7,7 @@
 
 #include <stdbool.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/text.h"
 
@@ -26,7 +27,7 @@ struct words {
 
 static bool same(struct word a, struct word b)
 {
-    return a.length == b.length && strncmp(a.start, b.start, a.length) == 0;
+    return a.length == b.length && strncasecmp(a.start, b.start, a.length) == 0;
 }
 
 static bool contains(const struct words *words, struct word word)
@@ -96,13 +97,23 @@ static double support(const char *const captions[], size_t n, size_t of)
 /* What is left of a caption without the words that only say that it is one. */
 static const char *skip_start(const char *caption)
 {
-    static const char *const starts[] = {
-        "there is ",   "there are ",   "this is ",         "these are ",     "a picture of ",
-        "a photo of ", "an image of ", "a photograph of ", "a close up of ", "a close - up of "};
+    static const char *const starts[] = {"the image shows ",
+                                         "in this image we can see ",
+                                         "in this image i can see ",
+                                         "there is ",
+                                         "there are ",
+                                         "this is ",
+                                         "these are ",
+                                         "a picture of ",
+                                         "a photo of ",
+                                         "an image of ",
+                                         "a photograph of ",
+                                         "a close up of ",
+                                         "a close - up of "};
     const char *at = caption;
     for (size_t i = 0; i < sizeof starts / sizeof *starts; i++) {
         size_t length = strlen(starts[i]);
-        if (strncmp(at, starts[i], length) == 0 && at[length]) {
+        if (strncasecmp(at, starts[i], length) == 0 && at[length]) {
             at += length;
         }
     }
@@ -126,6 +137,18 @@ static bool append(char *text, size_t size, const char *more)
     return whole;
 }
 
+/* Some models write sentences: "A dog." becomes "a dog", but "TV sets" stay. */
+static void make_phrase(char *text)
+{
+    size_t length = strlen(text);
+    if (length > 0 && text[length - 1] == '.') {
+        text[length - 1] = 0;
+    }
+    if (text[0] >= 'A' && text[0] <= 'Z' && (text[1] == ' ' || text[1] >= 'a')) {
+        text[0] = (char)(text[0] - 'A' + 'a');
+    }
+}
+
 double ica_captions_summarise(const char *const captions[], size_t n, char *text, size_t size)
 {
     size_t best = 0;
@@ -139,6 +162,7 @@ double ica_captions_summarise(const char *const captions[], size_t n, char *text
     }
     text[0] = 0;
     (void)append(text, size, skip_start(captions[best]));
+    make_phrase(text);
     return most;
 }
 
