@@ -243,7 +243,9 @@ async function backToResult() {
 async function resumeIfChosen() {
   const found = shown ? null : await last.find();
   if (found && !found.photos && await restore(found)) {
-    images.clear();
+    if (images.size === found.files.length) { // others may be meant for a new result
+      images.clear();
+    }
     await backToResult();
   }
 }

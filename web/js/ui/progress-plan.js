@@ -5,6 +5,7 @@ export const STAGES = ["preparing", "sending", "embedding", "clustering", "descr
 
 /** How the time is shared out, roughly; a stage's own counts correct it as they come. */
 const WEIGHTS = { preparing: 30, sending: 10, embedding: 50, clustering: 4, describing: 6 };
+const ENDING_S = 2;
 const SOONEST_S = 0.7; // no rate from less time than this
 
 export class ProgressPlan {
@@ -83,7 +84,8 @@ export class ProgressPlan {
       return null;
     }
     if (STAGES.indexOf(this.#stage) < STAGES.indexOf("embedding")) {
-      return Math.max(0, left); // how fast this device and the network are says nothing of the server
+      // How fast this device and the network are says nothing of the server, nor is their end the end.
+      return left < ENDING_S ? null : left;
     }
     // The stages to come take as much longer than this one as they weigh more.
     const seconds = (now - this.#stageStart) / 1000;

@@ -142,7 +142,12 @@ export class CollectionPage extends HTMLElement {
   /** @param {KeptCollection} collection @param {AbortSignal} signal */
   #listen(collection, signal) {
     collection.addEventListener("change", () => this.#drawWork(), { signal });
-    collection.addEventListener("job", () => this.#drawWork(), { signal });
+    collection.addEventListener("job", () => {
+      this.#drawWork();
+      if (!collection.isBusy) {
+        this.#side.update(collection.id); // it may have its first cover
+      }
+    }, { signal });
     collection.addEventListener("level", () => this.#drawWork(), { signal });
     collection.addEventListener("trouble", (event) =>
       this.#tell(/** @type {CustomEvent} */ (event).detail), { signal });
