@@ -15,6 +15,8 @@ import os
 import random
 import sqlite3
 import statistics
+import struct
+import subprocess
 import sys
 import tempfile
 import time
@@ -24,7 +26,7 @@ from typing import Any
 from bench_http import BOUNDARY, Server, form_data
 from measure import MB, machine, percentile
 
-GROUP = 100  # images
+GROUP = 20  # images
 TICKS_PER_S = os.sysconf("SC_CLK_TCK")
 
 
@@ -98,6 +100,9 @@ def fill_store(folder: str, collection: str, n: int) -> int:
     database.execute("UPDATE groupings SET places = ?, is_due = 0", (places.tobytes(),))
     database.execute("UPDATE collections SET next_image = ?, next_group = ?, n_images = ? WHERE id = ?",
                      (n + 2, n // GROUP + 1, n + 1, collection))
+    centres = [(random.uniform(-0.9, 0.9), random.uniform(-0.9, 0.9)) for _ in range(n // GROUP + 2)]
+    points = (struct.pack("qdd", i, *(random.gauss(at, 0.005) for at in centres[i // GROUP])) for i in range(1, n + 2))
+    database.execute("INSERT OR REPLACE INTO maps VALUES (?, ?)", (collection, b"".join(points)))
     database.commit()
     database.close()
     return int(size)
@@ -149,6 +154,7 @@ def main() -> None:
     parser.add_argument("photo")
     parser.add_argument("--images", type=int, default=100_000)
     parser.add_argument("--folder", help="where the store is made, 1.1 GB")
+    parser.add_argument("--page", action="store_true", help="then measure the web page with it")
     options = parser.parse_args()
     print(machine(), file=sys.stderr)
     with tempfile.TemporaryDirectory(dir=options.folder) as folder:
@@ -160,7 +166,11 @@ def main() -> None:
             first = client.memory()
             measure(client, f"/v1/collections/{collection}", options.images)
             print(f"memory: {client.memory() / MB:.0f} MB, {first / MB:.0f} MB before,"
-                  f" {options.images * size / MB:.0f} MB are vectors")
+                  f" {options.images * size / MB:.0f} MB are vectors", flush=True)
+        if options.page:
+            here = os.path.dirname(os.path.abspath(__file__))
+            subprocess.run([f"{here}/../tests/browser/run.sh", "browser", f"{here}/bench_collection_page.mjs"], check=True,
+                           env={**os.environ, "ICA_TEST_PROGRAM": options.program, "ICA_BENCH_STORE": folder})
 
 
 if __name__ == "__main__":

@@ -7,7 +7,7 @@ usage: bench_groups.py PROGRAM CONCEPTS KIND[,KIND...] [--photos N] [--seed N]
 
 CONCEPTS has photos.tsv (file, concept, ..., free, ...). Only photos with `free` = "no" are taken: nothing that ships was learnt from them.
 FOLDER has one folder of photos per kind. Up to N of each kind are grouped; an image that is in no group counts as a group of its own.
-needs: numpy
+needs: numpy scipy
 """
 from __future__ import annotations
 

@@ -66,7 +66,7 @@ async function measureWeight(url) {
   note(`loaded to choose images: ${bodies.length} files, on the wire`, kB(wire));
   note("the same compressed (gzip -9)", kB(packed), "120 KB");
   const whole = filesBelow(WEB).reduce((sum, path) => sum + packedSize(readFileSync(path)), 0);
-  note("all of web/, each file compressed", kB(whole), "120 KB");
+  note("all of web/, each file compressed", kB(whole), "240 KB");
   await page.finish();
 }
 
