@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The pictures of the README and of docs/search.md, made by the same steps as the tests.
+// The pictures of the README and of docs/search.md, made by the same steps as the tests. Needs ffmpeg.
 //
 //   ICA_TEST_PROGRAM=build/release/bin/image-cluster-ai tests/browser/run.sh browser screenshots.mjs
 //   ICA_TEST_PHOTOS=DIR        the JPEG files that they show, else the project's samples
@@ -12,7 +12,7 @@ import { basename, dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 
 import { browser, closeBrowser, openPage } from "./support/browser.mjs";
-import { Client } from "./support/client.mjs";
+import { Client, t } from "./support/client.mjs";
 import { photosOf, samples, Scratch } from "./support/images.mjs";
 import { Proxy } from "./support/proxy.mjs";
 import { Server } from "./support/server.mjs";
@@ -20,7 +20,7 @@ import { Server } from "./support/server.mjs";
 const OUT = process.env.ICA_TEST_SCREENSHOTS
   ?? fileURLToPath(new URL("../../docs/images", import.meta.url));
 const PHOTOS = process.env.ICA_TEST_PHOTOS ? photosOf(process.env.ICA_TEST_PHOTOS) : samples();
-const DESK = { width: 1440, viewport: { width: 1640, height: 938 } }; // two rows of groups
+const DESK = { width: 1440, viewport: { width: 1640, height: 990 } }; // two rows of groups
 const GROUP = { width: 1440, viewport: { width: 860, height: 640 }, colorScheme: "dark" };
 const PHONE = { width: 360 };
 const SETTLE_MS = 500; // pictures fade in
@@ -94,6 +94,36 @@ async function working() {
   return picture;
 }
 
+/** From a result to a kept collection, a picture for each step. */
+async function tour(client, page) {
+  const frames = [];
+  const keep = async () => {
+    await client.button("kept.keepThis").click();
+    await client.button("kept.keep").click();
+    await page.locator("ic-collection .card").first().waitFor();
+    await page.getByRole("link", { name: t("map.title") }).click();
+    await page.locator("canvas").waitFor();
+  };
+  const findAlike = async () => {
+    await page.getByRole("link", { name: t("find.title") }).click();
+    await page.locator(".find-like").first().click();
+  };
+  const [{ key }] = await client.groups();
+  for (const step of [() => {}, () => client.rename(key, "Favourites"), () => client.setLevel(2),
+    () => client.undo().then(() => client.openGroup(1)), () => client.backToWall().then(keep), findAlike]) {
+    await step();
+    await page.waitForTimeout(SETTLE_MS);
+    frames.push(await shoot(page));
+  }
+  return frames;
+}
+
+function animate(name, frames) {
+  execFileSync("ffmpeg", ["-y", "-loglevel", "error", "-f", "image2pipe", "-framerate", "1/2", "-i", "-",
+    "-vf", "scale=1000:-2", "-c:v", "libwebp_anim", "-quality", "80", "-loop", "0", join(OUT, name)],
+  { input: Buffer.concat(frames) });
+}
+
 /** The page that a search writes: what looks like the last photo. */
 async function search(name) {
   const scratch = new Scratch();
@@ -141,6 +171,7 @@ try {
     { scale: 0.8, colour: "#fff" });
   await compose("web-group.png", [await atResults(GROUP, group)],
     { scale: 0.75, colour: "#fff" });
+  animate("web-tour.webp", await atResults({ width: 1440 }, tour));
   await search("search.png");
 } finally {
   await closeBrowser();
