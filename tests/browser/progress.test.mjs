@@ -38,18 +38,26 @@ function progressTest(title, body, options = {}) {
   });
 }
 
-progressTest("a slow upload is shown as it goes", async (client) => {
-  proxy.fault = { bytesPerSecond: 500_000 };
+progressTest("a slow upload is shown as it goes", async (client, page) => {
+  // In the browser: the buffers of a socket before the proxy take all these bytes at once.
+  const protocol = await page.context().newCDPSession(page);
+  const throttle = (uploadThroughput) => protocol.send("Network.emulateNetworkConditions",
+    { offline: false, latency: 0, downloadThroughput: -1, uploadThroughput });
+  await throttle(30_000);
   const seen = await client.watchProgress();
   await client.start();
+  const left = new RegExp(t("work.left", { time: "~" }).replace("~", ".+"));
+  await client.progress.filter({ hasText: left }).waitFor();
+  proxy.fault = { pauseServerAt: /"embedded":/ };
+  await throttle(-1);
+  await client.waitForStage("embedding");
+  server.resume();
   await client.waitForResults();
   const texts = await seen();
   assert.ok(texts.length >= 5, `${texts.length} states of progress`);
   assert.ok(texts.some((text) => text.includes(t("work.stage.sending"))));
   assert.ok(texts.some((text) => text.includes(t("work.stage.embedding"))));
   assert.ok(texts.some((text) => text.includes(t("work.speed", { size: "" }).trim())), "no speed");
-  const left = new RegExp(t("work.left", { time: "~" }).replace("~", ".+"));
-  assert.ok(texts.some((text) => left.test(text)), "no time left");
 });
 
 progressTest("cancelling frees the server's place", async (client) => {

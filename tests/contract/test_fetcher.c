@@ -29,13 +29,14 @@
 static atomic_uint n_lookups;
 
 /* All names are this machine, inner.test by another of its addresses. libcurl finds this function
- * before that of the system. */
+ * before that of the system. It does not wait for the look-up of a transfer that is cancelled,
+ * which may come during a later test and so is not counted. */
 int getaddrinfo(const char *name, const char *service, const struct addrinfo *req,
                 struct addrinfo **pai)
 {
     int (*look_up)(const char *, const char *, const struct addrinfo *, struct addrinfo **);
     *(void **)&look_up = dlsym(RTLD_NEXT, "getaddrinfo");
-    atomic_fetch_add(&n_lookups, 1);
+    atomic_fetch_add(&n_lookups, strcmp(name, "cancelled.test") != 0);
     return look_up(strcmp(name, "inner.test") == 0 ? "0.0.0.0" : "127.0.0.1", service, req, pai);
 }
 
@@ -258,7 +259,7 @@ static void test_it_can_be_cancelled(void **state)
 {
     struct fixture *it = *state;
     it->n_allowed = 2;
-    assert_int_equal(fetch(it, "*", true, (const char *[]){"pictures.test/silent", NULL}),
+    assert_int_equal(fetch(it, "*", true, (const char *[]){"cancelled.test/silent", NULL}),
                      ICA_ECANCELLED);
     assert_string_equal(it->found, "");
 }
