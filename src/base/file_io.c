@@ -79,11 +79,8 @@ static enum ica_status read_bytes(int fd, uint64_t limit, struct ica_buffer *out
         if (got < 0) {
             return ica_error_set_errno(err, errno);
         }
-        if (got == 0) {
-            break;
-        }
         enum ica_status status = ica_buffer_append(out, chunk, (size_t)got, err);
-        if (status) {
+        if (status || got == 0) {
             return status;
         }
         limit -= (uint64_t)got;

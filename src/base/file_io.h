@@ -14,7 +14,8 @@
 enum ica_status ica_error_set_errno(struct ica_error *err, int error_number);
 
 /* Append the content of a regular file to `out`. ICA_ETOOLARGE, before anything is read, when it is
- * larger than what `out` may hold; ICA_EINVALID when it is no regular file. */
+ * larger than what `out` may hold; ICA_EINVALID when it is no regular file. Even after an empty
+ * file, `out->data` is not NULL. */
 enum ica_status ica_file_read(const char *path, struct ica_buffer *out,
                               struct ica_error *err) ICA_MUST_CHECK;
 

@@ -91,6 +91,19 @@ static void test_files(void **state)
     assert_int_equal(count_all(f), 1);
 }
 
+static void test_an_empty_file(void **state)
+{
+    struct fixture *f = *state;
+    char sha256[ICA_SHA256_TEXT_SIZE];
+    struct ica_buffer content;
+    ica_buffer_init(&content, 7);
+    assert_int_equal(f->store->ops->put(f->store, "", 0, sha256, &f->err), ICA_OK);
+    assert_int_equal(f->store->ops->read(f->store, sha256, &content, &f->err), ICA_OK);
+    assert_non_null(content.data);
+    assert_int_equal(content.size, 0);
+    ica_buffer_clear(&content);
+}
+
 static void test_removal(void **state)
 {
     struct fixture *f = *state;
@@ -126,6 +139,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(test_files, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_an_empty_file, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_removal, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_damage, set_up, tear_down),
     };
