@@ -152,6 +152,35 @@ static void test_a_damaged_compiled_graph_is_made_anew(void **state)
     }
 }
 
+/* Leave a graph of that age in a folder of the cache. */
+static void leave_graph(const struct fixture *fixture, const char *name, time_t days,
+                        char path[256])
+{
+    char folder[160];
+    const struct timespec then = {.tv_sec = time(NULL) - days * 24 * 3600};
+    (void)snprintf(folder, sizeof folder, "%s/%s", fixture->cache, name);
+    (void)snprintf(path, 256, "%s/1.blob", folder);
+    assert_int_equal(mkdir(folder, 0700), 0);
+    assert_int_equal(ica_file_replace(path, "graph", 5, NULL), ICA_OK);
+    assert_int_equal(utimensat(AT_FDCWD, folder, (struct timespec[]){then, then}, 0), 0);
+}
+
+static void test_unused_graphs_are_evicted(void **state)
+{
+    struct fixture *fixture = *state;
+    float vector[DIM];
+    char old[256];
+    char recent[256];
+    char foreign[256];
+    leave_graph(fixture, "graph-0123456789abcdef0123456789abcdef", 31, old);
+    leave_graph(fixture, "graph-fedcba9876543210fedcba9876543210", 29, recent);
+    leave_graph(fixture, "graph-paper", 31, foreign);
+    assert_int_equal(look(fixture, vector), ICA_OK);
+    assert_int_equal(access(old, F_OK), -1);
+    assert_int_equal(access(recent, F_OK), 0);
+    assert_int_equal(access(foreign, F_OK), 0);
+}
+
 static void test_damaged_weights_are_refused(void **state)
 {
     struct fixture *fixture = *state;
@@ -255,6 +284,7 @@ int main(void)
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {
         TEST(test_a_damaged_compiled_graph_is_made_anew),
+        TEST(test_unused_graphs_are_evicted),
         TEST(test_damaged_weights_are_refused),
         TEST(test_new_weights_of_the_same_size_and_time),
         TEST(test_another_picture_is_noticed),

@@ -10,6 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
+#include <sys/stat.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "base/file_io.h"
@@ -17,6 +19,8 @@
 #include "base/sha256.h"
 
 #define SEAL       "sha256"
+#define PREFIX     "graph-"
+#define UNUSED_S   (30L * 24 * 3600)
 #define KEY_DIGITS 32 /* of the hash that names a folder */
 
 static void add_text(struct ica_sha256 *hash, const char *text)
@@ -84,16 +88,45 @@ static bool is_sealed(const char *folder)
     return is_whole;
 }
 
-static void empty(const char *folder)
+static void empty(const char *folder, const char *reason)
 {
     struct dirent **names = NULL;
     int n = scandir(folder, &names, is_file, NULL);
     for (int i = 0; i < n; i++) {
         char *path = ica_file_path(folder, names[i]->d_name);
         if (path && unlink(path) == 0 && is_graph(names[i])) {
-            ica_log(ICA_LOG_INFO, "openvino", "%s is not what was kept: it is made anew", path);
+            ica_log(ICA_LOG_INFO, "openvino", "%s %s", path, reason);
         }
         free(path);
+    }
+    free_names(names, n);
+}
+
+static int is_graph_folder(const struct dirent *file)
+{
+    const size_t n = strlen(PREFIX);
+    return strncmp(file->d_name, PREFIX, n) == 0 && strlen(file->d_name) == n + KEY_DIGITS &&
+           strspn(file->d_name + n, "0123456789abcdef") == KEY_DIGITS;
+}
+
+/* Models that were removed and settings that were tried once leave their graphs behind. The empty
+ * folders stay: somebody may be waiting for the lock of one. */
+static void evict_unused(const char *cache_dir)
+{
+    struct dirent **names = NULL;
+    int n = scandir(cache_dir, &names, is_graph_folder, NULL);
+    for (int i = 0; i < n; i++) {
+        struct stat facts;
+        char *folder = ica_file_path(cache_dir, names[i]->d_name);
+        int lock = folder ? open(folder, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC) : -1;
+        if (lock >= 0) {
+            if (fstat(lock, &facts) == 0 && facts.st_mtime < time(NULL) - UNUSED_S &&
+                flock(lock, LOCK_EX | LOCK_NB) == 0) {
+                empty(folder, "is removed: it was not used for a month");
+            }
+            (void)close(lock);
+        }
+        free(folder);
     }
     free_names(names, n);
 }
@@ -104,7 +137,7 @@ static char *make_folder(const struct ica_network_config *config)
     char key[ICA_SHA256_TEXT_SIZE];
     char *folder = NULL;
     make_key(config, key);
-    if (asprintf(&folder, "%s/graph-%.*s", config->cache_dir, KEY_DIGITS, key) < 0) {
+    if (asprintf(&folder, "%s/" PREFIX "%.*s", config->cache_dir, KEY_DIGITS, key) < 0) {
         return NULL;
     }
     if (!ica_file_make_folder(folder)) {
@@ -123,13 +156,15 @@ struct ica_graph_cache ica_graph_cache_open(const struct ica_network_config *con
         return cache;
     }
     cache.lock = open(cache.folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    (void)futimens(cache.lock, NULL); /* its last use */
     (void)flock(cache.lock, LOCK_SH);
     if (is_sealed(cache.folder)) {
         return cache;
     }
     (void)flock(cache.lock, LOCK_EX);
     if (!is_sealed(cache.folder)) { /* nobody was quicker */
-        empty(cache.folder);
+        empty(cache.folder, "is not what was kept: it is made anew");
+        evict_unused(config->cache_dir);
     }
     return cache;
 }

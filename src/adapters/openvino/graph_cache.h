@@ -15,7 +15,8 @@ struct ica_graph_cache {
 };
 
 /* Open the folder for the graph as `config` wants it compiled. It holds what was sealed there,
- * whole, or nothing: then others who want the graph wait until the folder is closed. */
+ * whole, or nothing: then others who want the graph wait until the folder is closed, and graphs
+ * that nobody has opened for 30 days are evicted. */
 struct ica_graph_cache ica_graph_cache_open(const struct ica_network_config *config);
 
 /* Keep what OpenVINO has put into the folder. What fails costs time only. */
