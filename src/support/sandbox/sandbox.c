@@ -70,6 +70,7 @@ static const struct rule computing[] = {
     ANY(clock_gettime),
     ANY(clock_getres),
     ANY(clock_nanosleep),
+    ANY(nanosleep), /* a thread that may not sleep spins */
     ANY(rt_sigaction),
     ANY(rt_sigprocmask),
     ANY(rt_sigreturn),
