@@ -1,18 +1,19 @@
 # Writes OUT: a C source with the bytes of FILES (names relative to FOLDER) as ARRAY. GZIP writes
 # neither name nor time into what it makes, so that the same files give the same source.
-set(arrays "")
 set(rows "")
 set(index 0)
 set(packed ${OUT}.gz)
 
-# Add `static const unsigned char NAME[]` with the content of `path` to `arrays`.
+file(WRITE ${OUT} "/* Made by cmake/EmbedScript.cmake. */\n#include \"http/embedded.h\"\n\n"
+     "#pragma GCC diagnostic ignored \"-Woverlength-strings\"\n\n")
+
+# Add `static const unsigned char NAME[]` with the content of `path`: as a string, which compilers read
+# many times as fast as a list of numbers.
 function(append_array name path)
-  file(READ ${path} hex HEX)
-  string(REGEX REPLACE "([0-9a-f][0-9a-f])" "0x\\1," bytes "${hex}")
-  string(REGEX REPLACE "(0x..,0x..,0x..,0x..,0x..,0x..,0x..,0x..,0x..,0x..,0x..,0x..,0x..,0x..,0x..,0x..,)"
-         "\\1\n" bytes "${bytes}")
-  string(APPEND arrays "static const unsigned char ${name}[] = {\n${bytes}0};\n")
-  set(arrays "${arrays}" PARENT_SCOPE)
+  execute_process(COMMAND od -An -v -tx1 ${path} OUTPUT_VARIABLE bytes COMMAND_ERROR_IS_FATAL ANY)
+  string(REPLACE " " "\\x" bytes "${bytes}")
+  string(REPLACE "\n" "\"\n\"" bytes "${bytes}")
+  file(APPEND ${OUT} "static const unsigned char ${name}[] =\n\"${bytes}\";\n")
 endfunction()
 
 foreach(file IN LISTS FILES)
@@ -33,5 +34,4 @@ foreach(file IN LISTS FILES)
   math(EXPR index "${index} + 1")
 endforeach()
 file(REMOVE ${packed})
-file(WRITE ${OUT} "/* Made by cmake/EmbedScript.cmake. */\n#include \"http/embedded.h\"\n\n${arrays}\n"
-     "const struct ica_embedded_file ${ARRAY}[] = {\n${rows}    {0, {0, 0}, {0, 0}},\n};\n")
+file(APPEND ${OUT} "const struct ica_embedded_file ${ARRAY}[] = {\n${rows}    {0, {0, 0}, {0, 0}},\n};\n")

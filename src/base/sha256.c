@@ -89,6 +89,7 @@ add_blocks_x86(uint32_t state[8], const uint8_t *bytes, size_t n_blocks)
         const __m128i abef_before = abef;
         const __m128i cdgh_before = cdgh;
         __m128i w[4];
+#pragma GCC unroll 16 /* `w` stays in registers */
         for (int i = 0; i < ROUNDS / 4; i++) {
             __m128i next;
             if (i < 4) {

@@ -43,7 +43,10 @@ __attribute__((target("avx2"))) static void sum_block_avx2(const uint8_t *rows, 
 {
     const __m256i zero = _mm256_setzero_si256();
     const __m256i half = _mm256_set1_epi32(INT32_C(1) << (sum_bits - 1));
-    __m256i sums[4] = {half, half, half, half};
+    __m256i sum0 = half;
+    __m256i sum1 = half;
+    __m256i sum2 = half;
+    __m256i sum3 = half;
     for (uint32_t tap = 0; tap < taps; tap += 2, rows += 2 * stride) {
         int32_t both; /* the weight of row a in the lower half, of row b in the upper */
         memcpy(&both, weights + tap, sizeof both);
@@ -53,18 +56,15 @@ __attribute__((target("avx2"))) static void sum_block_avx2(const uint8_t *rows, 
         __m256i b = _mm256_loadu_si256((const __m256i *)(const void *)row_b);
         __m256i ab0 = _mm256_unpacklo_epi8(a, b);
         __m256i ab1 = _mm256_unpackhi_epi8(a, b);
-        __m256i pairs[4] = {_mm256_unpacklo_epi8(ab0, zero), _mm256_unpackhi_epi8(ab0, zero),
-                            _mm256_unpacklo_epi8(ab1, zero), _mm256_unpackhi_epi8(ab1, zero)};
-        for (int i = 0; i < 4; i++) {
-            sums[i] = _mm256_add_epi32(sums[i], _mm256_madd_epi16(pairs[i], weight));
-        }
+        sum0 = _mm256_add_epi32(sum0, _mm256_madd_epi16(_mm256_unpacklo_epi8(ab0, zero), weight));
+        sum1 = _mm256_add_epi32(sum1, _mm256_madd_epi16(_mm256_unpackhi_epi8(ab0, zero), weight));
+        sum2 = _mm256_add_epi32(sum2, _mm256_madd_epi16(_mm256_unpacklo_epi8(ab1, zero), weight));
+        sum3 = _mm256_add_epi32(sum3, _mm256_madd_epi16(_mm256_unpackhi_epi8(ab1, zero), weight));
     }
-    for (int i = 0; i < 4; i++) {
-        sums[i] = _mm256_sra_epi32(sums[i], _mm_cvtsi32_si128((int)sum_bits));
-    }
-    __m256i result = _mm256_packus_epi16(_mm256_packs_epi32(sums[0], sums[1]),
-                                         _mm256_packs_epi32(sums[2], sums[3]));
-    _mm256_storeu_si256((__m256i *)(void *)out, result);
+    const __m128i shift = _mm_cvtsi32_si128((int)sum_bits);
+    __m256i low = _mm256_packs_epi32(_mm256_sra_epi32(sum0, shift), _mm256_sra_epi32(sum1, shift));
+    __m256i high = _mm256_packs_epi32(_mm256_sra_epi32(sum2, shift), _mm256_sra_epi32(sum3, shift));
+    _mm256_storeu_si256((__m256i *)(void *)out, _mm256_packus_epi16(low, high));
 }
 #endif
 

@@ -107,9 +107,9 @@ static enum ica_status add_concept(struct ica_taxonomy *taxonomy, const struct i
     concept->level = name->level;
     concept->colour = name->colour;
     concept->classes = classes;
-    for (size_t c = 0; c < taxonomy->n_classes; c++) {
-        if (set[c / 64] >> (c % 64) & 1) {
-            classes[concept->n_classes++] = (uint16_t)c;
+    for (size_t first = 0; first < taxonomy->n_classes; first += 64) {
+        for (uint64_t bits = set[first / 64]; bits; bits &= bits - 1) {
+            classes[concept->n_classes++] = (uint16_t)(first + (size_t)__builtin_ctzll(bits));
         }
     }
     if (name->level == ICA_CONCEPT_TRAIT) {
@@ -124,10 +124,10 @@ static enum ica_status add_concept(struct ica_taxonomy *taxonomy, const struct i
 static void inherit_colour(struct ica_taxonomy *taxonomy)
 {
     for (size_t i = 0; i < taxonomy->n_concepts; i++) {
-        struct ica_concept *inner = &taxonomy->concepts[i];
-        for (size_t j = 0; j < taxonomy->n_concepts && !inner->colour; j++) {
-            const struct ica_concept *outer = &taxonomy->concepts[j];
-            inner->colour = outer->colour && ica_concept_covers(outer, inner);
+        const struct ica_concept *outer = &taxonomy->concepts[i];
+        for (size_t j = 0; outer->colour && j < taxonomy->n_concepts; j++) {
+            struct ica_concept *inner = &taxonomy->concepts[j];
+            inner->colour = inner->colour || ica_concept_covers(outer, inner);
         }
     }
 }
