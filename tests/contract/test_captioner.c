@@ -21,6 +21,7 @@
 #include "domain/stages.h"
 #include "support/test_captions.h"
 #include "support/test_monitor.h"
+#include "support/test_rounds.h"
 
 #define REFERENCE  ICA_TEST_DATA "/blip/reference.json"
 #define SIDE       48
@@ -123,7 +124,7 @@ static void check_all(const struct fixture *fixture, const char *kind, size_t n_
                       uint32_t seed)
 {
     size_t n;
-    for (size_t begin = 0; begin < N_PICTURES; begin += n) {
+    for (size_t begin = 0; begin < test_rounds(N_PICTURES); begin += n) {
         struct ica_caption captions[MAX_BATCH];
         struct ica_error err = {0};
         seed = seed * 1664525 + 1013904223;

@@ -20,6 +20,7 @@
 #include "domain/stages.h"
 #include "support/test_captions.h"
 #include "support/test_monitor.h"
+#include "support/test_rounds.h"
 
 #define REFERENCE  ICA_TEST_DATA "/captioner/florence-reference.json"
 #define N_PICTURES 12
@@ -117,7 +118,7 @@ static int tear_down(void **state)
 static void check_all(const struct fixture *it, const char *kind, size_t n_beams)
 {
     size_t n = 1;
-    for (size_t begin = 0; begin < N_PICTURES; begin += n) {
+    for (size_t begin = 0; begin < (test_sanitized ? 2 : N_PICTURES); begin += n) {
         struct ica_caption captions[MAX_BATCH];
         struct ica_error err = {0};
         n = begin == 0 ? 2 : MAX_BATCH;

@@ -70,7 +70,7 @@ class Keeper(Server):
                 return jobs
             if time.monotonic() > end:
                 raise AssertionError(jobs)
-            time.sleep(0.05)
+            time.sleep(0.05 + len(jobs) / 1000)  # a long list is work for the server, too
 
     def names(self, collection):
         """{number: name} of the images."""

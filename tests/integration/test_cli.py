@@ -271,14 +271,14 @@ class CliTest(unittest.TestCase):
         (folder / "IMG_2.mov").write_bytes(film)
         (folder / "letter").write_bytes(b"%PDF-1.7\n")
         (folder / "notes.txt").write_text("notes")
-        document, messages = self.cluster("photos")
+        document, messages = self.cluster("photos", *SMALL_MODEL)
         self.assertEqual(document["errors"], [])
         self.assertEqual(document["skipped"], [
             {"file": "photos/IMG_1.MOV", "format": "mov"}, {"file": "photos/IMG_2.mov", "format": "mov"},
             {"file": "photos/letter", "format": "pdf"}])
         self.assertIn("3 files skipped: 2 MOV, 1 PDF\n", messages)
         # What is named itself is answered for itself, but told of with the others.
-        document, messages = self.cluster("photos/IMG_1.MOV", *document["clusters"][0]["image_ids"])
+        document, messages = self.cluster("photos/IMG_1.MOV", *document["clusters"][0]["image_ids"], *SMALL_MODEL)
         self.assertEqual([(e["file"], e["reason"]) for e in document["errors"]],
                          [("photos/IMG_1.MOV", "MOV files cannot be read.")])
         self.assertNotIn("skipped", document)
@@ -320,7 +320,7 @@ class CliTest(unittest.TestCase):
         folder = self.photos(count=3)
         for i in range(3):
             (folder / f"{i}.txt").write_text("text")
-        document, _ = self.cluster("photos", "--max-images", "3")
+        document, _ = self.cluster("photos", "--max-images", "3", *SMALL_MODEL)
         self.assertEqual(len(document["images"]), 3)
         self.assert_fails(INVALID, "--max-images: Too many images: the limit is 2.",
                           "cluster", "photos", "--max-images", "2")
@@ -346,7 +346,7 @@ class CliTest(unittest.TestCase):
         folder = self.photos(count=2)
         (folder / self.samples[0].name).rename(folder / "no extension")
         shutil.copy(IMAGES / "colour.png", folder / "png.jpg")
-        document, _ = self.cluster("photos")
+        document, _ = self.cluster("photos", *SMALL_MODEL)
         self.assertEqual({i["id"]: i["format"] for i in document["images"]}["photos/png.jpg"], "png")
         self.assertEqual(len(document["images"]), 3)
 
@@ -355,9 +355,9 @@ class CliTest(unittest.TestCase):
         (folder / "deeper").mkdir()
         shutil.copy(self.samples[5], folder / "deeper")
         (folder / "deeper" / "up").symlink_to("..")
-        document, _ = self.cluster("photos")
+        document, _ = self.cluster("photos", *SMALL_MODEL)
         self.assertEqual(len(document["images"]), 2)
-        document, _ = self.cluster("-r", "photos")
+        document, _ = self.cluster("-r", "photos", *SMALL_MODEL)
         self.assertEqual(len(document["images"]), 3)
         self.assertIn(f"photos/deeper/{self.samples[5].name}",
                       [i["id"] for i in document["images"]])
@@ -365,7 +365,7 @@ class CliTest(unittest.TestCase):
     def test_links_and_the_same_file_twice(self):
         shutil.copy(self.samples[0], self.folder / "b.jpg")
         (self.folder / "a.jpg").symlink_to("b.jpg")
-        document, messages = self.cluster("a.jpg", "b.jpg", "b.jpg")
+        document, messages = self.cluster("a.jpg", "b.jpg", "b.jpg", *SMALL_MODEL)
         self.assertEqual([i["id"] for i in document["images"]], ["b.jpg"])
         self.assertIn("2 files left out: links to images that are there", messages)
 

@@ -67,12 +67,14 @@ class ModelChange(api.TestCase):
         """The models, once none is on its way; the server may be away meanwhile."""
         while True:
             try:
-                models = self.ask(server, "GET", "/v1/models", key).json
-                if models["change"] is None or models["change"]["state"] == "failed":
+                answer = self.ask(server, "GET", "/v1/models", key)
+                models = answer.json
+                self.assertIn(answer.status, (200, 503), models)  # 503: while it drains
+                if answer.status == 200 and (models["change"] is None or models["change"]["state"] == "failed"):
                     return models
             except (OSError, http.client.HTTPException):
                 pass
-            time.sleep(0.1)
+            time.sleep(0.01)
 
     def test_who_may_ask_and_what_fails(self):
         chief, other = (self.run_program("keys", "create", rights, "--rights", rights, "--quiet",

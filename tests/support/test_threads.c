@@ -30,12 +30,17 @@ static void run(struct ica_parallel *self, size_t count, void (*body)(void *cont
 {
     pthread_t threads[TEST_THREADS_MAX];
     struct loop loop = {.body = body, .context = context, .count = count};
-    for (size_t i = 0; i < self->n_workers; i++) {
+    size_t n_threads = count < self->n_workers ? count : self->n_workers;
+    if (n_threads == 1) {
+        (void)work(&loop);
+        return;
+    }
+    for (size_t i = 0; i < n_threads; i++) {
         if (pthread_create(&threads[i], NULL, work, &loop) != 0) {
             abort();
         }
     }
-    for (size_t i = 0; i < self->n_workers; i++) {
+    for (size_t i = 0; i < n_threads; i++) {
         pthread_join(threads[i], NULL);
     }
 }

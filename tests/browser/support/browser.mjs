@@ -63,6 +63,7 @@ function watch(page, origins) {
 export async function openPage(url, { width = 1440, tolerate, ...options } = {}) {
   const context = await (await browser()).newContext({
     viewport: SIZES[width], hasTouch: width < 600, locale: "en-GB", acceptDownloads: true,
+    reducedMotion: width < 600 ? "reduce" : "no-preference", // both are tried; drawing motion takes time
     ...options });
   const page = await context.newPage();
   page.setDefaultTimeout(TIMEOUT_MS);
