@@ -137,6 +137,16 @@ pageTest("images are found by words, filters and likeness, and make a group", at
     await view.getByLabel(t("find.name")).fill("COPIES/");
     await found.getByText(plural("find.count", COPIES, { total: count })).waitFor();
     await view.getByLabel(t("find.name")).fill("");
+    await view.getByLabel(t("find.copies")).check();
+    await found.getByText(plural("find.count", 2 * COPIES, { total: count })).waitFor();
+    const [one, other] = await view.locator(".find-cell .caption").allTextContents();
+    assert.equal(one.replace("heavier ", ""), other.replace("heavier ", ""));
+    await view.locator(".find-like").first().click();
+    await found.getByText(plural("find.alike", 2 * COPIES)).waitFor();
+    await view.getByLabel(t("find.words")).fill("heavier");
+    await found.getByText(plural("find.count", COPIES, { total: count })).waitFor();
+    await view.getByLabel(t("find.words")).fill("");
+    await view.getByLabel(t("find.copies")).uncheck();
     await found.getByText(plural("wall.images", count), { exact: true }).waitFor();
 
     const colours = view.getByRole("group", { name: t("find.colour") }).getByRole("button");

@@ -545,6 +545,7 @@ export default {
     nearThis: "Taken near here",
     min_size: "{size} or more",
     max_size: "up to {size}",
+    copies: "Has a duplicate",
   },
   map: {
     title: "Map",

@@ -554,6 +554,7 @@ export default {
     nearThis: "Tomadas cerca de aquí",
     min_size: "{size} o más",
     max_size: "hasta {size}",
+    copies: "Tiene un duplicado",
   },
   map: {
     title: "Mapa",

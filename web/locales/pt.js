@@ -554,6 +554,7 @@ export default {
     nearThis: "Tiradas perto daqui",
     min_size: "{size} ou mais",
     max_size: "até {size}",
+    copies: "Tem um duplicado",
   },
   map: {
     title: "Mapa",

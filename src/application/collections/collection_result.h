@@ -12,8 +12,7 @@ struct ica_collection_result {
                                                    the album */
     int64_t *groups;  /* owned; the id of each cluster, or ICA_NO_CLUSTER for what is in none */
     bool *is_decided; /* owned; per set of near-duplicates: a user has chosen which copies stay */
-    bool *
-        stays; /* owned; per image of such a set: it was chosen or, without a choice, is the best */
+    bool *stays;      /* owned; per image of such a set: it was chosen, or else is the best */
 };
 
 /* Fill the all-zero `out` with the groups as their users decided, under their names; hidden ones

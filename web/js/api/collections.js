@@ -404,6 +404,13 @@ export const outliers = (id, which, how) => ask(withQuery(pathOf(id, "outliers")
  */
 export const duplicates = (id, how) => ask(pathOf(id, "duplicates"), how);
 
+/** The images of all sets of duplicates, set by set. @type {(id: string, how?: How) => Promise<Image[]>} */
+export async function imagesWithCopies(id, how) {
+  const numbers = (await duplicates(id, how)).sets.flatMap((set) => set.images);
+  const byNumber = new Map((await imagesByNumber(id, numbers, {}, how)).map((one) => [one.id, one]));
+  return numbers.flatMap((number) => byNumber.get(number) ?? []);
+}
+
 /** Folder names against groups. @type {(id: string, which?: {grouping?: number, limit?: number}, how?: How) => Promise<any>} */
 export const labels = (id, which, how) => ask(withQuery(pathOf(id, "labels"), which), how);
 

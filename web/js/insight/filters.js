@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What narrows a search down. The server does it for lists; for what it found by likeness, this does.
+// What narrows a search down. The server does it for lists; for what it found by likeness and for
+// duplicates, this does.
 
 import { isNear, placesOf, readPlace } from "./places.js";
 
@@ -7,8 +8,8 @@ import { isNear, placesOf, readPlace } from "./places.js";
  * @typedef {import("../api/collections.js").Image} Image
  * @typedef {import("../api/collections.js").Facet} Facet
  * @typedef {{tag?: string, colour?: string, camera?: string, near?: string, name?: string,
- *   taken_from?: string, taken_to?: string, min_size?: string, max_size?: string, group?: string}} Filters
- *   as GET .../images takes them
+ *   taken_from?: string, taken_to?: string, min_size?: string, max_size?: string, group?: string,
+ *   copies?: string}} Filters as GET .../images takes them; with `copies`, only duplicates are looked through
  */
 
 /** @type {(filters: Filters) => boolean} */
@@ -27,7 +28,7 @@ export function passes(image, { tag, colour, camera, near, name, taken_from: fro
     && (!to || (date !== "" && date.slice(0, to.length) <= to))
     && (!least || image.size >= Number(least))
     && (!most || image.size <= Number(most))
-    && (group !== "none" || image.group === null);
+    && (!group || String(image.group ?? "none") === group);
 }
 
 /** How many have each word, the most frequent first. @type {(words: string[]) => Facet} */

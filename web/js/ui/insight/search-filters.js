@@ -54,9 +54,11 @@ export class SearchFilters {
     const typed = (name, type) => field(`find.${name}`, element("input", { className: "input", type,
       value: this.#values[name] ?? "",
       oninput: (/** @type {any} */ { target }) => this.#change({ [name]: target.value }) }));
-    const alone = element("input", { type: "checkbox", checked: this.#values.group === "none",
-      onchange: (/** @type {any} */ { target }) =>
-        this.#change({ group: target.checked ? "none" : undefined }) });
+    /** @type {(words: string, name: "group"|"copies", value: string) => HTMLElement} */
+    const ticked = (words, name, value) => element("label", { className: "check" },
+      element("input", { type: "checkbox", checked: this.#values[name] === value,
+        onchange: (/** @type {any} */ { target }) => this.#change({ [name]: target.checked ? value : undefined }) }),
+      t(words));
     this.#colours.setAttribute("aria-label", t("find.colour"));
     this.#places.setAttribute("aria-label", t("find.place"));
     this.node.open = this.node.open || WIDE.matches || !isEmpty(this.#values);
@@ -64,7 +66,7 @@ export class SearchFilters {
       element("div", { className: "filters" }, field("find.tag", this.#selects.tag),
         field("find.camera", this.#selects.camera), typed("name", "search"),
         typed("taken_from", "date"), typed("taken_to", "date"), field("lightbox.size", this.#sizes()),
-        element("label", { className: "check" }, alone, t("find.alone"))),
+        ticked("find.alone", "group", "none"), ticked("find.copies", "copies", "only")),
       element("div", { className: "filters-seen" }, this.#colours, this.#places));
   }
 

@@ -46,6 +46,8 @@ export class SearchView extends CollectionView {
   #canGetWords = false; // it can take up a model that does
   /** @type {{tags: Facet, colours: Facet}|undefined} of all images, once words were looked for */
   #facets;
+  /** @type {{revision: unknown, images: Promise<Image[]>}|null} */
+  #copies = null;
   #count = element("p", { className: "found", role: "status" });
   #note = element("p", { className: "hint find-note" });
   #likeness = element("p", { className: "likeness", hidden: true });
@@ -236,8 +238,30 @@ export class SearchView extends CollectionView {
   /** @param {string|null} cursor @param {AbortSignal} signal @returns {Promise<Page>} */
   async #list(cursor, signal) {
     const instead = this.#words ? filtersOf(this.#words, await this.#known(signal)) : {};
-    return this.client.images(this.collection.id,
-      { ...this.#filters.values, ...instead, facets: true, limit: PAGE, cursor }, { signal });
+    const { copies, ...filters } = { ...this.#filters.values, ...instead };
+    return copies
+      ? this.#pageOf((await this.#duplicates(signal)).filter((image) => passes(image, filters)))
+      : this.client.images(this.collection.id, { ...filters, facets: true, limit: PAGE, cursor }, { signal });
+  }
+
+  /** @param {Image[]} images all that were found @returns {Page} */
+  #pageOf(images) {
+    return { found: images.length, total: this.collection.images, images, next: null, facets: facetsOf(images) };
+  }
+
+  /**
+   * Images that have a duplicate, set by set. The server is asked once, not at each key.
+   * @param {AbortSignal} signal
+   */
+  async #duplicates(signal) {
+    const { id, revision } = this.collection;
+    if (this.#copies?.revision !== revision) {
+      this.#copies = { revision, images: this.client.imagesWithCopies(id, { signal: this.life }) };
+      this.#copies.images.catch(() => { this.#copies = null; });
+    }
+    const images = await this.#copies.images;
+    signal.throwIfAborted();
+    return images;
   }
 
   /** @param {AbortSignal} signal @returns {Promise<import("../../insight/words.js").Known>} */
@@ -258,9 +282,9 @@ export class SearchView extends CollectionView {
       ? await this.client.searchByFile(id, example.file, how, { signal })
       : await this.client.search(id,
         { ...(example ? { images: example.images } : { text: this.#words }), ...how }, { signal });
-    const found = images.filter((image) => passes(image, filters)).slice(0, ALIKE);
-    return { found: found.length, total: this.collection.images, images: found, next: null,
-      facets: facetsOf(found) };
+    const copies = filters.copies ? new Set((await this.#duplicates(signal)).map((image) => image.id)) : null;
+    return this.#pageOf(images.filter((image) => passes(image, filters) && (!copies || copies.has(image.id)))
+      .slice(0, ALIKE));
   }
 
   /** The next page, when the reader is near the end of this one. */
