@@ -7,8 +7,7 @@ set(packed ${OUT}.gz)
 file(WRITE ${OUT} "/* Made by cmake/EmbedScript.cmake. */\n#include \"http/embedded.h\"\n\n"
      "#pragma GCC diagnostic ignored \"-Woverlength-strings\"\n\n")
 
-# Add `static const unsigned char NAME[]` with the content of `path`: as a string, which compilers read
-# many times as fast as a list of numbers.
+# Add `static const unsigned char NAME[]` with the content of `path`, as a string.
 function(append_array name path)
   execute_process(COMMAND od -An -v -tx1 ${path} OUTPUT_VARIABLE bytes COMMAND_ERROR_IS_FATAL ANY)
   string(REPLACE " " "\\x" bytes "${bytes}")

@@ -28,11 +28,6 @@ START_TIMEOUT_S = 120
 ANSWER_TIMEOUT_S = 86400 if DEBUGGED else 600 if SANITIZED else 180
 
 
-def rounds(n):
-    """How many of `n` rounds to do; see tests/support/test_rounds.h."""
-    return (n + 3) // 4 if SANITIZED else n
-
-
 def state_of(process):
     """The letter that ps shows; None: there is no such process."""
     try:

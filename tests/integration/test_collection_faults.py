@@ -17,7 +17,7 @@ import server as support
 from collection_server import CollectionTest, photo, photos
 from server import Server, form
 
-N_KILLS = support.rounds(50)
+N_KILLS = 50
 GROUPS = {"strategy": "kmeans", "clusters": 3}
 NEVER = ("--library-interval", "1000000")  # folders are looked at when the test says so
 MEMORY = pathlib.Path("/dev/shm")
@@ -114,9 +114,7 @@ class Killed(FaultTest):
             server.wait()
         self.count_looks()
         kept, texts, n_commands = {}, [], 0
-        for n in range(500):  # a slow machine accepts less between two kills, and needs more of them
-            if n >= N_KILLS and len(kept) > 100 and len(texts) > 5:
-                break
+        for n in range(N_KILLS):
             if n % 5 == 0:
                 n_commands += 1
                 self.kill_command(random.uniform(0.05, 0.5), n_commands)
@@ -238,9 +236,11 @@ class Others(FaultTest):
         self.ask("INSERT INTO jobs (id, collection, state, forgets_missing, created_ms, changed_ms)"
                  " SELECT id, id, 'waiting', 0, 0, 0 FROM collections WHERE created = 0")
         with self.serve(*NEVER) as server:
+            begun = time.monotonic()
             shop = server.create("Shop", settings=GROUPS)
             self.assertEqual(server.send(shop, photos(("red", 3))).status, 202)
             self.assertEqual(len(server.get("/v1/jobs")["jobs"]), 1001)
+            self.assertLess(time.monotonic() - begun, 10)
             self.assertEqual({job["state"] for job in server.wait()}, {"done"})
             self.assertEqual(len(server.names(shop)), 3)
 

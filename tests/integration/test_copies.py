@@ -50,10 +50,10 @@ class Copies(unittest.TestCase):
     def command(self, *arguments):
         return [support.PROGRAM, *arguments, "--models-dir", MODELS, "--model", "dinov2-tiny"]
 
-    def run_program(self, *arguments, status=0, **variables):
+    def run_program(self, *arguments, status=0):
         done = subprocess.run(self.command(*arguments), cwd=self.folder, capture_output=True,
                               timeout=support.ANSWER_TIMEOUT_S, check=False,
-                              env={**os.environ, "XDG_DATA_HOME": str(self.folder / "data"), **variables})
+                              env={**os.environ, "XDG_DATA_HOME": str(self.folder / "data")})
         self.assertEqual(done.returncode, status, done.stderr)
         return done.stdout.decode(), done.stderr.decode()
 
@@ -104,20 +104,20 @@ class Copies(unittest.TestCase):
             "found": ("search", "--image", SAMPLES[0], "photos", "--copy-to", "found"),
         }
         for command in commands.values():
-            self.run_program(*command, ICA_DESCRIBER="none")
+            self.run_program(*command)
         for target, command in commands.items():
             with self.subTest(target=target):
-                _, messages = self.run_program(*command, ICA_DESCRIBER="none")
+                _, messages = self.run_program(*command)
                 self.assertIn(f"2 of 2 files were in {target} already", messages)
                 self.assertEqual(self.copied(target), ["0.jpg", "1.jpg"])
         self.put("photos/2.jpg")
         for target, command in commands.items():
             with self.subTest(target=target):
-                _, messages = self.run_program(*command, ICA_DESCRIBER="none")
+                _, messages = self.run_program(*command)
                 self.assertIn(f"2 of 3 files were in {target} already", messages)
                 self.assertEqual(self.copied(target), ["0.jpg", "1.jpg", "2.jpg"])
                 (self.folder / target / "01 mine").mkdir()
-                _, messages = self.run_program(*command, status=INVALID, ICA_DESCRIBER="none")
+                _, messages = self.run_program(*command, status=INVALID)
                 self.assertIn("holds other files", messages)
                 self.assertEqual(self.copied(target), ["0.jpg", "1.jpg", "2.jpg"])
 

@@ -44,8 +44,8 @@ class Folders(unittest.TestCase):
         kept = {k: v for k, v in os.environ.items() if not k.startswith("ICA_")}
         done = subprocess.run(
             [support.PROGRAM, *arguments, "--models-dir", MODELS, "--model", "dinov2-tiny"], cwd=self.folder,
-            env={**kept, "XDG_DATA_HOME": str(self.folder / "data"), "ICA_DESCRIBER": "none", **variables},
-            capture_output=True, timeout=support.ANSWER_TIMEOUT_S, check=False)
+            env={**kept, "XDG_DATA_HOME": str(self.folder / "data"), **variables}, capture_output=True,
+            timeout=support.ANSWER_TIMEOUT_S, check=False)
         self.assertEqual(done.returncode, status, done.stderr)
         return done.stdout.decode(), done.stderr.decode()
 

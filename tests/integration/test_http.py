@@ -114,7 +114,7 @@ class Contract(TestCase):
     def test_order_does_not_matter(self):
         files = support.samples()
         expected = None
-        for seed in range(1 + support.rounds(3)):
+        for seed in range(4):
             random.Random(seed).shuffle(files)
             found = support.without_order(default.cluster(files).json)
             self.assertEqual(len(found["images"]), len(files))
@@ -258,7 +258,6 @@ class BadInput(TestCase):
         for garbage in (b"\0" * 100, b"GET\r\n\r\n", b"x" * 200000,
                         b"POST /cluster-images HTTP/1.1\r\nContent-Length: -1\r\n\r\n"):
             with default.dial() as client:
-                client.settimeout(2)  # else it may stay until the server's own time is over
                 try:
                     client.sendall(garbage)
                     client.shutdown(socket.SHUT_WR)

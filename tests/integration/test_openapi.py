@@ -245,7 +245,7 @@ def event_schemas():
 
 class Answers(TestCase):
     def setUp(self):
-        self.files = support.samples(10) + [("notes.txt", b"no image")]
+        self.files = support.samples() + [("notes.txt", b"no image")]
 
     def test_documents(self):
         for path in ("/v1/info", "/health"):

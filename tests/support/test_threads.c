@@ -6,6 +6,8 @@
 #include <stdatomic.h>
 #include <stdlib.h>
 
+#include "base/memory.h"
+
 struct loop {
     void (*body)(void *context, size_t i);
     void *context;
@@ -30,7 +32,7 @@ static void run(struct ica_parallel *self, size_t count, void (*body)(void *cont
 {
     pthread_t threads[TEST_THREADS_MAX];
     struct loop loop = {.body = body, .context = context, .count = count};
-    size_t n_threads = count < self->n_workers ? count : self->n_workers;
+    size_t n_threads = ica_size_min(count, self->n_workers);
     if (n_threads == 1) {
         (void)work(&loop);
         return;
