@@ -12,12 +12,13 @@
 #define NO_FILTER "The kernel does not let decoders give up files and network (seccomp)."
 
 static enum ica_status open_sandbox(struct program *program, const struct ica_settings *settings,
-                                    const struct ica_decode_limits *limits, struct ica_error *err)
+                                    const struct ica_decode_limits *limits, size_t n_threads,
+                                    struct ica_error *err)
 {
     const struct ica_sandbox_config config = {
         .limits = *limits,
         .max_file_bytes = (size_t)settings->max_file_size_bytes,
-        .n_workers = ica_program_n_threads(settings),
+        .n_workers = n_threads,
         .max_seconds = MAX_SECONDS,
     };
     bool closed;
@@ -33,7 +34,8 @@ static enum ica_status open_sandbox(struct program *program, const struct ica_se
 }
 
 enum ica_status ica_program_open_decoder(struct program *program,
-                                         const struct ica_settings *settings, struct ica_error *err)
+                                         const struct ica_settings *settings, size_t n_threads,
+                                         struct ica_error *err)
 {
     const struct ica_decode_limits limits = {
         .max_pixels = settings->max_pixels,
@@ -41,7 +43,7 @@ enum ica_status ica_program_open_decoder(struct program *program,
     };
     if (settings->sandbox != ICA_SANDBOX_OFF) {
         struct ica_error reason = {0};
-        enum ica_status status = open_sandbox(program, settings, &limits, &reason);
+        enum ica_status status = open_sandbox(program, settings, &limits, n_threads, &reason);
         if (!status || settings->sandbox == ICA_SANDBOX_ON) {
             return status ? ica_error_set(err, status, "%s", reason.text) : ICA_OK;
         }

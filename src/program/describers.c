@@ -73,23 +73,13 @@ static enum ica_status open_captions(struct program *program, const struct ica_s
     return status;
 }
 
-/* The tables of concepts, among the program's data. */
-enum ica_status ica_program_find_concepts(char concepts[ICA_MAX_PATH],
-                                          const struct ica_settings *settings,
-                                          struct ica_error *err)
-{
-    char data_dir[ICA_MAX_PATH];
-    enum ica_status status = ica_path_data_dir(data_dir, settings->data_dir, err);
-    return status ? status : ica_path_join(concepts, data_dir, "concepts", err);
-}
-
 /* Concepts come first: they need no pictures. */
 enum ica_status ica_program_open_describers(struct program *program,
                                             const struct ica_settings *settings, size_t n_threads,
                                             struct ica_error *err)
 {
     char concepts[ICA_MAX_PATH];
-    enum ica_status status = ica_program_find_concepts(concepts, settings, err);
+    enum ica_status status = ica_path_concepts(concepts, settings->data_dir, err);
     if (!status) {
         status = ica_concepts_describer_open(&program->describers[0], concepts, err);
     }
@@ -144,7 +134,7 @@ enum ica_status ica_program_open_zero_shot(struct program *program,
                          "--phrases needs a model that reads words, and none is installed: "
                          "`image-cluster-ai models` lists what can be pulled.");
     }
-    status = ica_program_find_concepts(concepts, settings, err);
+    status = ica_path_concepts(concepts, settings->data_dir, err);
     if (!status) {
         status = ica_class_names_read(concepts, &program->class_names, err);
     }

@@ -21,7 +21,7 @@ enum ica_status ica_program_open_engine(struct ica_program *self,
     size_t n_threads = ica_program_n_threads(settings);
     enum ica_status status = ica_thread_executor_open(&program->executor, n_threads, err);
     if (!status) {
-        status = ica_program_open_decoder(program, settings, err);
+        status = ica_program_open_decoder(program, settings, n_threads, err);
     }
     if (!status) {
         status = ica_program_open_inference(program, err);

@@ -126,7 +126,7 @@ static enum ica_status read_everyday_classes(struct program *program,
                                              struct ica_error *err)
 {
     char concepts[ICA_MAX_PATH];
-    enum ica_status status = ica_program_find_concepts(concepts, settings, err);
+    enum ica_status status = ica_path_concepts(concepts, settings->data_dir, err);
     if (!status) {
         status = ica_weight_table_read(&program->everyday, concepts,
                                        ICA_DEFAULT_MODEL ".weights.tsv", err);

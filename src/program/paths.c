@@ -40,6 +40,14 @@ enum ica_status ica_path_data_dir(char path[ICA_MAX_PATH], const char *wanted,
     return ica_path_join(path, program, "../share/image-cluster-ai", err);
 }
 
+enum ica_status ica_path_concepts(char path[ICA_MAX_PATH], const char *wanted_data_dir,
+                                  struct ica_error *err)
+{
+    char data_dir[ICA_MAX_PATH];
+    enum ica_status status = ica_path_data_dir(data_dir, wanted_data_dir, err);
+    return status ? status : ica_path_join(path, data_dir, "concepts", err);
+}
+
 /* `wanted`, or `name` among the user's data if that is ""; `option` is what else the user can give.
  */
 static enum ica_status find_user_data(char path[ICA_MAX_PATH], const char *wanted, const char *name,

@@ -18,6 +18,10 @@ enum ica_status ica_path_join(char path[ICA_MAX_PATH], const char *folder, const
 enum ica_status ica_path_data_dir(char path[ICA_MAX_PATH], const char *wanted,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
+/* The tables of concepts in that folder. Fails likewise. */
+enum ica_status ica_path_concepts(char path[ICA_MAX_PATH], const char *wanted_data_dir,
+                                  struct ica_error *err) ICA_MUST_CHECK;
+
 /* The file of the user's own concepts: `wanted`, or the one among the user's data if that is "".
  * ICA_EINVALID (there is no folder for the user's data). */
 enum ica_status ica_path_own_concepts(char path[ICA_MAX_PATH], const char *wanted,

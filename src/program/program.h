@@ -112,7 +112,7 @@ size_t ica_program_n_threads(const struct ica_settings *settings);
 
 /* As the settings say, with or without a sandbox. */
 enum ica_status ica_program_open_decoder(struct program *program,
-                                         const struct ica_settings *settings,
+                                         const struct ica_settings *settings, size_t n_threads,
                                          struct ica_error *err);
 
 /* Concepts come first: they need no pictures. */
@@ -177,10 +177,5 @@ enum ica_status ica_program_open_server(struct program *program,
 /* Of the installed models with a classifier the one that knows most: the one that sees most pixels.
  * NULL if there is none. */
 struct ica_embedder *ica_program_find_classifier(struct ica_model_set *models);
-
-/* The tables of concepts, among the program's data. */
-enum ica_status ica_program_find_concepts(char concepts[ICA_MAX_PATH],
-                                          const struct ica_settings *settings,
-                                          struct ica_error *err);
 
 #endif

@@ -46,7 +46,7 @@ enum ica_status ica_program_open_search(struct ica_program *self,
     size_t n_threads = ica_program_n_threads(settings);
     enum ica_status status = ica_thread_executor_open(&program->executor, n_threads, err);
     if (!status) {
-        status = ica_program_open_decoder(program, settings, err);
+        status = ica_program_open_decoder(program, settings, n_threads, err);
     }
     if (!status) {
         status = ica_program_open_model_set(program, settings, n_threads, err);
