@@ -51,11 +51,3 @@ void ica_recall_into(struct ica_run_item *item, const struct ica_image_features 
         item->miniature = found->miniature;
     }
 }
-
-void ica_recall_keep(const struct ica_run_item *item, const struct ica_miniature *miniature)
-{
-    struct ica_image_features features;
-    (void)ica_run_item_features(item, &features);
-    features.miniature = *miniature;
-    ica_feature_cache_keep(item->context->engine.features, &item->key, &features);
-}

@@ -16,7 +16,4 @@ bool ica_recall_find(const struct ica_run_context *context, const struct ica_fea
 /* Give an item, which has nothing yet, what was found, if anything was. */
 void ica_recall_into(struct ica_run_item *item, const struct ica_image_features *found);
 
-/* Remember what is known of an embedded item that has a key; its miniature is still elsewhere. */
-void ica_recall_keep(const struct ica_run_item *item, const struct ica_miniature *miniature);
-
 #endif

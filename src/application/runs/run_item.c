@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "application/models/embed_picture.h"
-#include "application/runs/recall.h"
 #include "base/memory.h"
 #include "domain/image/long_picture.h"
 #include "domain/image/sharpness.h"
@@ -122,6 +121,15 @@ static void take_miniature(struct ica_run_item *item, struct ica_miniature *mini
     }
 }
 
+/* For later runs, which may want the miniature even if this one does not. */
+static void remember(const struct ica_run_item *item, const struct ica_miniature *miniature)
+{
+    struct ica_image_features features;
+    (void)ica_run_item_features(item, &features);
+    features.miniature = *miniature;
+    ica_feature_cache_keep(item->context->engine.features, &item->key, &features);
+}
+
 static enum ica_status process(struct ica_run_item *item)
 {
     struct ica_decoded decoded = {0};
@@ -137,7 +145,7 @@ static enum ica_status process(struct ica_run_item *item)
         status = embed(item, &decoded.model);
     }
     if (!status && item->key.text[0]) {
-        ica_recall_keep(item, &decoded.miniature);
+        remember(item, &decoded.miniature);
     }
     if (!status && decoded.miniature.samples && item->miniature_pixels) {
         take_miniature(item, &decoded.miniature);
