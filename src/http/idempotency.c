@@ -54,27 +54,6 @@ static void name_answer(const struct ica_http_request *request, const char *give
     ica_sha256_text(&hash, key);
 }
 
-void ica_http_keep_answer(struct ica_http_request *request, const struct ica_buffer *body)
-{
-    struct ica_answer_store *store = request->service->answers;
-    if (request->kept_key[0]) {
-        struct ica_kept_answer answer = {.status = request->reply_status, .body = *body};
-        (void)snprintf(answer.location, sizeof answer.location, "%s", request->location);
-        (void)snprintf(answer.etag, sizeof answer.etag, "%s", request->etag);
-        store->ops->keep(store, request->kept_key, &answer);
-        request->kept_key[0] = 0;
-    }
-}
-
-void ica_http_free_key(struct ica_http_request *request)
-{
-    struct ica_answer_store *store = request->service->answers;
-    if (request->kept_key[0]) {
-        store->ops->forget(store, request->kept_key);
-        request->kept_key[0] = 0;
-    }
-}
-
 static enum MHD_Result reply_first(struct ica_http_request *request, const char *key)
 {
     (void)snprintf(request->kept_key, sizeof request->kept_key, "%s", key);

@@ -11,10 +11,4 @@
  * is not kept. A key of another request gets 422, one whose first request is still at work 409. */
 enum MHD_Result ica_http_reply_once(struct ica_http_request *request);
 
-/* A document is about to be the reply: keep it, if the request has a key. */
-void ica_http_keep_answer(struct ica_http_request *request, const struct ica_buffer *body);
-
-/* The reply is about to be sent, or there is none: unless it was kept, the key is free again. */
-void ica_http_free_key(struct ica_http_request *request);
-
 #endif

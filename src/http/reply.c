@@ -8,7 +8,6 @@
 #include <strings.h>
 
 #include "base/text.h"
-#include "http/idempotency.h"
 #include "http/routes.h"
 
 #define RETRY_AFTER_S 2
@@ -88,6 +87,15 @@ static void add_notes(const struct ica_http_request *request, struct MHD_Respons
     }
 }
 
+void ica_http_free_key(struct ica_http_request *request)
+{
+    struct ica_answer_store *store = request->service->answers;
+    if (request->kept_key[0]) {
+        store->ops->forget(store, request->kept_key);
+        request->kept_key[0] = 0;
+    }
+}
+
 enum MHD_Result ica_http_reply(struct ica_http_request *request, unsigned status,
                                struct MHD_Response *response)
 {
@@ -141,9 +149,22 @@ enum MHD_Result ica_http_reply_empty(struct ica_http_request *request, unsigned 
                           MHD_create_response_from_buffer(0, "", MHD_RESPMEM_PERSISTENT));
 }
 
+/* For who repeats the request with its Idempotency-Key, if it has one. */
+static void keep_answer(struct ica_http_request *request, const struct ica_buffer *body)
+{
+    struct ica_answer_store *store = request->service->answers;
+    if (request->kept_key[0]) {
+        struct ica_kept_answer answer = {.status = request->reply_status, .body = *body};
+        (void)snprintf(answer.location, sizeof answer.location, "%s", request->location);
+        (void)snprintf(answer.etag, sizeof answer.etag, "%s", request->etag);
+        store->ops->keep(store, request->kept_key, &answer);
+        request->kept_key[0] = 0;
+    }
+}
+
 enum MHD_Result ica_http_reply_json(struct ica_http_request *request, struct ica_buffer *body)
 {
-    ica_http_keep_answer(request, body);
+    keep_answer(request, body);
     struct MHD_Response *response =
         new_response(request, body->data, body->size, "application/json; charset=utf-8");
     ica_buffer_init(body, body->max_bytes);

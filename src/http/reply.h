@@ -107,4 +107,8 @@ enum MHD_Result ica_http_reply_text(struct ica_http_request *request, struct ica
 /* Reply with the request's problem as application/problem+json. */
 enum MHD_Result ica_http_reply_problem(struct ica_http_request *request);
 
+/* Unless an answer was kept under the request's Idempotency-Key, that is free again. Each reply
+ * does this itself. */
+void ica_http_free_key(struct ica_http_request *request);
+
 #endif
