@@ -120,6 +120,24 @@ static void test_health_follows_the_model(void **state)
     assert_health(server, "200", "{\"status\":\"ok\"}");
 }
 
+/* The last bytes and the end arrive in one segment, and no idle time ends the connection instead.
+ */
+static void test_who_leaves_in_the_headers_is_let_go(void **state)
+{
+    (void)state;
+    static const char beginning[] = "GET /health HT";
+    struct ica_http_config config = served_config();
+    config.idle_timeout_s = 86400;
+    struct ica_http_server *server = served_open_with(&config);
+    int client = served_dial(server);
+    char byte;
+    assert_int_equal(send(client, beginning, strlen(beginning), MSG_MORE), strlen(beginning));
+    assert_int_equal(shutdown(client, SHUT_WR), 0);
+    assert_int_equal(recv(client, &byte, 1, 0), 0);
+    (void)close(client);
+    served_close(server);
+}
+
 static void test_config_is_checked(void **state)
 {
     (void)state;
@@ -150,6 +168,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_health_follows_the_model, open_server, close_server),
         cmocka_unit_test_setup_teardown(test_info, open_server, close_server),
         cmocka_unit_test_setup_teardown(test_too_slow_a_body_is_ended, open_server, close_server),
+        cmocka_unit_test(test_who_leaves_in_the_headers_is_let_go),
         cmocka_unit_test(test_config_is_checked),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -108,12 +108,25 @@ static void make_room(struct ica_http_connections *connections)
     }
 }
 
-/* Once a second, for those that were too new before. */
-static void make_room_again(void *context)
+/* After a short read libmicrohttpd waits for epoll's next edge, so it misses the end of a client's
+ * bytes that came together with the last of them. Shutting down our reading makes that edge, and a
+ * request that was whole is still answered. */
+static void wake_deserted(const struct ica_http_connections *connections)
+{
+    for (const struct client *client = connections->oldest; client; client = client->next) {
+        if (look(client) == 0) {
+            (void)shutdown(client->socket, SHUT_RD);
+        }
+    }
+}
+
+/* Once a second. */
+static void tidy(void *context)
 {
     struct ica_http_connections *connections = context;
     (void)pthread_mutex_lock(&connections->mutex);
-    make_room(connections);
+    wake_deserted(connections);
+    make_room(connections); /* among those that were too new before */
     (void)pthread_mutex_unlock(&connections->mutex);
 }
 
@@ -248,8 +261,7 @@ enum ica_status ica_http_connections_open(struct ica_http_connections **out,
     connections->max_busy = connections->max - reserve;
     (void)pthread_mutex_init(&connections->mutex, NULL);
     connections->upkeep = upkeep;
-    connections->reminder =
-        (struct ica_http_reminder){.call = make_room_again, .context = connections};
+    connections->reminder = (struct ica_http_reminder){.call = tidy, .context = connections};
     ica_http_upkeep_start(upkeep, &connections->reminder);
     return ICA_OK;
 }

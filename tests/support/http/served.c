@@ -97,10 +97,15 @@ struct ica_http_config served_config(void)
 struct ica_http_server *served_open(const struct ica_http_route *routes)
 {
     struct ica_http_config config = served_config();
-    struct ica_http_server *server = NULL;
     config.routes = routes;
+    return served_open_with(&config);
+}
+
+struct ica_http_server *served_open_with(const struct ica_http_config *config)
+{
+    struct ica_http_server *server = NULL;
     assert_int_equal(ica_serial_executor_open(&served_engine.executor, NULL), ICA_OK);
-    assert_int_equal(ica_http_server_open(&server, &config, &served_engine, &served_report, NULL),
+    assert_int_equal(ica_http_server_open(&server, config, &served_engine, &served_report, NULL),
                      ICA_OK);
     return server;
 }

@@ -22,6 +22,9 @@ struct ica_http_config served_config(void);
 /* Open a server with these addresses, NULL for those of the API. A failure fails the test. */
 struct ica_http_server *served_open(const struct ica_http_route *routes);
 
+/* Likewise, with a served_config() that was changed. */
+struct ica_http_server *served_open_with(const struct ica_http_config *config);
+
 void served_close(struct ica_http_server *server);
 
 /* A connection to it. */
