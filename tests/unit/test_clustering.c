@@ -609,6 +609,29 @@ static void test_noise_policies(void **state)
     images_clear(&images);
 }
 
+static void test_known_groups_stay_as_they_are(void **state)
+{
+    (void)state;
+    static const int32_t groups[] = {3, 1, 3, ICA_NOISE, 3}; /* 0, 2 and 4 are empty */
+    static const int32_t clusters[] = {0, 1, 0, 2, 0};
+    struct test_random random = {13};
+    struct images images;
+    struct ica_clustering result;
+    struct ica_clustering_options options = ica_clustering_options_default();
+    options.noise = ICA_NOISE_ASSIGN;
+    random_images(&images, 5, 2, 0.6, 0, &random);
+    assert_int_equal(ica_clustering_of_groups(&images.features, groups, 5, &options, ICA_WORK_ALONE,
+                                              &result, NULL),
+                     ICA_OK);
+    assert_int_equal(result.n_clusters, 3);
+    for (size_t i = 0; i < 5; i++) {
+        assert_int_equal(result.memberships[i].cluster, clusters[i]);
+        assert_int_equal(result.clusters[clusters[i]].unclustered, groups[i] == ICA_NOISE);
+    }
+    ica_clustering_clear(&result);
+    images_clear(&images);
+}
+
 static void expect_invalid(const struct images *images,
                            const struct ica_clustering_options *options, const char *word)
 {
@@ -760,6 +783,7 @@ int main(void)
         cmocka_unit_test(test_representatives),
         cmocka_unit_test(test_representatives_of_twins),
         cmocka_unit_test(test_noise_policies),
+        cmocka_unit_test(test_known_groups_stay_as_they_are),
         cmocka_unit_test(test_invalid_options),
         cmocka_unit_test(test_numbers_that_are_none),
         cmocka_unit_test(test_no_classes),

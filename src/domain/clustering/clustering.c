@@ -30,6 +30,7 @@
 #include "domain/clustering/hierarchy/regrouping.h"
 #include "domain/clustering/kmeans/spherical_kmeans.h"
 #include "domain/clustering/noise_policy.h"
+#include "domain/clustering/rating.h"
 
 /* One clustering on its way through the steps. */
 struct job {
@@ -98,9 +99,14 @@ static enum ica_status take_groups(struct job *job, struct ica_error *err)
     enum ica_status status = ica_partition_init(partition, job->features->n, err);
     for (size_t i = 0; i < partition->n && !status; i++) {
         partition->labels[i] = job->groups[job->order[i]];
-        partition->probabilities[i] = partition->labels[i] != ICA_NOISE;
     }
-    return status ? status : ica_partition_resize(partition, job->n_groups, err);
+    if (!status) {
+        status = ica_partition_resize(partition, job->n_groups, err);
+    }
+    if (!status) {
+        status = ica_partition_compact(partition, err);
+    }
+    return status ? status : ica_rate(partition, &job->rows, job->work, err);
 }
 
 static enum ica_status run_strategy(struct job *job, struct ica_error *err)
@@ -177,6 +183,9 @@ static enum ica_status regroup(struct job *job, enum ica_noise_policy *noise, st
 static enum ica_status group_all(struct job *job, size_t *n_found, struct ica_error *err)
 {
     enum ica_noise_policy noise = job->options->noise;
+    if (job->groups && noise == ICA_NOISE_ASSIGN) {
+        noise = ICA_NOISE_SINGLETONS; /* known groups stay as they are */
+    }
     if (!job->groups && wants_regrouping(job->options)) {
         if (noise == ICA_NOISE_ASSIGN) {
             mark_noise(job);

@@ -72,8 +72,9 @@ enum ica_status ica_clustering_run(const struct ica_features *features,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
 /* The same for groups that are known already: groups[i] is that of row i, from 0 to n_groups - 1,
- * or ICA_NOISE. Which cluster is which group tells any of its members. Of the options those count
- * that are not for a strategy, but for `granularity`. */
+ * or ICA_NOISE; such a row is never assigned to one. A group without rows gives no cluster. Which
+ * cluster is which group tells any of its members. Of the options those count that are not for a
+ * strategy, but for `granularity`. */
 enum ica_status ica_clustering_of_groups(const struct ica_features *features,
                                          const int32_t groups[], size_t n_groups,
                                          const struct ica_clustering_options *options,

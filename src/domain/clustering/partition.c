@@ -66,6 +66,37 @@ out:
     return status;
 }
 
+enum ica_status ica_partition_compact(struct ica_partition *partition, struct ica_error *err)
+{
+    struct {
+        bool has_rows;
+        int32_t label;
+    } *clusters = ica_array_new(partition->n_clusters, sizeof *clusters);
+    if (!clusters) {
+        return ica_error_nomem(err, "the clusters");
+    }
+    for (size_t i = 0; i < partition->n; i++) {
+        if (partition->labels[i] != ICA_NOISE) {
+            clusters[partition->labels[i]].has_rows = true;
+        }
+    }
+    size_t n_kept = 0;
+    for (size_t c = 0; c < partition->n_clusters; c++) {
+        if (clusters[c].has_rows) {
+            partition->persistence[n_kept] = partition->persistence[c];
+            clusters[c].label = (int32_t)n_kept++;
+        }
+    }
+    for (size_t i = 0; i < partition->n; i++) {
+        if (partition->labels[i] != ICA_NOISE) {
+            partition->labels[i] = clusters[partition->labels[i]].label;
+        }
+    }
+    partition->n_clusters = n_kept;
+    free(clusters);
+    return ICA_OK;
+}
+
 size_t ica_partition_noise(const struct ica_partition *partition)
 {
     size_t count = 0;

@@ -38,6 +38,10 @@ enum ica_status ica_partition_resize(struct ica_partition *partition, size_t n_c
 enum ica_status ica_partition_label(struct ica_partition *partition, const size_t *groups,
                                     size_t n_groups, struct ica_error *err) ICA_MUST_CHECK;
 
+/* Drop the clusters that no row is in; the others keep their order. ICA_ENOMEM. */
+enum ica_status ica_partition_compact(struct ica_partition *partition,
+                                      struct ica_error *err) ICA_MUST_CHECK;
+
 /* How many rows are noise. */
 size_t ica_partition_noise(const struct ica_partition *partition);
 
