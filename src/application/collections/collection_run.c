@@ -19,6 +19,7 @@ static enum ica_status add(void *context, int64_t number, const struct ica_image
     struct ica_image_features features = *seen;
     features.info = image->info;
     features.file_bytes = image->size_bytes;
+    memcpy(features.sha256, image->sha256, sizeof features.sha256);
     features.numbers = ica_array_new(seen->n_numbers, sizeof *seen->numbers);
     features.notes = image->notes ? ica_text_copy(image->notes) : NULL;
     if (!features.numbers || !ica_array_reserve((void **)&run->images, &run->capacity, run->n + 1,

@@ -67,7 +67,9 @@ static enum ica_status score(struct fit *fit, struct ica_error *err)
     }
     for (size_t row = 0; row < fit->table->n; row++) {
         int32_t group = fit->labels[row];
-        double share = group != ICA_NOISE && most[group] > 0 ? fit->scores[row] / most[group] : 0;
+        double share = group == ICA_NOISE ? 0
+                       : most[group] > 0  ? fit->scores[row] / most[group]
+                                          : 1;
         fit->scores[row] = 1 - fmin(fmax(share, 0), 1);
     }
     free(most);
