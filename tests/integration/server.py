@@ -24,6 +24,7 @@ DEBUGGED = "ICA_TEST_DEBUG" in os.environ  # each server waits until a debugger 
 # about what the model sees, nor about words.
 SMALL_MODEL = ("--models-dir", os.path.normpath(os.path.join(HERE, "..", "data", "models")),
                "--model", "dinov2-tiny", "--describer", "none")
+SANITIZER_REPORT = re.compile(r"(ERROR|WARNING): \w+Sanitizer|: runtime error: ")
 START_TIMEOUT_S = 120
 ANSWER_TIMEOUT_S = 86400 if DEBUGGED else 600 if SANITIZED else 180
 
@@ -74,8 +75,11 @@ class Server:
 
     def __exit__(self, *_):
         self.stop()
+        log = self.read_log()
         self.log.close()
         self.data.cleanup()
+        if report := SANITIZER_REPORT.search(log):  # leaks are told only now
+            raise AssertionError(log[report.start():][:8000])
 
     def stop(self):
         """Ask it to end, and return its exit status."""
