@@ -46,6 +46,11 @@ static enum ica_status add_images(const struct ica_vector_table *table,
     for (size_t i = 0; i < query->n_images; i++) {
         size_t image = ica_album_find_image(album, query->images[i]);
         const float *row = image == SIZE_MAX ? NULL : ica_vector_table_find(table, image);
+        if (!row && image != SIZE_MAX && album->images->items[image].problem) {
+            return ica_error_set(err, ICA_ENOTFOUND, "%.200s: %.250s",
+                                 album->images->items[image].path,
+                                 album->images->items[image].problem);
+        }
         if (!row) {
             return ica_error_set(err, ICA_ENOTFOUND, "There is no image %lld that was looked at.",
                                  (long long)query->images[i]);

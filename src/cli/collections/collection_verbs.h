@@ -32,9 +32,13 @@ enum ica_status ica_collection_look(const struct ica_collection_command *command
                                     struct ica_album **album, size_t *grouping,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* The index of the image at that path, within the collection's folder or from the root; SIZE_MAX if
- * there is none. */
+/* The index of the image at that path, within the collection's folder or else as the shell knows
+ * it; SIZE_MAX if there is none. */
 size_t ica_collection_find_image(const struct ica_album *album, const char *path);
+
+/* What a group is called in a table; never "". */
+const char *ica_collection_group_title(const struct ica_album *album, size_t grouping,
+                                       const struct ica_decided_group *group);
 
 /* Print the groups of an album as a table; with an older album of it (or NULL) only those that have
  * changed since. */

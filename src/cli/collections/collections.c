@@ -145,7 +145,7 @@ enum ica_status ica_collection_find(const struct ica_collection_command *command
     return status;
 }
 
-size_t ica_collection_find_image(const struct ica_album *album, const char *path)
+static size_t find_image(const struct ica_album *album, const char *path)
 {
     const char *folder = album->collection.folder;
     size_t length = strlen(folder);
@@ -158,6 +158,17 @@ size_t ica_collection_find_image(const struct ica_album *album, const char *path
         }
     }
     return SIZE_MAX;
+}
+
+size_t ica_collection_find_image(const struct ica_album *album, const char *path)
+{
+    size_t found = find_image(album, path);
+    char *real = found == SIZE_MAX ? realpath(path, NULL) : NULL;
+    if (real) {
+        found = find_image(album, real);
+    }
+    free(real);
+    return found;
 }
 
 enum ica_status ica_collection_look(const struct ica_collection_command *command,

@@ -87,6 +87,10 @@ static enum ica_status append_labels(struct ica_buffer *out, const struct ica_al
                                      const struct ica_folder_labels *labels, size_t limit,
                                      struct ica_error *err)
 {
+    if (labels->n_names == 0) {
+        return ica_buffer_append_text(
+            out, "No image lies in a subfolder, so there are no labels to compare with.\n", err);
+    }
     const struct ica_agreement *agreement = &labels->agreement;
     enum ica_status status = ica_buffer_printf(
         out, err,
@@ -140,7 +144,8 @@ static enum ica_status append_match(struct ica_buffer *out, const struct ica_alb
     for (size_t i = 0; i < 2 && !status; i++) {
         const struct ica_decided_group *group =
             ids[i] < 0 ? NULL : ica_decided_groups_find(&album->groups[groupings[i]], ids[i]);
-        const char *name = group ? ica_album_group_name(album, groupings[i], group) : "(none)";
+        const char *name =
+            group ? ica_collection_group_title(album, groupings[i], group) : "(none)";
         status = ica_buffer_append_text(out, i ? "  ->  " : "", err);
         status = status ? status : ica_console_append(out, name, SIZE_MAX, err);
         if (!status && group) {

@@ -37,12 +37,18 @@ static enum ica_status append_members(struct ica_buffer *out, const struct ica_a
     return status;
 }
 
+const char *ica_collection_group_title(const struct ica_album *album, size_t grouping,
+                                       const struct ica_decided_group *group)
+{
+    const char *name = ica_album_group_name(album, grouping, group);
+    return *name ? name : "(no name yet)";
+}
+
 static enum ica_status append_group(struct ica_buffer *out, const struct ica_album *album,
                                     size_t grouping, const struct ica_decided_group *group,
                                     size_t columns, struct ica_error *err)
 {
-    const char *given = ica_album_group_name(album, grouping, group);
-    const char *name = *given ? given : "(no name yet)";
+    const char *name = ica_collection_group_title(album, grouping, group);
     size_t used = ica_text_columns(name);
     int padding = used < NAME_COLUMNS ? (int)(NAME_COLUMNS - used) : 0;
     const char *mark = group->is_pinned ? "*" : group->is_hidden ? "-" : " ";

@@ -1,0 +1,77 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The verbs of `collections` that find, compare, correct and hand on what is kept."""
+import os
+import pathlib
+import tempfile
+from xml.etree import ElementTree
+
+import server as support
+from collection_server import CollectionTest, photo, photos
+
+OTHER_DISK = "/dev/shm"
+
+
+def keywords(sidecar):
+    return {item.text for item in ElementTree.parse(sidecar).findall(".//{*}subject//{*}li")}
+
+
+class CollectionCommands(CollectionTest):
+    def setUp(self):
+        super().setUp()
+        self.write([(name.replace("-", "/"), content) for name, content in photos(("red", 6), ("blue", 4))])
+        self.write([("red/astray.png", photo("blue", 0)), ("bad.png", photo("red", 0)[:20])])
+        self.command("add", self.photos, "--strategy", "kmeans", "--clusters", "2")  # 0 is red, 1 blue
+
+    def assert_refused(self, status, words, *arguments):
+        done = self.run_command(*arguments)
+        self.assertEqual((done.returncode, words in done.stderr), (status, True), done.stderr)
+
+    def test_search(self):
+        for path in ("blue/0.png", "./photos/blue/0.png"):
+            self.assertEqual(self.command("search", "photos", path, "-n", 2, cwd=self.folder),
+                             " 1.000  blue/0.png\n 1.000  red/astray.png\n")
+        self.assert_refused(2, "reads no words", "search", "photos", "sea")
+        self.assert_refused(5, "bad.png: ", "search", "photos", "bad.png")
+
+    def test_labels(self):
+        self.assertRegex(self.command("labels", "photos"),
+                         r"(?s)^2 folders as labels.* purity 0.909. 1 image .*  red/astray.png  looks like blue\n$")
+        self.command("add", self.photos / "blue")
+        self.assertIn("there are no labels", self.command("labels", "blue"))
+
+    def test_corrections_hold_in_another_grouping(self):
+        self.assertRegex(self.command("move", "photos", 0, "red/astray.png"), r"\n +0 +7  .*\n +1 +4  ")
+        self.command("split", "photos", "blue/1.png")
+        self.command("regroup", "photos", "--name", "one", "--strategy", "kmeans", "--clusters", 1)
+        compared = self.command("compare", "photos", 1, 2)
+        self.assertRegex(compared, r" 7  .+ \(7\)  ->  .+ \(10\)\n")
+        self.assertIn(" 1  (no name yet) (1)  ->  (no name yet) (1)\n", compared)
+        self.assert_refused(5, "no grouping 9", "compare", "photos", 1, 9)
+
+    def test_names_are_handed_on(self):
+        out = self.folder / "keywords"
+        self.command("rename", "photos", 1, "Seas")
+        for name in ("Roses", "Ann & <Bo>"):  # the second replaces the first
+            self.command("rename", "photos", 0, name)
+            self.assertIn("11 sidecars", self.command("sidecars", "photos", out))
+            self.assertEqual([keywords(path) for path in out.glob("red/0.*")], [{name}])
+        self.assert_refused(2, "only read", "sidecars", "photos", self.photos / "red")
+        self.command("show", "photos", "--gallery", self.folder / "page.html")
+        page = (self.folder / "page.html").read_text(encoding="utf-8")
+        self.assertIn("Ann &amp; &lt;Bo&gt;", page)
+        self.assertGreaterEqual(page.count("data:image/jpeg"), 11)
+
+    def test_copies_are_moved_to_another_disk(self):
+        if not os.access(OTHER_DISK, os.W_OK) or os.stat(OTHER_DISK).st_dev == self.photos.stat().st_dev:
+            self.skipTest(f"{OTHER_DISK} is no other disk to write to")
+        rest = self.command("duplicates", "photos", "--rest").splitlines()
+        contents = {path: (self.photos / path).read_bytes() for path in rest}
+        self.assertTrue(rest)
+        with tempfile.TemporaryDirectory(dir=OTHER_DISK) as out:
+            self.command("duplicates", "photos", "--move-rest", out)
+            self.assertEqual({path: pathlib.Path(out, path).read_bytes() for path in rest}, contents)
+        self.assertEqual([path for path in rest if (self.photos / path).exists()], [])
+
+
+if __name__ == "__main__":
+    support.main()
