@@ -10,7 +10,8 @@ class RemoteCollections(CollectionTest):
     def setUp(self):
         super().setUp()
         self.write(photos(("red", 4), ("blue", 3)))
-        self.server = self.enterContext(self.serve())
+        self.server = self.serve()
+        self.addCleanup(self.server.__exit__)
         self.url = f"http://127.0.0.1:{self.server.port}"
 
     def ask(self, *arguments):
@@ -37,6 +38,12 @@ class RemoteCollections(CollectionTest):
         self.assertFalse((self.folder / "none").exists())
         self.ask("remove", "photos")
         self.assertEqual(self.server.get("/v1/collections")["collections"], [])
+
+    def test_groupings(self):
+        self.ask("add", self.photos, "--strategy", "kmeans", "--clusters", "1")
+        self.assertIn("in 2 groups", self.ask("regroup", "photos", "--strategy", "kmeans", "--clusters", "2"))
+        self.ask("regroup", "photos", "--name", "one", "--strategy", "kmeans", "--clusters", "1")
+        self.assertIn("3 of 7 images went another way", self.ask("compare", "photos", 1, 2))
 
     def test_refused(self):
         for arguments, wanted, words in (
