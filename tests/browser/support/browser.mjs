@@ -15,6 +15,12 @@ export const AXE = require("axe-core").source;
 const SIZES = { 360: { width: 360, height: 740 }, 1440: { width: 1440, height: 900 } };
 const LAYOUT_TIMEOUT_MS = 10_000;
 const TIMEOUT_MS = process.env.ICA_TEST_SANITIZE ? 180_000 : 60_000;
+// Messages between Chromium's processes take time; benchmarks keep them, as users have them. The list of
+// features replaces Playwright's, whose one feature comes first.
+const FEWER_PROCESSES = process.argv[1].endsWith(".test.mjs")
+  ? ["--enable-features=CDPScreenshotNewSurface,NetworkServiceInProcess2", "--in-process-gpu",
+    "--disable-software-rasterizer"]
+  : [];
 
 let running = null;
 
@@ -23,7 +29,7 @@ export async function browser() {
   running ??= chromium.launch({
     executablePath: process.env.ICA_BROWSER,
     args: ["--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--disable-quic",
-      "--disable-background-networking"],
+      "--disable-background-networking", ...FEWER_PROCESSES],
   });
   return running;
 }
