@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A seeded random walk through what people do with a collection. After each step all views of it agree.
 
-ICA_TEST_WALKS=100 takes so many walks, each with another seed.
+ICA_TEST_WALKS=30 takes so many walks, each with another seed.
 """
 import hashlib
 import json
