@@ -7,6 +7,7 @@
 #include "base/memory.h"
 #include "domain/clustering/centroids.h"
 #include "domain/clustering/partition.h"
+#include "domain/clustering/rating.h"
 
 /* Rows are those of the table. */
 struct fit {
@@ -50,7 +51,7 @@ static enum ica_status label(struct fit *fit, struct ica_error *err)
     return ICA_OK;
 }
 
-/* Like the outlier score of domain/clustering/rating.h, without a search for the next group. */
+/* The outlier scores of ica_rate(), without its search for the next group. */
 static enum ica_status score(struct fit *fit, struct ica_error *err)
 {
     double *most = ica_array_new(fit->groups->n_groups, sizeof *most);
@@ -67,10 +68,8 @@ static enum ica_status score(struct fit *fit, struct ica_error *err)
     }
     for (size_t row = 0; row < fit->table->n; row++) {
         int32_t group = fit->labels[row];
-        double share = group == ICA_NOISE ? 0
-                       : most[group] > 0  ? fit->scores[row] / most[group]
-                                          : 1;
-        fit->scores[row] = 1 - fmin(fmax(share, 0), 1);
+        fit->scores[row] =
+            group == ICA_NOISE ? 1 : ica_outlier_score(fit->scores[row], most[group]);
     }
     free(most);
     return ICA_OK;

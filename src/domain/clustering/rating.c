@@ -15,6 +15,11 @@ static double share(double part, double whole)
     return whole > 0 ? fmin(fmax(part / whole, 0), 1) : 1;
 }
 
+double ica_outlier_score(double similarity, double most)
+{
+    return 1 - share(similarity, most);
+}
+
 /* Fill the numbers. Receives each image's mean distance to its own cluster, and per cluster the
  * most of 1 less that, starting at 0. */
 static void rate(struct ica_partition *partition, const struct ica_centroids *centroids,
@@ -42,7 +47,7 @@ static void rate(struct ica_partition *partition, const struct ica_centroids *ce
     for (size_t i = 0; i < partition->n; i++) {
         int32_t label = partition->labels[i];
         if (label != ICA_NOISE) {
-            partition->outlier_scores[i] = 1 - share(1 - own_distances[i], most[label]);
+            partition->outlier_scores[i] = ica_outlier_score(1 - own_distances[i], most[label]);
         }
     }
     for (size_t c = 0; c < partition->n_clusters; c++) {

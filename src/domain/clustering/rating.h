@@ -8,6 +8,10 @@
 #include "domain/clustering/partition.h"
 #include "domain/vectors/cosine_distance.h"
 
+/* In [0, 1]: how far an image's mean similarity to the others of its cluster falls behind the
+ * `most` that one of them has. */
+double ica_outlier_score(double similarity, double most);
+
 /* Fill all numbers of `partition` from its labels. With a and b the mean cosine distances of an
  * image to the others of its cluster and to the nearest other cluster (b is 1 where there is none):
  * the probability is b / (a + b), which is 1/2 for an image between the two; the outlier score is
