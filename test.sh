@@ -11,7 +11,7 @@ set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/tools/common.sh"
 
 all_presets=(debug asan tsan)
-slow_tests='^(integration|browser|fuzz|python|clients)/'
+slow_tests='^(integration|browser|fuzz|python|clients|published)/'
 passed=0
 failed=0
 skipped=0

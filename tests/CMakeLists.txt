@@ -145,6 +145,21 @@ foreach(script IN LISTS integration)
   endif()
 endforeach()
 
+# Large models with their published weights. They are downloaded to ICA_TEST_MODELS, which is kept between runs.
+if(NOT ICA_SANITIZE)
+  file(GLOB published CONFIGURE_DEPENDS published/test_*.py)
+  foreach(script IN LISTS published)
+    get_filename_component(name ${script} NAME_WE)
+    string(REGEX REPLACE "^test_" "" name ${name})
+    file(MAKE_DIRECTORY ${ICA_DEPS_DIR}/published)
+    add_test(NAME published/${name} COMMAND Python3::Interpreter ${script}
+             WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/published)
+    set_tests_properties(published/${name} PROPERTIES
+      SKIP_RETURN_CODE 77 TIMEOUT 1500 LABELS published RUN_SERIAL ON
+      ENVIRONMENT "${ICA_TEST_ENVIRONMENT};ICA_TEST_PROGRAM=$<TARGET_FILE:image-cluster-ai>;ICA_TEST_SANITIZE=;ICA_TEST_MODELS=${ICA_DEPS_DIR}/published;PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}/integration")
+  endforeach()
+endif()
+
 # The Python package, over the library that is built here.
 foreach(name package client)
   add_test(NAME python/${name} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/python/test_${name}.py)
