@@ -41,6 +41,17 @@ uint64_t ica_model_package_bytes(const struct ica_model_package *package)
     return total;
 }
 
+uint64_t ica_model_package_graph_bytes(const struct ica_model_package *package, const char *graph)
+{
+    const struct ica_model_file *file = ica_model_package_find(package, graph);
+    const struct ica_model_file *weights = ica_model_package_find(package, package->weights);
+    if (!file || file->memory_bytes) {
+        return file ? file->memory_bytes : 0;
+    }
+    bool is_main = strcmp(graph, package->graph) == 0 || strcmp(graph, package->int8_graph) == 0;
+    return file->size_bytes + (is_main && weights && weights != file ? weights->size_bytes : 0);
+}
+
 bool ica_model_name_is_plain(const char *name)
 {
     static const char allowed[] =

@@ -19,6 +19,7 @@ struct ica_model_file {
     char name[ICA_MAX_MODEL_FILE_NAME];
     uint64_t size_bytes;              /* 0 when it is not known yet */
     uint64_t about_bytes;             /* roughly, where only that is known; else 0 */
+    uint64_t memory_bytes;            /* of a graph: the weights that it loads; 0 when unknown */
     char sha256[ICA_SHA256_HEX_SIZE]; /* lower-case hex; "" when it is not known yet */
     char url[ICA_MAX_MODEL_URL];      /* where it can be had; "" when nowhere */
     bool is_optional;                 /* the model can be used without it */
@@ -40,14 +41,17 @@ struct ica_model_package {
     char source[256];                         /* where the weights are from, for people */
     char preset[32];                          /* whose preprocessing it uses; "" for its own */
     char class_set[32];                       /* what the classes are; "" without any */
+    char architecture[32];                    /* "siglip": its graphs are built from a checkpoint */
     char graph[ICA_MAX_MODEL_FILE_NAME];      /* one of `files` */
     char weights[ICA_MAX_MODEL_FILE_NAME];    /* one of `files`; the graph where it holds them */
     char int8_graph[ICA_MAX_MODEL_FILE_NAME]; /* the quantized graph, one of `files`; "" for none */
     /* Of the text tower or of a captioner's decoder; "" where the model has neither */
-    char text_graph[ICA_MAX_MODEL_FILE_NAME]; /* one of `files` */
-    char tokenizer[ICA_MAX_MODEL_FILE_NAME];  /* likewise; a captioner's vocabulary */
-    struct ica_question_graphs question;      /* of a captioner that is asked about a picture */
+    char text_graph[ICA_MAX_MODEL_FILE_NAME];      /* one of `files` */
+    char tokenizer[ICA_MAX_MODEL_FILE_NAME];       /* likewise; a captioner's vocabulary */
+    char int8_text_graph[ICA_MAX_MODEL_FILE_NAME]; /* `text_graph` quantized; "" for none */
+    struct ica_question_graphs question; /* of a captioner that is asked about a picture */
     bool is_unverified; /* addresses or hashes were never tried by whoever wrote them down */
+    bool is_untested;   /* has never run with its published weights, so it is not recommended */
     bool is_complete;   /* tensors, dimension and hashes are known; else a pull finds them */
     bool needs_convert; /* made from a package of Python by tools/setup.sh */
     size_t n_files;
@@ -67,6 +71,9 @@ bool ica_model_package_is_pullable(const struct ica_model_package *package);
 
 /* Bytes of all files, as far as they are known, if only roughly. */
 uint64_t ica_model_package_bytes(const struct ica_model_package *package);
+
+/* Roughly the memory that one of its graphs takes when it is loaded. */
+uint64_t ica_model_package_graph_bytes(const struct ica_model_package *package, const char *graph);
 
 /* Whether a model may be called that: 1 to 63 letters, digits, '.', '_' and '-', no dot first. */
 bool ica_model_name_is_plain(const char *name);

@@ -28,6 +28,21 @@ static enum ica_status read_special(const struct ica_json_document *manifest, co
     return status;
 }
 
+/* Only a decoder that takes the image as tokens of its prompt has these. */
+static enum ica_status read_image_tokens(const struct ica_json_document *manifest,
+                                         const json_t *object, struct ica_caption_decoder *caption)
+{
+    uint64_t width = 0;
+    if (!json_object_get(object, "width")) {
+        return ICA_OK;
+    }
+    enum ica_status status = ica_member_size(manifest, object, "width", 1, ICA_MAX_DIM, &width);
+    caption->width = (size_t)width;
+    return status ? status
+                  : read_token(manifest, object, "image_token", caption->n_tokens,
+                               &caption->image_token);
+}
+
 static enum ica_status read_numbers(const struct ica_json_document *manifest, const json_t *object,
                                     struct ica_caption_decoder *caption)
 {
@@ -66,6 +81,9 @@ static enum ica_status read_numbers(const struct ica_json_document *manifest, co
         status = ica_member_size(manifest, object, "no_repeat", 0, ICA_MAX_CAPTION_TOKENS, &number);
         caption->no_repeat = (size_t)number;
     }
+    if (!status) {
+        status = read_image_tokens(manifest, object, caption);
+    }
     return status ? status : read_special(manifest, object, caption);
 }
 
@@ -75,6 +93,10 @@ static enum ica_status read_graphs(const struct ica_json_document *manifest, con
     struct ica_question_graphs *question = &package->question;
     enum ica_status status =
         ica_member_text(manifest, object, "graph", package->text_graph, sizeof package->text_graph);
+    if (!status) {
+        status = ica_member_optional(manifest, object, "int8_graph", package->int8_text_graph,
+                                     sizeof package->int8_text_graph);
+    }
     if (!status) {
         status = ica_member_optional(manifest, object, "embedding", question->embedding,
                                      sizeof question->embedding);
@@ -145,7 +167,12 @@ int ica_manifest_put_captioner(json_t *root, const struct ica_model *model,
         (json_int_t)caption->head_size, "vocabulary_size", (json_int_t)caption->n_tokens,
         "max_length", (json_int_t)caption->max_length, "begin_token", (json_int_t)caption->begin,
         "end_token", (json_int_t)caption->end, "special_tokens", special);
-    failed |= put_question(object, &package->question);
+    failed |= put_question(object, &package->question) |
+              put_graph(object, "int8_graph", package->int8_text_graph);
+    if (caption->width > 0) {
+        failed |= json_object_set_new(object, "width", json_integer((json_int_t)caption->width)) |
+                  json_object_set_new(object, "image_token", json_integer(caption->image_token));
+    }
     if (caption->has_first) {
         failed |= json_object_set_new(object, "first_token", json_integer(caption->first));
     }

@@ -303,6 +303,9 @@ static enum ica_status read_identity(const struct ica_json_document *manifest,
     if (!status) {
         status = ica_member_bool(manifest, manifest->root, "unverified", &package->is_unverified);
     }
+    if (!status) {
+        status = ica_member_bool(manifest, manifest->root, "untested", &package->is_untested);
+    }
     return status ? status : read_source(manifest, package);
 }
 

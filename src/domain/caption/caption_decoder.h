@@ -16,12 +16,14 @@
 
 struct ica_caption_decoder {
     char architecture[32]; /* "florence": who can run it; "" for a model that writes no captions */
-    size_t n_patches;      /* rows of keys and values that cross-attention sees */
+    size_t n_patches;      /* rows that the decoder sees of an image */
     size_t n_layers;
-    size_t n_heads;
+    size_t n_heads; /* of keys and values */
     size_t head_size;
-    size_t n_tokens;   /* of the vocabulary */
-    size_t max_length; /* tokens per caption, the first and the last included */
+    size_t width;         /* of a token's embedding, where the image comes as tokens; else 0 */
+    uint32_t image_token; /* the placeholder of such a token in the prompt */
+    size_t n_tokens;      /* of the vocabulary */
+    size_t max_length;    /* tokens per caption, the first and the last included */
     uint32_t begin;
     bool has_first; /* `first` follows in all captions */
     uint32_t first;
