@@ -27,6 +27,14 @@ struct ica_downloader_ops {
     enum ica_status (*fetch)(struct ica_downloader *self, const struct ica_download *download,
                              struct ica_model_file *file, struct ica_error *err);
 
+    /* Look up `file->url`, which is https://huggingface.co/OWNER/NAME/resolve/REVISION/FILE,
+     * without downloading it. Sets `size_bytes` (0 if unknown) and `sha256` ("" for the small files
+     * that the hub keeps in git), and replaces REVISION in `url` by its commit if the hub names
+     * one. Offline, the Hugging Face cache answers. ICA_EINVALID (another URL, a bad setting),
+     * ICA_ENOTFOUND (404), ICA_EDENIED (401, 403), ICA_EUNAVAILABLE, ICA_ENOMEM. */
+    enum ica_status (*describe)(struct ica_downloader *self, struct ica_model_file *file,
+                                struct ica_error *err);
+
     /* Releases everything, `self` included. */
     void (*destroy)(struct ica_downloader *self);
 };
@@ -40,6 +48,13 @@ static inline enum ica_status ica_download_fetch(struct ica_downloader *self,
                                                  struct ica_model_file *file, struct ica_error *err)
 {
     return self->ops->fetch(self, download, file, err);
+}
+
+static inline enum ica_status ica_download_describe(struct ica_downloader *self,
+                                                    struct ica_model_file *file,
+                                                    struct ica_error *err)
+{
+    return self->ops->describe(self, file, err);
 }
 
 static inline void ica_downloader_destroy(struct ica_downloader *self)

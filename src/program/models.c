@@ -14,9 +14,11 @@
 #include "program/engines/engines.h"
 #include "program/program.h"
 
-#define DOWNLOAD_CONNECT_S 20
-#define DOWNLOAD_SILENCE_S 60
-#define DOWNLOAD_ATTEMPTS  4
+#define DOWNLOAD_CONNECT_S    20
+#define DOWNLOAD_SILENCE_S    60
+#define DOWNLOAD_ATTEMPTS     4
+#define DOWNLOAD_RETRIES      5
+#define DOWNLOAD_FIRST_WAIT_S 1.0
 
 /* The weights beside the program; those of the store come before them. */
 static enum ica_status find_weights(char weights[ICA_MAX_PATH], const struct ica_settings *settings,
@@ -71,17 +73,20 @@ enum ica_status ica_program_open_models(struct ica_program *self,
                                         struct ica_models *out, struct ica_error *err)
 {
     struct program *program = (struct program *)self;
-    const struct ica_curl_downloader_config download = {
+    struct ica_curl_downloader_config download = {
         .agent = "image-cluster-ai/" ICA_VERSION,
         .connect_s = DOWNLOAD_CONNECT_S,
         .silence_s = DOWNLOAD_SILENCE_S,
         .n_attempts = DOWNLOAD_ATTEMPTS,
+        .n_retries = DOWNLOAD_RETRIES,
+        .first_wait_s = DOWNLOAD_FIRST_WAIT_S,
     };
     enum ica_status status = ica_program_open_catalogue(program, settings, err);
     if (!status && with_engine) {
         status = ica_program_open_inference(program, err);
     }
     if (!status && with_engine) {
+        ica_hub_read_environment(&download.hub);
         status = ica_curl_downloader_open(&program->downloader, &download, err);
     }
     *out = (struct ica_models){

@@ -14,10 +14,10 @@
 #include "adapters/jpeg/jpeg_codec.h"
 #include "adapters/jpeg/jpeg_encoder.h"
 #include "adapters/openai/openai_describer.h"
-#include "adapters/openai/retry.h"
 #include "adapters/system_clock/system_clock.h"
 #include "base/text.h"
 #include "domain/stages.h"
+#include "support/curl/retry.h"
 #include "support/test_http_server.h"
 #include "support/test_threads.h"
 

@@ -4,6 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "adapters/download/backoff.h"
+#include "adapters/download/hub_cache.h"
+#include "adapters/download/hub_metadata.h"
 #include "adapters/download/transfer.h"
 
 struct curl_downloader {
@@ -39,6 +42,26 @@ static enum ica_status check_content(struct ica_part_file *part, struct ica_mode
     return ICA_OK;
 }
 
+static enum ica_status choose_url(struct ica_transfer *transfer, struct ica_error *err)
+{
+    enum ica_status status =
+        ica_hub_request_url(&transfer->config->hub, transfer->file->url, transfer->url, err);
+    return status ? status : ica_transfer_check_url(transfer->url, err);
+}
+
+static enum ica_status run_attempts(struct ica_transfer *transfer, struct ica_error *err)
+{
+    enum ica_status status = choose_url(transfer, err);
+    uint32_t n_broken = 0;
+    for (bool again = !status; again;) {
+        bool broke = false;
+        status = ica_transfer_run(transfer, &broke, err);
+        again = broke ? ++n_broken < transfer->config->n_attempts
+                      : ica_backoff_wait(transfer, transfer->download->monitor, &status, err);
+    }
+    return status;
+}
+
 /* A part as long as the file is whole already: it was interrupted just before its end. */
 static enum ica_status bring(const struct curl_downloader *self,
                              const struct ica_download *download, const struct ica_model_file *file,
@@ -49,18 +72,13 @@ static enum ica_status bring(const struct curl_downloader *self,
     if (file->size_bytes && part->size == file->size_bytes && file->sha256[0]) {
         return ICA_OK;
     }
-    if (file->size_bytes && part->size < file->size_bytes) {
-        enum ica_status status = ica_part_file_reserve(part, file->size_bytes - part->size, err);
-        if (status) {
-            return status;
-        }
+    bool copied = false;
+    enum ica_status status =
+        ica_hub_cache_copy(&self->config.hub, download, file, part, &copied, err);
+    if (!status && !copied && part->size < file->size_bytes) {
+        status = ica_part_file_reserve(part, file->size_bytes - part->size, err);
     }
-    bool again = true;
-    enum ica_status status = ICA_OK;
-    for (uint32_t i = 0; again && i < self->config.n_attempts; i++) {
-        status = ica_transfer_run(&transfer, &again, err);
-    }
-    return status;
+    return status || copied ? status : run_attempts(&transfer, err);
 }
 
 static enum ica_status fetch(struct ica_downloader *self, const struct ica_download *download,
@@ -85,13 +103,38 @@ static enum ica_status fetch(struct ica_downloader *self, const struct ica_downl
     return status;
 }
 
+static enum ica_status describe(struct ica_downloader *self, struct ica_model_file *file,
+                                struct ica_error *err)
+{
+    struct ica_transfer transfer = {.config = &((struct curl_downloader *)self)->config,
+                                    .file = file};
+    const struct ica_hub *hub = &transfer.config->hub;
+    struct ica_hub_file parts;
+    if (!ica_hub_parse_url(file->url, &parts)) {
+        return ica_error_set(err, ICA_EINVALID, "%.200s is not a file on the Hugging Face hub.",
+                             file->url);
+    }
+    enum ica_status status =
+        hub->is_offline ? ica_hub_cache_describe(hub, &parts, file) : ICA_EUNAVAILABLE;
+    if (status != ICA_EUNAVAILABLE) {
+        return status ? ica_error_set(err, status, "%.200s does not exist.", file->url) : ICA_OK;
+    }
+    status = choose_url(&transfer, err);
+    for (bool again = !status; again;) {
+        status = ica_hub_ask_metadata(&transfer, &parts, file, err);
+        again = ica_backoff_wait(&transfer, NULL, &status, err);
+    }
+    return status;
+}
+
 static void destroy(struct ica_downloader *self)
 {
     curl_global_cleanup();
     free(self);
 }
 
-static const struct ica_downloader_ops ops = {.fetch = fetch, .destroy = destroy};
+static const struct ica_downloader_ops ops = {
+    .fetch = fetch, .describe = describe, .destroy = destroy};
 
 enum ica_status ica_curl_downloader_open(struct ica_downloader **out,
                                          const struct ica_curl_downloader_config *config,

@@ -6,6 +6,7 @@
 
 #include <stdint.h>
 
+#include "adapters/download/hub.h"
 #include "ports/download.h"
 
 struct ica_curl_downloader_config {
@@ -13,6 +14,9 @@ struct ica_curl_downloader_config {
     uint32_t connect_s;  /* wait so long for a connection; > 0 */
     uint32_t silence_s;  /* and for the next byte; > 0 */
     uint32_t n_attempts; /* of a transfer that breaks off after it has brought something; > 0 */
+    uint32_t n_retries;  /* after the answers 429 and 503 */
+    double first_wait_s; /* before the first retry; it doubles, and Retry-After may extend it */
+    struct ica_hub hub;
 };
 
 /* ICA_ENOMEM. */

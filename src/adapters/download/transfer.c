@@ -201,17 +201,55 @@ static CURLcode set_limits(struct ica_transfer *transfer)
     if (ica_curl_authorities()) {
         SET(CURLOPT_CAINFO, ica_curl_authorities());
     }
-    if (strncmp(transfer->file->url, "http:", 5) == 0) {
+    if (strncmp(transfer->url, "http:", 5) == 0) {
         SET(CURLOPT_PROXY, ""); /* a proxy's "this machine" is another */
     }
     return code;
 }
 
+static CURLcode add_header(struct ica_transfer *transfer, const char *line)
+{
+    struct curl_slist *headers = curl_slist_append(transfer->headers, line);
+    if (!headers) {
+        return CURLE_OUT_OF_MEMORY;
+    }
+    transfer->headers = headers;
+    return curl_easy_setopt(transfer->curl, CURLOPT_HTTPHEADER, headers);
+}
+
+/* libcurl drops this header when a redirect leads to another host. */
+static CURLcode set_token(struct ica_transfer *transfer)
+{
+    const struct ica_hub *hub = &transfer->config->hub;
+    char line[ICA_HUB_MAX_TOKEN + 32];
+    if (!hub->token[0] || !ica_hub_is_endpoint_url(hub, transfer->url)) {
+        return CURLE_OK;
+    }
+    (void)snprintf(line, sizeof line, "Authorization: Bearer %s", hub->token);
+    return add_header(transfer, line);
+}
+
+CURLcode ica_transfer_open(struct ica_transfer *transfer)
+{
+    transfer->http_status = 0;
+    transfer->curl = curl_easy_init();
+    CURLcode code = transfer->curl ? set_limits(transfer) : CURLE_OUT_OF_MEMORY;
+    SET(CURLOPT_URL, transfer->url);
+    SET(CURLOPT_USERAGENT, transfer->config->agent);
+    return code ? code : set_token(transfer);
+}
+
+void ica_transfer_close(struct ica_transfer *transfer)
+{
+    curl_easy_cleanup(transfer->curl);
+    curl_slist_free_all(transfer->headers);
+    transfer->curl = NULL;
+    transfer->headers = NULL;
+}
+
 static CURLcode set_callbacks(struct ica_transfer *transfer)
 {
     CURLcode code = CURLE_OK;
-    SET(CURLOPT_URL, transfer->file->url);
-    SET(CURLOPT_USERAGENT, transfer->config->agent);
     SET(CURLOPT_HEADERFUNCTION, read_header);
     SET(CURLOPT_HEADERDATA, transfer);
     SET(CURLOPT_WRITEFUNCTION, receive);
@@ -223,7 +261,7 @@ static CURLcode set_callbacks(struct ica_transfer *transfer)
 }
 
 /* Ask for the rest, where it is sure to be that of the same file. */
-static CURLcode set_range(struct ica_transfer *transfer, struct curl_slist **headers)
+static CURLcode set_range(struct ica_transfer *transfer)
 {
     CURLcode code = CURLE_OK;
     const struct ica_part_file *part = transfer->part;
@@ -238,9 +276,7 @@ static CURLcode set_range(struct ica_transfer *transfer, struct curl_slist **hea
     SET(CURLOPT_RANGE, range);
     if (part->etag[0]) {
         (void)snprintf(condition, sizeof condition, "If-Range: %s", part->etag);
-        *headers = curl_slist_append(NULL, condition);
-        code = code || *headers ? code : CURLE_OUT_OF_MEMORY;
-        SET(CURLOPT_HTTPHEADER, *headers);
+        code = code ? code : add_header(transfer, condition);
     }
     return code;
 }
@@ -248,10 +284,28 @@ static CURLcode set_range(struct ica_transfer *transfer, struct curl_slist **hea
 /* ---- What went wrong --------------------------------------------------------------------------
  */
 
+/* NULL for an answer that means nothing special on the hub. Without a valid token, the hub also
+ * answers 401 for a repository that does not exist. */
+static const char *explain_hub_answer(const struct ica_hub *hub, long code)
+{
+    if (code == 404) {
+        return "there is no such file, revision or repository";
+    }
+    if (code != 401 && code != 403) {
+        return NULL;
+    }
+    return hub->token[0] ? "the repository is gated or private and your token gives no access: "
+                           "accept the model's licence on its page, and check HF_TOKEN"
+                         : "the repository is gated or private, or does not exist: check its name, "
+                           "or accept the model's licence on its page and set HF_TOKEN";
+}
+
 static enum ica_status explain_answer(const struct ica_transfer *transfer, long code,
                                       struct ica_error *err)
 {
-    /* Hugging Face says 401 also of what does not exist, so as not to tell what is private. */
+    const struct ica_hub *hub = &transfer->config->hub;
+    const char *on_hub =
+        ica_hub_is_endpoint_url(hub, transfer->url) ? explain_hub_answer(hub, code) : NULL;
     const char *meaning =
         code == 401   ? "there is no such file any more, or it wants an account: look with a "
                         "browser"
@@ -262,7 +316,7 @@ static enum ica_status explain_answer(const struct ica_transfer *transfer, long 
         : code >= 500                ? "it has trouble: try again later"
                                      : "it does not give the file";
     return ica_error_set(err, ICA_EUNAVAILABLE, "The server answers %ld to %.200s: %s.", code,
-                         transfer->file->url, meaning);
+                         transfer->url, on_hub ? on_hub : meaning);
 }
 
 static const char *explain_code(CURLcode code)
@@ -294,9 +348,12 @@ static const char *explain_code(CURLcode code)
     }
 }
 
-static enum ica_status explain(struct ica_transfer *transfer, CURLcode code, struct ica_error *err)
+enum ica_status ica_transfer_explain(struct ica_transfer *transfer, CURLcode code,
+                                     struct ica_error *err)
 {
     long answer = 0;
+    curl_off_t retry_after_s = 0;
+    (void)curl_easy_getinfo(transfer->curl, CURLINFO_RETRY_AFTER, &retry_after_s);
     (void)curl_easy_getinfo(transfer->curl, CURLINFO_RESPONSE_CODE, &answer);
     if (transfer->failure.status) {
         return ica_error_set(err, transfer->failure.status, "%s", transfer->failure.text);
@@ -305,11 +362,13 @@ static enum ica_status explain(struct ica_transfer *transfer, CURLcode code, str
         return ica_error_nomem(err, "a download");
     }
     if (code == CURLE_HTTP_RETURNED_ERROR) {
+        transfer->http_status = answer;
+        transfer->retry_after_s = (double)retry_after_s;
         return explain_answer(transfer, answer, err);
     }
     const char *reason =
         transfer->was_insecure ? explain_code(CURLE_UNSUPPORTED_PROTOCOL) : explain_code(code);
-    return ica_error_set(err, ICA_EUNAVAILABLE, "%.*s: %s.", MAX_URL_SHOWN, transfer->file->url,
+    return ica_error_set(err, ICA_EUNAVAILABLE, "%.*s: %s.", MAX_URL_SHOWN, transfer->url,
                          reason ? reason : curl_easy_strerror(code));
 }
 
@@ -328,28 +387,23 @@ static bool is_worth_another(struct ica_transfer *transfer, CURLcode code)
 
 enum ica_status ica_transfer_run(struct ica_transfer *transfer, bool *again, struct ica_error *err)
 {
-    struct curl_slist *headers = NULL;
     *again = false;
     transfer->began = false;
-    transfer->curl = curl_easy_init();
-    CURLcode code = transfer->curl ? set_limits(transfer) : CURLE_OUT_OF_MEMORY;
+    CURLcode code = ica_transfer_open(transfer);
     code = code ? code : set_callbacks(transfer);
-    code = code ? code : set_range(transfer, &headers);
+    code = code ? code : set_range(transfer);
     if (code) {
-        curl_slist_free_all(headers);
-        curl_easy_cleanup(transfer->curl);
+        ica_transfer_close(transfer);
         return ica_error_nomem(err, "a download");
     }
     code = curl_easy_perform(transfer->curl);
     enum ica_status status = ICA_OK;
     if (code) {
         *again = is_worth_another(transfer, code);
-        status = explain(transfer, code, err);
+        status = ica_transfer_explain(transfer, code, err);
     } else if (!transfer->began && begin_body(transfer)) { /* an answer without bytes */
         status = ica_error_set(err, transfer->failure.status, "%s", transfer->failure.text);
     }
-    curl_slist_free_all(headers);
-    curl_easy_cleanup(transfer->curl);
-    transfer->curl = NULL;
+    ica_transfer_close(transfer);
     return status;
 }

@@ -16,11 +16,11 @@
 
 #include "adapters/openai/chat_request.h"
 #include "adapters/openai/failure.h"
-#include "adapters/openai/retry.h"
 #include "base/log.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/stages.h"
+#include "support/curl/retry.h"
 
 #define MAX_ANSWER_BYTES   ((size_t)1 << 20)
 #define MAX_BODY_BYTES     ((size_t)64 << 20)

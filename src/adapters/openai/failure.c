@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "adapters/openai/retry.h"
 #include "base/text.h"
+#include "support/curl/retry.h"
 
 #define STATUS_OK          200
 #define STATUS_UNAVAILABLE 503

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Exponential backoff with jitter from a hash. */
-#include "adapters/openai/retry.h"
+#include "support/curl/retry.h"
 
 #include <stdint.h>
 

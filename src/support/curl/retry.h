@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* When to ask a server again. Pure: no clock, no chance. */
-#ifndef ICA_ADAPTERS_OPENAI_RETRY_H
-#define ICA_ADAPTERS_OPENAI_RETRY_H
+#ifndef ICA_SUPPORT_CURL_RETRY_H
+#define ICA_SUPPORT_CURL_RETRY_H
 
 #include <stdbool.h>
 #include <stddef.h>
