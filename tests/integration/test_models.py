@@ -76,7 +76,7 @@ class ModelsTest(unittest.TestCase):
                 "--data-dir", os.fspath(self.data)]
 
     def environment(self):
-        kept = {k: v for k, v in os.environ.items() if not k.startswith("ICA_")}
+        kept = {k: v for k, v in os.environ.items() if not k.startswith(("ICA_", "HF_"))}
         return {**kept, "XDG_DATA_HOME": os.fspath(self.folder / "home"), "COLUMNS": "100"}
 
     def models(self, *arguments, **variables):
