@@ -155,6 +155,16 @@ def gpt(lines):
     return made
 
 
+def smol(byte_level):
+    """SmolVLM's pre-tokenizer with the model and marks of `byte_level`: each digit is a word of its own."""
+    made = Tokenizer(byte_level.model)
+    made.pre_tokenizer = pre_tokenizers.Sequence([pre_tokenizers.Digits(individual_digits=True),
+                                                  pre_tokenizers.ByteLevel(add_prefix_space=False)])
+    made.add_special_tokens([AddedToken(t, normalized=False, special=True) for t in ("<s>", "</s>", "<pad>")])
+    made.post_processor = byte_level.post_processor
+    return made
+
+
 def lower_case(normalizer):
     """As the library `transformers` puts it in front of SigLIP 2's."""
     return normalizers.Sequence([normalizers.Lowercase(), normalizer])
@@ -304,6 +314,7 @@ def main():
         scores, table = unigram(lines, folder, 900)
     made = {"clip": clip(lines), "gpt": gpt(lines), "gemma": gemma(lines), "siglip": siglip(scores, table),
             "roberta": roberta(scores, table)}
+    made["smol"] = smol(made["gpt"])
     for name, tokenizer in made.items():
         write(os.path.join(out, name + ".json"), tokenizer.to_str(pretty=False) + "\n")
         if name == "gemma":

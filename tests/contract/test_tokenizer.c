@@ -22,7 +22,7 @@
 /* SigLIP 2's file does not say that the tower wants lower case: its family does. */
 static const struct ica_text_tower lower_case = {.is_lower_case = true};
 static const struct ica_text_tower plain = {0};
-static const char *const names[] = {"clip", "gpt", "gemma", "siglip", "roberta"};
+static const char *const names[] = {"clip", "gpt", "gemma", "siglip", "roberta", "smol"};
 #define N_NAMES (sizeof names / sizeof *names)
 
 struct texts {

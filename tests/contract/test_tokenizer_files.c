@@ -97,6 +97,26 @@ static void test_metaspace_at_the_beginning(void **state)
     ica_tokenizer_destroy(tokenizer);
 }
 
+static void test_digits(void **state)
+{
+    (void)state;
+    static const char *const cases[][2] = {{"true", "0 1 1 0"}, {"false", "0 2 0"}};
+    for (size_t i = 0; i < 2; i++) {
+        char json[512];
+        struct ica_tokenizer *tokenizer;
+        struct ica_error err;
+        (void)snprintf(json, sizeof json,
+                       "{\"added_tokens\": [], \"pre_tokenizer\": {\"type\": \"Digits\", "
+                       "\"individual_digits\": %s}, "
+                       "\"model\": {\"type\": \"BPE\", \"vocab\": {\"a\": 0, \"1\": 1, \"11\": 2, "
+                       "\"a1\": 3}, \"merges\": [[\"a\", \"1\"], [\"1\", \"1\"]]}}",
+                       cases[i][0]);
+        assert_int_equal(open_text(json, &tokenizer, &err), ICA_OK);
+        expect_ids(tokenizer, "a11a", cases[i][1]);
+        ica_tokenizer_destroy(tokenizer);
+    }
+}
+
 static void test_limit_of_the_file(void **state)
 {
     (void)state;
@@ -181,7 +201,7 @@ static void test_files_are_refused(void **state)
         {"normalizer", REPLACE("{\"Regex\": \"a{9,2}\"}"), ICA_EUNAVAILABLE, "a{9,2}"},
         {"normalizer", REPLACE("{\"Regex\": \"a|\"}"), ICA_EUNAVAILABLE, "a|"},
         {"normalizer", REPLACE("{\"Regex\": \"\\\\w\"}"), ICA_EUNAVAILABLE, "\\w"},
-        {"pre_tokenizer", "{\"type\": \"Digits\"}", ICA_EUNAVAILABLE, "Digits"},
+        {"pre_tokenizer", "{\"type\": \"Punctuation\"}", ICA_EUNAVAILABLE, "Punctuation"},
         {"pre_tokenizer", "{\"type\": \"Metaspace\", \"replacement\": \"__\"}", ICA_EINVALID,
          "replacement"},
         {"pre_tokenizer", "{\"type\": \"Split\", \"pattern\": 1, \"behavior\": \"Cut\"}",
@@ -251,9 +271,13 @@ static void test_what_is_no_file(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_metaspace_at_the_beginning), cmocka_unit_test(test_limit_of_the_file),
-        cmocka_unit_test(test_slow_patterns_end),          cmocka_unit_test(test_files_are_refused),
-        cmocka_unit_test(test_deep_files_are_refused),     cmocka_unit_test(test_what_is_no_file),
+        cmocka_unit_test(test_metaspace_at_the_beginning),
+        cmocka_unit_test(test_limit_of_the_file),
+        cmocka_unit_test(test_digits),
+        cmocka_unit_test(test_slow_patterns_end),
+        cmocka_unit_test(test_files_are_refused),
+        cmocka_unit_test(test_deep_files_are_refused),
+        cmocka_unit_test(test_what_is_no_file),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -308,6 +308,18 @@ static enum ica_status read_whitespace_split(struct ica_pre_tokenizer_step *step
     return ICA_OK;
 }
 
+static enum ica_status read_digits(struct ica_pre_tokenizer_step *step,
+                                   const struct ica_json_document *reader, const json_t *node)
+{
+    static const char digit[] = "\\p{N}";
+    bool is_individual = false;
+    enum ica_status status =
+        ica_token_flag(reader, node, "individual_digits", false, &is_individual);
+    step->is_cut = ica_pattern_read(&step->pattern, digit, strlen(digit));
+    step->behaviour = is_individual ? ICA_SPLIT_ISOLATED : ICA_SPLIT_CONTIGUOUS;
+    return status;
+}
+
 static enum ica_status read_step(const struct ica_json_document *reader, const json_t *node,
                                  void *context)
 {
@@ -316,10 +328,9 @@ static enum ica_status read_step(const struct ica_json_document *reader, const j
         enum ica_status (*read)(struct ica_pre_tokenizer_step *step,
                                 const struct ica_json_document *reader, const json_t *node);
     } types[] = {
-        {"Split", read_split},
-        {"ByteLevel", read_byte_level},
-        {"Metaspace", read_metaspace},
-        {"WhitespaceSplit", read_whitespace_split},
+        {"Split", read_split},         {"ByteLevel", read_byte_level},
+        {"Metaspace", read_metaspace}, {"WhitespaceSplit", read_whitespace_split},
+        {"Digits", read_digits},
     };
     struct ica_pre_tokenizer *pre_tokenizer = context;
     if (pre_tokenizer->n_steps == ICA_MAX_TOKENIZER_STEPS) {
@@ -335,7 +346,7 @@ static enum ica_status read_step(const struct ica_json_document *reader, const j
         }
     }
     return ica_token_unknown(reader, "pre_tokenizer", ica_token_type(node),
-                             "Sequence, Split, ByteLevel, Metaspace, WhitespaceSplit");
+                             "Sequence, Split, ByteLevel, Metaspace, WhitespaceSplit, Digits");
 }
 
 enum ica_status ica_pre_tokenizer_read(struct ica_pre_tokenizer *pre_tokenizer,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* "pre_tokenizer" of a tokenizer.json: where a text is cut before tokens are looked for. Known are
- * Sequence, Split, ByteLevel, Metaspace and WhitespaceSplit. Thread-safe once read. */
+ * Sequence, Split, ByteLevel, Metaspace, WhitespaceSplit and Digits. Thread-safe once read. */
 #ifndef ICA_ADAPTERS_TOKENIZER_JSON_PRE_TOKENIZER_H
 #define ICA_ADAPTERS_TOKENIZER_JSON_PRE_TOKENIZER_H
 
