@@ -6,6 +6,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <string.h>
 
 #include "base/error.h"
 #include "base/parallel.h"
@@ -28,13 +29,27 @@ struct ica_captioner_config {
     const char *device;    /* as struct ica_network_config has it */
     size_t n_threads;      /* > 0 */
     size_t max_pictures;   /* of one call, > 0 */
-    bool exact;            /* single precision, also where the processor is faster with less */
-    bool is_detailed;      /* all that is seen instead of the most striking, if the model can */
+    enum ica_precision precision;
+    bool is_detailed; /* all that is seen instead of the most striking, if the model can */
 };
+
+/* The int8 version of the package's `graph`; NULL if there is none or the precision excludes it. */
+static inline const char *ica_captioner_int8_graph(const struct ica_captioner_config *config,
+                                                   const char *graph)
+{
+    const struct ica_model_package *package = config->package;
+    const char *name = strcmp(graph, package->graph) == 0        ? package->int8_graph
+                       : strcmp(graph, package->text_graph) == 0 ? package->int8_text_graph
+                                                                 : "";
+    bool is_allowed =
+        config->precision == ICA_PRECISION_AUTO || config->precision == ICA_PRECISION_INT8;
+    return *name && is_allowed ? name : NULL;
+}
 
 struct ica_captioner;
 
-/* Opens captioners of one architecture. ICA_EINVALID (the model has another one), ICA_ENOMEM. */
+/* Opens a captioner without reading its files, which the first caption does. ICA_EINVALID (an
+ * unknown architecture), ICA_ENOMEM. */
 typedef enum ica_status ica_open_captioner(struct ica_captioner **out,
                                            const struct ica_captioner_config *config,
                                            struct ica_error *err);

@@ -22,6 +22,7 @@
 /* The names of those there are, as users select them. */
 #define ICA_CONCEPTS_DESCRIBER  "concepts"
 #define ICA_ZERO_SHOT_DESCRIBER "zero-shot"
+#define ICA_SMOLVLM_DESCRIBER   "smolvlm"
 #define ICA_FLORENCE_DESCRIBER  "florence"
 #define ICA_BLIP_DESCRIBER      "blip"
 #define ICA_OPENAI_DESCRIBER    "openai"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The captioning models behind the describers "florence" and "blip". */
+/* The captioning models behind the describers "smolvlm", "florence" and "blip". */
 #include <stdlib.h>
 #include <string.h>
 
@@ -44,7 +44,7 @@ static enum ica_status refuse(const char *describer, const struct ica_settings *
     char *plain = realpath(data_dir, NULL);
     status = ica_error_set(
         err, ICA_ENOTFOUND,
-        "--describer %s needs a captioning model, and none is installed. `--describer florence` "
+        "--describer %s needs a captioning model, and none is installed. `--describer smolvlm` "
         "has one to be pulled. For BLIP, make one with Python and add it: `python3 -m venv blip`, "
         "`blip/bin/pip install torch transformers onnx`, `blip/bin/python "
         "%.120s/tools/export_blip.py --weights Salesforce/blip-image-captioning-base blip-model`, "
@@ -66,6 +66,7 @@ static enum ica_status open_entry(struct program *program, const struct ica_cata
         .open_tokenizer = ica_tokenizer_json_open,
         .cache_dir = program->cache_dir[0] ? program->cache_dir : NULL,
         .device = settings->device,
+        .precision = (enum ica_precision)settings->precision,
         .n_threads = n_threads,
         .is_detailed = settings->detailed_captions,
         .max_pictures = ICA_DEFAULT_CAPTIONER_PICTURES,
@@ -74,7 +75,9 @@ static enum ica_status open_entry(struct program *program, const struct ica_cata
         return ica_error_set(err, ICA_EINVALID, "%s", entry->problem);
     }
     enum ica_status status = ica_manifest_check_files(entry->folder, &entry->package, false, err);
-    return status ? status : ica_network_captioner_open(out, &config, err);
+    return status ? status
+                  : ica_model_set_open_captioner(program->models, ica_network_captioner_open,
+                                                 &config, out, err);
 }
 
 enum ica_status ica_program_open_captioner(struct program *program, const char *describer,

@@ -60,7 +60,8 @@ static struct ica_describer **next_describer(struct program *program)
 static enum ica_status open_captions(struct program *program, const struct ica_settings *settings,
                                      size_t n_threads, struct ica_error *err)
 {
-    static const char *const names[] = {ICA_FLORENCE_DESCRIBER, ICA_BLIP_DESCRIBER};
+    static const char *const names[] = {ICA_SMOLVLM_DESCRIBER, ICA_FLORENCE_DESCRIBER,
+                                        ICA_BLIP_DESCRIBER};
     const struct ica_caption_describer_options options = ica_caption_describer_options_default();
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < sizeof names / sizeof *names && !status; i++) {

@@ -26,9 +26,6 @@ enum ica_status ica_program_open_engine(struct ica_program *self,
     if (!status) {
         status = ica_program_open_inference(program, err);
     }
-    if (!status) {
-        status = ica_program_open_describers(program, settings, n_threads, err);
-    }
     if (!status && settings->command == ICA_COMMAND_SERVE) { /* one run has nothing to remember */
         status =
             ica_description_memory_open(&program->descriptions, ICA_DEFAULT_DESCRIPTIONS_KEPT, err);
@@ -38,6 +35,9 @@ enum ica_status ica_program_open_engine(struct ica_program *self,
     }
     if (!status) {
         status = ica_program_open_model_set(program, settings, n_threads, err);
+    }
+    if (!status) {
+        status = ica_program_open_describers(program, settings, n_threads, err);
     }
     if (!status) {
         status = ica_program_open_zero_shot(program, settings, err);

@@ -20,7 +20,7 @@
 #include "ports/vector_cache.h"
 #include "program/paths.h"
 
-#define ICA_MAX_DESCRIBERS 5
+#define ICA_MAX_DESCRIBERS 6
 
 /* Everything that was opened; NULL or empty until then. */
 struct program {
@@ -38,7 +38,7 @@ struct program {
     struct ica_embedder *embedder; /* one of the models */
     struct ica_concept_store *own_concepts;
     struct ica_description_cache *descriptions;
-    struct ica_captioner *captioners[2]; /* NULL where its model is not installed */
+    struct ica_captioner *captioners[3]; /* NULL where its model is not installed */
     struct ica_phrases class_names;
     struct ica_phrases phrases; /* the user's */
     struct ica_vector_cache *word_vectors;
@@ -115,7 +115,7 @@ enum ica_status ica_program_open_decoder(struct program *program,
                                          const struct ica_settings *settings, size_t n_threads,
                                          struct ica_error *err);
 
-/* Concepts come first: they need no pictures. */
+/* After the model set. Concepts come first: they need no pictures. */
 enum ica_status ica_program_open_describers(struct program *program,
                                             const struct ica_settings *settings, size_t n_threads,
                                             struct ica_error *err);

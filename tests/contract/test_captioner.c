@@ -81,8 +81,10 @@ static int set_up(void **state, const struct form *form)
     fixture = (struct fixture){.form = form};
     struct ica_error err = {0};
     assert_int_equal(ica_openvino_inference_open(&fixture.engine, &err), ICA_OK);
-    const struct ica_captioner_config config = {
-        .engine = fixture.engine, .n_threads = 2, .max_pictures = MAX_BATCH, .exact = true};
+    const struct ica_captioner_config config = {.engine = fixture.engine,
+                                                .n_threads = 2,
+                                                .max_pictures = MAX_BATCH,
+                                                .precision = ICA_PRECISION_F32};
     enum ica_status status = open_folder(&fixture.opened, form->folder, config, &err);
     assert_string_equal(err.text, "");
     assert_int_equal(status, ICA_OK);

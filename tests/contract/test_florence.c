@@ -82,7 +82,7 @@ static int set_up(void **state)
         .device = "cpu",
         .n_threads = 2,
         .max_pictures = MAX_BATCH,
-        .exact = true,
+        .precision = ICA_PRECISION_F32,
     };
     assert_int_equal(ica_network_captioner_open(&it.captioner, &config, NULL), ICA_OK);
     for (uint32_t i = 0; i < N_PICTURES; i++) {

@@ -124,6 +124,7 @@ export default {
         label: "Description",
         concepts: "In a few words",
         "zero-shot": "Model's words",
+        smolvlm: "Captions (SmolVLM)",
         florence: "Captions (Florence-2)",
         blip: "Captions (BLIP)",
         openai: "Vision server",

@@ -126,6 +126,7 @@ export default {
         label: "Descripción",
         concepts: "En pocas palabras",
         "zero-shot": "Palabras del modelo",
+        smolvlm: "Leyendas (SmolVLM)",
         florence: "Leyendas (Florence-2)",
         blip: "Leyendas (BLIP)",
         openai: "Servidor de visión",

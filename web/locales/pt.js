@@ -126,6 +126,7 @@ export default {
         label: "Descrição",
         concepts: "Em poucas palavras",
         "zero-shot": "Palavras do modelo",
+        smolvlm: "Legendas (SmolVLM)",
         florence: "Legendas (Florence-2)",
         blip: "Legendas (BLIP)",
         openai: "Servidor de visão",

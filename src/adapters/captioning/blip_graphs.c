@@ -9,7 +9,6 @@
 
 #include "adapters/captioning/captioning_model.h"
 #include "base/memory.h"
-#include "domain/stages.h"
 
 struct ica_blip_look {
     struct ica_network_run *run;
@@ -118,9 +117,7 @@ static enum ica_status compute(const struct ica_blip_graphs *graphs,
         enum ica_status ended = ica_network_end(graphs->vision, run, status ? NULL : err);
         n_done++;
         status = status ? status : ended;
-        if (!status && !ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, n_done, n)) {
-            status = ica_error_set(err, ICA_ECANCELLED, "The description was cancelled.");
-        }
+        status = status ? status : ica_captioning_report(monitor, n_done, n, err);
     }
     return status;
 }

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 
 #include "adapters/captioning/blip_graphs.h"
-#include "adapters/captioning/blip_steps.h"
 #include "adapters/captioning/captioning_model.h"
+#include "adapters/captioning/text_decoder.h"
 #include "base/file_io.h"
 #include "domain/caption/vocabulary.h"
 
@@ -19,7 +19,7 @@ struct blip_model {
     struct ica_vocabulary vocabulary;
     struct ica_blip_graphs graphs;
     struct ica_blip_sight sight; /* of the pictures at hand */
-    struct ica_blip_steps steps;
+    struct ica_text_decoder decoder;
 };
 
 static enum ica_status read_vocabulary(struct blip_model *model, struct ica_error *err)
@@ -51,7 +51,7 @@ static enum ica_status read_vocabulary(struct blip_model *model, struct ica_erro
 static void forget(struct ica_captioning_model *self)
 {
     struct blip_model *model = (struct blip_model *)self;
-    ica_blip_steps_clear(&model->steps);
+    ica_text_decoder_clear(&model->decoder);
     ica_blip_sight_clear(&model->sight);
 }
 
@@ -73,6 +73,7 @@ static enum ica_status open_model(struct ica_captioning_model **out,
         return ica_error_nomem(err, "the captioning model");
     }
     model->base.ops = &ica_blip_model;
+    model->base.begin = config->model->caption.begin;
     model->config = config;
     enum ica_status status = ica_blip_graphs_open(&model->graphs, config, err);
     status = status ? status : read_vocabulary(model, err);
@@ -84,18 +85,51 @@ static enum ica_status open_model(struct ica_captioning_model **out,
     return ICA_OK;
 }
 
+static enum ica_status forward(void *context, struct ica_text_decoder *decoder,
+                               struct ica_error *err)
+{
+    enum { N_OWN = 4 };
+    const struct blip_model *model = context;
+    const struct ica_caption_decoder *shape = decoder->config.shape;
+    size_t n_parts = 2 * shape->n_layers;
+    size_t n_rows = decoder->n_rows;
+    struct ica_tensor inputs[N_OWN + ICA_MAX_BLIP_CROSS] = {
+        {"ids", ICA_ELEMENT_I64, 2, {model->sight.n, decoder->config.n_beams}, decoder->tokens},
+        {"position", ICA_ELEMENT_I64, 1, {1}, &decoder->position},
+        {"mask", ICA_ELEMENT_F32, 1, {decoder->cache.n_slots}, decoder->mask},
+        ica_kv_cache_tensor(&decoder->cache, "past"),
+    };
+    const struct ica_tensor outputs[] = {
+        {"fresh",
+         ICA_ELEMENT_F32,
+         4,
+         {n_parts, n_rows, shape->n_heads, shape->head_size},
+         decoder->fresh},
+        {"logits", ICA_ELEMENT_F32, 2, {n_rows, shape->n_tokens}, decoder->logits},
+    };
+    ica_blip_graphs_list_cross(&model->graphs, &model->sight, 0, model->sight.n, inputs + N_OWN);
+    return ica_network_run(model->graphs.decoder, N_OWN + n_parts, inputs, 2, outputs, err);
+}
+
 static enum ica_status look(struct ica_captioning_model *self, size_t n,
                             const struct ica_pixels pictures[], size_t n_beams,
                             const struct ica_monitor *monitor, struct ica_token_model **out,
                             struct ica_error *err)
 {
     struct blip_model *model = (struct blip_model *)self;
+    const struct ica_text_decoder_config config = {
+        .shape = &model->config->model->caption,
+        .layout = ICA_KV_FIXED,
+        .n_pictures = n,
+        .n_beams = n_beams,
+        .monitor = monitor,
+        .forward = forward,
+        .context = model,
+    };
     enum ica_status status =
         ica_blip_graphs_look(&model->graphs, n, pictures, monitor, &model->sight, err);
-    *out = &model->steps.base;
-    return status ? status
-                  : ica_blip_steps_init(&model->steps, &model->graphs, &model->sight, n_beams,
-                                        monitor, err);
+    *out = &model->decoder.base;
+    return status ? status : ica_text_decoder_init(&model->decoder, &config, err);
 }
 
 static enum ica_status read_text(struct ica_captioning_model *self,

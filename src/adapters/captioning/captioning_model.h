@@ -38,6 +38,7 @@ struct ica_captioning_ops {
 
 struct ica_captioning_model {
     const struct ica_captioning_ops *ops;
+    uint32_t begin; /* the input of the first decoding step; not part of the caption's text */
 };
 
 /* Let the engine compile the graph `name` of the model. `how` says what `config` does not. As
@@ -47,7 +48,32 @@ enum ica_status ica_captioning_open_network(const struct ica_captioner_config *c
                                             struct ica_network **out,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
+/* Open the model's tokenizer.json. Fails as ica_open_tokenizer does. */
+enum ica_status ica_captioning_open_tokenizer(const struct ica_captioner_config *config,
+                                              struct ica_tokenizer **out,
+                                              struct ica_error *err) ICA_MUST_CHECK;
+
+/* Normalise `picture` as the manifest says and run `vision` on it. ICA_EMODEL, ICA_ENOMEM. */
+enum ica_status ica_captioning_encode_picture(const struct ica_captioner_config *config,
+                                              struct ica_network *vision,
+                                              const struct ica_pixels *picture,
+                                              const struct ica_tensor *output,
+                                              struct ica_error *err) ICA_MUST_CHECK;
+
+/* Write the text of `tokens` without the first token and special tokens. Fails as
+ * ica_tokenizer_decode does. */
+enum ica_status ica_captioning_decode(const struct ica_captioner_config *config,
+                                      struct ica_tokenizer *tokenizer,
+                                      const struct ica_token_row *tokens,
+                                      char text[ICA_MAX_CAPTION],
+                                      struct ica_error *err) ICA_MUST_CHECK;
+
+/* Report that `n_done` of `n` pictures are encoded. ICA_ECANCELLED. */
+enum ica_status ica_captioning_report(const struct ica_monitor *monitor, size_t n_done, size_t n,
+                                      struct ica_error *err) ICA_MUST_CHECK;
+
 extern const struct ica_captioning_ops ica_blip_model;
 extern const struct ica_captioning_ops ica_florence_model;
+extern const struct ica_captioning_ops ica_smolvlm_model;
 
 #endif

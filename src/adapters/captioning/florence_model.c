@@ -12,11 +12,8 @@
 #include <string.h>
 
 #include "adapters/captioning/captioning_model.h"
-#include "adapters/captioning/florence_steps.h"
-#include "base/file_io.h"
+#include "adapters/captioning/florence_decoder.h"
 #include "base/memory.h"
-#include "domain/model_pixels.h"
-#include "domain/stages.h"
 
 /* As the model was trained with them. */
 #define QUESTION          "What does the image describe?"
@@ -36,17 +33,16 @@ struct florence_model {
     size_t n_seen; /* patches and tokens of the question */
     size_t width;  /* numbers of each */
     /* Owned; of the picture at hand */
-    float *pixels;
     float *seen; /* its patches, then the question, which stays */
     float *said; /* what the encoder makes of both */
     int64_t *mask;
-    struct ica_florence_steps steps; /* of the pictures at hand */
+    struct ica_florence_decoder steps; /* of the pictures at hand */
 };
 
 static void forget(struct ica_captioning_model *self)
 {
     struct florence_model *model = (struct florence_model *)self;
-    ica_florence_steps_clear(&model->steps);
+    ica_florence_decoder_clear(&model->steps);
     ica_network_destroy(model->embedding);
     ica_network_destroy(model->encoder);
     ica_network_destroy(model->memory);
@@ -59,7 +55,6 @@ static void close_model(struct ica_captioning_model *self)
     struct florence_model *model = (struct florence_model *)self;
     forget(self);
     ica_tokenizer_destroy(model->tokenizer);
-    free(model->pixels);
     free(model->seen);
     free(model->said);
     free(model->mask);
@@ -91,23 +86,11 @@ static enum ica_status open_text_graphs(struct florence_model *model, struct ica
     return status;
 }
 
-static enum ica_status open_tokenizer(struct florence_model *model, struct ica_error *err)
-{
-    const struct ica_captioner_config *config = model->config;
-    char *path = ica_file_path(config->folder, config->package->tokenizer);
-    enum ica_status status =
-        path ? config->open_tokenizer(&model->tokenizer, path, &config->model->text, err)
-             : ica_error_nomem(err, "the tokenizer");
-    free(path);
-    return status;
-}
-
 /* Read the question, and make room for it and one picture. */
 static enum ica_status prepare(struct florence_model *model, struct ica_error *err)
 {
     const struct ica_model *what = model->config->model;
     const char *question = model->config->is_detailed ? DETAILED_QUESTION : QUESTION;
-    size_t side = what->crop.size;
     size_t n_ids;
     enum ica_status status = ica_tokenizer_encode(model->tokenizer, question, strlen(question),
                                                   MAX_QUESTION, model->question, &n_ids, err);
@@ -116,11 +99,10 @@ static enum ica_status prepare(struct florence_model *model, struct ica_error *e
     }
     model->width = what->caption.n_heads * what->caption.head_size;
     model->n_seen = what->caption.n_patches + n_ids;
-    model->pixels = ica_array_new(side * side * ICA_PIXELS_RGB, sizeof *model->pixels);
     model->seen = ica_array_new(model->n_seen * model->width, sizeof *model->seen);
     model->said = ica_array_new(model->n_seen * model->width, sizeof *model->said);
     model->mask = ica_array_new(model->n_seen, sizeof *model->mask);
-    if (!model->pixels || !model->seen || !model->said || !model->mask) {
+    if (!model->seen || !model->said || !model->mask) {
         return ica_error_nomem(err, "the captioning model");
     }
     for (size_t i = 0; i < model->n_seen; i++) {
@@ -137,8 +119,9 @@ static enum ica_status open_model(struct ica_captioning_model **out,
         return ica_error_nomem(err, "the captioning model");
     }
     model->base.ops = &ica_florence_model;
+    model->base.begin = config->model->caption.begin;
     model->config = config;
-    enum ica_status status = open_tokenizer(model, err);
+    enum ica_status status = ica_captioning_open_tokenizer(config, &model->tokenizer, err);
     status = status ? status : prepare(model, err);
     if (status) {
         close_model(&model->base);
@@ -160,26 +143,10 @@ static size_t patches_size(const struct florence_model *model)
 static enum ica_status see(struct florence_model *model, struct ica_network *vision,
                            const struct ica_pixels *picture, float out[], struct ica_error *err)
 {
-    const struct ica_model *what = model->config->model;
-    size_t side = picture->width;
-    struct ica_tensor pixels = {
-        what->input.name, ICA_ELEMENT_F32, 4, {1, side, side, ICA_PIXELS_RGB}, model->pixels};
+    size_t n_patches = model->config->model->caption.n_patches;
     const struct ica_tensor patches = {
-        "image_features", ICA_ELEMENT_F32, 3, {1, what->caption.n_patches, model->width}, out};
-    if (what->input.layout == ICA_LAYOUT_NCHW) {
-        pixels.sides[1] = ICA_PIXELS_RGB;
-        pixels.sides[3] = side;
-    }
-    ica_model_pixels_write(&what->input, picture, model->pixels);
-    return ica_network_run(vision, 1, &pixels, 1, &patches, err);
-}
-
-static enum ica_status report(const struct ica_monitor *monitor, size_t n_done, size_t n,
-                              struct ica_error *err)
-{
-    return ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, n_done, n)
-               ? ICA_OK
-               : ica_error_set(err, ICA_ECANCELLED, "The description was cancelled.");
+        "image_features", ICA_ELEMENT_F32, 3, {1, n_patches, model->width}, out};
+    return ica_captioning_encode_picture(model->config, vision, picture, &patches, err);
 }
 
 /* Fill `patches` with those of one picture after the other. */
@@ -194,7 +161,7 @@ static enum ica_status see_all(struct florence_model *model, size_t n,
         model->config, model->config->package->graph, how, &vision, err);
     for (size_t i = 0; i < n && !status; i++) {
         status = see(model, vision, &pictures[i], patches + i * patches_size(model), err);
-        status = status ? status : report(monitor, i + 1, n, err);
+        status = status ? status : ica_captioning_report(monitor, i + 1, n, err);
     }
     ica_network_destroy(vision);
     return status;
@@ -232,11 +199,12 @@ static enum ica_status encode(struct florence_model *model, const float patches[
 static enum ica_status remember(struct florence_model *model, size_t row, size_t n_beams,
                                 struct ica_error *err)
 {
-    struct ica_florence_steps *steps = &model->steps;
-    size_t n = ica_florence_memory_size(steps);
-    size_t n_parts = 2 * steps->shape->n_layers;
+    const struct ica_kv_cache *memory = &model->steps.memory;
+    const struct ica_caption_decoder *shape = memory->shape;
+    size_t n = memory->part_size / memory->n_rows;
+    size_t n_parts = 2 * shape->n_layers;
     char names[ICA_MAX_CACHE_PARTS][ICA_MAX_CACHE_NAME];
-    struct ica_tensor parts[ICA_MAX_CACHE_PARTS];
+    struct ica_tensor parts[ICA_MAX_CACHE_PARTS] = {0};
     const struct ica_tensor said = {
         "encoder_hidden_states", ICA_ELEMENT_F32, 3, {1, model->n_seen, model->width}, model->said};
     for (size_t i = 0; i < n_parts; i++) {
@@ -245,8 +213,8 @@ static enum ica_status remember(struct florence_model *model, size_t row, size_t
             names[i],
             ICA_ELEMENT_F32,
             4,
-            {1, steps->shape->n_heads, model->n_seen, steps->shape->head_size},
-            steps->memory + (i * steps->n_rows + row) * n,
+            {1, shape->n_heads, model->n_seen, shape->head_size},
+            memory->data + i * memory->part_size + row * n,
         };
     }
     enum ica_status status = ica_network_run(model->memory, 1, &said, n_parts, parts, err);
@@ -270,36 +238,23 @@ static enum ica_status look(struct ica_captioning_model *self, size_t n,
                                      : ica_error_nomem(err, "the captions");
     status = status ? status : open_text_graphs(model, err);
     status = status ? status : ask(model, err);
-    model->steps = (struct ica_florence_steps){
+    model->steps = (struct ica_florence_decoder){
+        .embedding = model->embedding, .network = model->decoder, .n_seen = model->n_seen};
+    const struct ica_text_decoder_config batch = {
         .shape = &model->config->model->caption,
-        .embedding = model->embedding,
-        .decoder = model->decoder,
-        .monitor = monitor,
         .n_pictures = n,
-        .n_rows = n * n_beams,
-        .n_seen = model->n_seen,
+        .n_beams = n_beams,
+        .monitor = monitor,
     };
-    *out = &model->steps.base;
-    status = status ? status : ica_florence_steps_init(&model->steps, err);
+    *out = &model->steps.text.base;
+    status = status ? status : ica_florence_decoder_init(&model->steps, batch, err);
     for (size_t i = 0; i < n && !status; i++) {
         status = encode(model, patches + i * patches_size(model), err);
         status = status ? status : remember(model, i * n_beams, n_beams, err);
-        status = status ? status : report(monitor, n, n, err);
+        status = status ? status : ica_captioning_report(monitor, n, n, err);
     }
     free(patches);
     return status;
-}
-
-/* ---- Reading ----------------------------------------------------------------------------------
- */
-
-static bool is_special(const struct ica_caption_decoder *shape, uint32_t token)
-{
-    size_t i = 0;
-    while (i < shape->n_special && shape->special[i] != token) {
-        i++;
-    }
-    return i < shape->n_special;
 }
 
 static enum ica_status read_text(struct ica_captioning_model *self,
@@ -307,13 +262,7 @@ static enum ica_status read_text(struct ica_captioning_model *self,
                                  struct ica_error *err)
 {
     const struct florence_model *model = (const struct florence_model *)self;
-    struct ica_token_row said = {0};
-    for (size_t i = 0; i < tokens->n; i++) {
-        if (!is_special(&model->config->model->caption, tokens->ids[i])) {
-            said.ids[said.n++] = tokens->ids[i];
-        }
-    }
-    return ica_tokenizer_decode(model->tokenizer, said.ids, said.n, text, ICA_MAX_CAPTION, err);
+    return ica_captioning_decode(model->config, model->tokenizer, tokens, text, err);
 }
 
 const struct ica_captioning_ops ica_florence_model = {

@@ -72,7 +72,7 @@ static enum ica_status write_captions(struct network_captioner *captioner, size_
     const struct ica_generation_options options = {
         .n_beams = n_beams,
         .max_length = shape->max_length,
-        .begin = shape->begin,
+        .begin = captioner->model->begin,
         .has_first = shape->has_first,
         .first = shape->first,
         .end = shape->end,
@@ -127,7 +127,8 @@ static void destroy(struct ica_captioner *self)
 
 static const struct ica_captioning_ops *find_architecture(const struct ica_model *model)
 {
-    static const struct ica_captioning_ops *const all[] = {&ica_blip_model, &ica_florence_model};
+    static const struct ica_captioning_ops *const all[] = {&ica_blip_model, &ica_florence_model,
+                                                           &ica_smolvlm_model};
     for (size_t i = 0; i < sizeof all / sizeof *all; i++) {
         if (strcmp(all[i]->architecture, model->caption.architecture) == 0 &&
             all[i]->takes_floats == model->input.is_float) {

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/models/lazy_captioner.h"
 #include "application/models/lazy_embedder.h"
 #include "base/memory.h"
 
@@ -99,6 +100,13 @@ const struct ica_model *ica_model_set_captioner_at(const struct ica_model_set *s
         }
     }
     return NULL;
+}
+
+enum ica_status ica_model_set_open_captioner(struct ica_model_set *set, ica_open_captioner *open,
+                                             const struct ica_captioner_config *config,
+                                             struct ica_captioner **out, struct ica_error *err)
+{
+    return ica_lazy_captioner_open(out, set->residents, open, config, err);
 }
 
 enum ica_status ica_model_set_load(struct ica_model_set *set, struct ica_embedder *embedder,

@@ -11,6 +11,7 @@
 
 #include "base/error.h"
 #include "domain/weight_rows.h"
+#include "ports/captioner.h"
 #include "ports/clock.h"
 #include "ports/embedder.h"
 #include "ports/inference.h"
@@ -56,9 +57,16 @@ enum ica_status ica_model_set_load(struct ica_model_set *set, struct ica_embedde
 /* The installed models in the order of their names: the `index`-th, or NULL. */
 struct ica_embedder *ica_model_set_at(struct ica_model_set *set, size_t index);
 
-/* The installed model number `index` that writes captions, which is no embedder and not loaded
- * here; NULL after the last. */
+/* The installed model number `index` that writes captions, which is no embedder; NULL after the
+ * last. */
 const struct ica_model *ica_model_set_captioner_at(const struct ica_model_set *set, size_t index);
+
+/* Open a captioner that shares the set's memory limit and idle time (lazy_captioner.h). Destroy it
+ * before the set is closed. */
+enum ica_status ica_model_set_open_captioner(struct ica_model_set *set, ica_open_captioner *open,
+                                             const struct ica_captioner_config *config,
+                                             struct ica_captioner **out,
+                                             struct ica_error *err) ICA_MUST_CHECK;
 
 /* Whether its image tower is in memory at the moment. */
 bool ica_model_set_is_loaded(struct ica_model_set *set, const struct ica_embedder *embedder);

@@ -13,10 +13,15 @@ static_assert(offsetof(struct ica_grouping_options, clustering) == 0,
 
 /* Which of them there are depends on what is installed. */
 static const struct ica_choice describers[] = {
-    {.name = ICA_AUTO_DESCRIBER},      {.name = ICA_CONCEPTS_DESCRIBER},
-    {.name = ICA_ZERO_SHOT_DESCRIBER}, {.name = ICA_FLORENCE_DESCRIBER},
-    {.name = ICA_BLIP_DESCRIBER},      {.name = ICA_OPENAI_DESCRIBER},
-    {.name = ICA_NO_DESCRIBER},        {0},
+    {.name = ICA_AUTO_DESCRIBER},
+    {.name = ICA_CONCEPTS_DESCRIBER},
+    {.name = ICA_ZERO_SHOT_DESCRIBER},
+    {.name = ICA_SMOLVLM_DESCRIBER},
+    {.name = ICA_FLORENCE_DESCRIBER},
+    {.name = ICA_BLIP_DESCRIBER},
+    {.name = ICA_OPENAI_DESCRIBER},
+    {.name = ICA_NO_DESCRIBER},
+    {0},
 };
 
 static const struct ica_choice languages[] = {
@@ -35,9 +40,9 @@ static const struct ica_option options[] = {
      .fallback = ICA_AUTO_DESCRIBER, .choices = describers,
      .help = "`concepts` names each group in a few words; `zero-shot` does so with the words that a "
              "model with a text tower reads; `auto` is `zero-shot` for such a model, else `concepts`; "
-             "`florence` and `blip`, where their models are installed, look at three pictures of each and "
-             "say what they show, in English; `openai` asks a captioning server; `none` leaves it",
-     .details = "`florence`, `blip` and `openai` take a second or more for each group."},
+             "`smolvlm`, `florence` and `blip`, where their models are installed, caption a few pictures "
+             "of each group, in English; `openai` asks a captioning server; `none` leaves it",
+     .details = "`smolvlm`, `florence`, `blip` and `openai` take a second or more for each group."},
     {.name = "language", .type = ICA_OPTION_CHOICE, INTO(language),
      .group = "Model and descriptions", .argument = "CODE",
      .fallback = "en", .choices = languages,
