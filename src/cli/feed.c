@@ -159,6 +159,10 @@ static enum ica_status add_file(struct ica_feed *feed, const struct ica_engine *
     if (status || known) {
         return with_limit(status, err);
     }
+    status = failure.status ? ICA_OK : ica_run_load_model(run, err);
+    if (status) {
+        return status;
+    }
     ica_buffer_init(&content, (size_t)feed->settings->max_file_size_bytes);
     if (!failure.status) {
         failure.status = ica_file_read(found->path, &content, &failure);

@@ -86,6 +86,10 @@ enum ica_status ica_program_open_models(struct ica_program *self,
         status = ica_program_open_inference(program, err);
     }
     if (!status && with_engine) {
+        if (!program->cache_dir[0]) { /* a server has chosen it already */
+            ica_path_cache_dir(program->cache_dir, settings->cache_dir);
+        }
+        download.cache_dir = program->cache_dir[0] ? program->cache_dir : NULL;
         ica_hub_read_environment(&download.hub);
         status = ica_curl_downloader_open(&program->downloader, &download, err);
     }
@@ -232,7 +236,8 @@ enum ica_status ica_program_find_model(struct program *program, const char *name
     return *out ? ICA_OK : refuse_model(program->catalogue, name, err);
 }
 
-/* The model that looks at images unless another one is chosen is loaded before anybody waits. */
+/* The default model is loaded before anybody waits for it. `cluster` and `embed` may find all their
+ * images in the cache, so they load it at the first image that is not (ica_run_load_model()). */
 enum ica_status ica_program_choose_model(struct program *program,
                                          const struct ica_settings *settings, struct ica_error *err)
 {
@@ -241,5 +246,8 @@ enum ica_status ica_program_choose_model(struct program *program,
     if (!status) {
         status = ica_program_find_model(program, name, &program->embedder, err);
     }
-    return status ? status : ica_model_set_load(program->models, program->embedder, err);
+    bool is_deferred =
+        settings->command == ICA_COMMAND_CLUSTER || settings->command == ICA_COMMAND_EMBED;
+    return status || is_deferred ? status
+                                 : ica_model_set_load(program->models, program->embedder, err);
 }

@@ -193,6 +193,20 @@ static void test_damaged_weights_are_refused(void **state)
     }
 }
 
+/* The file is missing, so checking it fails. */
+static void test_large_files_of_other_graphs_are_not_read(void **state)
+{
+    struct fixture *fixture = *state;
+    struct ica_model_package *package = &fixture->entry.package;
+    float vector[DIM];
+    package->files[package->n_files++] =
+        (struct ica_model_file){.name = "other.weights", .size_bytes = 1 << 30};
+    assert_int_equal(look(fixture, vector), ICA_OK);
+    package->files[package->n_files++] =
+        (struct ica_model_file){.name = "tokenizer.json", .size_bytes = 1000};
+    assert_int_equal(look(fixture, vector), ICA_ENOTFOUND);
+}
+
 /* What a copy with its old time brings: the engine alone takes them for the ones it has compiled.
  */
 static void test_new_weights_of_the_same_size_and_time(void **state)
@@ -286,6 +300,7 @@ int main(void)
         TEST(test_a_damaged_compiled_graph_is_made_anew),
         TEST(test_unused_graphs_are_evicted),
         TEST(test_damaged_weights_are_refused),
+        TEST(test_large_files_of_other_graphs_are_not_read),
         TEST(test_new_weights_of_the_same_size_and_time),
         TEST(test_another_picture_is_noticed),
         TEST(test_own_models_are_proven),

@@ -26,10 +26,13 @@ class Cache(unittest.TestCase):
             shutil.copy2(path, self.photos)
         self.database = self.folder / "cache/images.db"
 
-    def run_program(self, *arguments):
+    def attempt(self, *arguments):
         environment = {name: value for name, value in os.environ.items() if name != "ICA_NO_CACHE"}
-        done = subprocess.run([support.PROGRAM, *map(str, arguments), "--cache-dir", self.folder / "cache"],
+        return subprocess.run([support.PROGRAM, *map(str, arguments), "--cache-dir", self.folder / "cache"],
                               cwd=self.folder, env=environment, capture_output=True, text=True, timeout=300, check=False)
+
+    def run_program(self, *arguments):
+        done = self.attempt(*arguments)
         self.assertEqual(done.returncode, 0, done.stderr)
         return done.stdout
 
@@ -98,6 +101,34 @@ class Cache(unittest.TestCase):
                 (weights / name).symlink_to(model / name)
             answers.append(self.run_program("embed", "photos", "--data-dir", "data", "--precision", "int8"))
         self.assertNotEqual(*answers)
+
+    def loads(self, *arguments):
+        """How many networks the command loads."""
+        done = self.attempt(*arguments, "--log-level", "info")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return done.stderr.count("models: loading ")
+
+    def test_cached_images_need_no_network(self):
+        self.assertEqual(self.loads("cluster", "photos"), 1)
+        self.assertEqual(self.loads("cluster", "photos"), 0)
+        self.assertEqual(self.loads("cluster", "photos", "--gallery", "page.html"), 0)
+        self.assertEqual(self.loads("embed", "photos"), 0)
+        self.assertEqual(self.loads("index", "update", "photos", "--index", "index.db"), 0)
+        os.utime(self.photos / SAMPLES[-1].name)
+        self.assertEqual(self.loads("cluster", "photos"), 1)
+
+    def test_a_model_that_cannot_be_loaded_is_one_error(self):
+        for command in ("cluster", "embed"):
+            for option, value, code in (("--model-memory", "1M", 4), ("--device", "gpu.9", 2)):
+                done = self.attempt(command, "photos", option, value)
+                self.assertEqual((done.returncode, done.stdout), (code, ""), done.stderr)
+                self.assertEqual(done.stderr.count("efficientnet-lite2"), 1, done.stderr)
+                self.assertNotIn("--max-images", done.stderr)
+
+    def test_thread_counts_share_one_compiled_graph(self):
+        answers = [self.run_program("embed", "photos", "--no-cache", "--threads", n) for n in (1, 3, 2)]
+        self.assertEqual(answers, [answers[0]] * 3)
+        self.assertEqual(len(list(self.folder.glob("cache/graph-*/*.blob"))), 1)
 
     def test_can_be_left_out(self):
         self.cluster("--no-cache")

@@ -8,6 +8,7 @@
 #include "adapters/download/hub_cache.h"
 #include "adapters/download/hub_metadata.h"
 #include "adapters/download/transfer.h"
+#include "base/hash_cache.h"
 
 struct curl_downloader {
     struct ica_downloader base;
@@ -84,6 +85,7 @@ static enum ica_status bring(const struct curl_downloader *self,
 static enum ica_status fetch(struct ica_downloader *self, const struct ica_download *download,
                              struct ica_model_file *file, struct ica_error *err)
 {
+    const struct curl_downloader *downloader = (const struct curl_downloader *)self;
     struct ica_part_file part;
     enum ica_status status = ica_transfer_check_url(file->url, err);
     if (status) {
@@ -91,7 +93,7 @@ static enum ica_status fetch(struct ica_downloader *self, const struct ica_downl
     }
     status = ica_part_file_open(&part, download->path, err);
     if (!status) {
-        status = bring((const struct curl_downloader *)self, download, file, &part, err);
+        status = bring(downloader, download, file, &part, err);
     }
     if (!status) {
         status = check_content(&part, file, err);
@@ -100,6 +102,9 @@ static enum ica_status fetch(struct ica_downloader *self, const struct ica_downl
         status = ica_part_file_finish(&part, err);
     }
     ica_part_file_close(&part);
+    if (!status) {
+        ica_hash_cache_put(downloader->config.cache_dir, download->path, file->sha256);
+    }
     return status;
 }
 

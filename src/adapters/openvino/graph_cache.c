@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 #include "base/file_io.h"
+#include "base/hash_cache.h"
 #include "base/log.h"
 #include "base/sha256.h"
 
@@ -33,8 +34,9 @@ static void make_key(const struct ica_network_config *config, char key[ICA_SHA25
     char how[80];
     struct ica_sha256 hash;
     ica_sha256_init(&hash);
-    (void)snprintf(how, sizeof how, "%d %zu %zu", (int)config->precision, config->n_streams,
-                   config->n_threads);
+    /* The number of streams is applied when a graph is loaded, so all counts share one copy. */
+    (void)snprintf(how, sizeof how, "%d %zu %d", (int)config->precision,
+                   config->n_threads / config->n_streams, (int)config->is_growing);
     add_text(&hash, config->graph_path);
     add_text(&hash, config->device);
     add_text(&hash, how);
@@ -64,24 +66,24 @@ static void free_names(struct dirent **names, int n)
 }
 
 /* The hash of the one graph in the folder; false where there is none, or more than one. */
-static bool hash_graph(const char *folder, char text[ICA_SHA256_TEXT_SIZE])
+static bool hash_graph(const struct ica_graph_cache *cache, char text[ICA_SHA256_TEXT_SIZE])
 {
     struct dirent **names = NULL;
-    int n = scandir(folder, &names, is_graph, NULL);
-    char *path = n == 1 ? ica_file_path(folder, names[0]->d_name) : NULL;
-    bool is_read = path && !ica_file_hash(path, text, NULL);
+    int n = scandir(cache->folder, &names, is_graph, NULL);
+    char *path = n == 1 ? ica_file_path(cache->folder, names[0]->d_name) : NULL;
+    bool is_read = path && !ica_hash_cache_get(cache->cache_dir, path, text, NULL);
     free(path);
     free_names(names, n);
     return is_read;
 }
 
-static bool is_sealed(const char *folder)
+static bool is_sealed(const struct ica_graph_cache *cache)
 {
     char found[ICA_SHA256_TEXT_SIZE];
     struct ica_buffer seal;
     ica_buffer_init(&seal, ICA_SHA256_TEXT_SIZE);
-    char *path = ica_file_path(folder, SEAL);
-    bool is_whole = path && !ica_file_read(path, &seal, NULL) && hash_graph(folder, found) &&
+    char *path = ica_file_path(cache->folder, SEAL);
+    bool is_whole = path && !ica_file_read(path, &seal, NULL) && hash_graph(cache, found) &&
                     strcmp(ica_buffer_text(&seal), found) == 0;
     ica_buffer_clear(&seal);
     free(path);
@@ -151,18 +153,19 @@ static char *make_folder(const struct ica_network_config *config)
  * writes and many read; where a file system knows no locks, each hopes for the best. */
 struct ica_graph_cache ica_graph_cache_open(const struct ica_network_config *config)
 {
-    struct ica_graph_cache cache = {.folder = config->cache_dir ? make_folder(config) : NULL};
+    struct ica_graph_cache cache = {.folder = config->cache_dir ? make_folder(config) : NULL,
+                                    .cache_dir = config->cache_dir};
     if (!cache.folder) {
         return cache;
     }
     cache.lock = open(cache.folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     (void)futimens(cache.lock, NULL); /* its last use */
     (void)flock(cache.lock, LOCK_SH);
-    if (is_sealed(cache.folder)) {
+    if (is_sealed(&cache)) {
         return cache;
     }
     (void)flock(cache.lock, LOCK_EX);
-    if (!is_sealed(cache.folder)) { /* nobody was quicker */
+    if (!is_sealed(&cache)) { /* nobody was quicker */
         empty(cache.folder, "is not what was kept: it is made anew");
         evict_unused(config->cache_dir);
     }
@@ -182,32 +185,8 @@ void ica_graph_cache_seal(struct ica_graph_cache *cache)
 {
     char text[ICA_SHA256_TEXT_SIZE];
     char *path = ica_file_path(cache->folder, SEAL);
-    if (path && hash_graph(cache->folder, text)) {
+    if (path && hash_graph(cache, text)) {
         cache->is_sealed_anew = !ica_file_replace(path, text, strlen(text), NULL);
     }
     free(path);
-}
-
-enum ica_status ica_graph_files_check(const struct ica_network_config *config,
-                                      struct ica_error *err)
-{
-    const struct ica_model_package *package = config->package;
-    bool is_int8 = config->precision == ICA_PRECISION_INT8; /* which the optional files are for */
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; package && i < package->n_files && !status; i++) {
-        char found[ICA_SHA256_TEXT_SIZE];
-        if (package->files[i].is_optional && !is_int8) {
-            continue;
-        }
-        char *path = ica_file_path(config->folder, package->files[i].name);
-        status = path ? ica_file_hash(path, found, err) : ica_error_nomem(err, "a path");
-        if (!status && strcmp(found, package->files[i].sha256) != 0) {
-            status = ica_error_set(err, ICA_EMODEL,
-                                   "%.200s is damaged or another file: its SHA-256 is not the one "
-                                   "in the model's manifest. Remove the model and bring it again.",
-                                   path);
-        }
-        free(path);
-    }
-    return status;
 }

@@ -9,9 +9,10 @@
 #include "ports/inference.h"
 
 struct ica_graph_cache {
-    char *folder;        /* owned; NULL where nothing can be kept */
-    int lock;            /* others leave the folder alone meanwhile */
-    bool is_sealed_anew; /* a graph was put there since it was opened */
+    char *folder;          /* owned; NULL where nothing can be kept */
+    const char *cache_dir; /* borrowed: the folder above it */
+    int lock;              /* others leave the folder alone meanwhile */
+    bool is_sealed_anew;   /* a graph was put there since it was opened */
 };
 
 /* Open the folder for the graph as `config` wants it compiled. It holds what was sealed there,
@@ -23,10 +24,5 @@ struct ica_graph_cache ica_graph_cache_open(const struct ica_network_config *con
 void ica_graph_cache_seal(struct ica_graph_cache *cache);
 
 void ica_graph_cache_close(struct ica_graph_cache *cache);
-
-/* Whether the files that the graph is made of are those of its package. ICA_EMODEL names the first
- * that is not. */
-enum ica_status ica_graph_files_check(const struct ica_network_config *config,
-                                      struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "adapters/openvino/graph_cache.h"
+#include "adapters/openvino/graph_files.h"
 #include "adapters/openvino/openvino_error.h"
 #include "adapters/openvino/openvino_graph.h"
 #include "adapters/openvino/openvino_network.h"

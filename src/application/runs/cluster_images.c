@@ -27,6 +27,7 @@ struct ica_run {
     const struct ica_monitor *monitor;
     struct ica_lane *lane;
     double started_s;
+    bool has_loaded_model;
     struct ica_image_ids ids;
     /* Files in the order they came */
     struct ica_run_item **items;
@@ -178,6 +179,19 @@ static enum ica_status append(struct ica_run *run, const char *name, size_t name
     run->items[run->n_items++] = item;
     *out = item;
     return ica_path_bytes(id, name, name_size, &item->image.path_bytes, err);
+}
+
+enum ica_status ica_run_load_model(struct ica_run *run, struct ica_error *err)
+{
+    const struct ica_engine *engine = &run->context.engine;
+    if (run->has_loaded_model || run->next_is.numbers || !engine->models) {
+        return ICA_OK;
+    }
+    double began_s = ica_clock_now_s(engine->clock);
+    enum ica_status status = ica_model_set_load(engine->models, engine->embedder, err);
+    run->has_loaded_model = !status;
+    run->started_s += ica_clock_now_s(engine->clock) - began_s; /* timings exclude loading */
+    return status;
 }
 
 enum ica_status ica_run_add(struct ica_run *run, const char *name, size_t name_size,

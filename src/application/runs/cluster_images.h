@@ -116,6 +116,11 @@ enum ica_status ica_run_open(struct ica_run **out, const struct ica_engine *engi
 enum ica_status ica_run_set_embedder(struct ica_run *run, struct ica_embedder *embedder,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
+/* Load the run's model now, unless the features of the next file were recalled. Called before
+ * ica_run_add(), it makes a broken model one error of the run instead of an error of each image.
+ * Fails as ica_model_set_load() does. */
+enum ica_status ica_run_load_model(struct ica_run *run, struct ica_error *err) ICA_MUST_CHECK;
+
 /* Add a file: `name` of `name_size` bytes (any bytes; see domain/image/image_id.h) and its content,
  * which is moved out of `*file`. Waits while the workers are behind. ICA_EINVALID (more than
  * max_images), ICA_ECANCELLED, ICA_ENOMEM end the run; a bad image does not. */

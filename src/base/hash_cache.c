@@ -1,0 +1,115 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A record is the file hashes/DEVICE-INODE with the text "SIZE MTIME CTIME SHA256". */
+#include "base/hash_cache.h"
+
+#include <limits.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+
+#include "base/buffer.h"
+#include "base/file_io.h"
+
+#define NS_PER_S       1000000000
+#define FINE_TICK_NS   30000000 /* the kernel's timestamp clock ticks every 1-10 ms */
+#define COARSE_TICK_NS (INT64_C(3) * NS_PER_S) /* FAT stores times in steps of 2 s */
+#define MAX_STAMP      128
+#define HASH_DIGITS    (ICA_SHA256_TEXT_SIZE - 1)
+
+struct record {
+    char path[PATH_MAX];
+    char stamp[MAX_STAMP]; /* the record's text before the hash */
+    struct timespec changed;
+};
+
+/* The record that the file would have now. False if it gets none. */
+static bool locate(const char *cache_dir, const char *path, struct record *record)
+{
+    struct stat info;
+    if (!cache_dir || stat(path, &info) || !S_ISREG(info.st_mode) ||
+        info.st_size < ICA_HASH_CACHE_MIN_BYTES) {
+        return false;
+    }
+    record->changed = info.st_ctim;
+    (void)snprintf(record->stamp, sizeof record->stamp, "%lld %lld.%09ld %lld.%09ld ",
+                   (long long)info.st_size, (long long)info.st_mtim.tv_sec, info.st_mtim.tv_nsec,
+                   (long long)info.st_ctim.tv_sec, info.st_ctim.tv_nsec);
+    return snprintf(record->path, sizeof record->path, "%s/hashes/%llx-%llx", cache_dir,
+                    (unsigned long long)info.st_dev,
+                    (unsigned long long)info.st_ino) < (int)sizeof record->path;
+}
+
+static bool read_record(const struct record *record, char sha256[ICA_SHA256_TEXT_SIZE])
+{
+    struct ica_buffer content;
+    size_t n = strlen(record->stamp);
+    ica_buffer_init(&content, MAX_STAMP + HASH_DIGITS);
+    bool is_valid = ica_file_read(record->path, &content, NULL) == ICA_OK &&
+                    content.size == n + HASH_DIGITS &&
+                    memcmp(content.data, record->stamp, n) == 0 &&
+                    strspn(ica_buffer_text(&content) + n, "0123456789abcdef") == HASH_DIGITS;
+    if (is_valid) {
+        memcpy(sha256, ica_buffer_text(&content) + n, ICA_SHA256_TEXT_SIZE);
+    }
+    ica_buffer_clear(&content);
+    return is_valid;
+}
+
+/* A second write within one tick of the file system's clock leaves the times as they are. So a
+ * record is only safe once the tick of the last change is over. Waits for a short tick. */
+static bool wait_until_settled(const struct timespec *changed)
+{
+    struct timespec now;
+    if (clock_gettime(CLOCK_REALTIME, &now) || changed->tv_sec > now.tv_sec) {
+        return false;
+    }
+    if (changed->tv_sec < now.tv_sec - COARSE_TICK_NS / NS_PER_S) {
+        return true;
+    }
+    int64_t age_ns = (now.tv_sec - changed->tv_sec) * NS_PER_S + now.tv_nsec - changed->tv_nsec;
+    int64_t left_ns = (changed->tv_nsec ? FINE_TICK_NS : COARSE_TICK_NS) - age_ns;
+    const struct timespec pause = {.tv_nsec = (long)left_ns};
+    return left_ns <= 0 || (left_ns <= FINE_TICK_NS && nanosleep(&pause, NULL) == 0);
+}
+
+/* Write `record` unless the file has changed since. A failure only costs time later. */
+static void write_record(const char *cache_dir, const char *path, const struct record *record,
+                         const char *sha256)
+{
+    struct record now;
+    char text[MAX_STAMP + HASH_DIGITS];
+    if (locate(cache_dir, path, &now) && strcmp(now.path, record->path) == 0 &&
+        strcmp(now.stamp, record->stamp) == 0) {
+        (void)snprintf(text, sizeof text, "%s%.64s", record->stamp, sha256);
+        ica_file_make_folders(now.path);
+        enum ica_status ignored = ica_file_replace(now.path, text, strlen(text), NULL);
+        (void)ignored;
+    }
+}
+
+enum ica_status ica_hash_cache_get(const char *cache_dir, const char *path,
+                                   char sha256[ICA_SHA256_TEXT_SIZE], struct ica_error *err)
+{
+    struct record record;
+    bool has_record = locate(cache_dir, path, &record);
+    if (has_record && read_record(&record, sha256)) {
+        return ICA_OK;
+    }
+    bool is_settled = has_record && wait_until_settled(&record.changed);
+    enum ica_status status = ica_file_hash(path, sha256, err);
+    if (!status && is_settled) {
+        write_record(cache_dir, path, &record, sha256);
+    }
+    return status;
+}
+
+void ica_hash_cache_put(const char *cache_dir, const char *path,
+                        const char sha256[ICA_SHA256_TEXT_SIZE])
+{
+    struct record record;
+    if (locate(cache_dir, path, &record) && wait_until_settled(&record.changed)) {
+        write_record(cache_dir, path, &record, sha256);
+    }
+}
