@@ -9,4 +9,8 @@
 #define ICA_STAGE_DESCRIBING "describing" /* done: clusters */
 #define ICA_STAGE_MAPPING    "mapping"    /* done: steps of a map (map/map.h) */
 
+/* Internal: a describer encodes its phrases. Callers of a run see "describing" with these counts.
+ */
+#define ICA_STAGE_PHRASES "phrases" /* done: phrases */
+
 #endif

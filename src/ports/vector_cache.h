@@ -1,13 +1,24 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Port: vector cache. Rows of numbers that can be computed again but take long: a text tower needs
- * seconds for a vocabulary. What is lost costs time only. Thread-safe. */
+ * minutes for a vocabulary. What is lost costs time only. Thread-safe. */
 #ifndef ICA_PORTS_VECTOR_CACHE_H
 #define ICA_PORTS_VECTOR_CACHE_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"
 #include "base/sha256.h"
+
+/* A request for the embeddings of `n` texts by the model with these weights. */
+struct ica_text_rows {
+    const char *weights_sha256;
+    size_t n;
+    size_t dim;
+    const char *const *texts;
+    float *rows; /* n x dim */
+    bool *found; /* n, all false at first */
+};
 
 struct ica_vector_cache;
 
@@ -20,6 +31,10 @@ struct ica_vector_cache_ops {
     /* Keep them. ICA_EIO and the like: nothing is kept. */
     enum ica_status (*save)(struct ica_vector_cache *self, const char key[ICA_SHA256_TEXT_SIZE],
                             size_t n, size_t dim, const float *rows, struct ica_error *err);
+
+    /* Fill the rows that are installed with the program, mark them in `found`, and return how many
+     * there are. They are quantized, so their length is only close to 1. */
+    size_t (*find_precomputed)(struct ica_vector_cache *self, const struct ica_text_rows *request);
 
     /* Releases everything, `self` included. */
     void (*destroy)(struct ica_vector_cache *self);
@@ -42,6 +57,12 @@ static inline enum ica_status ica_vector_cache_save(struct ica_vector_cache *sel
                                                     struct ica_error *err)
 {
     return self->ops->save(self, key, n, dim, rows, err);
+}
+
+static inline size_t ica_vector_cache_find_precomputed(struct ica_vector_cache *self,
+                                                       const struct ica_text_rows *request)
+{
+    return self->ops->find_precomputed(self, request);
 }
 
 static inline void ica_vector_cache_destroy(struct ica_vector_cache *self)

@@ -139,8 +139,9 @@ enum ica_status ica_program_open_zero_shot(struct program *program,
     if (!status) {
         status = ica_class_names_read(concepts, &program->class_names, err);
     }
-    if (!status && program->cache_dir[0]) {
-        status = ica_vector_files_open(&program->word_vectors, program->cache_dir, err);
+    if (!status) {
+        const char *cache_dir = program->cache_dir[0] ? program->cache_dir : NULL;
+        status = ica_vector_files_open(&program->word_vectors, cache_dir, concepts, err);
     }
     const struct ica_zero_shot_config config = {
         .models = program->models,

@@ -33,7 +33,7 @@ static int set_up(void **state)
     }
     memset(fixture->key, 'a', sizeof fixture->key - 1);
     *state = fixture;
-    return ica_vector_files_open(&fixture->cache, below, NULL) != ICA_OK;
+    return ica_vector_files_open(&fixture->cache, below, NULL, NULL) != ICA_OK;
 }
 
 static int tear_down(void **state)

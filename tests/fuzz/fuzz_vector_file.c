@@ -33,7 +33,7 @@ static void write_whole(void)
     char target[ICA_FUZZ_PATH_BYTES];
     ica_fuzz_check(mkdtemp(folder) && atexit(clean_up) == 0);
     (void)snprintf(path, sizeof path, "%s/words-%s.f32", folder, key);
-    ica_fuzz_check(ica_vector_files_open(&cache, folder, NULL) == ICA_OK);
+    ica_fuzz_check(ica_vector_files_open(&cache, folder, NULL, NULL) == ICA_OK);
     ica_fuzz_check(ica_vector_cache_save(cache, key, N, DIM, rows, NULL) == ICA_OK);
     FILE *file = fopen(path, "r");
     ica_fuzz_check(file);

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "adapters/vector_files/precomputed_vectors.h"
 #include "base/buffer.h"
 #include "base/file_io.h"
 #include "base/memory.h"
@@ -25,7 +26,8 @@ struct head {
 
 struct vector_files {
     struct ica_vector_cache base;
-    char *folder; /* owned */
+    char *folder;             /* owned; may be NULL */
+    char *precomputed_folder; /* likewise */
 };
 
 static char *path_of(const struct vector_files *files, const char *key)
@@ -56,7 +58,7 @@ static enum ica_status load(struct ica_vector_cache *self, const char key[ICA_SH
                             size_t n, size_t dim, float *out, struct ica_error *err)
 {
     const struct vector_files *files = (const struct vector_files *)self;
-    char *path = path_of(files, key);
+    char *path = files->folder ? path_of(files, key) : NULL;
     struct ica_buffer content;
     struct head expected;
     size_t rows_bytes = 0;
@@ -83,6 +85,9 @@ static enum ica_status save(struct ica_vector_cache *self, const char key[ICA_SH
     struct ica_buffer content;
     struct head head;
     size_t rows_bytes = 0;
+    if (!files->folder) {
+        return ICA_OK;
+    }
     if (!make_head(n, dim, rows, &head, &rows_bytes)) {
         return ica_error_set(err, ICA_ETOOLARGE, "The rows are too many for the cache.");
     }
@@ -104,22 +109,35 @@ static enum ica_status save(struct ica_vector_cache *self, const char key[ICA_SH
     return status;
 }
 
+static size_t find_precomputed(struct ica_vector_cache *self, const struct ica_text_rows *request)
+{
+    const char *folder = ((const struct vector_files *)self)->precomputed_folder;
+    return folder ? ica_precomputed_vectors_find(folder, request) : 0;
+}
+
 static void destroy(struct ica_vector_cache *self)
 {
     struct vector_files *files = (struct vector_files *)self;
     free(files->folder);
+    free(files->precomputed_folder);
     free(files);
 }
 
-static const struct ica_vector_cache_ops ops = {.load = load, .save = save, .destroy = destroy};
+static const struct ica_vector_cache_ops ops = {
+    .load = load, .save = save, .find_precomputed = find_precomputed, .destroy = destroy};
 
 enum ica_status ica_vector_files_open(struct ica_vector_cache **out, const char *folder,
-                                      struct ica_error *err)
+                                      const char *precomputed_folder, struct ica_error *err)
 {
     struct vector_files *files = calloc(1, sizeof *files);
     *out = NULL;
-    if (!files || !(files->folder = ica_text_copy(folder))) {
-        free(files);
+    if (!files) {
+        return ica_error_nomem(err, "the cache");
+    }
+    files->folder = folder ? ica_text_copy(folder) : NULL;
+    files->precomputed_folder = precomputed_folder ? ica_text_copy(precomputed_folder) : NULL;
+    if ((folder && !files->folder) || (precomputed_folder && !files->precomputed_folder)) {
+        destroy(&files->base);
         return ica_error_nomem(err, "the cache");
     }
     files->base.ops = &ops;

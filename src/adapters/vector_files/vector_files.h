@@ -7,8 +7,10 @@
 
 #define ICA_MAX_VECTOR_FILE_BYTES ((size_t)256 << 20)
 
-/* `folder` is copied; it need not exist yet. ICA_ENOMEM. */
+/* `folder` need not exist yet; with NULL nothing is saved. `precomputed_folder` holds the vectors
+ * that are installed with the program, or is NULL. Both are copied. ICA_ENOMEM. */
 enum ica_status ica_vector_files_open(struct ica_vector_cache **out, const char *folder,
+                                      const char *precomputed_folder,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -32,8 +32,10 @@ struct share {
 
 static bool step(void *context, const char *stage, size_t done, size_t total)
 {
-    (void)total;
     const struct share *share = context;
+    if (strcmp(stage, ICA_STAGE_PHRASES) == 0) {
+        return ica_monitor_step(share->whole, ICA_STAGE_DESCRIBING, done, total);
+    }
     return ica_monitor_step(share->whole, stage, share->done + done, share->total);
 }
 

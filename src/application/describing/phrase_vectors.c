@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A thousand phrases take a text tower tens of seconds on a small machine. Who comes second waits
+/* A thousand phrases take a text tower minutes on a small machine. Who comes second waits
  * for the first: to compute at the same time would take as long. */
 #include "application/describing/phrase_vectors.h"
 
@@ -10,6 +10,7 @@
 
 #include "base/log.h"
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/stages.h"
 #include "domain/vectors/unit_length.h"
 
@@ -71,25 +72,60 @@ static void make_key(const struct ica_phrases *phrases, const struct ica_model *
     ica_sha256_text(&hash, key);
 }
 
-static enum ica_status compute(const struct ica_phrases *phrases, struct ica_text_embedder *text,
-                               const struct ica_monitor *monitor, float *rows,
-                               struct ica_error *err)
+/* Encode the `n_missing` texts that were not found, and give all rows length 1. */
+static enum ica_status encode_missing(const struct ica_text_rows *request, size_t n_missing,
+                                      struct ica_text_embedder *text,
+                                      const struct ica_monitor *monitor, struct ica_error *err)
 {
-    size_t dim = text->model.dim;
     enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < phrases->n && !status; i++) {
-        char prompted[MAX_PROMPTED];
-        const char *texts[] = {prompted};
-        write_prompt(phrases->texts[i], prompted);
-        status = ica_text_embedder_embed(text, 1, texts, rows + i * dim, err);
-        if (!status && !ica_unit_length(rows + i * dim, dim, rows + i * dim)) {
-            status = ica_error_set(err, ICA_EMODEL, "The text tower gives zeros for \"%s\".",
-                                   phrases->texts[i]);
+    size_t n_encoded = 0;
+    for (size_t i = 0; i < request->n && !status; i++) {
+        float *row = request->rows + i * request->dim;
+        if (!request->found[i]) {
+            status = ica_monitor_step(monitor, ICA_STAGE_PHRASES, n_encoded++, n_missing)
+                         ? ica_text_embedder_embed(text, 1, &request->texts[i], row, err)
+                         : ica_error_set(err, ICA_ECANCELLED, "The description was cancelled.");
         }
-        if (!status && !ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, 0, 1)) {
-            status = ica_error_set(err, ICA_ECANCELLED, "The description was cancelled.");
+        if (!status && !ica_unit_length(row, request->dim, row)) {
+            status = ica_error_set(err, ICA_EMODEL, "The text tower gives zeros for \"%s\".",
+                                   request->texts[i]);
         }
     }
+    return status;
+}
+
+/* Take the precomputed rows and encode the others; `*n_encoded` says how many those were. */
+static enum ica_status compute(const struct ica_phrase_vectors *vectors,
+                               struct ica_text_embedder *text, const struct ica_monitor *monitor,
+                               float *rows, size_t *n_encoded, struct ica_error *err)
+{
+    size_t n = vectors->phrases->n;
+    struct ica_scratch scratch = {0};
+    char *prompts = ica_scratch_array(&scratch, n, MAX_PROMPTED);
+    const char **texts = ica_scratch_array(&scratch, n, sizeof *texts);
+    const struct ica_text_rows request = {
+        .weights_sha256 = text->model.weights_sha256,
+        .n = n,
+        .dim = text->model.dim,
+        .texts = texts,
+        .rows = rows,
+        .found = ica_scratch_array(&scratch, n, sizeof(bool)),
+    };
+    if (scratch.failed) {
+        ica_scratch_clear(&scratch);
+        return ica_error_nomem(err, "the phrases");
+    }
+    for (size_t i = 0; i < n; i++) {
+        write_prompt(vectors->phrases->texts[i], prompts + i * MAX_PROMPTED);
+        texts[i] = prompts + i * MAX_PROMPTED;
+    }
+    *n_encoded =
+        n - (vectors->cache ? ica_vector_cache_find_precomputed(vectors->cache, &request) : 0);
+    if (*n_encoded > 0) {
+        ica_log(ICA_LOG_INFO, "words", "%s reads %zu phrases", text->model.name, *n_encoded);
+    }
+    enum ica_status status = encode_missing(&request, *n_encoded, text, monitor, err);
+    ica_scratch_clear(&scratch);
     return status;
 }
 
@@ -105,10 +141,10 @@ static enum ica_status load_or_compute(struct ica_phrase_vectors *vectors,
     if (vectors->cache && !ica_vector_cache_load(vectors->cache, key, n, dim, rows, NULL)) {
         return ICA_OK;
     }
-    ica_log(ICA_LOG_INFO, "words", "%s reads %zu phrases", text->model.name, n);
-    enum ica_status status = compute(vectors->phrases, text, monitor, rows, err);
+    size_t n_encoded = 0;
+    enum ica_status status = compute(vectors, text, monitor, rows, &n_encoded, err);
     struct ica_error failure = {0};
-    if (!status && vectors->cache &&
+    if (!status && n_encoded > 0 && vectors->cache &&
         ica_vector_cache_save(vectors->cache, key, n, dim, rows, &failure)) {
         ica_log(ICA_LOG_WARNING, "words", "the vectors of phrases are not kept: %s", failure.text);
     }

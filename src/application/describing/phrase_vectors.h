@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The vectors of a list of phrases, as the text tower of a model gives them: computed once, then
- * kept in memory and in a cache. Thread-safe. */
+/* The vectors of a list of phrases, as the text tower of a model gives them: precomputed, or
+ * computed once and kept in memory and in a cache. Thread-safe. */
 #ifndef ICA_APPLICATION_DESCRIBING_PHRASE_VECTORS_H
 #define ICA_APPLICATION_DESCRIBING_PHRASE_VECTORS_H
 
@@ -24,7 +24,7 @@ enum ica_status ica_phrase_vectors_open(struct ica_phrase_vectors **out,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
 /* Point `*out` to a row of length 1 per phrase, of text->model.dim numbers, which stay until the
- * vectors are closed. `monitor` hears of the stage "describing" and may cancel. ICA_ECANCELLED,
+ * vectors are closed. `monitor` hears of ICA_STAGE_PHRASES and may cancel. ICA_ECANCELLED,
  * ICA_ENOMEM, what the text embedder fails with. */
 enum ica_status ica_phrase_vectors_get(struct ica_phrase_vectors *vectors,
                                        struct ica_text_embedder *text,
