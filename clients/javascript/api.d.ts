@@ -913,6 +913,8 @@ export interface components {
             writes_captions: boolean;
             /** @description Whether it is the one to take for what it is good for. */
             recommended: boolean;
+            /** @description Whether this program has never been tested with its published weights. An untested model is never recommended. */
+            untested: boolean;
         };
         /** @description A model on its way into the server. */
         ModelChange: {

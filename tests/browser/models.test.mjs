@@ -53,7 +53,10 @@ before(async () => {
   const store = join(scratch.path, "store");
   mkdirSync(join(data, "models"), { recursive: true });
   symlinkSync(join(ROOT, "data/concepts"), join(data, "concepts"));
-  writeFileSync(join(data, "models", `${WORDS}.json`), JSON.stringify(await openHub()));
+  const manifest = await openHub();
+  writeFileSync(join(data, "models", `${WORDS}.json`), JSON.stringify(manifest));
+  writeFileSync(join(data, "models", "never-run.json"), JSON.stringify({ ...manifest, name: "never-run",
+    title: "Never run", licence: "Apache-2.0", choice: "best", untested: true }));
   cpSync(join(MODELS, SMALL), join(store, SMALL), { recursive: true });
   samples().slice(0, N_PHOTOS).forEach((path) => photos.file(basename(path), readFileSync(path)));
   server = await Server.start("--data-dir", data, "--models-dir", store, "--model", SMALL,
@@ -83,6 +86,9 @@ pageTest("a model that reads words comes from the page", () => `${server.url}#/c
     await view.getByLabel(t("find.words")).fill("a red shoe");
     await view.getByRole("button", { name: t("models.get") }).click();
     await dialog.getByText(/MIT$/).waitFor();
+    const [tested, untested] = await dialog.getByRole("listitem").allInnerTexts();
+    assert.ok(!tested.includes(t("models.untested")), tested);
+    assert.ok(untested.includes(t("models.untested")) && !untested.includes(t("models.best")), untested);
     await assertFits(page, "the models");
     await assertAccessible(page, "the models");
     await dialog.getByRole("button", { name: `${t("models.download")}: Tiny CLIP` }).click();

@@ -356,6 +356,19 @@ class ModelsTest(unittest.TestCase):
         self.assertIn("only one source gives its hash", pulled.stderr)
         self.assertIn("by one source only", self.good("show", "dinov2-with-registers-vitl14"))
 
+    def test_untested_entries_are_marked_and_not_recommended(self):
+        name = "clip-vit-b-32"
+        path = self.data / "models" / f"{name}.json"
+        path.write_text(json.dumps({**json.loads(path.read_text()), "choice": "best of all"}))
+        table, choices = self.good().split("Which to take:")
+        marked = {line.split()[0] for line in table.splitlines() if line.endswith("(untested)")}
+        untested = {key for key, entry in self.listed().items() if entry["untested"]}
+        self.assertIn(name, marked & untested)
+        self.assertNotIn("siglip-base-patch16-224", marked | untested)
+        self.assertEqual(untested & set(choices.split()), set())
+        self.assertIn("untested:", self.good("show", name))
+        self.assertNotIn("untested", self.good("show", "siglip-base-patch16-224"))
+
     def test_an_entry_that_nobody_has_confirmed(self):
         """It is not recommended, but programs that know its name go on working."""
         name = "dinov2-with-registers-vitb14"

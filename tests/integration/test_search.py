@@ -489,7 +489,7 @@ class SearchTest(unittest.TestCase):
                    "--tokenizer", ROOT / "tests" / "data" / "tokenizers" / "clip.json")
 
     def test_words(self):
-        self.fails(NOT_FOUND, "models pull siglip-base-patch16-224-int8", "search", "a mug", "photos")
+        self.fails(NOT_FOUND, "models pull siglip-base-patch16-224", "search", "a mug", "photos")
         self.add_words_model()
         document = self.search("a mug", "photos")
         self.assertEqual(document["query"], {"text": "a mug", "image": None})

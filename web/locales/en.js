@@ -504,6 +504,8 @@ export default {
     download: "Download and use",
     use: "Use",
     best: "recommended",
+    untested: "Untested.",
+    untestedWhy: "This program has never been tested with its published weights.",
     comes: "{title}: {done} of {total}",
     starts: "The server begins anew with {title} …",
     stop: "Stop",

@@ -513,6 +513,8 @@ export default {
     download: "Descargar y usar",
     use: "Usar",
     best: "recomendado",
+    untested: "Sin probar.",
+    untestedWhy: "Este programa nunca se ha probado con sus pesos publicados.",
     comes: "{title}: {done} de {total}",
     starts: "El servidor vuelve a empezar con {title} …",
     stop: "Parar",

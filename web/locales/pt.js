@@ -513,6 +513,8 @@ export default {
     download: "Baixar e usar",
     use: "Usar",
     best: "recomendado",
+    untested: "Não testado.",
+    untestedWhy: "Este programa nunca foi testado com os pesos publicados deste modelo.",
     comes: "{title}: {done} de {total}",
     starts: "O servidor recomeça com {title} …",
     stop: "Parar",

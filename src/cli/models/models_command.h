@@ -5,6 +5,8 @@
 
 #include "cli/program.h"
 
+#define ICA_UNTESTED_TEXT "this program has never been tested with the published weights"
+
 #define ICA_MAX_MODELS_TEXT ((size_t)4 << 20)
 
 /* Everything is the program's but the name. */

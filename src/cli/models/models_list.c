@@ -52,7 +52,8 @@ static enum ica_status append_model(const struct ica_models_command *command,
         status = ica_console_append(out, model->licence, SIZE_MAX, err);
     }
     if (!status) {
-        status = ica_buffer_append_text(out, "\n", err);
+        status =
+            ica_buffer_append_text(out, entry->package.is_untested ? "  (untested)\n" : "\n", err);
     }
     return status || !entry->problem ? status : append_problem(entry, out, err);
 }
@@ -91,7 +92,7 @@ static enum ica_status append_choices(const struct ica_model_catalogue *catalogu
     bool is_first = true;
     for (size_t i = 0; !status && i < catalogue->n_entries; i++) {
         const struct ica_catalogue_entry *entry = &catalogue->entries[i];
-        if (!entry->package.choice[0] || entry->problem) {
+        if (!entry->package.choice[0] || entry->package.is_untested || entry->problem) {
             continue;
         }
         status = is_first ? ica_buffer_append_text(out, "\nWhich to take:\n", err) : ICA_OK;
@@ -108,10 +109,15 @@ static enum ica_status append_table(const struct ica_models_command *command,
     enum ica_status status = ica_buffer_printf(
         out, err, "  %-30s %-8s %6s %6s %8s  %-5s  %-9s %9s  %s\n", "model", "version", "pixels",
         "dim", "classes", "reads", "installed", "size", "licence");
+    bool has_untested = false;
     for (size_t i = 0; !status && i < catalogue->n_entries; i++) {
         if (is_offered(&catalogue->entries[i])) {
             status = append_model(command, &catalogue->entries[i], out, err);
+            has_untested |= catalogue->entries[i].package.is_untested;
         }
+    }
+    if (!status && has_untested) {
+        status = ica_buffer_append_text(out, "\n(untested): " ICA_UNTESTED_TEXT "\n", err);
     }
     return status ? status : append_choices(catalogue, out, err);
 }
