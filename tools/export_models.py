@@ -16,6 +16,10 @@ KIND is one of the names in model_kinds.py: dinov2-vits14 (b, l; each also with 
 clip-vit-b-32, openclip-vit-b-32-laion2b, siglip-base-patch16-224, siglip2-base-patch16-224,
 mobileclip-s0 (s1, s2; the image tower), efficientnet-lite0 (1, 2; of Python packages). An unknown one prints them all.
 
+DINOv2 takes weights in the layout of timm or of transformers (facebook/dinov2-base). DINOv2 and
+SigLIP need no export to be used: `image-cluster-ai models pull` and `models add` read their
+safetensors.
+
 needs: torch==2.15.0 timm==1.0.31 transformers==5.24.0 onnx==1.23.2 numpy pillow, and openvino of
 the version in tools/openvino.txt
 
@@ -43,7 +47,7 @@ import numpy as np
 import torch
 
 import model_folder
-from model_kinds import KINDS, build
+from model_kinds import KINDS, build, published_file
 
 OPSET = 17
 LEAST_COSINE = 0.9999
@@ -153,14 +157,25 @@ def manifest_of(kind, built, arguments, folder, files):
     return manifest
 
 
+def copy_published_tokenizer(source, path):
+    """The checkpoint's own tokenizer.json; transformers cannot make one of SigLIP's other files."""
+    from transformers import AutoTokenizer
+    published = published_file(source, "tokenizer.json")
+    if published:
+        shutil.copyfile(published, path)
+        return
+    backend = getattr(AutoTokenizer.from_pretrained(source), "backend_tokenizer", None)
+    if backend is None:
+        sys.exit("export_models: %s has no tokenizer.json: name one with --tokenizer" % source)
+    backend.save(str(path))
+
+
 def write_tokenizer(kind, arguments, folder):
     """The names of the files, none where nothing is known of the tokenizer."""
     if arguments.tokenizer:
         shutil.copyfile(arguments.tokenizer, folder / "tokenizer.json")
     elif not arguments.random:
-        from transformers import AutoTokenizer
-        source = arguments.weights or kind.source
-        AutoTokenizer.from_pretrained(source).backend_tokenizer.save(str(folder / "tokenizer.json"))
+        copy_published_tokenizer(arguments.weights or kind.source, folder / "tokenizer.json")
     else:
         return []
     return ["tokenizer.json"]
