@@ -356,6 +356,23 @@ class ModelsTest(unittest.TestCase):
         self.assertIn("only one source gives its hash", pulled.stderr)
         self.assertIn("by one source only", self.good("show", "dinov2-with-registers-vitl14"))
 
+    def test_pull_through_a_mirror_of_the_hub(self):
+        content = self.offer(padding=1 << 20)
+        path = self.data / "models" / "offered.json"
+        manifest = json.loads(path.read_text())
+        where = "/owner/name/resolve/main/model.onnx"
+        manifest["files"][0]["url"] = "https://huggingface.co" + where
+        path.write_text(json.dumps(manifest))
+        self.server.files[where] = content
+        hub = {"HF_ENDPOINT": f"http://127.0.0.1:{self.server.server_port}",
+               "HF_HOME": os.fspath(self.folder / "hub"), "ICA_CACHE_DIR": os.fspath(self.folder / "kept")}
+        self.assertIn("HF_HUB_OFFLINE", self.models("pull", "offered", **hub, HF_HUB_OFFLINE="1").stderr)
+        self.assertEqual(self.server.requests, [])
+        done = self.models("pull", "offered", **hub)
+        self.assertEqual(done.returncode, OK, done.stderr)
+        (record,) = self.folder.glob("kept/hashes/*")  # the first run need not hash it again
+        self.assertIn(hashlib.sha256(content).hexdigest(), record.read_text())
+
     def test_untested_entries_are_marked_and_not_recommended(self):
         name = "clip-vit-b-32"
         path = self.data / "models" / f"{name}.json"

@@ -505,7 +505,7 @@ export default {
     use: "Use",
     best: "recommended",
     untested: "Untested.",
-    untestedWhy: "This program has never been tested with its published weights.",
+    untestedWhy: "Never run with its published weights.",
     comes: "{title}: {done} of {total}",
     starts: "The server begins anew with {title} …",
     stop: "Stop",

@@ -514,7 +514,7 @@ export default {
     use: "Usar",
     best: "recomendado",
     untested: "Sin probar.",
-    untestedWhy: "Este programa nunca se ha probado con sus pesos publicados.",
+    untestedWhy: "Nunca se ha ejecutado con sus pesos publicados.",
     comes: "{title}: {done} de {total}",
     starts: "El servidor vuelve a empezar con {title} …",
     stop: "Parar",

@@ -514,7 +514,7 @@ export default {
     use: "Usar",
     best: "recomendado",
     untested: "Não testado.",
-    untestedWhy: "Este programa nunca foi testado com os pesos publicados deste modelo.",
+    untestedWhy: "Nunca foi executado com os seus pesos publicados.",
     comes: "{title}: {done} de {total}",
     starts: "O servidor recomeça com {title} …",
     stop: "Parar",
