@@ -9,6 +9,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <string.h>
 
 #include "base/error.h"
 #include "domain/model_package.h"
@@ -57,6 +58,19 @@ enum ica_precision {
     ICA_PRECISION_BF16,
     ICA_PRECISION_INT8, /* as AUTO if there is no quantized graph */
 };
+
+/* Whether a quantized graph is used where there is one. On x86 processors it is the fastest
+ * (bench/README.md); on others that has not been measured. */
+static inline bool ica_precision_prefers_int8(enum ica_precision precision, const char *device)
+{
+#if defined(__x86_64__)
+    bool is_fastest = strcmp(device, "cpu") == 0 || strcmp(device, "auto") == 0;
+#else
+    bool is_fastest = false;
+    (void)device;
+#endif
+    return precision == ICA_PRECISION_INT8 || (precision == ICA_PRECISION_AUTO && is_fastest);
+}
 
 struct ica_network_config {
     const char *graph_path;      /* a format that the engine reads: ONNX for each of them */

@@ -17,13 +17,14 @@ struct ica_catalogue_entry {
     /* Owned by the catalogue; a file is where it lies or, if it is missing, where it should. */
     char *manifest_path;
     char *folder;          /* that holds the files */
-    char *graph_path;      /* the file that the engine reads */
+    char *graph_path;      /* the file that the engine reads; NULL for a checkpoint to be pulled */
     char *int8_graph_path; /* the same, quantized to 8 bits; NULL unless all of it is there */
     char *text_graph_path; /* NULL without a text tower */
-    char *tokenizer_path;  /* likewise */
-    char *problem;         /* why a manifest of the store cannot be used, or NULL */
-    bool in_store;         /* its manifest is one of the store, else one of the program */
-    bool installed;        /* complete, and all files are there with the sizes it gives */
+    char *int8_text_graph_path; /* as int8_graph_path */
+    char *tokenizer_path;       /* NULL without a text tower */
+    char *problem;              /* why a manifest of the store cannot be used, or NULL */
+    bool in_store;              /* its manifest is one of the store, else one of the program */
+    bool installed;             /* complete, and all files are there with the sizes it gives */
 };
 
 struct ica_model_catalogue {

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "adapters/captioning/network_captioner.h"
+#include "adapters/checkpoint/checkpoint_converter.h"
 #include "adapters/concepts/weight_table.h"
 #include "adapters/download/curl_downloader.h"
 #include "adapters/manifest/file_model_store.h"
@@ -98,6 +99,7 @@ enum ica_status ica_program_open_models(struct ica_program *self,
         .tools = {.store = program->store,
                   .engine = program->inference,
                   .graphs = &ica_onnx_graph_reader,
+                  .checkpoints = &ica_onnx_checkpoint_converter,
                   .downloader = program->downloader,
                   .open_tokenizer = ica_tokenizer_json_open,
                   .open_captioner = ica_network_captioner_open,
@@ -222,9 +224,9 @@ static enum ica_status refuse_model(const struct ica_model_catalogue *catalogue,
     }
     bool is_pullable = ica_model_package_is_pullable(&entry->package);
     return ica_error_set(err, ICA_ENOTFOUND,
-                         "Model %s is not installed here (no complete weights beside %.250s): run "
+                         "Model %s is not installed here (no complete weights in %.250s): run "
                          "%s %s.",
-                         name, entry->graph_path,
+                         name, entry->folder,
                          is_pullable ? "image-cluster-ai models pull" : "tools/setup.sh models",
                          name);
 }

@@ -32,6 +32,7 @@ static void entry_clear(struct ica_catalogue_entry *entry)
     free(entry->graph_path);
     free(entry->int8_graph_path);
     free(entry->text_graph_path);
+    free(entry->int8_text_graph_path);
     free(entry->tokenizer_path);
     free(entry->problem);
 }
@@ -109,6 +110,9 @@ static enum ica_status find_files(const struct reading *reading, struct ica_cata
     }
     if (!status && !ica_manifest_check_files(entry->folder, &entry->package, true, NULL)) {
         status = place(reading, entry->folder, entry->package.int8_graph, &entry->int8_graph_path);
+        status = status ? status
+                        : place(reading, entry->folder, entry->package.int8_text_graph,
+                                &entry->int8_text_graph_path);
     }
     if (!status) {
         status = place(reading, entry->folder, entry->package.text_graph, &entry->text_graph_path);
@@ -267,11 +271,12 @@ enum ica_status ica_manifest_read_folder(const char *folder, struct ica_model *m
                                          struct ica_model_package *package, struct ica_error *err)
 {
     char *path = find_manifest(folder);
-    enum ica_status status = path ? ica_manifest_read(path, model, package, err)
-                                  : ica_error_set(err, ICA_ENOTFOUND,
-                                                  "There is no " ICA_STORE_MANIFEST " in %.300s: "
-                                                  "add the model's graph, a file.",
-                                                  folder);
+    enum ica_status status =
+        path ? ica_manifest_read(path, model, package, err)
+             : ica_error_set(err, ICA_ENOTFOUND,
+                             "There is no " ICA_STORE_MANIFEST " in %.300s, and no config.json of "
+                             "transformers either: add the model's graph, a file.",
+                             folder);
     free(path);
     return status;
 }

@@ -14,6 +14,7 @@
 #include "base/buffer.h"
 #include "base/text_file.h"
 #include "domain/model_preset.h"
+#include "ports/checkpoint.h"
 #include "ports/tokenizer.h"
 #include "support/json/json_members.h"
 
@@ -131,6 +132,10 @@ static enum ica_status read_text_files(const struct ica_json_document *manifest,
     enum ica_status status =
         ica_member_text(manifest, text, "graph", package->text_graph, sizeof package->text_graph);
     if (!status) {
+        status = ica_member_optional(manifest, text, "int8_graph", package->int8_text_graph,
+                                     sizeof package->int8_text_graph);
+    }
+    if (!status) {
         status = ica_member_optional(manifest, text, "tokenizer", package->tokenizer,
                                      sizeof package->tokenizer);
     }
@@ -199,6 +204,10 @@ static enum ica_status read_file(const struct ica_json_document *manifest, const
     if (!status) {
         status = ica_member_bool(manifest, object, "optional", &file->is_optional);
     }
+    if (!status && json_object_get(object, "memory")) {
+        status = ica_member_size(manifest, object, "memory", 1, ICA_MAX_MODEL_FILE_BYTES,
+                                 &file->memory_bytes);
+    }
     package->n_files += !status;
     return status;
 }
@@ -224,6 +233,13 @@ static enum ica_status read_files(const struct ica_json_document *manifest,
     for (size_t i = 0; i < n_files && !status; i++) {
         status = read_file(manifest, json_array_get(files, i), package);
     }
+    return status;
+}
+
+static enum ica_status read_image_files(const struct ica_json_document *manifest,
+                                        struct ica_model_package *package)
+{
+    enum ica_status status = read_files(manifest, package);
     if (!status) {
         status = ica_member_text(manifest, manifest->root, "graph", package->graph,
                                  sizeof package->graph);
@@ -287,6 +303,7 @@ static enum ica_status read_identity(const struct ica_json_document *manifest,
         {"use", package->use, sizeof package->use, false},
         {"choice", package->choice, sizeof package->choice, false},
         {"preset", package->preset, sizeof package->preset, false},
+        {"architecture", package->architecture, sizeof package->architecture, false},
         {"class_set", package->class_set, sizeof package->class_set, false},
     };
     enum ica_status status =
@@ -375,7 +392,12 @@ static enum ica_status read_package(const struct ica_json_document *manifest,
     }
     bool is_captioner = ica_model_is_captioner(model);
     if (!status) {
-        status = read_files(manifest, package);
+        status = read_image_files(manifest, package);
+    }
+    if (!status) {
+        status =
+            check_role(manifest, package, is_captioner ? "captioner.int8_graph" : "text.int8_graph",
+                       package->int8_text_graph, false);
     }
     if (!status) {
         status = check_role(manifest, package, is_captioner ? "captioner.graph" : "text.graph",
@@ -399,12 +421,40 @@ static enum ica_status read_package(const struct ica_json_document *manifest,
                   : check_role(manifest, package, "captioner.memory", question->memory, false);
 }
 
+/* A checkpoint has no graphs until it is pulled; the other members are only for lists. */
+static enum ica_status read_checkpoint(const struct ica_json_document *manifest,
+                                       struct ica_model *model, struct ica_model_package *package)
+{
+    const json_t *captioner = json_object_get(manifest->root, "captioner");
+    uint64_t size = 0;
+    enum ica_status status = read_files(manifest, package);
+    if (!status && !ica_model_package_is_pullable(package)) {
+        status = ica_member_wrong(manifest, "graph", "there, because not all files have a \"url\"");
+    }
+    if (ica_model_package_find(package, ICA_CHECKPOINT_TOKENIZER)) {
+        (void)snprintf(package->tokenizer, sizeof package->tokenizer, ICA_CHECKPOINT_TOKENIZER);
+    }
+    if (status || !captioner) {
+        return status ? status : read_promise(manifest, model);
+    }
+    status = ica_member_size(manifest, manifest->root, "input_size", ICA_MIN_MODEL_SIDE,
+                             ICA_MAX_MODEL_SIDE, &size);
+    model->crop.size = (uint32_t)size;
+    return status
+               ? status
+               : ica_member_text(manifest, captioner, "architecture", model->caption.architecture,
+                                 sizeof model->caption.architecture);
+}
+
 static enum ica_status read_whole(const struct ica_json_document *manifest, struct ica_model *model,
                                   struct ica_model_package *package)
 {
     enum ica_status status = ica_member_format(manifest, ICA_MANIFEST_FORMAT);
     if (!status) {
         status = read_identity(manifest, model, package);
+    }
+    if (!status && package->architecture[0] && !json_object_get(manifest->root, "graph")) {
+        return read_checkpoint(manifest, model, package);
     }
     if (!status) {
         status = read_package(manifest, model, package);

@@ -33,7 +33,8 @@ static int put_identity(json_t *root, const struct ica_model *model,
            put_text(root, "version", model->version) | put_text(root, "title", package->title) |
            put_text(root, "licence", model->licence) | put_text(root, "use", package->use) |
            put_text(root, "choice", package->choice) | put_text(root, "source", package->source) |
-           put_text(root, "preset", package->preset);
+           put_text(root, "preset", package->preset) |
+           put_text(root, "architecture", package->architecture);
 }
 
 static int put_files(json_t *root, const struct ica_model_package *package)
@@ -46,6 +47,9 @@ static int put_files(json_t *root, const struct ica_model_package *package)
         failed = json_array_append_new(list, object) | put_text(object, "name", file->name) |
                  put_number(object, "size", file->size_bytes) |
                  put_text(object, "sha256", file->sha256) | put_text(object, "url", file->url);
+        if (file->memory_bytes) {
+            failed |= put_number(object, "memory", file->memory_bytes);
+        }
         if (file->is_optional) {
             failed |= json_object_set_new(object, "optional", json_true());
         }
@@ -115,6 +119,7 @@ static int put_outputs(json_t *root, const struct ica_model *model,
         json_t *text = json_object();
         failed |=
             json_object_set_new(root, "text", text) | put_text(text, "graph", package->text_graph) |
+            put_text(text, "int8_graph", package->int8_text_graph) |
             put_text(text, "tokenizer", package->tokenizer) |
             put_text(text, "input", tower->input) | put_text(text, "mask_input", tower->mask) |
             put_word(text, "input_type", ica_manifest_id_types, tower->is_32_bit) |

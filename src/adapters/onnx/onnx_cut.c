@@ -11,8 +11,8 @@
 #include <string.h>
 
 #include "adapters/onnx/onnx_widen.h"
-#include "adapters/onnx/onnx_wire.h"
 #include "base/memory.h"
+#include "support/onnx/onnx_wire.h"
 
 #define MAX_DEPTH 48
 

@@ -5,7 +5,7 @@
 #ifndef ICA_ADAPTERS_ONNX_ONNX_WIDEN_H
 #define ICA_ADAPTERS_ONNX_ONNX_WIDEN_H
 
-#include "adapters/onnx/onnx_wire.h"
+#include "support/onnx/onnx_wire.h"
 
 /* Append the graph's field `node`, or the nodes that take its place. All nodes of a graph are to be
  * treated alike. ICA_EMODEL (damaged), ICA_ETOOLARGE, ICA_ENOMEM. */

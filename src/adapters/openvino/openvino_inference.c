@@ -108,20 +108,11 @@ static enum ica_status inspect(struct ica_inference *self, const char *path,
     return status;
 }
 
-/* Which graph to open, and in what precision. On x86 processors the quantized one is the fastest,
- * even with AVX2 alone (bench/README.md); on others it has not been measured. */
-static struct ica_network_config choose_form(const struct ica_network_config *config, bool is_cpu)
+/* Which graph to open, and in what precision. */
+static struct ica_network_config choose_form(const struct ica_network_config *config)
 {
     struct ica_network_config chosen = *config;
-#if defined(__x86_64__)
-    bool is_fastest = is_cpu;
-#else
-    bool is_fastest = false;
-    (void)is_cpu;
-#endif
-    bool is_wanted = config->precision == ICA_PRECISION_INT8 ||
-                     (config->precision == ICA_PRECISION_AUTO && is_fastest);
-    if (is_wanted) {
+    if (ica_precision_prefers_int8(config->precision, config->device)) {
         chosen.precision = config->int8_graph_path ? ICA_PRECISION_INT8 : ICA_PRECISION_AUTO;
         chosen.graph_path = config->int8_graph_path ? config->int8_graph_path : config->graph_path;
     }
@@ -213,7 +204,7 @@ static enum ica_status open_network(struct ica_inference *self,
     if (status) {
         return status;
     }
-    const struct ica_network_config chosen = choose_form(config, strcmp(device, "CPU") == 0);
+    const struct ica_network_config chosen = choose_form(config);
     struct ica_graph_cache cache = ica_graph_cache_open(&chosen);
     status = compile(engine, &chosen, device, &cache, &compiled, err);
     if (!status &&

@@ -90,7 +90,7 @@ enum ica_status ica_add_folder(const struct ica_model_tools *tools,
         status = put_file(tools, staging, request->graph, &package->files[i], monitor, err);
     }
     if (!status) {
-        status = ica_install_model(tools, staging, NULL, model, package, err);
+        status = ica_install_model(tools, staging, NULL, monitor, model, package, err);
     }
     ica_model_store_end(tools->store, staging);
     return status;

@@ -66,11 +66,11 @@ static bool is_generic(const char *name, size_t length)
 
 /* The last part of the path that says something, in lower case and without what no name may have.
  */
-static void make_name(const char *path, char name[ICA_MAX_MODEL_NAME])
+static void make_name(const char *path, bool is_file, char name[ICA_MAX_MODEL_NAME])
 {
     const char *end = path + strlen(path);
     const char *from = file_name(path);
-    const char *dot = strrchr(from, '.');
+    const char *dot = is_file ? strrchr(from, '.') : NULL;
     end = dot ? dot : end;
     while (is_generic(from, (size_t)(end - from)) && from > path) {
         end = from - 1;
@@ -118,6 +118,27 @@ static enum ica_status fill_identity(const struct ica_add_request *request, cons
                            sizeof model->embedding_output, err);
     }
     return status;
+}
+
+enum ica_status ica_name_checkpoint(const struct ica_add_request *request, struct ica_model *model,
+                                    struct ica_model_package *package,
+                                    const struct ica_model_preset **preset, struct ica_error *err)
+{
+    char name[ICA_MAX_MODEL_NAME];
+    if (*request->text_graph || *request->tokenizer || *request->output) {
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "--text, --tokenizer and --output are for ONNX and OpenVINO files, not "
+            "for a checkpoint.");
+    }
+    make_name(request->graph, false, name);
+    (void)snprintf(package->source, sizeof package->source, "%s", name);
+    (void)snprintf(package->preset, sizeof package->preset, "%s", request->preset);
+    *preset = NULL;
+    enum ica_status status = *request->preset ? choose_preset(request, preset, err) : ICA_OK;
+    return status
+               ? status
+               : fill_identity(request, *request->name ? request->name : name, model, package, err);
 }
 
 /* ---- Files ------------------------------------------------------------------------------------
@@ -212,7 +233,7 @@ enum ica_status ica_add_model(const struct ica_model_tools *tools,
     char name[ICA_MAX_MODEL_NAME];
     const struct ica_model_preset *preset = NULL;
     struct ica_staging *staging = NULL;
-    make_name(request->graph, name);
+    make_name(request->graph, true, name);
     enum ica_status status = check_request(tools, request, err);
     if (!status) {
         status = choose_preset(request, &preset, err);
@@ -236,7 +257,7 @@ enum ica_status ica_add_model(const struct ica_model_tools *tools,
     (void)snprintf(package->preset, sizeof package->preset, "%s", preset->name);
     status = put_all(&adding);
     if (!status) {
-        status = ica_install_model(tools, staging, preset, model, package, err);
+        status = ica_install_model(tools, staging, preset, monitor, model, package, err);
     }
     ica_model_store_end(tools->store, staging);
     return status;

@@ -28,4 +28,12 @@ enum ica_status ica_add_model(const struct ica_model_tools *tools,
                               struct ica_model_package *package,
                               struct ica_error *err) ICA_MUST_CHECK;
 
+/* Give the all-zero `model` and `package` of a checkpoint what the request says: by default it is
+ * named after the last part of `request->graph`. `*preset` is NULL unless one was asked for.
+ * ICA_EINVALID. */
+enum ica_status ica_name_checkpoint(const struct ica_add_request *request, struct ica_model *model,
+                                    struct ica_model_package *package,
+                                    const struct ica_model_preset **preset,
+                                    struct ica_error *err) ICA_MUST_CHECK;
+
 #endif

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/models/convert_checkpoint.h"
 #include "application/models/graph_roles.h"
 #include "application/models/smoke_test.h"
 #include "application/models/split_decoder.h"
@@ -18,7 +19,8 @@ struct installation {
     struct ica_model *model;
     struct ica_model_package *package;
     char *graph_path;
-    char *text_path; /* NULL without a text tower */
+    char *text_path;   /* NULL without a text tower */
+    bool is_converted; /* from a checkpoint, just now */
     struct ica_error *err;
 };
 
@@ -168,6 +170,10 @@ static enum ica_status install(const struct installation *installation, struct i
     if (!status) {
         status = test_model(installation, staging->folder);
     }
+    if (!status && installation->is_converted && installation->model->has_proof) {
+        status = ica_check_int8(installation->tools, staging, installation->model,
+                                installation->package, installation->err);
+    }
     if (!status && *whole) {
         status = ica_model_store_drop(store, staging, whole, installation->err);
     }
@@ -180,13 +186,18 @@ static enum ica_status install(const struct installation *installation, struct i
 }
 
 enum ica_status ica_install_model(const struct ica_model_tools *tools, struct ica_staging *staging,
-                                  const struct ica_model_preset *preset, struct ica_model *model,
+                                  const struct ica_model_preset *preset,
+                                  const struct ica_monitor *monitor, struct ica_model *model,
                                   struct ica_model_package *package, struct ica_error *err)
 {
+    bool is_checkpoint = !package->graph[0];
     char whole[ICA_MAX_MODEL_FILE_NAME] = "";
     bool is_found = model->input.name[0] || ica_model_is_captioner(model);
     enum ica_status status = ICA_OK;
-    if (!is_found && strcmp(package->graph, package->text_graph) == 0) {
+    if (is_checkpoint) {
+        const struct ica_conversion conversion = {staging->folder, preset, monitor};
+        status = ica_convert_checkpoint(tools, &conversion, model, package, err);
+    } else if (!is_found && strcmp(package->graph, package->text_graph) == 0) {
         memcpy(whole, package->graph, sizeof whole);
         status = ica_split_towers(tools, staging, package, err);
     } else if (package->question.encoder[0] && !package->question.memory[0]) {
@@ -204,6 +215,7 @@ enum ica_status ica_install_model(const struct ica_model_tools *tools, struct ic
         .package = package,
         .graph_path = ica_file_path(staging->folder, package->graph),
         .text_path = has_text ? ica_file_path(staging->folder, package->text_graph) : NULL,
+        .is_converted = is_checkpoint,
         .err = err,
     };
     status = installation.graph_path && (installation.text_path || !has_text)

@@ -23,14 +23,13 @@ static struct ica_network_config network_config(const struct ica_model_set_confi
     };
 }
 
-/* What a network takes in memory is about what its file takes on disk. */
-static uint64_t file_bytes(const struct ica_catalogue_entry *entry, const char *graph,
-                           const char *weights)
+/* The memory of the graph that the engine will choose; `int8_path` is NULL if it is missing. */
+static uint64_t graph_bytes(const struct ica_model_set_config *config,
+                            const struct ica_catalogue_entry *entry, const char *graph,
+                            const char *int8_graph, const char *int8_path)
 {
-    const struct ica_model_file *file = ica_model_package_find(&entry->package, graph);
-    uint64_t bytes = file ? file->size_bytes : 0;
-    file = ica_model_package_find(&entry->package, weights);
-    return bytes + (file ? file->size_bytes : 0);
+    bool is_int8 = int8_path && ica_precision_prefers_int8(config->precision, config->device);
+    return ica_model_package_graph_bytes(&entry->package, is_int8 ? int8_graph : graph);
 }
 
 /* ---- Images -----------------------------------------------------------------------------------
@@ -121,9 +120,8 @@ void ica_lazy_embedder_open(struct ica_lazy_embedder *embedder, struct ica_resid
         .resident = {.name = entry->model.name, .load = load, .unload = unload},
     };
     add_everyday_classes(&embedder->base.model, config->everyday);
-    bool is_one_file = strcmp(package->graph, package->weights) == 0;
     embedder->resident.bytes =
-        file_bytes(entry, package->graph, is_one_file ? "" : package->weights);
+        graph_bytes(config, entry, package->graph, package->int8_graph, entry->int8_graph_path);
     ica_residents_join(residents, &embedder->resident);
 }
 
@@ -145,8 +143,9 @@ static enum ica_status load_text(struct ica_resident *resident, struct ica_error
 {
     struct ica_lazy_text_embedder *embedder = of_text_resident(resident);
     const struct ica_catalogue_entry *entry = embedder->entry;
-    const struct ica_network_config config =
+    struct ica_network_config config =
         network_config(embedder->config, entry, entry->text_graph_path);
+    config.int8_graph_path = entry->int8_text_graph_path;
     struct ica_tokenizer *tokenizer = NULL;
     enum ica_status status = embedder->config->open_tokenizer(&tokenizer, entry->tokenizer_path,
                                                               &entry->model.text, err);
@@ -197,7 +196,8 @@ void ica_lazy_text_embedder_open(struct ica_lazy_text_embedder *embedder,
         .resident =
             {
                 .name = entry->model.name,
-                .bytes = file_bytes(entry, entry->package.text_graph, ""),
+                .bytes = graph_bytes(config, entry, entry->package.text_graph,
+                                     entry->package.int8_text_graph, entry->int8_text_graph_path),
                 .load = load_text,
                 .unload = unload_text,
             },

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "application/models/pull_model.h"
+#include "domain/stages.h"
 
 struct ica_model_change {
     struct ica_model_change_config config;
@@ -66,12 +67,12 @@ static bool trust(void *context, const struct ica_model_file *file)
 static bool step(void *context, const char *stage, size_t done, size_t total)
 {
     struct ica_model_change *change = context;
-    (void)stage;
+    bool is_downloaded = strcmp(stage, ICA_STAGE_CONVERTING) == 0;
     (void)total;
     (void)pthread_mutex_lock(&change->mutex);
     uint64_t bytes = change->before_bytes + done;
     change->state.done_bytes =
-        bytes < change->state.total_bytes ? bytes : change->state.total_bytes;
+        bytes < change->state.total_bytes && !is_downloaded ? bytes : change->state.total_bytes;
     (void)pthread_mutex_unlock(&change->mutex);
     return !atomic_load(&change->is_cancelled);
 }

@@ -4,6 +4,7 @@
 #define ICA_APPLICATION_MODELS_MODEL_TOOLS_H
 
 #include "ports/captioner.h"
+#include "ports/checkpoint.h"
 #include "ports/download.h"
 #include "ports/graph_files.h"
 #include "ports/inference.h"
@@ -14,6 +15,7 @@ struct ica_model_tools {
     struct ica_model_store *store;
     struct ica_inference *engine;
     struct ica_graph_reader *graphs;
+    const struct ica_checkpoint_converter *checkpoints;
     struct ica_downloader *downloader;
     ica_open_tokenizer *open_tokenizer;
     ica_open_captioner *open_captioner;

@@ -12,7 +12,9 @@ static enum ica_status find_preset(const struct ica_catalogue_entry *entry,
                                    const struct ica_model_preset **out, struct ica_error *err)
 {
     *out = ica_model_preset_find(entry->package.preset);
-    return *out || entry->model.input.name[0]
+    bool is_needed =
+        entry->package.graph[0] ? !entry->model.input.name[0] : entry->package.preset[0];
+    return *out || !is_needed
                ? ICA_OK
                : ica_error_set(err, ICA_EINVALID,
                                "%.200s: \"preset\" must be one of those that `image-cluster-ai "
@@ -110,7 +112,7 @@ static enum ica_status make_model(const struct ica_model_tools *tools,
         status = get(tools, request, staging->folder, &package->files[i], err);
     }
     if (!status) {
-        status = ica_install_model(tools, staging, preset, &model, package, err);
+        status = ica_install_model(tools, staging, preset, request->monitor, &model, package, err);
     }
     ica_model_store_end(tools->store, staging);
     free(package);

@@ -6,6 +6,7 @@
 
 #include "cli/console.h"
 #include "cli/interrupt.h"
+#include "domain/stages.h"
 
 #define REDRAW_S        0.1
 #define TELL_S          10.0 /* where there is no terminal */
@@ -92,9 +93,11 @@ static void draw(struct ica_byte_progress *progress, uint64_t done, uint64_t tot
 static bool step(void *context, const char *stage, size_t done, size_t total)
 {
     struct ica_byte_progress *progress = context;
-    (void)stage;
     if (!progress->shown) {
         return !ica_interrupted();
+    }
+    if (strcmp(stage, ICA_STAGE_CONVERTING) == 0 && strcmp(progress->name, stage) != 0) {
+        ica_byte_progress_begin(progress, stage);
     }
     double now_s = ica_clock_now_s(progress->clock);
     if (!progress->began) {

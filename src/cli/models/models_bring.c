@@ -7,9 +7,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "application/models/add_checkpoint.h"
 #include "application/models/add_folder.h"
 #include "application/models/add_model.h"
+#include "application/models/hub_entry.h"
 #include "application/models/pull_model.h"
+#include "base/file_io.h"
 #include "cli/console.h"
 #include "cli/interrupt.h"
 #include "cli/models/byte_progress.h"
@@ -68,12 +71,38 @@ static bool is_folder(const char *path)
     return stat(path, &facts) == 0 && S_ISDIR(facts.st_mode);
 }
 
-enum ica_status ica_models_add(struct ica_models_command *command, const char *path,
-                               struct ica_error *err)
+static bool has_file(const char *folder, const char *name)
 {
-    const struct ica_settings *settings = command->settings;
-    const struct ica_add_request request = {
-        .graph = path,
+    char *path = ica_file_path(folder, name);
+    bool is_there = path && access(path, F_OK) == 0;
+    free(path);
+    return is_there;
+}
+
+/* The owned absolute path of the checkpoint that `path` is the folder or the weights of; NULL if it
+ * is something else. A folder with a manifest is described by that. */
+static char *find_checkpoint(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    const char *name = slash ? slash + 1 : path;
+    bool is_weights = strcmp(name, ICA_CHECKPOINT_WEIGHTS) == 0;
+    char *given = NULL;
+    if (asprintf(&given, "%.*s%s", (int)(is_weights ? (size_t)(name - path) : strlen(path)), path,
+                 is_weights ? "." : "") < 0) {
+        return NULL;
+    }
+    bool is_checkpoint =
+        is_weights || (has_file(given, ICA_CHECKPOINT_CONFIG) &&
+                       !has_file(given, "manifest.json") && !has_file(given, "blip.json"));
+    char *folder = is_checkpoint ? realpath(given, NULL) : NULL;
+    free(given);
+    return folder;
+}
+
+static struct ica_add_request make_request(const struct ica_settings *settings, const char *source)
+{
+    return (struct ica_add_request){
+        .graph = source,
         .text_graph = settings->text,
         .tokenizer = settings->tokenizer,
         .preset = settings->preset,
@@ -83,6 +112,12 @@ enum ica_status ica_models_add(struct ica_models_command *command, const char *p
         .licence = settings->licence,
         .output = settings->output,
     };
+}
+
+enum ica_status ica_models_add(struct ica_models_command *command, const char *path,
+                               struct ica_error *err)
+{
+    const struct ica_settings *settings = command->settings;
     struct ica_byte_progress progress;
     struct ica_model model = {0};
     struct ica_model_package *package = calloc(1, sizeof *package);
@@ -92,8 +127,13 @@ enum ica_status ica_models_add(struct ica_models_command *command, const char *p
     ica_interrupt_watch();
     ica_byte_progress_init(&progress, command->models.clock, settings->quiet);
     ica_byte_progress_begin(&progress, "copying");
-    enum ica_status status = (is_folder(path) ? ica_add_folder : ica_add_model)(
+    char *checkpoint = find_checkpoint(path);
+    const struct ica_add_request request = make_request(settings, checkpoint ? checkpoint : path);
+    enum ica_status status = (checkpoint        ? ica_add_checkpoint
+                              : is_folder(path) ? ica_add_folder
+                                                : ica_add_model)(
         &command->models.tools, &request, &progress.monitor, &model, package, err);
+    free(checkpoint);
     ica_byte_progress_erase(&progress);
     if (!status) {
         status = tell_added(&model, package, err);
@@ -194,30 +234,54 @@ static enum ica_status tell_pulled(const struct ica_model *model, struct ica_err
     return ica_models_print(&text, status, err);
 }
 
-enum ica_status ica_models_pull(struct ica_models_command *command, const char *name,
-                                struct ica_error *err)
+static enum ica_status pull_entry(const struct ica_models_command *command, struct pulling *pulling,
+                                  struct ica_error *err)
 {
-    const struct ica_catalogue_entry *entry = NULL;
-    struct pulling pulling = {.settings = command->settings};
-    ica_interrupt_watch();
-    ica_byte_progress_init(&pulling.progress, command->models.clock, command->settings->quiet);
-    enum ica_status status = ica_models_find(command, name, &entry, err);
-    if (status) {
-        return status;
-    }
-    pulling.entry = entry;
     const struct ica_pull_request request = {
-        .entry = entry,
+        .entry = pulling->entry,
         .max_bytes = command->settings->max_model_bytes,
         .begin_file = begin_file,
         .trust = trust,
-        .context = &pulling,
-        .monitor = &pulling.progress.monitor,
+        .context = pulling,
+        .monitor = &pulling->progress.monitor,
     };
-    status = ica_pull_model(&command->models.tools, &request, err);
-    ica_byte_progress_erase(&pulling.progress);
-    if (status == ICA_EUNAVAILABLE) {
-        advise(command, entry);
+    enum ica_status status = ica_pull_model(&command->models.tools, &request, err);
+    ica_byte_progress_erase(&pulling->progress);
+    return status ? status : tell_pulled(&pulling->entry->model, err);
+}
+
+static enum ica_status pull_repository(const struct ica_models_command *command,
+                                       const char *repository, struct pulling *pulling,
+                                       struct ica_error *err)
+{
+    const struct ica_add_request request = make_request(command->settings, repository);
+    struct ica_catalogue_entry *entry = calloc(1, sizeof *entry);
+    if (!entry) {
+        return ica_error_nomem(err, "a model");
     }
-    return status ? status : tell_pulled(&entry->model, err);
+    pulling->entry = entry;
+    ica_byte_progress_begin(&pulling->progress, repository);
+    enum ica_status status =
+        ica_hub_entry(&command->models.tools, &request, &pulling->progress.monitor, entry, err);
+    ica_byte_progress_erase(&pulling->progress);
+    status = status ? status : pull_entry(command, pulling, err);
+    free(entry);
+    return status;
+}
+
+enum ica_status ica_models_pull(struct ica_models_command *command, const char *name,
+                                struct ica_error *err)
+{
+    struct pulling pulling = {.settings = command->settings};
+    ica_interrupt_watch();
+    ica_byte_progress_init(&pulling.progress, command->models.clock, command->settings->quiet);
+    if (strchr(name, '/')) {
+        return pull_repository(command, name, &pulling, err);
+    }
+    enum ica_status status = ica_models_find(command, name, &pulling.entry, err);
+    status = status ? status : pull_entry(command, &pulling, err);
+    if (status == ICA_EUNAVAILABLE) {
+        advise(command, pulling.entry);
+    }
+    return status;
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The wire format of protocol buffers (protobuf.dev, "Encoding"), as far as graphs in memory need
  * it, with those field numbers of onnx.proto that several files use. */
-#ifndef ICA_ADAPTERS_ONNX_ONNX_WIRE_H
-#define ICA_ADAPTERS_ONNX_ONNX_WIRE_H
+#ifndef ICA_SUPPORT_ONNX_ONNX_WIRE_H
+#define ICA_SUPPORT_ONNX_ONNX_WIRE_H
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -40,8 +40,14 @@ int ica_onnx_compare(const void *a, const void *b);
 
 bool ica_onnx_is_called(struct ica_onnx_span name, const char *text);
 
-/* Append a field of bytes with its tag; `number` is at most 15. ICA_ETOOLARGE, ICA_ENOMEM. */
+/* Append a field of bytes with its tag. ICA_ETOOLARGE, ICA_ENOMEM. */
 enum ica_status ica_onnx_append_bytes(struct ica_buffer *out, unsigned number, const void *bytes,
                                       size_t size, struct ica_error *err) ICA_MUST_CHECK;
+
+/* The same for an integer or enum field, and for a float field. */
+enum ica_status ica_onnx_append_integer(struct ica_buffer *out, unsigned number, int64_t value,
+                                        struct ica_error *err) ICA_MUST_CHECK;
+enum ica_status ica_onnx_append_float(struct ica_buffer *out, unsigned number, float value,
+                                      struct ica_error *err) ICA_MUST_CHECK;
 
 #endif
