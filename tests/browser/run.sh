@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
-# Runs tests of the web client with node's own test runner; ends with 77 (skipped) and one line that
-# says why where something is missing.
+# Runs tests of the web client with the test runner of the pinned Node.js; ends with 77 (skipped) and
+# one line that says why where something is missing.
 #
-#   run.sh unit FILE...        modules without a page: needs node 18.19, 20.10 or newer
+#   run.sh unit FILE...        modules without a page
 #   run.sh browser FILE...     the page in Chromium against the real program, $ICA_TEST_PROGRAM
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
@@ -20,12 +20,11 @@ find_browser() {
 
 kind=$1
 shift
-command -v node >/dev/null || skip "there is no node"
+node=$root/deps/node/bin/node
+[[ -x $node ]] || skip "there is no Node.js in deps/ (tools/setup.sh test)"
 options=(--test-reporter=spec)
-# Debian 12 began with 18.13, which does not know this option.
-node "${options[@]}" --version >/dev/null 2>&1 || skip "node $(node --version) is too old: 18.19, 20.10 or newer is needed"
 if [[ $kind == unit ]]; then
-    exec node "${options[@]}" --test "$@"
+    exec "$node" "${options[@]}" --test "$@"
 fi
 
 [[ -d $ICA_DRIVER_DIR/node_modules/playwright-core ]] || skip "no playwright-core (tools/setup.sh test)"
@@ -33,5 +32,5 @@ ICA_BROWSER=$(find_browser) || skip "there is no Chromium"
 [[ -x ${ICA_TEST_PROGRAM:-} ]] || skip "ICA_TEST_PROGRAM does not name the program"
 export ICA_BROWSER ICA_NO_CACHE=1 # each test looks for itself
 for file; do
-    node "${options[@]}" "$file"
+    "$node" "${options[@]}" "$file"
 done

@@ -21,10 +21,10 @@ from typing import NoReturn
 STYLE = pathlib.Path(__file__).resolve().parent
 ROOT = STYLE.parents[1]
 PYTHON_TOOLS = ROOT / "deps/linters"
+NODE = ROOT / "deps/node/bin/node"
 NODE_TOOLS = ROOT / "deps/eslint/node_modules"
 TYPES = ("--noEmit", "--allowJs", "--checkJs", "--strict", "--target", "es2022", "--module", "esnext",
          "--moduleResolution", "bundler", "--lib", "es2022,dom,dom.iterable")
-OLDEST_NODE = (18, 18)
 LANGUAGES = {".py": "python", ".js": "javascript", ".mjs": "javascript", ".c": "c", ".sh": "shell"}
 MADE_HERE = {ROOT / "build", ROOT / "deps"}
 NOT_OURS = {".git", ".venv", "venv", "node_modules", "__pycache__"}
@@ -78,9 +78,9 @@ def check_python(files: list[str]) -> bool:
     return all(results)
 
 
-def has_right_types(node: str, files: list[str]) -> bool:
+def has_right_types(files: list[str]) -> bool:
     """Of what tsc says of all that is imported, only what concerns these files."""
-    command = (node, NODE_TOOLS / "typescript/bin/tsc", *TYPES, *files)
+    command = (NODE, NODE_TOOLS / "typescript/bin/tsc", *TYPES, *files)
     said = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, check=False, text=True).stdout
     findings = [line for line in said.splitlines() if line.startswith(tuple(f"{file}(" for file in files))]
     print(*findings, sep="\n")
@@ -89,19 +89,13 @@ def has_right_types(node: str, files: list[str]) -> bool:
 
 def check_javascript(files: list[str]) -> bool:
     """ESLint on all, TypeScript on what users run."""
-    node = shutil.which("node")
-    if not node:
-        skip("there is no node")
-    version = subprocess.run([node, "--version"], stdout=subprocess.PIPE, check=True, text=True).stdout.strip()
-    if tuple(int(part) for part in version[1:].split(".")[:2]) < OLDEST_NODE:
-        skip(f"node {version} is too old: 18.18 or newer is needed")
-    if not NODE_TOOLS.exists():
+    if not (NODE.exists() and NODE_TOOLS.exists()):
         skip("there is no eslint (tools/setup.sh test)")
     sources = [file for file in files if file.startswith(("web/", "clients/"))]
-    results = [passes(node, NODE_TOOLS / "eslint/bin/eslint.js", "--config", STYLE / "eslint.config.mjs",
+    results = [passes(NODE, NODE_TOOLS / "eslint/bin/eslint.js", "--config", STYLE / "eslint.config.mjs",
                       "--max-warnings", "0", *files)]
     if sources:
-        results.append(has_right_types(node, sources))
+        results.append(has_right_types(sources))
     return all(results)
 
 
