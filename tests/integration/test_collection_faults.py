@@ -14,10 +14,11 @@ import threading
 import time
 
 import server as support
-from collection_server import CollectionTest, photo, photos
+from collection_server import PATIENCE_S, CollectionTest, photo, photos
 from server import Server, form
 
 N_KILLS = 50
+MAX_ROUNDS = 100  # a decision is refused when a job changes the collection first
 GROUPS = {"strategy": "kmeans", "clusters": 3}
 NEVER = ("--library-interval", "1000000")  # folders are looked at when the test says so
 MEMORY = pathlib.Path("/dev/shm")
@@ -69,27 +70,34 @@ class FaultTest(CollectionTest):
 
 class Killed(FaultTest):
     def send_and_decide(self, server, shop, kept, texts):
-        """Go on until the server is gone, and note what it has accepted."""
-        while True:
-            names = [f"{next(self.numbers)}.png" for _ in range(8)]
-            files = [(name, photo("red", i) + name.encode()) for i, name in enumerate(names)]
-            sent = server.send(shop, files)
-            if sent.status == 202:
-                kept.update(zip(sent.json["images"], (content for _, content in files)))
-            groups = server.get(shop + "/groups")["groups"]
-            if groups:
-                text = f"name {next(self.numbers)}"
-                if server.decide(shop, kind="name", group=groups[0]["id"], text=text).status == 200:
-                    texts.append(text)
-                server.send_json("PATCH", shop + "/groupings/1", {"settings": {
-                    "strategy": "kmeans", "clusters": len(texts) % 5 + 2}}, server.etag(shop))
+        """One upload and one decision. Notes what the server accepted; True if it accepted both."""
+        names = [f"{next(self.numbers)}.png" for _ in range(8)]
+        files = [(name, photo("red", i) + name.encode()) for i, name in enumerate(names)]
+        sent = server.send(shop, files)
+        if sent.status == 202:
+            kept.update(zip(sent.json["images"], (content for _, content in files)))
+        groups = server.get(shop + "/groups")["groups"]
+        if not groups:
+            return False
+        text = f"name {next(self.numbers)}"
+        decided = server.decide(shop, kind="name", group=groups[0]["id"], text=text)
+        if decided.status == 200:
+            texts.append(text)
+        server.send_json("PATCH", shop + "/groupings/1", {"settings": {
+            "strategy": "kmeans", "clusters": len(texts) % 5 + 2}}, server.etag(shop))
+        return (sent.status, decided.status) == (202, 200)
 
-    def kill_server(self, moment, shop, kept, texts):
+    def kill_server(self, moment, shop, kept, texts, after_a_round):
+        """Kill a busy server `moment` seconds after its start, or after its first accepted round."""
         with self.serve(*NEVER) as server:
+            if after_a_round:  # so that there is something to lose, however slow the machine is
+                self.assertTrue(any(self.send_and_decide(server, shop, kept, texts)
+                                    for _ in range(MAX_ROUNDS)))
             timer = threading.Timer(moment, server.process.kill)
             timer.start()
             try:
-                self.send_and_decide(server, shop, kept, texts)
+                while True:
+                    self.send_and_decide(server, shop, kept, texts)
             except BROKEN:
                 pass
             timer.join()
@@ -119,7 +127,7 @@ class Killed(FaultTest):
                 n_commands += 1
                 self.kill_command(random.uniform(0.05, 0.5), n_commands)
             else:
-                self.kill_server(random.uniform(0, 0.4), shop, kept, texts)
+                self.kill_server(random.uniform(0, 0.4), shop, kept, texts, after_a_round=n % 2 == 1)
             self.assert_whole()
         self.assertGreater(len(kept), 100)
         self.assertGreater(len(texts), 5)
@@ -235,12 +243,14 @@ class Others(FaultTest):
         self.ask("INSERT INTO groupings SELECT id, 1, '', '', '', 1, '' FROM collections WHERE created = 0")
         self.ask("INSERT INTO jobs (id, collection, state, forgets_missing, created_ms, changed_ms)"
                  " SELECT id, id, 'waiting', 0, 0, 0 FROM collections WHERE created = 0")
+        # The queue cannot drain before the upload is stored, so a request that waits for it fails.
+        self.ask("CREATE TRIGGER requeue AFTER UPDATE OF state ON jobs"
+                 " WHEN new.state = 'done' AND new.created_ms = 0 AND NOT EXISTS (SELECT 1 FROM images)"
+                 " BEGIN UPDATE jobs SET state = 'waiting' WHERE id = new.id; END")
         with self.serve(*NEVER) as server:
-            begun = time.monotonic()
             shop = server.create("Shop", settings=GROUPS)
             self.assertEqual(server.send(shop, photos(("red", 3))).status, 202)
             self.assertEqual(len(server.get("/v1/jobs")["jobs"]), 1001)
-            self.assertLess(time.monotonic() - begun, 10)
             self.assertEqual({job["state"] for job in server.wait()}, {"done"})
             self.assertEqual(len(server.names(shop)), 3)
 
@@ -255,7 +265,7 @@ class Others(FaultTest):
                 client = server.dial()
                 client.sendall(head + body[:part])
                 client.close()
-            end = time.monotonic() + 60
+            end = time.monotonic() + PATIENCE_S
             while len(server.names(shop)) < 3:
                 self.assertLess(time.monotonic(), end)
                 time.sleep(0.05)

@@ -12,7 +12,6 @@ import ssl
 import subprocess
 import tempfile
 import threading
-import time
 import unittest
 
 import server as program
@@ -217,11 +216,9 @@ class OpenaiTest(unittest.TestCase):
         self.assertEqual({c["description_note"] for c in clusters}, {None})
 
     def test_a_model_that_is_still_loading(self):
-        """As llama.cpp answers until it has read the file: longer than all retries would last."""
-        begin = time.monotonic()
-
+        """As llama.cpp answers until it has read the file: more often than the retries allow."""
         def reply(_):
-            if time.monotonic() < begin + 8:
+            if captions.requests.count(captions.requests[0]) <= 3:  # attempts for the first cluster
                 return 503, {"error": {"code": 503, "message": "Loading model",
                                        "type": "unavailable_error"}}
             return 200, completion("a caption")
@@ -274,25 +271,26 @@ class OpenaiTest(unittest.TestCase):
         self.assertIn("The budget of 1 request to the captioning server was used up.", notes)
 
     def test_interrupt(self):
+        """The program ends while its request is unanswered, and long before that would time out."""
         asked = threading.Event()
         ended = threading.Event()
 
         def reply(_):
             asked.set()
-            ended.wait(60)
+            ended.wait()
             return 200, completion("late")
         with stand_in(reply=reply) as captions:
-            with subprocess.Popen(arguments("--openai-url", captions.url),
+            with subprocess.Popen(arguments("--openai-url", captions.url, "--openai-timeout", "3600"),
                                   stdout=subprocess.PIPE, stderr=subprocess.PIPE,
                                   env=environment()) as process:
-                self.assertTrue(asked.wait(TIMEOUT_S))
-                process.send_signal(signal.SIGINT)
-                begin = time.monotonic()
-                process.communicate(timeout=TIMEOUT_S)
-                took_s = time.monotonic() - begin
-            ended.set()
+                try:
+                    self.assertTrue(asked.wait(TIMEOUT_S))
+                    process.send_signal(signal.SIGINT)
+                    process.communicate(timeout=TIMEOUT_S)
+                finally:
+                    process.kill()
+                    ended.set()
         self.assertEqual(process.returncode, CANCELLED)
-        self.assertLess(took_s, 20 if program.SANITIZED else 3)
 
     def test_what_is_wrong_is_said_at_the_start(self):
         empty = self.folder / "empty"

@@ -334,11 +334,15 @@ class Events(api.TestCase):
 class Ends(api.TestCase):
     """Whatever ends a stream, its place is free again and the server lives on."""
 
-    def wait_until_free(self, server, seconds):
-        deadline = time.monotonic() + seconds * (10 if support.SANITIZED else 1)
+    def wait_until_free(self, server):
+        deadline = time.monotonic() + support.ANSWER_TIMEOUT_S
         while server.cluster([RED, BLUE]).status != 200:
             self.assertLess(time.monotonic(), deadline, server.read_log())
             time.sleep(0.05)
+
+    def images_grouped(self, server):
+        metrics = server.request("GET", "/metrics").body.decode()
+        return float(metrics.partition('images_total{outcome="grouped"} ')[2].split()[0])
 
     def begin(self, server, count):
         """Begin a stream and wait for its first event."""
@@ -351,16 +355,18 @@ class Ends(api.TestCase):
 
     def test_client_hangs_up(self):
         for linger in (None, struct.pack("ii", 1, 0)):  # an orderly end, and a reset
+            before = self.images_grouped(narrow)
             client = self.begin(narrow, 300)
             if linger:
                 client.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, linger)
             client.close()
-            self.wait_until_free(narrow, 3)
+            self.wait_until_free(narrow)
+            self.assertEqual(self.images_grouped(narrow) - before, 2)  # the 300 were cancelled
         self.assertIn("connection lost", narrow.read_log())
 
     def test_client_does_not_read(self):
         client = self.begin(narrow, 40)
-        self.wait_until_free(narrow, 60)
+        self.wait_until_free(narrow)
         text = b""
         while not text.endswith(b"0\r\n\r\n"):
             text += client.recv(1000)
