@@ -135,6 +135,7 @@ export class Client {
    * @returns {Promise<Response>}
    */
   async request(path, { query, headers, body, ...others } = {}) {
+    others.signal?.throwIfAborted(); // given a form and an aborted signal, fetch crashes Node.js 24
     const isForm = body instanceof FormData;
     const url = new URL(this.#url + path);
     url.search = String(new URLSearchParams(given(query)));
