@@ -31,7 +31,8 @@ class RandomWeights:
         count = 1
         for side in shape:
             count *= side
-        if name.endswith("running_var"):
+        # Scales near 1: smaller ones shrink the picture's signal below the resolution of bfloat16.
+        if name.endswith("running_var") or (name.endswith("weight") and len(shape) == 1):
             return [self.random.uniform(0.5, 2) for _ in range(count)]
         spread = (2 * shape[0] / count) ** 0.5 if len(shape) > 1 else 0.5
         return [self.random.gauss(0, spread) for _ in range(count)]
