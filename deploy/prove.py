@@ -12,11 +12,11 @@
     without a compiler, and uses it.
 
     sudo deploy/prove.py [image | packages | wheel]...
-    sudo deploy/prove.py commands [options of test.sh, such as: debug -R web]
+    sudo deploy/prove.py commands [options of test.sh, such as: all, or -R web]
 
-Layers and downloads stay in build/deploy, so that a second run takes a minute or two; but the tests
-take their time, an hour and more. Exit status 77: something is missing here, and nothing was
-proved. ICA_DEBIAN_MIRROR names a mirror where apt does not.
+Layers and downloads stay in build/deploy, so that a second run takes a minute or two; but `commands`
+installs, builds and tests from scratch each time. Exit status 77: something is missing here, and
+nothing was proved. ICA_DEBIAN_MIRROR names a mirror where apt does not.
 """
 import os
 import pathlib

@@ -1,5 +1,6 @@
 # Tests: unit (domain alone), contract (each port, every adapter), integration (the real program).
-# Exit status 77 means skipped.
+# Exit status 77 means skipped. The label "extended" keeps a test out of the default tier of test.sh.
+# Python's tests get -v, so that unittest prints the reason of each skip for runner/summary.py.
 pkg_check_modules(cmocka REQUIRED IMPORTED_TARGET cmocka)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
@@ -98,7 +99,7 @@ if(ICA_SANITIZE MATCHES fuzzer)
       COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/run.sh $<TARGET_FILE:${program}>
               ${CMAKE_CURRENT_BINARY_DIR}/corpus-${name} ${ICA_FUZZ_CORPUS_${name}})
     set_tests_properties(fuzz/${name} PROPERTIES # it watches the time itself
-      TIMEOUT 1000000 LABELS fuzz ENVIRONMENT "${ICA_TEST_ENVIRONMENT}")
+      TIMEOUT 1000000 LABELS "fuzz;extended" ENVIRONMENT "${ICA_TEST_ENVIRONMENT}")
   endforeach()
   if(TARGET fuzz_jxl) # it has the helper's sources in it
     target_include_directories(fuzz_jxl PRIVATE ${PROJECT_SOURCE_DIR}/src)
@@ -112,6 +113,7 @@ if(ICA_CLANG_FORMAT AND NOT ICA_SANITIZE)
   file(GLOB_RECURSE formatted CONFIGURE_DEPENDS
     ${PROJECT_SOURCE_DIR}/include/*.h ${PROJECT_SOURCE_DIR}/src/*.[ch] ${PROJECT_SOURCE_DIR}/tests/*.[ch] ${PROJECT_SOURCE_DIR}/bench/*.[ch])
   add_test(NAME style/clang-format COMMAND ${ICA_CLANG_FORMAT} --dry-run -Werror ${formatted})
+  set_tests_properties(style/clang-format PROPERTIES LABELS "style;extended")
 endif()
 
 # What is new; style/older-files.txt names what is left alone.
@@ -119,12 +121,24 @@ if(NOT ICA_SANITIZE)
   foreach(language python javascript c shell)
     add_test(NAME style/${language}
       COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/style/lint.py ${language} ${CMAKE_BINARY_DIR})
-    set_tests_properties(style/${language} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 300)
+    set_tests_properties(style/${language} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS "style;extended")
   endforeach()
 endif()
 
-# Those that look at what a server does under load run alone.
-set(ICA_TESTS_ALONE load)
+if(NOT ICA_SANITIZE)
+  add_test(NAME runner/summary COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/runner/test_summary.py -v)
+  set_tests_properties(runner/summary PROPERTIES TIMEOUT 300 LABELS runner)
+endif()
+
+# ica_integration_test(NAME SCRIPT [unittest's arguments...])
+function(ica_integration_test name script)
+  add_test(NAME integration/${name} COMMAND Python3::Interpreter ${script} -v ${ARGN}
+           WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/integration)
+  set_tests_properties(integration/${name} PROPERTIES
+    SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS integration
+    ENVIRONMENT "${ICA_TEST_ENVIRONMENT};ICA_TEST_PROGRAM=$<TARGET_FILE:image-cluster-ai>;ICA_TEST_SANITIZE=${ICA_SANITIZE}")
+endfunction()
+
 file(GLOB integration CONFIGURE_DEPENDS integration/test_*.py)
 # What the contract tests try under the sanitizers already, in a tenth of the time.
 if(ICA_SANITIZE MATCHES thread)
@@ -135,15 +149,17 @@ endif()
 foreach(script IN LISTS integration)
   get_filename_component(name ${script} NAME_WE)
   string(REGEX REPLACE "^test_" "" name ${name})
-  add_test(NAME integration/${name} COMMAND Python3::Interpreter ${script}
-           WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/integration)
-  set_tests_properties(integration/${name} PROPERTIES
-    SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS integration
-    ENVIRONMENT "${ICA_TEST_ENVIRONMENT};ICA_TEST_PROGRAM=$<TARGET_FILE:image-cluster-ai>;ICA_TEST_SANITIZE=${ICA_SANITIZE}")
-  if(name IN_LIST ICA_TESTS_ALONE)
-    set_tests_properties(integration/${name} PROPERTIES RUN_SERIAL ON)
-  endif()
+  ica_integration_test(${name} ${script})
 endforeach()
+# Classes that their scripts run only when named, because they install large tools.
+ica_integration_test(openapi_generated test_openapi.py Generated)
+set_property(TEST integration/openapi_generated integration/load APPEND PROPERTY LABELS extended)
+if(NOT ICA_SANITIZE)
+  ica_integration_test(model_data_vectors test_model_data.py Vectors)
+  set_property(TEST integration/model_data_vectors APPEND PROPERTY LABELS extended)
+endif()
+# It measures a server under load, so it runs alone.
+set_tests_properties(integration/load PROPERTIES RUN_SERIAL ON)
 
 # Large models with their published weights. They are downloaded to ICA_TEST_MODELS, which is kept between runs.
 if(NOT ICA_SANITIZE)
@@ -152,17 +168,17 @@ if(NOT ICA_SANITIZE)
     get_filename_component(name ${script} NAME_WE)
     string(REGEX REPLACE "^test_" "" name ${name})
     file(MAKE_DIRECTORY ${ICA_DEPS_DIR}/published)
-    add_test(NAME published/${name} COMMAND Python3::Interpreter ${script}
+    add_test(NAME published/${name} COMMAND Python3::Interpreter ${script} -v
              WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/published)
     set_tests_properties(published/${name} PROPERTIES
-      SKIP_RETURN_CODE 77 TIMEOUT 1500 LABELS published RUN_SERIAL ON
+      SKIP_RETURN_CODE 77 TIMEOUT 1500 LABELS "published;extended" RUN_SERIAL ON
       ENVIRONMENT "${ICA_TEST_ENVIRONMENT};ICA_TEST_PROGRAM=$<TARGET_FILE:image-cluster-ai>;ICA_TEST_SANITIZE=;ICA_TEST_MODELS=${ICA_DEPS_DIR}/published;PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}/integration")
   endforeach()
 endif()
 
 # The Python package, over the library that is built here.
 foreach(name package client)
-  add_test(NAME python/${name} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/python/test_${name}.py)
+  add_test(NAME python/${name} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/python/test_${name}.py -v)
   set_tests_properties(python/${name} PROPERTIES
     SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS python
     ENVIRONMENT "${ICA_TEST_ENVIRONMENT};ICA_TEST_PROGRAM=$<TARGET_FILE:image-cluster-ai>;ICA_TEST_SANITIZE=${ICA_SANITIZE}")
@@ -193,12 +209,12 @@ foreach(script IN LISTS flows)
   get_filename_component(name ${script} NAME_WE)
   add_test(NAME browser/${name} COMMAND ${ICA_WEB_RUN} browser ${script})
   set_tests_properties(browser/${name} PROPERTIES
-    SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS web
+    SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS browser
     ENVIRONMENT "${ICA_TEST_ENVIRONMENT};ICA_TEST_PROGRAM=$<TARGET_FILE:image-cluster-ai>;ICA_TEST_SANITIZE=${ICA_SANITIZE}")
 endforeach()
 
 # These take longest: who starts them first does not wait for them at the end.
-foreach(slow integration/openapi integration/v1 integration/cli integration/search integration/library
+foreach(slow integration/openapi_generated integration/v1 integration/cli integration/search integration/library
         integration/http browser/accessibility browser/failures browser/results browser/choose browser/album
         integration/collection_faults style/c unit/clustering unit/growth contract/auto_reference)
   if(TEST ${slow})

@@ -55,9 +55,11 @@ configure() {
     fi
 }
 
-# build_preset PRESET: configure once, then compile what changed. Concurrent callers wait in line.
+# build_preset PRESET [options of cmake --build]: configure once, then compile what changed.
+# Concurrent callers wait in line.
 build_preset() {
     local preset=$1 folder=$root/build/$1
+    shift
     mkdir -p "$root/build"
     (
         flock 9
@@ -67,6 +69,6 @@ build_preset() {
             say "Building ($preset) ..."
             configure "$preset" || exit 1
         fi
-        cmake --build --preset "$preset" 2>&1 9>&- | show_build
+        cmake --build --preset "$preset" "$@" 2>&1 9>&- | show_build
     ) 9>"$folder.lock"
 }

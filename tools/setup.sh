@@ -4,6 +4,7 @@
 #
 #   tools/setup.sh                      what run.sh needs
 #   tools/setup.sh test                 what test.sh needs besides
+#   tools/setup.sh test all             and what test.sh all needs: sanitizers, linters
 #   tools/setup.sh node                 only the pinned Node.js, which tests and linters use
 #   tools/setup.sh models NAME...|all   further models
 #
@@ -330,7 +331,11 @@ main() {
             models "$default_model"
             ;;
         test)
-            system_packages build test
+            case ${2:-} in
+                "") system_packages build test ;;
+                all) system_packages build test all ;;
+                *) usage ;;
+            esac
             openvino
             models "$default_model"
             node_runtime

@@ -17,7 +17,7 @@ CHECKOUT = "/root/image-cluster-ai"
 PORTS = (8001, 8082)  # those that the README names
 ENVIRONMENT = {"HOME": "/root"}
 SUMMARY = re.compile(r"^(\d+) passed, (\d+) failed, (\d+) skipped$", re.MULTILINE)
-LISTS = {"The following tests FAILED:": "failed", "The following tests did not run:": "skipped"}
+SECTIONS = re.compile(r"^(Skipped|Unexpected skips|Failed)\b.*:\n((?:  .*\n)+)", re.MULTILINE)
 
 
 def copy_checkout(target: pathlib.Path) -> None:
@@ -65,15 +65,10 @@ def prove_serve(report: Report, root: roots.Root) -> None:
 
 
 def not_passed(output: str) -> Iterator[str]:
-    """The tests that ctest lists at the end of each preset as failed or skipped."""
-    preset = what = ""
-    for line in output.splitlines():
-        test = re.match(r"\s+\d+ - (\S+) \(", line)
-        if test and what:
-            yield f"{what} ({preset}): {test[1]}"
-        else:
-            preset = line[3:] if line.startswith("== ") else preset
-            what = LISTS.get(line.strip(), "")
+    """The tests that test.sh's summary lists as skipped or failed."""
+    for title, lines in SECTIONS.findall(output.rpartition("\nSlowest tests:\n")[2]):
+        for line in lines.splitlines():
+            yield f"{title.lower()}: {line.strip()}"
 
 
 def prove_tests(report: Report, root: roots.Root, options: Sequence[str],

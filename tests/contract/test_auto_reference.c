@@ -248,7 +248,7 @@ int main(void)
     (void)snprintf(path, sizeof path, "%s/data/draws.json", shared ? shared : "");
     FILE *draws = fopen(path, "rb");
     if (!draws) {
-        print_message("SKIPPED: no reference embeddings at ICA_TEST_SHARED\n");
+        print_message("skipped: no reference data at ICA_TEST_SHARED\n");
         return SKIPPED;
     }
     fclose(draws);

@@ -251,7 +251,7 @@ static bool reads_drawings(void)
 static void test_drawings(void **state)
 {
     if (!reads_drawings()) {
-        skip();
+        skip_because("built without SVG support");
     }
     check_readable(*state, "colour.svg", LOOK_COLOUR, 2);
     check_readable(*state, "alpha.svgz", LOOK_ALPHA, 2);
@@ -296,7 +296,7 @@ static void test_drawings_see_no_files(void **state)
     char text[2048];
     struct ica_decoded decoded;
     if (!reads_drawings()) {
-        skip();
+        skip_because("built without SVG support");
     }
     (void)snprintf(text, sizeof text,
                    "<svg xmlns='http://www.w3.org/2000/svg' width='48' height='32'>"

@@ -284,8 +284,7 @@ static void test_real_photos(void **state)
     snprintf(names_path, sizeof(names_path), "%s/reference/embeddings/objects-lite2.names.txt",
              shared ? shared : "");
     if (!shared || !npy_read(&logits, path)) {
-        print_message("no reference data (ICA_TEST_SHARED): skipped\n");
-        skip();
+        skip_because("no reference data at ICA_TEST_SHARED");
     }
     for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
         assert_true(load_group(fixture, &logits, names_path, cases[i].kind));

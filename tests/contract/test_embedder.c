@@ -133,8 +133,7 @@ static void test_rows_are_finite_and_differ(void **state)
 {
     struct ica_embedder *embedder = *state;
     if (!embedder) {
-        print_message("skipped: no model is installed\n");
-        skip();
+        skip_because("no model is installed");
     }
     struct ica_pixels images[N_IMAGES];
     draw(images, embedder->model.crop.size);
@@ -155,7 +154,7 @@ static void test_row_depends_on_its_image_alone(void **state)
 {
     struct ica_embedder *embedder = *state;
     if (!embedder) {
-        skip();
+        skip_because("no model is installed");
     }
     struct ica_pixels images[N_IMAGES];
     draw(images, embedder->model.crop.size);
@@ -189,7 +188,7 @@ static void test_many_callers_share_it(void **state)
 {
     struct ica_embedder *embedder = *state;
     if (!embedder) {
-        skip();
+        skip_because("no model is installed");
     }
     struct ica_pixels images[N_IMAGES];
     draw(images, embedder->model.crop.size);
@@ -214,7 +213,7 @@ static void test_wrong_size_is_refused(void **state)
 {
     struct ica_embedder *embedder = *state;
     if (!embedder) {
-        skip();
+        skip_because("no model is installed");
     }
     struct ica_pixels images[N_IMAGES];
     struct ica_error err = {0};

@@ -208,7 +208,7 @@ static void test_inner_addresses_of_ipv6_are_refused(void **state)
     int fd = socket(AF_INET6, SOCK_STREAM | SOCK_CLOEXEC, 0);
     if (fd < 0 || bind(fd, (const struct sockaddr *)&address, sizeof address) || listen(fd, 1)) {
         (void)close(fd);
-        skip();
+        skip_because("no IPv6 loopback address");
     }
     assert_inner(it, (const char *[]){"[::1]", "[0:0::0:1]", "[::]", "localhost", "a.localhost",
                                       "LOCALHOST.", NULL});

@@ -567,7 +567,7 @@ def missing():
         return "ICA_TEST_PROGRAM names no program"
     if len(list((ROOT / "samples").glob("*.jpg"))) < 8:
         return "samples/ has too few images"
-    if b" yes " not in run("models").stdout:
+    if not (ROOT / "deps" / "models" / "efficientnet-lite2").exists():
         return "no model is installed"
     return None
 

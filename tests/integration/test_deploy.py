@@ -10,6 +10,7 @@ import sys
 import tempfile
 import unittest
 
+import pinned_tools
 from server import PROGRAM, SANITIZED, Server
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -84,10 +85,11 @@ class DockerTest(unittest.TestCase):
         self.assertEqual(run(PROGRAM, "version").stdout.split()[-1], version)
 
     def test_a_real_yaml_reader_reads_the_same(self):
-        try:
-            import yaml
-        except ImportError:
-            self.skipTest("no PyYAML")
+        tools = os.path.join(pinned_tools.DEPS, "test-tools")
+        if failure := pinned_tools.install(ROOT / "tests/requirements.txt", tools):
+            self.skipTest(f"the tools of tests/requirements.txt cannot be installed: {failure}")
+        sys.path.insert(0, tools)
+        import yaml
         text = (ROOT / "docker-compose.yml").read_text(encoding="utf-8")
         theirs = yaml.safe_load(text)["services"]["app"]
         self.assertEqual(list(theirs), list(self.service))
@@ -157,8 +159,9 @@ def missing():
         return "ICA_TEST_PROGRAM names no program"
     if SANITIZED:
         return "the program is not what these tests are about"
-    models = subprocess.run([PROGRAM, "models"], capture_output=True, check=False).stdout
-    return None if b" yes " in models else "no model is installed"
+    if not (ROOT / "deps" / "models" / "efficientnet-lite2").exists():
+        return "no model is installed"
+    return None
 
 
 if __name__ == "__main__":

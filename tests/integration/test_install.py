@@ -69,8 +69,7 @@ def missing():
         return "no cmake"
     if not list((ROOT / "samples").glob("*.jpg")):
         return "samples/ has no images"
-    models = subprocess.run([PROGRAM, "models"], capture_output=True, check=False).stdout
-    if b" yes " not in models:
+    if not (ROOT / "deps" / "models" / "efficientnet-lite2").exists():
         return "no model is installed"
     return None
 

@@ -1,15 +1,16 @@
 # SPDX-License-Identifier: Apache-2.0
 """The tiny models of tests/data/models: files as the manifests say, vectors as PyTorch's.
 
-The second needs Python's numpy, pillow and openvino and is left out where they are not installed.
+The second installs Python's numpy, pillow and openvino first.
 """
 import hashlib
-import importlib.util
 import json
 import math
 import pathlib
 import sys
 import unittest
+
+import pinned_tools
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 MODELS = ROOT / "tests" / "data" / "models"
@@ -18,8 +19,8 @@ LARGEST = 300_000
 LARGEST_SUM = 1_000_000
 LEAST_COSINE = 0.9999
 MOST_ALIKE = 0.999  # two different inputs: a graph that ignores its input does not pass
-
-HAS_ENGINE = all(importlib.util.find_spec(name) for name in ("numpy", "PIL", "openvino"))
+PACKAGES = {"tests/python/requirements.txt": "deps/python-tools",
+            "tests/python-openvino.txt": "deps/python-openvino"}
 
 
 def manifest_of(name):
@@ -59,12 +60,15 @@ class Files(unittest.TestCase):
                         self.assertLess(cosine(a, b), MOST_ALIKE, (name, kind, i))
 
 
-@unittest.skipUnless(HAS_ENGINE, "needs Python's numpy, pillow and openvino")
 class Vectors(unittest.TestCase):
     """No PyTorch is needed here: the reference holds what it computed."""
 
     @classmethod
     def setUpClass(cls):
+        for requirements, folder in PACKAGES.items():
+            if failure := pinned_tools.install(ROOT / requirements, str(ROOT / folder)):
+                raise unittest.SkipTest(f"the tools of {requirements} cannot be installed: {failure}")
+            sys.path.insert(0, str(ROOT / folder))
         sys.path.insert(0, str(ROOT / "tools"))
 
     def picture(self, number, width, height):
@@ -101,6 +105,12 @@ class Vectors(unittest.TestCase):
                 ids = numpy.array([row["ids"]], numpy.int64)
                 found = compiled({text["input"]: ids})[text["output"]][0]
                 self.assertGreater(cosine(row["embedding"], found.tolist()), LEAST_COSINE, name)
+
+
+def load_tests(loader, tests, _pattern):
+    """Vectors runs only when it is named: it is the test integration/model_data_vectors."""
+    return loader.suiteClass(suite for suite in tests
+                             if not any(isinstance(test, Vectors) for test in suite))
 
 
 if __name__ == "__main__":

@@ -19,6 +19,8 @@ from server import Server, form_of_parts, part
 ROOT = os.path.normpath(os.path.join(support.HERE, "..", ".."))
 REQUIREMENTS = os.path.join(support.HERE, "..", "requirements.txt")
 TOOLS = os.path.join(pinned_tools.DEPS, "test-tools")
+GENERATOR_REQUIREMENTS = os.path.join(support.HERE, "..", "schemathesis.txt")
+GENERATOR = os.path.join(pinned_tools.DEPS, "schemathesis")
 METHODS = ("get", "head", "post", "put", "patch", "delete")
 
 # Cases per operation of the tool's random phase; what it derives from the schemas comes on top.
@@ -343,10 +345,13 @@ class Generated(TestCase):
         return path
 
     def test_no_request_finds_a_fault(self):
+        if failure := pinned_tools.install(GENERATOR_REQUIREMENTS, GENERATOR):
+            self.skipTest(f"the tools of tests/schemathesis.txt cannot be installed: {failure}")
         limit = ("--max-images", str(self.MAX_IMAGES))
         with tempfile.TemporaryDirectory() as folder, \
                 Server("--log-level", "info", *limit) as server:
-            environment = {**os.environ, "PYTHONPATH": os.pathsep.join((TOOLS, support.HERE)),
+            environment = {**os.environ,
+                           "PYTHONPATH": os.pathsep.join((GENERATOR, TOOLS, support.HERE)),
                            "SCHEMATHESIS_HOOKS": "openapi_hooks", "PYTHONDONTWRITEBYTECODE": "1"}
             tool = subprocess.run(
                 [sys.executable, "-m", "schemathesis.cli", "run", self.write_document(folder),
@@ -365,6 +370,12 @@ class Generated(TestCase):
         print(f"{sum(statuses.values())} requests: {dict(sorted(statuses.items()))}", end=" ... ")
         self.assertGreater(sum(statuses.values()), MIN_REQUESTS)
         self.assertEqual([status for status in statuses if status >= "499"], [])
+
+
+def load_tests(loader, tests, _pattern):
+    """Generated runs only when it is named: it is the test integration/openapi_generated."""
+    return loader.suiteClass(suite for suite in tests
+                             if not any(isinstance(test, Generated) for test in suite))
 
 
 if __name__ == "__main__":

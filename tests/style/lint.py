@@ -67,11 +67,11 @@ def passes(*command: str | pathlib.Path, stderr: int | None = None) -> bool:
 
 
 def check_python(files: list[str]) -> bool:
-    """Ruff on all, mypy on those that are no tests."""
+    """Ruff on all, mypy on those that are no tests, and on tests/runner/."""
     failure = pinned_tools.install(str(STYLE / "requirements.txt"), str(PYTHON_TOOLS))
     if failure:
         skip(f"the linters of tests/style/requirements.txt cannot be installed: {failure}")
-    sources = [file for file in files if not file.startswith("tests/")]
+    sources = [file for file in files if not file.startswith("tests/") or file.startswith("tests/runner/")]
     results = [passes(PYTHON_TOOLS / "bin/ruff", "check", "--isolated", "--no-cache", "--target-version", "py310", *files)]
     if sources:
         results.append(passes(sys.executable, "-m", "mypy", "--config-file", STYLE / "mypy.ini", *sources))

@@ -10,4 +10,11 @@
 
 #include <cmocka.h>
 
+/* Skip the running test. tests/expected-skips.txt must list the reason, a string literal. */
+#define skip_because(reason)                                                                       \
+    do {                                                                                           \
+        print_message("skipped: " reason "\n");                                                    \
+        skip();                                                                                    \
+    } while (0)
+
 #endif

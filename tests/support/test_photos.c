@@ -57,7 +57,6 @@ bool test_photos_read(struct test_photos *photos, const char *set)
     (void)snprintf(path, sizeof path, "%s/reference/embeddings/%s-lite2.emb.npy",
                    shared ? shared : "", set);
     if (!npy_read(&embeddings, path)) {
-        print_message("SKIPPED: no reference embeddings at ICA_TEST_SHARED\n");
         return false;
     }
     (void)snprintf(path, sizeof path, "%s/reference/embeddings/%s-lite2.logits.npy", shared, set);

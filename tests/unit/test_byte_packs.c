@@ -50,9 +50,12 @@ static void test_bounds_hold(void **state)
     static const size_t dims[] = {1, 7, 8, 9, 384, MAX_DIM};
     static float matrix[N * MAX_DIM];
     uint32_t which[N];
-    const struct ica_byte_kernel *kernel = ica_product_kernel_best()->bounds;
+    const struct ica_byte_kernel *kernel = NULL;
+    for (size_t i = 0; i < ica_n_product_kernels && !kernel; i++) {
+        kernel = ica_product_kernels[i]->usable() ? ica_product_kernels[i]->bounds : NULL;
+    }
     if (!kernel) {
-        skip();
+        skip_because("this processor has no 8-bit kernel");
     }
     for (uint32_t i = 0; i < N; i++) {
         which[i] = i;

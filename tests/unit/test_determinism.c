@@ -248,8 +248,11 @@ static void check_photos(const char *set, size_t step)
     struct test_random random = {61};
     struct test_photos all;
     struct test_photos photos;
-    if (test_sanitized || !test_photos_read(&all, set)) {
-        skip();
+    if (test_sanitized) {
+        skip_because("too slow with sanitizers");
+    }
+    if (!test_photos_read(&all, set)) {
+        skip_because("no reference data at ICA_TEST_SHARED");
     }
     size_t *rows = calloc(all.features.n, sizeof *rows);
     assert_non_null(rows);

@@ -224,10 +224,11 @@ int main(void)
         cmocka_unit_test(test_density),
     };
     if (test_sanitized) {
-        print_message("SKIPPED: groups of photos are judged without sanitizers\n");
+        print_message("skipped: too slow with sanitizers\n");
         return TEST_SKIPPED;
     }
     if (!test_photos_read(&photos, "objects")) {
+        print_message("skipped: no reference data at ICA_TEST_SHARED\n");
         return TEST_SKIPPED;
     }
     test_photos_clear(&photos);

@@ -220,7 +220,7 @@ int main(void)
     (void)snprintf(path, sizeof path, "%s/reference/hdbscan/00.npy", shared ? shared : "");
     FILE *first = fopen(path, "rb");
     if (!first) {
-        print_message("SKIPPED: no reference cases at ICA_TEST_SHARED\n");
+        print_message("skipped: no reference data at ICA_TEST_SHARED\n");
         return failed ? failed : SKIPPED;
     }
     fclose(first);

@@ -320,7 +320,7 @@ static void test_too_many_rows(void **state)
 {
     (void)state;
     if (test_sanitized) {
-        skip();
+        skip_because("too slow with sanitizers");
     }
     struct test_random random = {8};
     struct test_rows rows = test_rows_random(ICA_MAX_HIERARCHY_ROWS + 1, 4, 0.01, &random);
