@@ -31,9 +31,10 @@ struct ica_downloader_ops {
      * without downloading it. Sets `size_bytes` (0 if unknown) and `sha256` ("" for the small files
      * that the hub keeps in git), and replaces REVISION in `url` by its commit if the hub names
      * one. Offline, the Hugging Face cache answers. ICA_EINVALID (another URL, a bad setting),
-     * ICA_ENOTFOUND (404), ICA_EDENIED (401, 403), ICA_EUNAVAILABLE, ICA_ENOMEM. */
+     * ICA_ENOTFOUND (404), ICA_EDENIED (401, 403), ICA_EUNAVAILABLE, ICA_ECANCELLED (by `monitor`,
+     * while waiting to retry), ICA_ENOMEM. */
     enum ica_status (*describe)(struct ica_downloader *self, struct ica_model_file *file,
-                                struct ica_error *err);
+                                const struct ica_monitor *monitor, struct ica_error *err);
 
     /* Releases everything, `self` included. */
     void (*destroy)(struct ica_downloader *self);
@@ -52,9 +53,10 @@ static inline enum ica_status ica_download_fetch(struct ica_downloader *self,
 
 static inline enum ica_status ica_download_describe(struct ica_downloader *self,
                                                     struct ica_model_file *file,
+                                                    const struct ica_monitor *monitor,
                                                     struct ica_error *err)
 {
-    return self->ops->describe(self, file, err);
+    return self->ops->describe(self, file, monitor, err);
 }
 
 static inline void ica_downloader_destroy(struct ica_downloader *self)

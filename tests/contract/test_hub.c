@@ -131,7 +131,7 @@ static enum ica_status describe(struct fixture *it, const char *name)
 {
     struct ica_downloader *downloader = open_downloader();
     choose(it, name, "");
-    enum ica_status status = ica_download_describe(downloader, &it->file, &it->err);
+    enum ica_status status = ica_download_describe(downloader, &it->file, NULL, &it->err);
     ica_downloader_destroy(downloader);
     return status;
 }
@@ -332,6 +332,10 @@ static void test_retry_after_is_obeyed_and_can_be_cancelled(void **state)
     choose(it, "large", SHA256);
     assert_int_equal(fetch_chosen(it, &monitor), ICA_ECANCELLED);
     assert_int_equal(test_http_server_count(it->storage), 0);
+    struct ica_downloader *downloader = open_downloader();
+    it->n_busy = 1;
+    assert_int_equal(ica_download_describe(downloader, &it->file, &monitor, NULL), ICA_ECANCELLED);
+    ica_downloader_destroy(downloader);
 }
 
 int main(void)

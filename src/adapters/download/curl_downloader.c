@@ -109,7 +109,7 @@ static enum ica_status fetch(struct ica_downloader *self, const struct ica_downl
 }
 
 static enum ica_status describe(struct ica_downloader *self, struct ica_model_file *file,
-                                struct ica_error *err)
+                                const struct ica_monitor *monitor, struct ica_error *err)
 {
     struct ica_transfer transfer = {.config = &((struct curl_downloader *)self)->config,
                                     .file = file};
@@ -127,7 +127,7 @@ static enum ica_status describe(struct ica_downloader *self, struct ica_model_fi
     status = choose_url(&transfer, err);
     for (bool again = !status; again;) {
         status = ica_hub_ask_metadata(&transfer, &parts, file, err);
-        again = ica_backoff_wait(&transfer, NULL, &status, err);
+        again = ica_backoff_wait(&transfer, monitor, &status, err);
     }
     return status;
 }

@@ -74,7 +74,8 @@ static enum ica_status add_file(struct lookup *lookup, const char *name, const c
     *file = (struct ica_model_file){0};
     (void)snprintf(file->name, sizeof file->name, "%s", name);
     (void)snprintf(file->url, sizeof file->url, "%s%s", lookup->base_url, name);
-    enum ica_status status = ica_download_describe(lookup->tools->downloader, file, lookup->err);
+    enum ica_status status =
+        ica_download_describe(lookup->tools->downloader, file, lookup->monitor, lookup->err);
     if (status == ICA_ENOTFOUND && !kind) {
         return advice ? ica_error_set(lookup->err, status, "%s has no %s. %s", lookup->repository,
                                       name, advice)
