@@ -1,0 +1,48 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Published models for tests. Downloads are kept in ICA_TEST_MODELS between runs, but each build of
+the program installs them again, so that it is tested with the graphs that it writes itself."""
+import hashlib
+import json
+import os
+import pathlib
+import shutil
+import subprocess
+import unittest
+
+import server as support
+
+FOLDER = pathlib.Path(os.environ["ICA_TEST_MODELS"])
+STORE = FOLDER / "store"
+UNREACHABLE = "Offline? Put these files"  # what `models pull` advises when the network fails
+
+
+def models(*arguments):
+    return subprocess.run([support.PROGRAM, "models", *arguments, "--quiet", "--models-dir", STORE],
+                          capture_output=True, text=True, check=False)
+
+
+def keep_downloads_only(folder):
+    """Leave what `models verify` installs a model from."""
+    manifest = json.loads((folder / "manifest.json").read_text())
+    downloaded = {file["name"] for file in manifest["files"] if "url" in file}
+    for path in folder.iterdir():
+        if path.name not in downloaded:
+            path.unlink()
+
+
+def pull(name):
+    """The store, with the catalogue's model `name` in it. Skips if the hub cannot be reached."""
+    build = hashlib.sha256(support.read_file(support.PROGRAM)).hexdigest()
+    stamp, folder = FOLDER / f"{name}.build", STORE / name
+    if (folder / "manifest.json").exists():
+        if stamp.exists() and stamp.read_text() == build:
+            return STORE
+        keep_downloads_only(folder)
+    if not folder.exists() or models("verify", name).returncode != 0:
+        shutil.rmtree(folder, ignore_errors=True)
+        done = models("pull", name)
+        if UNREACHABLE in done.stderr:
+            raise unittest.SkipTest(f"the model hub cannot be reached: {done.stderr.splitlines()[-1]}")
+        assert done.returncode == 0, done.stderr
+    stamp.write_text(build)
+    return STORE
