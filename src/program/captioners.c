@@ -58,6 +58,7 @@ static enum ica_status open_entry(struct program *program, const struct ica_cata
                                   const struct ica_settings *settings, size_t n_threads,
                                   struct ica_captioner **out, struct ica_error *err)
 {
+    bool lacks_int8_files = *entry->package.int8_graph && !entry->int8_graph_path;
     const struct ica_captioner_config config = {
         .engine = program->inference,
         .model = &entry->model,
@@ -66,7 +67,7 @@ static enum ica_status open_entry(struct program *program, const struct ica_cata
         .open_tokenizer = ica_tokenizer_json_open,
         .cache_dir = program->cache_dir[0] ? program->cache_dir : NULL,
         .device = settings->device,
-        .precision = (enum ica_precision)settings->precision,
+        .precision = lacks_int8_files ? ICA_PRECISION_F32 : (enum ica_precision)settings->precision,
         .n_threads = n_threads,
         .is_detailed = settings->detailed_captions,
         .max_pictures = ICA_DEFAULT_CAPTIONER_PICTURES,

@@ -185,6 +185,28 @@ static void test_near_duplicates_are_looked_at_once(void **state)
     assert_string_equal(answer->out[2].text, "a pair of shoes");
 }
 
+static void test_shared_phrase_of_central_members(void **state)
+{
+    struct answer *answer = *state;
+    struct ica_caption_describer_options options = ica_caption_describer_options_default();
+    size_t alike[] = {2, 0};
+    struct ica_duplicate_set set = {.members = alike, .n_members = 2};
+    answer->clustering.near_duplicates = (struct ica_near_duplicates){.n_sets = 1, .sets = &set};
+    options.shared_phrase = true;
+    ica_describer_destroy(answer->describer);
+    assert_int_equal(
+        ica_caption_describer_open(&answer->describer, &answer->reader.base, &options, NULL),
+        ICA_OK);
+    assert_int_equal(describe(answer, NULL, NULL), ICA_OK);
+    CHECK_ASKED(answer, 2, 4, 3, 6, 5, 8, 10, 9, 11); /* row 3 replaces the near-duplicate */
+    assert_string_equal(answer->out[0].text, "shoes");
+    assert_string_equal(answer->out[0].note, "");
+    assert_string_equal(answer->out[1].text, "");
+    assert_string_equal(answer->out[1].note, "The captions have no subject in common.");
+    assert_string_equal(answer->out[2].text, "hats");
+    assert_string_equal(answer->out[3].text, "a bus");
+}
+
 static void test_joined_as_the_proof_of_concept(void **state)
 {
     struct answer *answer = *state;
@@ -331,6 +353,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(test_representatives_speak),
         TEST(test_near_duplicates_are_looked_at_once),
+        TEST(test_shared_phrase_of_central_members),
         TEST(test_joined_as_the_proof_of_concept),
         TEST(test_pictures_that_are_gone),
         TEST(test_no_picture_at_all),

@@ -73,7 +73,7 @@ static enum ica_status open_model(struct ica_captioning_model **out,
         return ica_error_nomem(err, "the captioning model");
     }
     model->base.ops = &ica_blip_model;
-    model->base.begin = config->model->caption.begin;
+    model->base.shape = &config->model->caption;
     model->config = config;
     enum ica_status status = ica_blip_graphs_open(&model->graphs, config, err);
     status = status ? status : read_vocabulary(model, err);

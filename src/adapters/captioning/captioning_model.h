@@ -38,7 +38,7 @@ struct ica_captioning_ops {
 
 struct ica_captioning_model {
     const struct ica_captioning_ops *ops;
-    uint32_t begin; /* the input of the first decoding step; not part of the caption's text */
+    const struct ica_caption_decoder *shape; /* lengths and tokens to generate captions with */
 };
 
 /* Let the engine compile the graph `name` of the model. `how` says what `config` does not. As

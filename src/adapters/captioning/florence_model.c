@@ -119,7 +119,7 @@ static enum ica_status open_model(struct ica_captioning_model **out,
         return ica_error_nomem(err, "the captioning model");
     }
     model->base.ops = &ica_florence_model;
-    model->base.begin = config->model->caption.begin;
+    model->base.shape = &config->model->caption;
     model->config = config;
     enum ica_status status = ica_captioning_open_tokenizer(config, &model->tokenizer, err);
     status = status ? status : prepare(model, err);

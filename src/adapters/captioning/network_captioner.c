@@ -68,11 +68,11 @@ static enum ica_status write_captions(struct network_captioner *captioner, size_
                                       const struct ica_monitor *monitor, struct ica_caption out[],
                                       struct ica_error *err)
 {
-    const struct ica_caption_decoder *shape = &captioner->config.model->caption;
+    const struct ica_caption_decoder *shape = captioner->model->shape;
     const struct ica_generation_options options = {
         .n_beams = n_beams,
         .max_length = shape->max_length,
-        .begin = captioner->model->begin,
+        .begin = shape->begin,
         .has_first = shape->has_first,
         .first = shape->first,
         .end = shape->end,

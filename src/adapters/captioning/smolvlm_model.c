@@ -13,6 +13,8 @@
 #include "adapters/captioning/text_decoder.h"
 #include "base/memory.h"
 
+#define MAX_LENGTH 20 /* tokens: enough for the first sentence, after which the model goes on */
+
 /* The tensors of one run of the text graph on `n` tokens per row. */
 struct text_run {
     size_t n;
@@ -28,6 +30,7 @@ struct text_run {
 struct smolvlm_model {
     struct ica_captioning_model base;
     const struct ica_captioner_config *config;
+    struct ica_caption_decoder shape; /* the manifest's, with our own begin and max_length */
     struct ica_network *vision;
     struct ica_network *language;
     struct ica_tokenizer *tokenizer;
@@ -42,7 +45,7 @@ struct smolvlm_model {
 static enum ica_status run_text(const struct smolvlm_model *model, const struct text_run *run,
                                 struct ica_error *err)
 {
-    const struct ica_caption_decoder *shape = &model->config->model->caption;
+    const struct ica_caption_decoder *shape = &model->shape;
     size_t n_rows = run->past->n_rows;
     size_t n = run->n;
     const struct ica_tensor inputs[] = {
@@ -85,7 +88,7 @@ static enum ica_status forward(void *context, struct ica_text_decoder *decoder,
 static enum ica_status prefill(struct smolvlm_model *model, const struct ica_pixels *picture,
                                size_t index, struct ica_error *err)
 {
-    const struct ica_caption_decoder *shape = &model->config->model->caption;
+    const struct ica_caption_decoder *shape = &model->shape;
     const struct ica_text_decoder_config *batch = &model->decoder.config;
     const struct text_run *run = &model->prefill;
     const struct ica_tensor embeds = {"image_embeds",
@@ -112,7 +115,7 @@ static enum ica_status look(struct ica_captioning_model *self, size_t n,
 {
     struct smolvlm_model *model = (struct smolvlm_model *)self;
     const struct ica_text_decoder_config config = {
-        .shape = &model->config->model->caption,
+        .shape = &model->shape,
         .layout = ICA_KV_FIXED,
         .n_pictures = n,
         .n_beams = n_beams,
@@ -174,7 +177,7 @@ static void close_model(struct ica_captioning_model *self)
 /* Everything but the image's embeddings is the same for all pictures. */
 static enum ica_status prepare_prefill(struct smolvlm_model *model, struct ica_error *err)
 {
-    const struct ica_caption_decoder *shape = &model->config->model->caption;
+    const struct ica_caption_decoder *shape = &model->shape;
     size_t n = model->prompt.n - 1;
     size_t fresh_per_token = 2 * shape->n_layers * shape->n_heads * shape->head_size;
     struct text_run *run = &model->prefill;
@@ -197,7 +200,7 @@ static enum ica_status prepare_prefill(struct smolvlm_model *model, struct ica_e
         ica_attention_mask_write(row + 1, n, i + 1);
         run->positions[i] = (int64_t)i;
     }
-    model->base.begin = (uint32_t)model->prompt.ids[n];
+    model->shape.begin = (uint32_t)model->prompt.ids[n];
     return ica_kv_cache_init(&model->no_past, shape, ICA_KV_FIXED, 1, 1, err);
 }
 
@@ -221,11 +224,13 @@ static enum ica_status open_model(struct ica_captioning_model **out,
         return ica_error_nomem(err, "the captioning model");
     }
     model->base.ops = &ica_smolvlm_model;
+    model->base.shape = &model->shape;
     model->config = config;
+    model->shape = config->model->caption;
+    model->shape.max_length = ica_size_min(model->shape.max_length, MAX_LENGTH);
     enum ica_status status = ica_captioning_open_tokenizer(config, &model->tokenizer, err);
     status = status ? status
-                    : ica_smolvlm_prompt_init(&model->prompt, model->tokenizer,
-                                              &config->model->caption, err);
+                    : ica_smolvlm_prompt_init(&model->prompt, model->tokenizer, &model->shape, err);
     status = status ? status : prepare_prefill(model, err);
     status = status ? status : open_graphs(model, err);
     if (status) {

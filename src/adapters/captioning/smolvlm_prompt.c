@@ -8,8 +8,8 @@
 
 #include "base/memory.h"
 
-#define QUESTION     "Describe the photo in a few words."
-#define ANSWER_START "A photo of"
+#define QUESTION     "What is the main subject of this image?"
+#define ANSWER_START "The main subject is"
 
 #define BEFORE_IMAGE "<|im_start|>User:<fake_token_around_image><global-img>"
 #define AFTER_IMAGE                                                                                \

@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Three steps: choose the pictures, caption them in batches, make one text per cluster.
  *
- * The pictures of a cluster are its representatives, the medoid first; for joined captions its
- * first members in the order of the rows, as the proof of concept took them. Pictures that are
- * near-duplicates of one another, in whatever clusters they are, are looked at once. Pictures are
- * decoded one batch at a time, so that a handful of them is in memory however many clusters there
- * are. One that cannot be had is left out: the others of its cluster speak for it. */
+ * The pictures of a cluster are its representatives, the medoid first; for a shared phrase its most
+ * central members; for joined captions its first members in the order of the rows, as the proof of
+ * concept took them. Pictures that are near-duplicates of one another, in whatever clusters they
+ * are, are looked at once. Pictures are decoded one batch at a time, so that a handful of them is
+ * in memory however many clusters there are. One that cannot be had is left out: the others of its
+ * cluster speak for it. */
 #include "application/describing/caption_describer.h"
 
+#include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,6 +17,7 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/caption/caption_phrase.h"
+#include "domain/caption/shared_phrase.h"
 #include "domain/stages.h"
 
 struct caption_describer {
@@ -45,6 +48,8 @@ struct work {
 };
 
 #define NO_LOOK SIZE_MAX
+
+static_assert(ICA_MAX_CAPTIONED_PICTURES <= ICA_MAX_SHARED_CAPTIONS, "all captions can vote");
 
 static void work_clear(struct work *work)
 {
@@ -126,6 +131,19 @@ static void add_look(struct work *work, size_t cluster, size_t row)
     work->n_looks_of[cluster]++;
 }
 
+static void add_looks(struct work *work, size_t index, const size_t *stand_in)
+{
+    const struct ica_caption_describer_options *options = &work->describer->options;
+    const struct ica_cluster *cluster = &work->request->clustering->clusters[index];
+    size_t chosen[ICA_MAX_CAPTIONED_PICTURES];
+    bool is_central = options->shared_phrase && !work->request->joined_captions;
+    const size_t *rows = is_central ? cluster->members : chosen;
+    size_t n = is_central ? cluster->n_members : choose(work, cluster, chosen);
+    for (size_t i = 0; i < n && work->n_looks_of[index] < options->pictures_per_cluster; i++) {
+        add_look(work, index, stand_in[rows[i]]);
+    }
+}
+
 static enum ica_status work_init(struct work *work, struct ica_error *err)
 {
     const struct ica_clustering *clustering = work->request->clustering;
@@ -148,11 +166,7 @@ static enum ica_status work_init(struct work *work, struct ica_error *err)
         work->look_of_row[i] = NO_LOOK;
     }
     for (size_t c = 0; c < clustering->n_clusters; c++) {
-        size_t rows[ICA_MAX_CAPTIONED_PICTURES];
-        size_t n = choose(work, &clustering->clusters[c], rows);
-        for (size_t i = 0; i < n; i++) {
-            add_look(work, c, stand_in[rows[i]]);
-        }
+        add_looks(work, c, stand_in);
     }
 out:
     free(stand_in);
@@ -276,6 +290,10 @@ static void tell(const struct work *work, size_t cluster, struct ica_description
     } else if (work->request->joined_captions) {
         ica_captions_join(texts, n, out->text, sizeof out->text);
         out->score = 1;
+    } else if (work->describer->options.shared_phrase) {
+        out->score = ica_captions_shared_phrase(texts, n, out->text, sizeof out->text);
+        (void)snprintf(out->note, sizeof out->note, "%s",
+                       out->text[0] ? "" : "The captions have no subject in common.");
     } else {
         out->score = ica_captions_summarise(texts, n, out->text, sizeof out->text);
     }

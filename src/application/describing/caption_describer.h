@@ -4,6 +4,7 @@
 #ifndef ICA_APPLICATION_DESCRIBING_CAPTION_DESCRIBER_H
 #define ICA_APPLICATION_DESCRIBING_CAPTION_DESCRIBER_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #include "ports/captioner.h"
@@ -15,6 +16,9 @@
 struct ica_caption_describer_options {
     size_t pictures_per_cluster; /* 1 to ICA_MAX_CAPTIONED_PICTURES */
     size_t n_beams;              /* see ports/captioner.h */
+    /* Caption the most central members and write the noun phrase that their captions share,
+     * instead of choosing one caption of the representatives. */
+    bool shared_phrase;
 };
 
 /* Greedy captions of three pictures, as the proof of concept made them. */
