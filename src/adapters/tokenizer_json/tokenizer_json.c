@@ -250,6 +250,14 @@ static enum ica_status read_truncation(struct tokenizer *tokenizer,
     return check_right(reader, node, "truncation");
 }
 
+/* SigLIP was trained with its end token as padding and has no mask, so the padding changes its
+ * embeddings. Its published file does not say so, and lists an unused "<pad>". */
+static bool is_siglip(const json_t *root, const struct ica_marks *marks)
+{
+    const char *type = json_string_value(json_object_get(json_object_get(root, "model"), "type"));
+    return type && strcmp(type, "Unigram") == 0 && marks->n_before == 0;
+}
+
 static enum ica_status read_padding(struct tokenizer *tokenizer,
                                     const struct ica_json_document *reader, const json_t *root,
                                     const struct ica_text_tower *tower)
@@ -262,9 +270,10 @@ static enum ica_status read_padding(struct tokenizer *tokenizer,
     if (node && !json_is_null(node)) {
         status = ica_token_id(reader, json_object_get(node, "pad_id"), "pad_id", &id);
         status = status ? status : check_right(reader, node, "padding");
-    } else if (!ica_added_tokens_id(added, "<pad>", &id) &&
-               !ica_added_tokens_id(added, "[PAD]", &id) && marks->n_after > 0) {
-        id = marks->after[marks->n_after - 1];
+    } else {
+        bool is_named = !is_siglip(root, marks) && (ica_added_tokens_id(added, "<pad>", &id) ||
+                                                    ica_added_tokens_id(added, "[PAD]", &id));
+        id = !is_named && marks->n_after > 0 ? marks->after[marks->n_after - 1] : id;
     }
     tokenizer->base.padding_id = tower->is_padded_with_0 ? 0 : id;
     return status;

@@ -14,6 +14,8 @@
 #include "domain/stages.h"
 #include "domain/vectors/unit_length.h"
 
+#define ENCODING_VERSION "2" /* raise it when the same model gives a text another vector */
+
 #define MAX_PROMPTED (sizeof ICA_DEFAULT_PROMPT + ICA_MAX_PHRASE_BYTES)
 
 /* The vectors of one model. */
@@ -66,6 +68,7 @@ static void make_key(const struct ica_phrases *phrases, const struct ica_model *
     ica_sha256_add(&hash, ICA_DEFAULT_PROMPT, sizeof ICA_DEFAULT_PROMPT);
     const bool rules[] = {model->text.is_lower_case, model->text.is_padded_with_0};
     ica_sha256_add(&hash, rules, sizeof rules);
+    ica_sha256_add(&hash, ENCODING_VERSION, sizeof ENCODING_VERSION);
     for (size_t i = 0; i < phrases->n; i++) {
         ica_sha256_add(&hash, phrases->texts[i], strlen(phrases->texts[i]) + 1);
     }
