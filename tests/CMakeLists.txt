@@ -55,6 +55,10 @@ ica_tests(contract ica_application ica_support_sandbox ${ICA_ADAPTERS})
 ica_tests(cli ica_cli)
 ica_tests(capi image_cluster_ai)
 
+# The program has no command that prints a text's embedding.
+add_executable(embed_texts tools/embed_texts.c)
+target_link_libraries(embed_texts PRIVATE ica_options ica_test_support ica_application ${ICA_ADAPTERS})
+
 # A captioner as it is published, but very small and with made-up weights.
 set(ICA_TEST_FLORENCE ${CMAKE_CURRENT_BINARY_DIR}/florence)
 set(florence_tool ${PROJECT_SOURCE_DIR}/tools/make_tiny_florence.py)

@@ -288,7 +288,7 @@ class ModelsTest(unittest.TestCase):
 
     def test_a_newcomers_two_commands(self):
         name = "siglip-base-patch16-224-int8"
-        self.assertRegex(self.good(), r"searches by words +siglip-base-patch16-224 ")
+        self.assertRegex(self.good(), r"text search +siglip-base-patch16-224 ")
         self.play_hub(name, TINY / "siglip-tiny" / "model.onnx", TINY / "siglip-tiny" / "text.onnx",
                       TOKENIZERS / "siglip.json", input_size=48, dimension=16)
         pulled = self.models("pull", name)

@@ -62,6 +62,10 @@ def siglip():
     shapes = ({"logit_scale": (1,), "logit_bias": (1,)} | below("text_model.", text)
               | below("vision_model.", siglip_vision()))
     tokenizer = json.loads((TOKENIZERS / "siglip.json").read_text(encoding="utf-8"))
+    # As the published file: nothing about padding, and a <pad> that the model was not trained with.
+    tokenizer["padding"] = None
+    tokenizer["model"]["vocab"][0][0] = "<pad>"
+    tokenizer["added_tokens"].insert(0, {**tokenizer["added_tokens"][0], "id": 0, "content": "<pad>"})
     return "F32", shapes, {"config.json": config, "preprocessor_config.json": STRETCH,
                            "tokenizer.json": tokenizer}
 

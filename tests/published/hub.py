@@ -8,17 +8,29 @@ import pathlib
 import shutil
 import subprocess
 import unittest
+import urllib.request
 
 import server as support
 
 FOLDER = pathlib.Path(os.environ["ICA_TEST_MODELS"])
 STORE = FOLDER / "store"
-UNREACHABLE = "Offline? Put these files"  # what `models pull` advises when the network fails
+CATALOGUE = pathlib.Path(__file__).resolve().parents[2] / "models"
+HUB = "https://huggingface.co"
 
 
 def models(*arguments):
     return subprocess.run([support.PROGRAM, "models", *arguments, "--quiet", "--models-dir", STORE],
                           capture_output=True, text=True, check=False)
+
+
+def skip_without_hub(name):
+    """Asks the hub itself, so that a broken `models pull` cannot pass for a missing network."""
+    files = json.loads((CATALOGUE / f"{name}.json").read_text())["files"]
+    url = max(files, key=lambda file: file["size"])["url"].replace(HUB, os.environ.get("HF_ENDPOINT", HUB))
+    try:
+        urllib.request.urlopen(urllib.request.Request(url, headers={"Range": "bytes=0-7"}), timeout=60).close()
+    except OSError as error:
+        raise unittest.SkipTest(f"the model hub cannot be reached: {error}") from error
 
 
 def keep_downloads_only(folder):
@@ -41,8 +53,8 @@ def pull(name):
     if not folder.exists() or models("verify", name).returncode != 0:
         shutil.rmtree(folder, ignore_errors=True)
         done = models("pull", name)
-        if UNREACHABLE in done.stderr:
-            raise unittest.SkipTest(f"the model hub cannot be reached: {done.stderr.splitlines()[-1]}")
+        if done.returncode != 0:
+            skip_without_hub(name)
         assert done.returncode == 0, done.stderr
     stamp.write_text(build)
     return STORE

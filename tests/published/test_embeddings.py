@@ -1,0 +1,73 @@
+# SPDX-License-Identifier: Apache-2.0
+"""SigLIP and DINOv2 with their published weights, against transformers."""
+import json
+import pathlib
+import statistics
+import subprocess
+import tempfile
+import unittest
+
+import hub
+import parity
+import server as support
+
+SIGLIP = "siglip-base-patch16-224"
+
+
+def run(*arguments):
+    done = subprocess.run([support.PROGRAM, *arguments], capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stderr
+    return done.stdout
+
+
+def clusters(store, model, *flags):
+    result = run("cluster", support.SAMPLES, "--models-dir", store, "--model", model, "--format", "json", *flags)
+    return json.loads(result)["clusters"]
+
+
+def names(cluster):
+    return sorted(pathlib.Path(image).name for image in cluster["image_ids"])
+
+
+def poc_groups(store, model, *flags):
+    return sorted(map(names, clusters(store, model, "--strategy", "poc", "--describer", "none", *flags)))
+
+
+class Published(unittest.TestCase):
+    def assert_parity(self, model):
+        store, recorded = hub.pull(model), parity.reference(model)
+        self.assertGreater(min(parity.cosines(store, model, "f32", recorded)), 0.9999)
+        self.assertGreater(statistics.mean(parity.cosines(store, model, "int8", recorded)), 0.995)
+
+    def test_siglip(self):
+        self.assert_parity(SIGLIP)
+
+    def test_dinov2_small(self):
+        self.assert_parity("dinov2-vits14")
+
+    def test_dinov2_base(self):
+        self.assert_parity("dinov2-vitb14")
+
+    def test_the_grouping_of_the_proof_of_concept(self):
+        store, recorded = hub.pull("dinov2-vitb14"), parity.reference("dinov2-vitb14")["poc_groups"]
+        exact = ("--precision", "f32", "--pixels", "exact")
+        self.assertEqual(poc_groups(store, "dinov2-vitb14", *exact), recorded["dinov2"])
+        with tempfile.TemporaryDirectory() as own:
+            weights = store / "dinov2-vitb14" / "model.safetensors"
+            run("models", "add", weights, "--preset", "dinov2-poc", "--name", "poc", "--models-dir", own)
+            self.assertEqual(poc_groups(own, "poc", *exact, "--cache-dir", f"{own}/.cache"), recorded["dinov2-poc"])
+
+    def test_siglip_names_and_finds_the_samples(self):
+        store = hub.pull(SIGLIP)
+        described = {names(cluster)[0]: cluster["description"] for cluster in clusters(store, SIGLIP)}
+        self.assertIn("clock", described["clock-1.jpg"])
+        self.assertIn("balloon", described["balloon-1.jpg"])
+        with tempfile.TemporaryDirectory() as folder:
+            found = run("search", "something to drink coffee from", support.SAMPLES, "--models-dir", store,
+                        "--model", SIGLIP, "--index", f"{folder}/index.db", "--limit", "5", "--format", "paths")
+        self.assertEqual(sorted(pathlib.Path(line).name for line in found.splitlines()),
+                         [f"mug-{i}.jpg" for i in range(1, 6)])
+
+
+if __name__ == "__main__":
+    unittest.main()
