@@ -12,6 +12,7 @@
 /* Internal: a describer encodes its phrases. Callers of a run see "describing" with these counts.
  */
 #define ICA_STAGE_PHRASES "phrases" /* done: phrases */
+
 #define ICA_STAGE_CONVERTING "converting" /* of a model's installation; done: bytes of weights */
 
 #endif

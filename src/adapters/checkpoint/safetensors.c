@@ -85,12 +85,12 @@ static enum ica_status read_entry(const json_t *entry, uint64_t data_offset, uin
                              "Tensor \"%.120s\" has an invalid dtype, shape or data_offsets.",
                              weight->name);
     }
-    if (weight->offset + weight->bytes > file_bytes) {
+    uint64_t end = weight->offset + weight->bytes;
+    if (end > file_bytes) {
         return ica_error_set(err, ICA_EMODEL,
                              "The file is truncated: it has %llu bytes, but tensor \"%.120s\" ends "
                              "at byte %llu.",
-                             (unsigned long long)file_bytes, weight->name,
-                             (unsigned long long)(weight->offset + weight->bytes));
+                             (unsigned long long)file_bytes, weight->name, (unsigned long long)end);
     }
     return ICA_OK;
 }

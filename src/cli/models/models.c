@@ -19,7 +19,7 @@ static const struct {
     [LIST] = {"list", "", 0, 0, false},
     [SHOW] = {"show", " NAME", 1, 1, false},
     [ADD] = {"add", " FILE.onnx|FOLDER", 1, 1, true},
-    [PULL] = {"pull", " NAME", 1, 1, true},
+    [PULL] = {"pull", " NAME|OWNER/NAME", 1, 1, true},
     [VERIFY] = {"verify", " [NAME]", 0, 1, true},
     [REMOVE] = {"remove", " NAME", 1, 1, false},
     [DEFAULT] = {"default", " [NAME]", 0, 1, false},

@@ -280,6 +280,9 @@ enum ica_status ica_models_pull(struct ica_models_command *command, const char *
     }
     enum ica_status status = ica_models_find(command, name, &pulling.entry, err);
     status = status ? status : pull_entry(command, &pulling, err);
+    if (!status && pulling.entry->package.is_untested && !command->settings->quiet) {
+        tell("\n", "Note: " ICA_UNTESTED_TEXT " of this model. Check its results.");
+    }
     if (status == ICA_EUNAVAILABLE) {
         advise(command, pulling.entry);
     }
