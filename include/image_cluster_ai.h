@@ -53,7 +53,7 @@ struct icai_engine;
 
 int icai_engine_open(struct icai_engine **out, const char *const options[], struct icai_error *err);
 
-/* After its runs. Accepts NULL. */
+/* After its runs, and after the last icai_result_write of their results. Accepts NULL. */
 void icai_engine_close(struct icai_engine *engine);
 
 enum icai_purpose {

@@ -85,7 +85,7 @@ class Engine:
         result = ctypes.c_void_p()
         with self._run(images, _Purpose.CLUSTER_AND_SHOW if shows else _Purpose.CLUSTER, progress, options) as (watching, run):
             watching.call("icai_run_cluster", run, ctypes.byref(result))
-        return Result(result)
+        return Result(result, self)
 
 
 @functools.cache

@@ -39,8 +39,9 @@ class Result:
     """Groups of images or vectors. `labels`, `probabilities` and `outlier_scores` have a number for each of `images`, in
     the order in which they were given; a label is an index into `groups`, and -1 means none."""
 
-    def __init__(self, result: ctypes.c_void_p) -> None:
-        """Takes what the library has made."""
+    def __init__(self, result: ctypes.c_void_p, engine: object = None) -> None:
+        """Takes what the library has made. It points into `engine`, which is kept alive."""
+        self._engine = engine
         self._result = result
         weakref.finalize(self, native.library.icai_result_close, result)
         size = native.library.icai_result_size(result)

@@ -79,6 +79,10 @@ class Images(unittest.TestCase):
         self.assertIn("&lt;script&gt;&quot;0&quot;.jpg", wall)
         self.assertNotIn("<script", wall)
 
+    def test_a_result_outlives_its_engine(self):
+        expected = ica.cluster(SAMPLES[:2]).document["images"]
+        self.assertEqual(ica.Engine().cluster(SAMPLES[:2]).document["images"], expected)
+
     def test_a_forked_process_works(self):
         ica.embed(SAMPLES[0])
         child = os.fork()
