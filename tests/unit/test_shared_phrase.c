@@ -53,6 +53,10 @@ static void test_only_agreed_details_stay(void **state)
         {"bicycles on a road", {"a bicycle parked on a wet road", "a bicycle on a road"}},
         {"bowls of soup", {"a bowl of soup", "a bowl of soup, which is hot", "a bowl"}},
         {"swimming pools", {"a large swimming pool", "a swimming pool", "a pool"}},
+        {"ice cream cones",
+         {"an ice cream cone held in a hand", "an ice cream cone held by a boy"}},
+        {"temples", {"a large, ancient temple", "a vast, ruined temple made of stone"}},
+        {"cheese", {"a piece of cheese", "pieces of cheese"}},
         {"mushrooms", {"a mushroom with its cap", "a mushroom with its cap"}},
         {"flowers", {"a flower with tiny flowers", "a flower in the foreground"}},
     };
@@ -66,6 +70,10 @@ static void test_people(void **state)
         {"people running", {"a person running on a field.", "a woman jumping", "a man running."}},
         {"people on the beach",
          {"a woman and a child on the beach", "people on a hill", "a beach"}},
+        {"men holding a camera",
+         {"a man holding a camera and taking a photo",
+          "a man holding a camera and taking a picture"}},
+        {"people", {"a man and a woman", "a man and a woman", "a person"}},
         {"children", {"a boy on a log", "a girl in a field", "a child"}},
         {"women", {"a woman walking down a street", "a woman dancing down a street"}},
     };

@@ -57,12 +57,23 @@ static bool is_verb(const struct parser *parser, size_t i)
     return ica_word_is_participle(word_at(parser, i), word_at(parser, i + 1));
 }
 
+/* "and" in "a black and white cat", the comma in "a vast, open field". */
+static bool joins_adjectives(const struct parser *parser, size_t start, size_t i)
+{
+    bool follows_adjective = is(parser, i - 1, ICA_WORDS_APPEARANCE);
+    if (strcmp(word_at(parser, i), ",") != 0) {
+        return follows_adjective && is(parser, i + 1, ICA_WORDS_APPEARANCE);
+    }
+    bool follows_first = i == start + 1 && start > 0 && is(parser, start - 1, ICA_WORDS_ARTICLE);
+    return (follows_adjective || follows_first) && i + 1 < parser->n &&
+           !is(parser, i + 1, ICA_WORDS_DETERMINER) && !is(parser, i + 1, ICA_WORDS_PREPOSITION);
+}
+
 /* Whether word `i` continues the noun phrase that begins at `start`. */
 static bool continues_noun(const struct parser *parser, size_t start, size_t i)
 {
-    bool follows_adjective = i > start && is(parser, i - 1, ICA_WORDS_APPEARANCE);
-    if (is(parser, i, ICA_WORDS_PREPOSITION)) { /* "black and white", "large, round" */
-        return follows_adjective && is(parser, i + 1, ICA_WORDS_APPEARANCE);
+    if (is(parser, i, ICA_WORDS_PREPOSITION)) {
+        return i > start && joins_adjectives(parser, start, i);
     }
     if (i >= parser->n || is(parser, i, ICA_WORDS_DETERMINER)) {
         return false;

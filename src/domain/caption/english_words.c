@@ -18,14 +18,15 @@ static const char *const lists[] = {
         "underneath up with without",
     [ICA_WORDS_PLACE] = "at in inside near on under",
     [ICA_WORDS_CLAUSE] =
-        "are as but called has have is it likely named possibly shows specifically "
-        "that they titled was were where which while who",
-    [ICA_WORDS_POSTURE] = "displaying facing featuring growing hanging laid laying leaning looking "
-                          "lying made posing resting showing shown sitting standing taken",
-    [ICA_WORDS_QUANTITY] = "array assortment bunch close-up closeup cluster collection couple "
-                           "depiction display flock group herd image kind lot number pair photo "
-                           "photograph picture pile representation row selection set shot stack "
-                           "type variety view",
+        "are as but called has have is it likely made named possibly shows specifically that they "
+        "titled was were where which while who",
+    [ICA_WORDS_POSTURE] =
+        "built displaying drawn facing featuring growing hanging held hung laid laying leaning "
+        "looking lying posing resting seen showing shown sitting standing taken worn",
+    [ICA_WORDS_QUANTITY] =
+        "array assortment bunch bunches close-up closeup cluster collection couple depiction "
+        "display flock group herd image kind lot number pair photo photograph picture piece "
+        "pieces pile piles representation row rows selection set shot stack type variety view",
     [ICA_WORDS_VAGUE] =
         "area background center centre display distance foreground front image item "
         "items middle object objects photo picture scene setting side surface top view",

@@ -14,7 +14,7 @@ enum ica_word_list {
     ICA_WORDS_PREPOSITION, /* and conjunctions */
     ICA_WORDS_PLACE,       /* prepositions that need no verb */
     ICA_WORDS_CLAUSE,      /* that, is: the noun phrase ends here */
-    ICA_WORDS_POSTURE,     /* standing, lying: verbs that add nothing */
+    ICA_WORDS_POSTURE,     /* standing, held: verbs that add nothing */
     ICA_WORDS_QUANTITY,    /* a "group" of, a "photo" of: the subject follows */
     ICA_WORDS_VAGUE,       /* scene, background: no subject on their own */
     ICA_WORDS_SCENE,       /* in "desert scene" the first word is the subject */

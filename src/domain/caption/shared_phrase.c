@@ -103,11 +103,15 @@ static size_t first_shared(const struct vote *vote, const struct ica_caption_chu
     return first;
 }
 
+/* Whether the chunk names nothing: its head is vague and unqualified, or is not a noun. */
 static bool is_vague(const struct vote *vote, const struct ica_caption_chunks *caption,
                      const struct ica_chunk *chunk)
 {
-    return ica_word_is(head_of(caption, chunk), ICA_WORDS_VAGUE) &&
-           first_shared(vote, caption, chunk) == chunk->end - 1;
+    const char *head = head_of(caption, chunk);
+    bool is_adjective = ica_word_is(head, ICA_WORDS_APPEARANCE) && strcmp(head, "orange") != 0;
+    return is_adjective || ica_word_is_participle(head, "") ||
+           (ica_word_is(head, ICA_WORDS_VAGUE) &&
+            first_shared(vote, caption, chunk) == chunk->end - 1);
 }
 
 static bool has_determiner(const struct ica_caption_chunks *caption, const struct ica_chunk *chunk,
@@ -138,9 +142,16 @@ static void append_noun(struct phrase *phrase, const struct vote *vote,
     append(phrase, is_singular && is_plural ? plural : head_of(caption, chunk));
 }
 
-/* "a flower with flowers" */
-static bool repeats_head(const struct ica_caption_chunks *caption, const struct ica_chunk *chunk)
+/* "flowers with flowers", "people and women" */
+static bool repeats_head(const struct vote *vote, const struct ica_caption_chunks *caption,
+                         const struct ica_chunk *chunk)
 {
+    const char *subject = subject_of(caption);
+    if (ica_word_is(subject, ICA_WORDS_PERSON) &&
+        ica_word_is(head_of(caption, chunk), ICA_WORDS_PERSON) &&
+        (count_subjects(vote, subject) < vote->n || ica_words_match(subject, "people"))) {
+        return true;
+    }
     const struct ica_chunk *earlier = caption->chunks;
     while (!ica_words_match(head_of(caption, earlier), head_of(caption, chunk))) {
         earlier++;
@@ -162,7 +173,8 @@ static bool is_agreed(const struct vote *vote, const struct ica_caption_chunks *
         return chunk->is_verb && chunk->end == chunk->determiner;
     }
     return count_mentions(vote, head) >= needed && !is_vague(vote, caption, chunk) &&
-           !repeats_head(caption, chunk) && !has_determiner(caption, chunk, ICA_WORDS_POSSESSIVE);
+           !repeats_head(vote, caption, chunk) &&
+           !has_determiner(caption, chunk, ICA_WORDS_POSSESSIVE);
 }
 
 static void append_chunk(struct phrase *phrase, const struct vote *vote,
