@@ -229,6 +229,21 @@ static enum ica_status deny(struct ica_describer *self, const struct ica_describ
     return ICA_OK;
 }
 
+static void test_progress_with_pictures_is_of_the_chosen_level(void **state)
+{
+    (void)state;
+    struct ica_result result;
+    struct scribe onlooker = {.base = {.ops = &onlooker_ops}};
+    struct scribe scribe = {.base = {.ops = &ops}};
+    const struct ica_describe_means means = {.describer = &onlooker.base, .fallback = &scribe.base};
+    struct watch watch = {.monitor = {.step = step, .context = &watch}};
+    fill(&result);
+    assert_int_equal(ica_describe_result(&means, &no_features, &watch.monitor, &result, NULL),
+                     ICA_OK);
+    assert_int_equal(watch.total, result.clustering.n_clusters);
+    release(&result);
+}
+
 static void test_captions_are_checked(void **state)
 {
     (void)state;
@@ -284,6 +299,7 @@ int main(void)
         cmocka_unit_test(test_others_describe_all_when_an_onlooker_fails),
         cmocka_unit_test(test_each_node_has_the_text_of_the_nearest_level),
         cmocka_unit_test(test_progress_is_of_all_levels),
+        cmocka_unit_test(test_progress_with_pictures_is_of_the_chosen_level),
         cmocka_unit_test(test_failures_and_no_describer),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

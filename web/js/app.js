@@ -264,7 +264,7 @@ async function work() {
   const { signal } = abort;
   show("working");
   scrollTo(0, 0);
-  progress.start(images, originals ? 0 : images.unprepared.length);
+  progress.start(images, originals ? 0 : images.unprepared.length, options.describer);
   try {
     const modules = loadResults();
     modules.catch(() => {}); // heard of below

@@ -36,7 +36,8 @@ static bool step(void *context, const char *stage, size_t done, size_t total)
     if (strcmp(stage, ICA_STAGE_PHRASES) == 0) {
         return ica_monitor_step(share->whole, ICA_STAGE_DESCRIBING, done, total);
     }
-    return ica_monitor_step(share->whole, stage, share->done + done, share->total);
+    size_t n_done = ica_size_min(share->done + done, share->total);
+    return ica_monitor_step(share->whole, stage, n_done, share->total);
 }
 
 /* Whether a describer does without classes; what it cannot describe others do. */
@@ -339,7 +340,10 @@ enum ica_status ica_describe_result(const struct ica_describe_means *means,
     (void)snprintf(result->describer, sizeof result->describer, "%s",
                    means->describer ? means->describer->ops->name : ICA_NO_DESCRIBER);
     result->language = means->language;
-    struct share share = {.whole = monitor, .total = count_clusters(clustering)};
+    /* Beside looking at pictures, the other levels take no time worth counting. */
+    bool is_slow = means->describer && means->describer->ops->looks_at_pictures;
+    struct share share = {.whole = monitor,
+                          .total = is_slow ? clustering->n_clusters : count_clusters(clustering)};
     if (!ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, 0, share.total)) {
         return ica_error_set(err, ICA_ECANCELLED, "The description was cancelled.");
     }
