@@ -33,7 +33,7 @@ struct ica_captioner_config {
     bool is_detailed; /* all that is seen instead of the most striking, if the model can */
 };
 
-/* The int8 version of the package's `graph`; NULL if there is none or the precision excludes it. */
+/* The int8 version of the package's `graph`; NULL if there is none or it is not to be used. */
 static inline const char *ica_captioner_int8_graph(const struct ica_captioner_config *config,
                                                    const char *graph)
 {
@@ -41,9 +41,7 @@ static inline const char *ica_captioner_int8_graph(const struct ica_captioner_co
     const char *name = strcmp(graph, package->graph) == 0        ? package->int8_graph
                        : strcmp(graph, package->text_graph) == 0 ? package->int8_text_graph
                                                                  : "";
-    bool is_allowed =
-        config->precision == ICA_PRECISION_AUTO || config->precision == ICA_PRECISION_INT8;
-    return *name && is_allowed ? name : NULL;
+    return *name && ica_precision_prefers_int8(config->precision, config->device) ? name : NULL;
 }
 
 struct ica_captioner;
