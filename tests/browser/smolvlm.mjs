@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+// Descriptions by the published SmolVLM on the page. tests/published/test_smolvlm.py runs this, with
+// the model in ICA_MODELS_DIR.
+
+import assert from "node:assert/strict";
+import { after, before } from "node:test";
+
+import { pageTest } from "./support/browser.mjs";
+import { Client, t } from "./support/client.mjs";
+import { samples } from "./support/images.mjs";
+import { Server } from "./support/server.mjs";
+
+let server;
+
+before(async () => {
+  server = await Server.start();
+});
+after(async () => {
+  assert.equal(await server?.stop(), 0);
+});
+
+pageTest("SmolVLM can be cancelled, and then describes the groups", () => server.url, { widths: [1440] },
+  async (page) => {
+    const client = new Client(page);
+    page.setDefaultTimeout(600_000);
+    await client.choose(samples().filter((path) => /(balloon|mushroom)-\d\.jpg$/.test(path)));
+    await client.openOptions();
+    await page.getByLabel(t("choose.option.describer.label"))
+      .selectOption({ label: t("choose.option.describer.smolvlm") });
+    await client.start();
+    await client.waitForStage("describing");
+    await client.button("work.cancel").click();
+    await client.startButton.waitFor();
+
+    const seen = await client.watchProgress();
+    await client.startAndWait();
+    assert.equal(client.answer.describer, "smolvlm");
+    const progress = (await seen()).join();
+    assert.ok([0, 1, 2].some((done) => progress.includes(t("work.countOf", { done, total: 2 }))), progress);
+    assert.deepEqual(client.answer.clusters.map((group) => group.description_note), [null, null]);
+    const titles = (await client.groups()).map(({ title }) => title).join();
+    assert.match(titles, /balloons/i);
+    assert.match(titles, /mushrooms/i);
+  });
