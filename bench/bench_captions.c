@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Captions of photos, as the describers `florence` and `blip` make them.
+/* Captions of photos, as the describers `smolvlm`, `florence` and `blip` make them.
  *
  *     bench_captions MODEL_DIR THREADS BEAMS FILE...
  *
@@ -7,7 +7,7 @@
  * for reading the model, the seconds for the captions, decoding of the files included, and the
  * seconds that all threads together worked on these, and the peak of memory in MB; then for each
  * file the tokens of its caption. bench_captions.py compares them. ICA_CACHE_DIR names a folder for
- * compiled graphs. */
+ * compiled graphs. With ICA_EXACT set, it works as --precision f32 --pixels exact. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -82,8 +82,10 @@ static void decode(struct ica_decoder *decoder, const char *path, struct ica_cro
         check(ica_buffer_append(&content, block, n, &err), &err);
     }
     (void)fclose(file);
-    const struct ica_decode_request request = {
-        .bytes = content.data, .size_bytes = content.size, .crop = crop};
+    const struct ica_decode_request request = {.bytes = content.data,
+                                               .size_bytes = content.size,
+                                               .crop = crop,
+                                               .exact = getenv("ICA_EXACT") != NULL};
     check(ica_decoder_decode(decoder, &request, &decoded, &err), &err);
     *out = decoded.model;
     decoded.model = (struct ica_pixels){0};
@@ -156,6 +158,7 @@ int main(int argc, char *argv[])
         .open_tokenizer = ica_tokenizer_json_open,
         .cache_dir = getenv("ICA_CACHE_DIR"),
         .device = "cpu",
+        .precision = getenv("ICA_EXACT") ? ICA_PRECISION_F32 : ICA_PRECISION_AUTO,
         .n_threads = number(argv[2], 1024),
         .max_pictures = ICA_DEFAULT_CAPTIONER_PICTURES,
     };

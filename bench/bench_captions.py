@@ -12,6 +12,9 @@ before the longest length of 20 tokens.
 With --florence, DIR is the installed folder of `tools/export_florence.py --random base --int8`, and the
 captions have 32 tokens. PyTorch computes in float32, so the tokens may differ.
 
+With --smolvlm CHECKPOINT, DIR is the installed folder of smolvlm-256m and CHECKPOINT a folder with its
+published files. The program uses its int8 graphs and PyTorch float32, so the tokens may differ.
+
 The proof of concept's way: one photo after another through transformers' generate(), with its
 defaults but for that length. Both are given the files; both decode and resize within the time that is
 measured. They take turns, some photos each, so that whatever else the machine does meets both.
@@ -42,6 +45,7 @@ def parse_arguments():
     parser.add_argument("folder")
     parser.add_argument("--model", metavar="DIR", default="/tmp/blip-random-base")
     parser.add_argument("--florence", action="store_true")
+    parser.add_argument("--smolvlm", metavar="CHECKPOINT")
     parser.add_argument("--photos", type=int, default=24)
     parser.add_argument("--runs", type=int, default=3)
     parser.add_argument("--beams", type=int, default=1)
@@ -109,6 +113,16 @@ class Florence(ProofOfConcept):
                 no_repeat_ngram_size=self.tool.NO_REPEAT)[0].tolist()
 
 
+class SmolVLM(ProofOfConcept):
+    def __init__(self, arguments: argparse.Namespace) -> None:
+        import torch
+        from make_smolvlm_reference import Captioner
+        if arguments.beams != 1:
+            sys.exit("--smolvlm compares greedy captions only")
+        torch.set_num_threads(arguments.threads)
+        self.caption = Captioner(arguments.smolvlm).caption
+
+
 def one_run(arguments, files, theirs):
     """Sums over all photos: {"read", "ours", "ours worked", "theirs", "theirs worked"}, and the tokens."""
     sums, rows = dict.fromkeys(("ours", "ours worked", "theirs", "theirs worked"), 0.0), []
@@ -134,7 +148,7 @@ def main():
     print("photos   %d, %.1f MB; %d threads, %d beams" % (
         len(files), warm_files(files) / (1 << 20), arguments.threads, arguments.beams), flush=True)
     start = time.monotonic()
-    theirs = (Florence if arguments.florence else ProofOfConcept)(arguments)
+    theirs = (SmolVLM if arguments.smolvlm else Florence if arguments.florence else ProofOfConcept)(arguments)
     theirs.caption(files[0])
     print("PyTorch ready after %.1f s" % (time.monotonic() - start), flush=True)
     runs = []
