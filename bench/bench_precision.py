@@ -58,7 +58,9 @@ class Trial:
         self.kinds = sorted(self.photos.iterdir())
 
     def call(self, *command: Any) -> str:
-        return str(run([self.program, *command, *self.flags], env=clean_environment()).stdout)
+        environment = clean_environment()
+        del environment["ICA_NO_CACHE"]  # each photo is embedded once
+        return str(run([self.program, *command, *self.flags], env=environment).stdout)
 
     def embeddings(self) -> list[list[float]]:
         return [json.loads(line)["embedding"] for line in self.call("embed", "-r", self.photos).splitlines()]
