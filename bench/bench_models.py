@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Speed and memory of each model of a store through the command line.
 
-    bench_models.py PROGRAM STORE PHOTOS... [--photos 48] [--runs 3]
+    bench_models.py PROGRAM STORE PHOTOS... [--photos 48] [--runs 3] [--precision auto]
 
 STORE is a folder of models (--models-dir), such as tools/export_models.py KIND STORE/NAME --random
 fills. Each model embeds and groups the same photos, without descriptions. Told of each: images per
@@ -28,6 +28,7 @@ def parse_arguments():
     parser.add_argument("photos", nargs="+")
     parser.add_argument("--photos", dest="n_photos", type=int, default=48, metavar="N")
     parser.add_argument("--runs", type=int, default=3)
+    parser.add_argument("--precision", default="auto")
     return parser.parse_args()
 
 
@@ -36,13 +37,13 @@ def installed(arguments):
     listed = run([arguments.program, "models", "list", "--format", "json", "--models-dir",
                   arguments.store], env=clean_environment())
     return [model for model in json.loads(listed.stdout)["models"]
-            if model["state"]["installed"] == "yes"]
+            if model["state"]["installed"] == "yes" and model["dimension"]]
 
 
 def embed(arguments, name, cache, files):
     outside = run([arguments.program, "cluster", *files, "--model", name, "--models-dir",
                    arguments.store, "--cache-dir", cache, "--describer", "none", "--quiet",
-                   "--format", "json"], env=clean_environment())
+                   "--precision", arguments.precision, "--format", "json"], env=clean_environment())
     return outside, json.loads(outside.stdout)
 
 
