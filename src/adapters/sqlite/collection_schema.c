@@ -158,7 +158,29 @@ static const char *const upgrades[] = {
 
     /* Decisions of the kinds keep, label and fits, which older programs would take for damage. */
     "",
+
+    /* What shows that a file was replaced or that its sidecars changed, and the keys that a
+     * collection is shared with. */
+    "ALTER TABLE images ADD COLUMN ctime_ns INTEGER NOT NULL DEFAULT 0;"
+    "ALTER TABLE images ADD COLUMN facts_stamp INTEGER NOT NULL DEFAULT 0;"
+    "CREATE TABLE grants ("
+    "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"
+    "  key TEXT NOT NULL,"
+    "  can_write INTEGER NOT NULL,"
+    "  PRIMARY KEY (collection, key));",
 };
+
+/* Formats 5 and 6 have the same tables; views add what format 7 has. */
+static enum ica_status adapt(const struct ica_database *database, struct ica_error *err)
+{
+    static const char format_5[] = "SELECT sidecar_naming FROM main.images LIMIT 0";
+    static const char views[] =
+        "CREATE TEMP VIEW images AS SELECT *, 0 AS ctime_ns, 0 AS facts_stamp FROM main.images;"
+        "CREATE TEMP VIEW grants (collection, key, can_write) AS SELECT '', '', 0 WHERE 0;";
+    return sqlite3_exec(database->handle, format_5, NULL, NULL, NULL) == SQLITE_OK
+               ? ica_database_run(database, views, err)
+               : ica_database_refuse_write(database, err);
+}
 
 const struct ica_schema ica_collection_schema = {
     .what = "store of collections",
@@ -167,4 +189,5 @@ const struct ica_schema ica_collection_schema = {
     .settings = settings,
     .upgrades = upgrades,
     .version = sizeof upgrades / sizeof *upgrades,
+    .adapt = adapt,
 };
