@@ -31,6 +31,7 @@ static void close_program(struct ica_program *self)
     ica_job_store_destroy(program->job_store);
     ica_blob_store_destroy(program->blobs);
     ica_collection_store_destroy(program->collection_store);
+    ica_store_folder_close(&program->store_folder);
     ica_api_client_close(program->remote);
     ica_library_close(program->library);
     ica_image_folder_destroy(program->library_folder);
@@ -56,6 +57,7 @@ int main(int argc, char *argv[])
                 .open_index = ica_program_open_index,
                 .open_folder = ica_program_open_folder,
                 .open_collections = ica_program_open_collections,
+                .copy_collections = ica_program_copy_collections,
                 .open_models = ica_program_open_models,
                 .open_concepts = ica_program_open_concepts,
                 .open_keys = ica_program_open_keys,

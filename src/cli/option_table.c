@@ -315,6 +315,10 @@ const struct ica_option ica_options[] = {
     {.name = "force", .type = ICA_OPTION_FLAG, INTO(force),
      .commands = MODELS, .group = "Pulling and removing a model",
      .help = "remove a model even if it is the default"},
+    {.name = "force", .type = ICA_OPTION_FLAG, INTO(force),
+     .commands = COLLECTIONS, .group = "Backups",
+     .help = "backup: replace the earlier backup in DIR; restore: accept one that lacks files or "
+             "fails its checksum"},
 
     {.name = "library", .type = ICA_OPTION_TEXT, INTO(library),
      .commands = SERVE, .group = "Server", .argument = "DIR",

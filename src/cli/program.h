@@ -9,6 +9,7 @@
 #include "base/error.h"
 #include "cli/checkup.h"
 #include "cli/settings.h"
+#include "ports/backup.h"
 #include "ports/clock.h"
 #include "ports/group_list.h"
 #include "ports/image_folder.h"
@@ -40,11 +41,6 @@ struct ica_collection_tools {
     struct ica_collections *collections;
     struct ica_jobs_config jobs;
     struct ica_clock *clock;
-    /* Copy all that is kept to a folder, from which it can be used. ICA_EINVALID (there is a copy),
-     * ICA_EIO, ICA_ECORRUPT (what is whole was copied). */
-    enum ica_status (*back_up)(struct ica_program *program, const char *folder,
-                               struct ica_error *err);
-    struct ica_program *program;
 };
 
 /* The functions open what a command needs, and only that; they are called once at most, before
@@ -83,6 +79,11 @@ struct ica_program {
     enum ica_status (*open_collections)(struct ica_program *self,
                                         const struct ica_settings *settings, bool looks,
                                         struct ica_collection_tools *out, struct ica_error *err);
+
+    /* Back up the store of collections, or restore it; it must not be open in this process. */
+    enum ica_status (*copy_collections)(const struct ica_settings *settings, bool is_restore,
+                                        const struct ica_backup_request *request,
+                                        struct ica_backup_summary *summary, struct ica_error *err);
 
     enum ica_status (*open_concepts)(struct ica_program *self, const struct ica_settings *settings,
                                      struct ica_concept_store **out, struct ica_error *err);

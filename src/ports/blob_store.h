@@ -42,6 +42,9 @@ struct ica_blob_store_ops {
     enum ica_status (*remove)(struct ica_blob_store *self, const char *sha256, int64_t until_s,
                               struct ica_error *err);
 
+    /* The room that is left for more files; UINT64_MAX if it is not known. */
+    uint64_t (*free_bytes)(struct ica_blob_store *self);
+
     /* Releases everything, `self` included. */
     void (*destroy)(struct ica_blob_store *self);
 };

@@ -2,18 +2,15 @@
 /* Collections, where they are kept, and what works on them. */
 #include "adapters/blob_folder/blob_folder.h"
 #include "adapters/remote_collections/remote_collections.h"
+#include "adapters/sqlite/backup.h"
 #include "adapters/sqlite/collection_store.h"
 #include "adapters/sqlite/job_store.h"
 #include "adapters/system_clock/system_clock.h"
 #include "adapters/xmp/xmp_sidecar.h"
-#include "application/collections/upkeep.h"
-#include "base/file_io.h"
 #include "base/log.h"
 #include "base/loopback.h"
 #include "cli/secret.h"
 #include "program/program.h"
-
-#define FILE_FOLDER "files"
 
 /* The folder of a collection is read with all that is below it. */
 static enum ica_status open_folder(void *context, const char *path, struct ica_image_folder **out,
@@ -26,24 +23,24 @@ static enum ica_status open_folder(void *context, const char *path, struct ica_i
 static enum ica_status open_store(struct program *program, const struct ica_settings *settings,
                                   const struct ica_engine *engine, struct ica_error *err)
 {
-    char folder[ICA_MAX_PATH];
-    char store[ICA_MAX_PATH];
-    char blobs[ICA_MAX_PATH];
-    enum ica_status status = ica_path_collections(folder, settings->collections, err);
+    char path[ICA_MAX_PATH];
+    struct ica_store_folder *folder = &program->store_folder;
+    enum ica_status status = ica_path_collections(path, settings->collections, err);
     if (!status) {
-        status = ica_path_join(store, folder, ICA_COLLECTIONS_FILE, err);
+        status = ica_store_folder_open(folder, path, ICA_STORE_USE, err);
+    }
+    if (!status && ica_store_folder_is_remote(folder)) {
+        ica_log(ICA_LOG_WARNING, "collections",
+                "%s is on a network file system: using it from two machines can corrupt it", path);
     }
     if (!status) {
-        status = ica_path_join(blobs, folder, FILE_FOLDER, err);
+        status = ica_sqlite_collection_store_open(&program->collection_store, folder->database, err);
     }
     if (!status) {
-        status = ica_sqlite_collection_store_open(&program->collection_store, store, err);
+        status = ica_sqlite_job_store_open(&program->job_store, folder->database, err);
     }
     if (!status) {
-        status = ica_sqlite_job_store_open(&program->job_store, store, err);
-    }
-    if (!status) {
-        status = ica_blob_folder_open(&program->blobs, blobs, err);
+        status = ica_blob_folder_open(&program->blobs, folder->files, err);
     }
     const struct ica_collections_config config = {
         .store = program->collection_store,
@@ -105,32 +102,16 @@ static enum ica_status open_remote(struct program *program, const struct ica_set
     return status ? status : ica_collections_open(&program->collections, &config, err);
 }
 
-/* The data first: the files that they name are there then, and stay for a day. */
-static enum ica_status back_up(struct ica_program *self, const char *folder, struct ica_error *err)
+enum ica_status ica_program_copy_collections(const struct ica_settings *settings, bool is_restore,
+                                             const struct ica_backup_request *request,
+                                             struct ica_backup_summary *summary,
+                                             struct ica_error *err)
 {
-    struct program *program = (struct program *)self;
-    struct ica_blob_store *copies = NULL;
-    char data[ICA_MAX_PATH];
-    char files[ICA_MAX_PATH];
-    size_t n_damaged = 0;
-    enum ica_status status = ica_path_join(data, folder, ICA_COLLECTIONS_FILE, err);
-    if (!status) {
-        status = ica_path_join(files, folder, FILE_FOLDER, err);
-    }
-    if (!status) {
-        ica_file_make_folders(data);
-        status = ica_sqlite_collection_store_copy(program->collection_store, data, err);
-    }
-    if (!status) {
-        status = ica_blob_folder_open(&copies, files, err);
-    }
-    if (!status) {
-        status = ica_upkeep_copy_files(program->blobs, copies, &n_damaged, err);
-    }
-    ica_blob_store_destroy(copies);
-    return !status && n_damaged
-               ? ica_error_prefix(err, ICA_ECORRUPT, "%zu files were not copied: ", n_damaged)
-               : status;
+    char folder[ICA_MAX_PATH];
+    const struct ica_sqlite_store store = {folder, ica_blob_folder_open};
+    enum ica_status status = ica_path_collections(folder, settings->collections, err);
+    return status ? status
+                  : (is_restore ? ica_sqlite_restore : ica_sqlite_back_up)(&store, request, summary, err);
 }
 
 enum ica_status ica_program_open_collections(struct ica_program *self,
@@ -151,8 +132,6 @@ enum ica_status ica_program_open_collections(struct ica_program *self,
         .collections = program->collections,
         .jobs = {.collections = program->collections, .store = program->job_store},
         .clock = &ica_system_clock,
-        .back_up = back_up,
-        .program = self,
     };
     return status;
 }

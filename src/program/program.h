@@ -5,6 +5,7 @@
 #define ICA_PROGRAM_PROGRAM_H
 
 #include "adapters/remote_collections/api_client.h"
+#include "adapters/sqlite/store_folder.h"
 #include "application/models/model_change.h"
 #include "application/models/model_set.h"
 #include "application/search/library.h"
@@ -48,6 +49,7 @@ struct program {
     struct ica_image_folder *library_folder;
     struct ica_library *library;   /* NULL: the server keeps none */
     struct ica_api_client *remote; /* a server whose collections are worked on; NULL: those here */
+    struct ica_store_folder store_folder; /* of the collections */
     struct ica_collection_store *collection_store;
     struct ica_blob_store *blobs;
     struct ica_job_store *job_store;
@@ -82,6 +84,10 @@ enum ica_status ica_program_open_models(struct ica_program *self,
 enum ica_status ica_program_open_collections(struct ica_program *self,
                                              const struct ica_settings *settings, bool looks,
                                              struct ica_collection_tools *out,
+                                             struct ica_error *err);
+enum ica_status ica_program_copy_collections(const struct ica_settings *settings, bool is_restore,
+                                             const struct ica_backup_request *request,
+                                             struct ica_backup_summary *summary,
                                              struct ica_error *err);
 enum ica_status ica_program_open_concepts(struct ica_program *self,
                                           const struct ica_settings *settings,

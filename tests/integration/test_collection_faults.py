@@ -48,6 +48,17 @@ class FaultTest(CollectionTest):
         finally:
             database.close()
 
+    def mount(self, size):
+        """A small disk for the store."""
+        disk = self.store.parent / "disk"
+        disk.mkdir()
+        if subprocess.run(["mount", "-t", "tmpfs", "-o", f"size={size}", "tmpfs", disk],
+                          capture_output=True, check=False).returncode:
+            self.skipTest("no disk can be mounted here")
+        self.addCleanup(subprocess.run, ["umount", "--lazy", disk], check=True)
+        self.store = disk / "store"
+        return disk
+
     def count_looks(self):
         """From now on, write down each vector that is kept."""
         self.ask("CREATE TABLE looked (image)")
@@ -147,17 +158,6 @@ class Killed(FaultTest):
 
 
 class Disks(FaultTest):
-    def mount(self, size):
-        """A small disk for the store."""
-        disk = self.store.parent / "disk"
-        disk.mkdir()
-        if subprocess.run(["mount", "-t", "tmpfs", "-o", f"size={size}", "tmpfs", disk],
-                          capture_output=True, check=False).returncode:
-            self.skipTest("no disk can be mounted here")
-        self.addCleanup(subprocess.run, ["umount", "--lazy", disk], check=True)
-        self.store = disk / "store"
-        return disk
-
     def test_full(self):
         disk = self.mount("6m")
         ballast = disk / "ballast"

@@ -11,6 +11,7 @@
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 #include "base/file_io.h"
@@ -194,6 +195,12 @@ static enum ica_status remove_blob(struct ica_blob_store *self, const char *sha2
     return status;
 }
 
+static uint64_t free_bytes(struct ica_blob_store *self)
+{
+    struct statvfs disk;
+    return statvfs(folder_of(self), &disk) ? UINT64_MAX : (uint64_t)disk.f_bavail * disk.f_frsize;
+}
+
 static void destroy(struct ica_blob_store *self)
 {
     free(self);
@@ -204,6 +211,7 @@ static const struct ica_blob_store_ops ops = {.put = put,
                                               .read = read_blob,
                                               .list = list,
                                               .remove = remove_blob,
+.free_bytes = free_bytes,
                                               .destroy = destroy};
 
 enum ica_status ica_blob_folder_open(struct ica_blob_store **out, const char *path,

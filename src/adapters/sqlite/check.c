@@ -49,5 +49,5 @@ enum ica_status ica_sqlite_check_index(const char *path, struct ica_error *err)
 enum ica_status ica_sqlite_check_collections(const char *path, struct ica_error *err)
 {
     return check(&ica_collection_schema, path,
-                 "put a copy in its place that `image-cluster-ai collections backup` made", err);
+                 "`image-cluster-ai collections restore DIR` puts a backup in its place", err);
 }

@@ -7,11 +7,12 @@
 #include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "adapters/sqlite/collection_database.h"
+#include "adapters/sqlite/collection_removal.h"
 #include "adapters/sqlite/collection_schema.h"
 #include "adapters/sqlite/connection.h"
+#include "adapters/sqlite/reserve.h"
 #include "base/file_io.h"
 #include "base/text.h"
 
@@ -150,21 +151,7 @@ static enum ica_status create(struct ica_collection_store *self,
 static enum ica_status remove_collection(struct ica_collection_store *self, const char *id,
                                          struct ica_error *err)
 {
-    const struct ica_database *database = lock(main_of(self));
-    sqlite3_stmt *statement = NULL;
-    enum ica_status status =
-        ica_database_prepare(database, "DELETE FROM collections WHERE id = ?1", &statement, err);
-    if (!status) {
-        (void)sqlite3_bind_text(statement, 1, id, -1, SQLITE_STATIC);
-        status = ica_database_execute(database, statement, err);
-    }
-    (void)sqlite3_finalize(statement);
-    if (!status && sqlite3_changes(database->handle) == 0) {
-        status = ica_error_set(err, ICA_ENOTFOUND, "There is no collection %.16s.", id);
-    } else if (!status) {
-        status = ica_database_run(database, "PRAGMA incremental_vacuum", err);
-    }
-    return unlock(main_of(self), status);
+    return unlock(main_of(self), ica_collection_remove(lock(main_of(self)), id, err));
 }
 
 /* ---- What is in one ---------------------------------------------------------------------------
@@ -319,35 +306,6 @@ static bool read_miniature(const struct ica_miniature_shelf *self, uint64_t plac
     return good;
 }
 
-/* ---- A copy -----------------------------------------------------------------------------------
- */
-
-/* On the connection of what takes long, so that nobody waits for it. */
-enum ica_status ica_sqlite_collection_store_copy(struct ica_collection_store *self,
-                                                 const char *path, struct ica_error *err)
-{
-    const struct ica_database *database = lock(features_of(self));
-    sqlite3_stmt *statement = NULL;
-    bool row;
-    if (access(path, F_OK) == 0) {
-        return unlock(features_of(self),
-                      ica_error_set(err, ICA_EINVALID,
-                                    "There is a file %.200s already: name another folder, or move "
-                                    "it away.",
-                                    path));
-    }
-    enum ica_status status = ica_database_prepare(database, "VACUUM INTO ?1", &statement, err);
-    if (!status) {
-        (void)sqlite3_bind_text(statement, 1, path, -1, SQLITE_STATIC);
-        status = ica_database_step(database, statement, &row, err);
-    }
-    (void)sqlite3_finalize(statement);
-    if (status) {
-        (void)unlink(path); /* half a copy is none */
-    }
-    return unlock(features_of(self), status);
-}
-
 /* ---- Opening ----------------------------------------------------------------------------------
  */
 
@@ -409,6 +367,9 @@ enum ica_status ica_sqlite_collection_store_open(struct ica_collection_store **o
     if (status) {
         destroy(&store->base);
         return status;
+    }
+    if (!store->main.database.is_read_only) {
+        ica_reserve_fill(copy);
     }
     *out = &store->base;
     return ICA_OK;

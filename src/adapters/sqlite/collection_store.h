@@ -12,11 +12,4 @@ enum ica_status ica_sqlite_collection_store_open(struct ica_collection_store **o
                                                  const char *path,
                                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* Write all that the store holds at this moment into a new file, while others may go on working
- * with it. ICA_EINVALID (there is a file at `path`), ICA_EFULL (no room left), ICA_EIO,
- * ICA_ECORRUPT. */
-enum ica_status ica_sqlite_collection_store_copy(struct ica_collection_store *self,
-                                                 const char *path,
-                                                 struct ica_error *err) ICA_MUST_CHECK;
-
 #endif

@@ -2,14 +2,26 @@
 /* The database: opened, asked, and what it says when it fails. */
 #include "adapters/sqlite/statement.h"
 
+#include <errno.h>
 #include <string.h>
+
+/* A full disk is an I/O error to SQLite where the index of the log has to grow, or a quota is hit. */
+static int error_code(sqlite3 *handle)
+{
+    int code = sqlite3_errcode(handle);
+    int cause = sqlite3_system_errno(handle);
+    bool is_full = sqlite3_extended_errcode(handle) == SQLITE_IOERR_SHMSIZE ||
+                   ((code == SQLITE_IOERR || code == SQLITE_CANTOPEN) &&
+                    (cause == ENOSPC || cause == EDQUOT));
+    return is_full ? SQLITE_FULL : code;
+}
 
 enum ica_status ica_database_error(const struct ica_database *database, struct ica_error *err)
 {
     const char *text = sqlite3_errmsg(database->handle);
     const char *what = database->schema->what;
     const char *option = database->schema->option;
-    switch (sqlite3_errcode(database->handle)) {
+    switch (error_code(database->handle)) {
     case SQLITE_NOMEM:
         return ica_error_nomem(err, what);
     case SQLITE_BUSY:

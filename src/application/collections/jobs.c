@@ -286,7 +286,7 @@ static bool do_next(struct ica_jobs *jobs)
     struct ica_collection_summary summary;
     if (store->ops->take(store, jobs->owner, LEASE_MS, NULL, &job, &error)) {
         if (!jobs->has_failed) {
-            ica_log(ICA_LOG_WARNING, AREA, "%s", error.text);
+            ica_log(ICA_LOG_WARNING, AREA, "Jobs are waiting: %s", error.text);
         }
         jobs->has_failed = true;
         return false;
@@ -303,8 +303,9 @@ static bool do_next(struct ica_jobs *jobs)
                                .jobs = jobs,
                                .job = job};
     (void)pthread_mutex_unlock(&jobs->mutex);
-    if (run(&jobs->work, &summary, &error)) {
-        ica_log(ICA_LOG_INFO, AREA, "collection %s: %s", job.collection, error.text);
+    enum ica_status status = run(&jobs->work, &summary, &error);
+    if (status) {
+        ica_log(status == ICA_EFULL ? ICA_LOG_WARNING : ICA_LOG_INFO, AREA, "collection %s: %s", job.collection, error.text);
     }
     (void)pthread_mutex_lock(&jobs->mutex);
     jobs->work.job.id[0] = 0;

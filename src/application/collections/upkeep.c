@@ -7,6 +7,9 @@
 #include "application/collections/jobs.h"
 #include "base/memory.h"
 
+#define NEARLY_FULL_BYTES ((uint64_t)256 << 20)
+#define NS_PER_S INT64_C(1000000000)
+
 /* ---- Files that nobody needs ------------------------------------------------------------------
  */
 
@@ -102,55 +105,57 @@ enum ica_status ica_upkeep_resume(struct ica_collections *collections, struct ic
     return status;
 }
 
-/* ---- Copies -----------------------------------------------------------------------------------
- */
+/* ---- Removing a collection ---- */
 
-struct copying {
-    struct ica_blob_store *from;
-    struct ica_blob_store *to;
-    size_t n; /* files that `to` has */
-    size_t n_damaged;
-    struct ica_error first; /* of those that are damaged */
+struct upload {
+    char sha256[ICA_SHA256_TEXT_SIZE];
+    int64_t received_s;
 };
 
-static enum ica_status copy_file(void *context, const char *sha256, uint64_t size_bytes,
-                                 int64_t put_s, struct ica_error *err)
+struct uploads {
+    struct upload *items;
+    size_t n;
+    size_t capacity;
+};
+
+static enum ica_status note_upload(void *context, const struct ica_collection_image *image,
+                                   struct ica_error *err)
 {
-    struct copying *copying = context;
-    struct ica_error failure = {0};
-    struct ica_buffer content;
-    char copied[ICA_SHA256_TEXT_SIZE];
-    (void)size_bytes;
-    (void)put_s;
-    ica_buffer_init(&content, SIZE_MAX);
-    enum ica_status status = copying->from->ops->read(copying->from, sha256, &content, &failure);
-    if (status == ICA_ECORRUPT || status == ICA_EIO) {
-        copying->first = copying->n_damaged++ ? copying->first : failure;
-        status = ICA_OK;
-    } else if (status == ICA_ENOTFOUND) {
-        status = ICA_OK; /* nobody needs it any more */
-    } else if (status) {
-        (void)ica_error_set(err, status, "%s", failure.text);
-    } else {
-        status = copying->to->ops->put(copying->to, ica_buffer_text(&content), content.size, copied,
-                                       err);
-        copying->n++;
+    struct uploads *uploads = context;
+    if (!ica_array_reserve((void **)&uploads->items, &uploads->capacity, uploads->n + 1, SIZE_MAX,
+                           sizeof *uploads->items)) {
+        return ica_error_nomem(err, "the uploads");
     }
-    ica_buffer_clear(&content);
-    return status;
+    struct upload *upload = &uploads->items[uploads->n++];
+    memcpy(upload->sha256, image->sha256, sizeof upload->sha256);
+    upload->received_s = image->mtime_ns / NS_PER_S;
+    return ICA_OK;
 }
 
-enum ica_status ica_upkeep_copy_files(struct ica_blob_store *from, struct ica_blob_store *to,
-                                      size_t *n_damaged, struct ica_error *err)
+/* A file that was sent again since may belong to an upload that is still under way, and stays. */
+static void free_uploads(const struct ica_collections_config *config, const struct uploads *uploads)
 {
-    struct copying copying = {.from = from, .to = to};
-    enum ica_status status = from->ops->list(from, copy_file, &copying, err);
-    *n_damaged = copying.n_damaged;
-    if (!status && copying.n > 0) {
-        status = to->ops->sync(to, err);
+    for (size_t i = 0; i < uploads->n; i++) {
+        const struct upload *upload = &uploads->items[i];
+        bool used = true;
+        if (!config->store->ops->uses(config->store, upload->sha256, &used, NULL) && !used) {
+            (void)config->blobs->ops->remove(config->blobs, upload->sha256, upload->received_s, NULL);
+        }
     }
-    if (!status && copying.n_damaged) {
-        (void)ica_error_set(err, copying.first.status, "%s", copying.first.text);
+}
+
+enum ica_status ica_upkeep_remove(struct ica_collections *collections, const char *id,
+                                  struct ica_error *err)
+{
+    const struct ica_collections_config *config = ica_collections_config(collections);
+    struct uploads uploads = {0};
+    if (config->blobs && config->blobs->ops->free_bytes(config->blobs) < NEARLY_FULL_BYTES) {
+        (void)config->store->ops->images(config->store, id, NULL, note_upload, &uploads, NULL);
     }
+    enum ica_status status = ica_collections_remove(collections, id, err);
+    if (!status) {
+        free_uploads(config, &uploads);
+    }
+    free(uploads.items);
     return status;
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Care for what is kept of images that were sent: their files, copies of these, and images that
+/* Care for what is kept of images that were sent: their files, and images that
  * nobody has looked at because a process was killed. */
 #ifndef ICA_APPLICATION_COLLECTIONS_UPKEEP_H
 #define ICA_APPLICATION_COLLECTIONS_UPKEEP_H
@@ -29,9 +29,9 @@ enum ica_status ica_upkeep_sweep(struct ica_collections *collections, int64_t un
 enum ica_status ica_upkeep_resume(struct ica_collections *collections, struct ica_job_store *jobs,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* Copy the files that `to` lacks. Those that are damaged are left out and counted; `err` then names
- * the first of them, though ICA_OK is returned. Fails like both stores. */
-enum ica_status ica_upkeep_copy_files(struct ica_blob_store *from, struct ica_blob_store *to,
-                                      size_t *n_damaged, struct ica_error *err) ICA_MUST_CHECK;
+/* ica_collections_remove(); on a nearly full disk the collection's uploads go at once instead of
+ * with a later sweep. */
+enum ica_status ica_upkeep_remove(struct ica_collections *collections, const char *id,
+                                  struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

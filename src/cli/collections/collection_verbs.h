@@ -7,6 +7,7 @@
 #include "cli/settings.h"
 
 struct ica_collection_command {
+    struct ica_program *program;
     const struct ica_settings *settings;
     struct ica_collection_tools tools;
     const struct ica_report *const *reports;
@@ -71,6 +72,8 @@ enum ica_status ica_collections_remove_verb(const struct ica_collection_command 
                                             struct ica_error *err);
 enum ica_status ica_collections_backup_verb(const struct ica_collection_command *command,
                                             struct ica_error *err);
+enum ica_status ica_collections_restore_verb(const struct ica_collection_command *command,
+ struct ica_error *err);
 enum ica_status ica_collections_show_verb(const struct ica_collection_command *command,
                                           struct ica_error *err);
 enum ica_status ica_collections_duplicates_verb(const struct ica_collection_command *command,

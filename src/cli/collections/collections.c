@@ -13,6 +13,7 @@ typedef enum ica_status run_verb(const struct ica_collection_command *command,
 enum need {
     MODELS = 1, /* it looks at images */
     HERE = 2,   /* vectors or files, which a server does not give away */
+    CLOSED = 4, /* it works on the store's files, without opening it */
 };
 
 struct verb {
@@ -44,7 +45,8 @@ static const struct verb verbs[] = {
     {"redo", ica_collections_redo_verb, 0, 1, 1, "a collection"},
     {"regroup", ica_collections_regroup_verb, MODELS, 1, 1, "a collection"},
     {"remove", ica_collections_remove_verb, 0, 1, 1, "a collection"},
-    {"backup", ica_collections_backup_verb, HERE, 1, 1, "a folder"},
+    {"backup", ica_collections_backup_verb, HERE | CLOSED, 1, 1, "a folder"},
+    {"restore", ica_collections_restore_verb, HERE | CLOSED, 1, 1, "the folder of a backup"},
 };
 
 static const struct verb *find_verb(const char *name)
@@ -62,6 +64,7 @@ enum ica_status ica_command_collections(struct ica_program *program,
 {
     const struct verb *verb = find_verb(settings->n_paths > 0 ? settings->paths[0] : "list");
     struct ica_collection_command command = {
+        .program = program,
         .settings = settings,
         .reports = program->reports,
         .sidecar = program->sidecar,
@@ -82,7 +85,7 @@ enum ica_status ica_command_collections(struct ica_program *program,
     enum ica_status status =
         verb->needs & HERE ? ica_collection_demand_here(&command, verb->name, err) : ICA_OK;
     ica_interrupt_watch();
-    if (!status) {
+    if (!status && !(verb->needs & CLOSED)) {
         status =
             program->open_collections(program, settings, verb->needs & MODELS, &command.tools, err);
     }

@@ -184,14 +184,5 @@ enum ica_status ica_collections_remove_verb(const struct ica_collection_command 
 {
     char id[ICA_COLLECTION_ID_SIZE];
     enum ica_status status = ica_collection_find(command, command->arguments[0], id, err);
-    return status ? status : ica_collections_remove(command->tools.collections, id, err);
-}
-
-/* ---- backup -----------------------------------------------------------------------------------
- */
-
-enum ica_status ica_collections_backup_verb(const struct ica_collection_command *command,
-                                            struct ica_error *err)
-{
-    return command->tools.back_up(command->tools.program, command->arguments[0], err);
+    return status ? status : ica_upkeep_remove(command->tools.collections, id, err);
 }

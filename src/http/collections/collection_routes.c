@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "application/collections/upkeep.h"
 #include "application/collections/grouping_settings.h"
 #include "application/collections/jobs.h"
 #include "http/collections/collection_json.h"
@@ -184,7 +185,7 @@ enum MHD_Result ica_http_collection_remove_reply(struct ica_http_request *reques
     if (!ica_http_knows_collection(request, id)) {
         return ica_http_reply_problem(request);
     }
-    return ica_collections_remove(request->service->config.collections, id, &error)
+    return ica_upkeep_remove(request->service->config.collections, id, &error)
                ? ica_http_reply_failure(request, &error)
                : ica_http_reply_empty(request, MHD_HTTP_NO_CONTENT);
 }

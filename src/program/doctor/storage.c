@@ -6,6 +6,8 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
+#include "adapters/blob_folder/blob_folder.h"
+#include "adapters/sqlite/backup.h"
 #include "adapters/sqlite/check.h"
 #include "base/temporary_file.h"
 #include "program/doctor/checks.h"
@@ -58,39 +60,54 @@ static void check_place(const char *part, const char *path, const char *option,
     }
 }
 
-/* Most are made when there is something to keep. */
-static void check_database(const char *part, const char *path,
-                           enum ica_status (*check)(const char *path, struct ica_error *err),
-                           struct ica_checkup *checkup)
-{
-    struct ica_error err = {0};
-    if (access(path, F_OK)) {
-        return;
-    }
-    if (check(path, &err)) {
-        ica_checkup_add(checkup, part, ICA_CHECK_PROBLEM, "%s", err.text);
-    } else {
-        ica_checkup_add(checkup, part, ICA_CHECK_OK, "%.300s is whole", path);
-    }
-}
-
+/* It is made when there is something to keep. */
 static void check_index(const struct ica_settings *settings, struct ica_checkup *checkup)
 {
     char path[ICA_MAX_PATH];
-    if (!ica_path_index(path, settings->index, NULL)) {
-        check_place("index", path, "--index", checkup);
-        check_database("index", path, ica_sqlite_check_index, checkup);
+    struct ica_error err = {0};
+    if (ica_path_index(path, settings->index, NULL)) {
+        return;
     }
+    check_place("index", path, "--index", checkup);
+    if (access(path, F_OK)) {
+        return;
+    }
+    if (ica_sqlite_check_index(path, &err)) {
+        ica_checkup_add(checkup, "index", ICA_CHECK_PROBLEM, "%s", err.text);
+    } else {
+        ica_checkup_add(checkup, "index", ICA_CHECK_OK, "%.300s is whole", path);
+    }
+}
+
+static void check_network(const char *path, struct ica_checkup *checkup)
+{
+    struct ica_store_folder folder;
+    if (!ica_store_folder_open(&folder, path, ICA_STORE_INSPECT, NULL) &&
+        ica_store_folder_is_remote(&folder)) {
+        ica_checkup_add(checkup, "collections", ICA_CHECK_NOTE,
+                        "%.250s is on a network file system, where using it from two machines can "
+                        "corrupt it: run one server, and use --server elsewhere.",
+                        path);
+    }
+    ica_store_folder_close(&folder);
 }
 
 static void check_collections(const struct ica_settings *settings, struct ica_checkup *checkup)
 {
     char folder[ICA_MAX_PATH];
-    char path[ICA_MAX_PATH];
-    if (!ica_path_collections(folder, settings->collections, NULL) &&
-        !ica_path_join(path, folder, ICA_COLLECTIONS_FILE, NULL)) {
-        check_place("collections", folder, "--collections", checkup);
-        check_database("collections", path, ica_sqlite_check_collections, checkup);
+    const struct ica_sqlite_store store = {folder, ica_blob_folder_open};
+    struct ica_error err = {0};
+    if (ica_path_collections(folder, settings->collections, NULL)) {
+        return;
+    }
+    check_place("collections", folder, "--collections", checkup);
+    check_network(folder, checkup);
+    enum ica_status status = ica_sqlite_check_store(&store, &err);
+    if (!status) {
+        ica_checkup_add(checkup, "collections", ICA_CHECK_OK,
+                        "%.300s/" ICA_STORE_DATABASE " is whole", folder);
+    } else if (status != ICA_ENOTFOUND) {
+        ica_checkup_add(checkup, "collections", ICA_CHECK_PROBLEM, "%s", err.text);
     }
 }
 

@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* `collections backup` and `collections restore`. */
+#include "cli/collections/collection_verbs.h"
+#include "cli/console.h"
+#include "cli/interrupt.h"
+#include "cli/models/byte_progress.h"
+
+static const char *plural(size_t n)
+{
+    return n == 1 ? "" : "s";
+}
+
+static void print_summary(const char *action, const struct ica_backup_summary *summary)
+{
+    char size[32];
+    ica_bytes_format(size, sizeof size, summary->bytes);
+    ica_complain("%s %zu collection%s with %zu image%s and %zu uploaded file%s (%s).", action,
+                 summary->n_collections, plural(summary->n_collections), summary->n_images,
+                 plural(summary->n_images), summary->n_files, plural(summary->n_files), size);
+    if (summary->replaced[0]) {
+        ica_complain("The previous store is kept in %s; delete it when you no longer need it.",
+                     summary->replaced);
+    }
+}
+
+static enum ica_status copy(const struct ica_collection_command *command, bool is_restore,
+                            struct ica_error *err)
+{
+    const struct ica_settings *settings = command->settings;
+    const struct ica_backup_request request = {command->arguments[0], settings->force,
+                                               &ica_interrupt_monitor};
+    struct ica_backup_summary summary = {0};
+    enum ica_status status =
+        command->program->copy_collections(settings, is_restore, &request, &summary, err);
+    if (summary.is_written && !settings->quiet) {
+        print_summary(is_restore ? "Restored" : "Backed up", &summary);
+    }
+    return status;
+}
+
+enum ica_status ica_collections_backup_verb(const struct ica_collection_command *command,
+                                            struct ica_error *err)
+{
+    return copy(command, false, err);
+}
+
+enum ica_status ica_collections_restore_verb(const struct ica_collection_command *command,
+                                             struct ica_error *err)
+{
+    return copy(command, true, err);
+}
