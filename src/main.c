@@ -7,6 +7,7 @@
 #include "adapters/json/json_search_report.h"
 #include "adapters/xmp/xmp_sidecar.h"
 #include "ports/colour.h"
+#include "program/codecs/codecs.h"
 #include "program/program.h"
 #include "program/reports.h"
 
@@ -51,6 +52,7 @@ int main(int argc, char *argv[])
                 .reports = ica_reports,
                 .search_reports = search_reports,
                 .sidecar = &ica_xmp_sidecar,
+                .find_xmp = ica_codecs_find_xmp,
                 .group_list = &ica_group_list,
                 .open_engine = ica_program_open_engine,
                 .open_search = ica_program_open_search,

@@ -154,3 +154,32 @@ bool ica_text_parse_size(const char *text, uint64_t max, uint64_t *out)
     *out = value << shift;
     return true;
 }
+
+static unsigned from_windows_1252(unsigned char byte)
+{
+    static const uint16_t high[32] = {
+        0x20AC, 0x81,   0x201A, 0x0192, 0x201E, 0x2026, 0x2020, 0x2021, 0x02C6, 0x2030, 0x0160,
+        0x2039, 0x0152, 0x8D,   0x017D, 0x8F,   0x90,   0x2018, 0x2019, 0x201C, 0x201D, 0x2022,
+        0x2013, 0x2014, 0x02DC, 0x2122, 0x0161, 0x203A, 0x0153, 0x9D,   0x017E, 0x0178};
+    return byte >= 0x80 && byte < 0xA0 ? high[byte - 0x80] : byte;
+}
+
+char *ica_text_copy_legacy(const char *bytes, size_t size)
+{
+    bool is_utf8 = ica_text_is_utf8(bytes, size);
+    char *text = calloc(size + 1, is_utf8 ? 1 : 3);
+    char *to = text;
+    for (size_t i = 0; text && i < size; i++) {
+        unsigned code = from_windows_1252((unsigned char)bytes[i]);
+        if (is_utf8 || code < 0x80) {
+            *to++ = bytes[i];
+            continue;
+        }
+        if (code >= 0x800) {
+            *to++ = (char)(0xE0 | code >> 12);
+        }
+        *to++ = (char)(code >= 0x800 ? 0x80 | (code >> 6 & 0x3F) : 0xC0 | code >> 6);
+        *to++ = (char)(0x80 | (code & 0x3F));
+    }
+    return text;
+}

@@ -17,6 +17,10 @@ char *ica_text_copy_utf8(const char *bytes, size_t size);
 /* The same with its control characters, but for 0: a name as exact as UTF-8 can be. */
 char *ica_text_copy_exact(const char *bytes, size_t size);
 
+/* Owned UTF-8 copy of `size` bytes that are UTF-8 already, or else Windows-1252, which includes
+ * Latin-1. NULL when memory is short. */
+char *ica_text_copy_legacy(const char *bytes, size_t size);
+
 /* Length of the well-formed UTF-8 sequence (RFC 3629) that the `size` > 0 bytes begin with; 0 if
  * there is none. */
 size_t ica_text_utf8_length(const char *bytes, size_t size);

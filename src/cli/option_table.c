@@ -54,6 +54,13 @@ static const struct ica_choice pixels_choices[] = {
     {0},
 };
 
+static const struct ica_choice sidecar_namings[] = {
+    {"auto", ICA_SIDECAR_NAMES_AUTO},
+    {"full", ICA_SIDECAR_NAMES_FULL},
+    {"lightroom", ICA_SIDECAR_NAMES_LIGHTROOM},
+    {0},
+};
+
 static const struct ica_choice sandbox_uses[] = {
     {"auto", ICA_SANDBOX_AUTO},
     {"on", ICA_SANDBOX_ON},
@@ -142,6 +149,10 @@ const struct ica_option ica_options[] = {
     {.name = "move-rest", .type = ICA_OPTION_TEXT, INTO(move_rest), .commands = COLLECTIONS,
      .group = "Collections", .argument = "DIR",
      .help = "duplicates: move those photos, with what belongs to them, to the same places below DIR"},
+    {.name = "sidecar-names", .type = ICA_OPTION_CHOICE, INTO(sidecar_names), .commands = COLLECTIONS,
+     .group = "Collections", .argument = "NAME", .fallback = "auto", .choices = sidecar_namings,
+     .help = "sidecars: full is IMG.JPG.xmp, lightroom is IMG.xmp; auto is the name of the photo's "
+             "current sidecar, else full"},
     {.name = "share-collections", .type = ICA_OPTION_FLAG, INTO(share_collections),
      .commands = SERVE, .group = "Collections",
      .help = "keep collections also where other machines can reach the server: everybody there may "

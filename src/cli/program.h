@@ -41,6 +41,9 @@ struct ica_collection_tools {
     struct ica_collections *collections;
     struct ica_jobs_config jobs;
     struct ica_clock *clock;
+    /* Append the file at a path of the API of --server to `out`; NULL without that option. */
+    enum ica_status (*fetch)(struct ica_program *program, const char *path, struct ica_buffer *out,
+                             struct ica_error *err);
 };
 
 /* The functions open what a command needs, and only that; they are called once at most, before
@@ -52,6 +55,8 @@ struct ica_program {
     const struct ica_report *const *reports; /* NULL after the last */
     const struct ica_search_report *const *search_reports;
     const struct ica_sidecar *sidecar;
+    /* Append the XMP packet of an image's file to the empty `packet`, if it has one. */
+    void (*find_xmp)(const uint8_t *bytes, size_t size, struct ica_buffer *packet);
     const struct ica_group_list *group_list;
 
     enum ica_status (*open_engine)(struct ica_program *self, const struct ica_settings *settings,

@@ -47,6 +47,12 @@ enum ica_sandbox_use {
 /* Texts are never NULL, "" when not set; they are borrowed from the arguments, the environment and
  * `config_text`. Choices hold a value of the enum that is named. Settings of other commands than
  * `command` have no meaning. */
+enum ica_sidecar_names {
+    ICA_SIDECAR_NAMES_AUTO,
+    ICA_SIDECAR_NAMES_FULL,
+    ICA_SIDECAR_NAMES_LIGHTROOM
+};
+
 struct ica_settings {
     struct ica_grouping_options grouping; /* first: see there */
     enum ica_command command;
@@ -89,8 +95,9 @@ struct ica_settings {
     const char *key_file;    /* with the key to show to it; "": see secret.h */
     bool rest;               /* of duplicates: only what need not be kept is printed */
     const char *move_rest;   /* the folder that it is moved to; "": it stays */
-    bool share_collections;  /* with everybody who can reach the server */
-    uint64_t grouping_id;    /* 0: the first */
+    enum ica_sidecar_names sidecar_names;
+    bool share_collections; /* with everybody who can reach the server */
+    uint64_t grouping_id;   /* 0: the first */
 
     /* Model and description */
     const char *model; /* "": the store's default; search, index: of those that will do */

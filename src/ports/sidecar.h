@@ -13,7 +13,7 @@
 #include "domain/image/image.h"
 
 #define ICA_MAX_KEYWORD_LEVELS 8
-#define ICA_MAX_SIDECAR_BYTES  ((size_t)1 << 20)
+#define ICA_MAX_SIDECAR_BYTES  ((size_t)16 << 20)
 
 /* A keyword with those above it, the highest first: {"animals", "dogs"}. Any text; NULL after the
  * last if there are fewer. */
@@ -23,11 +23,16 @@ struct ica_keyword {
 
 /* What is to be noted of a photo. */
 struct ica_keyword_change {
-    const struct ica_keyword *keywords; /* to be there; borrowed */
+    /* To be there, in the place of those that an earlier change added; borrowed */
+    const struct ica_keyword *keywords;
     size_t n_keywords;
-    /* Others below this highest level go, so that what the program noted earlier can be replaced;
-     * NULL: all of them stay. */
-    const char *replaced;
+    /* Earlier versions did not record what they added: in a file that is still as they wrote it,
+     * all below this highest level is theirs. May be NULL. */
+    const char *top;
+    /* XMP packets, some perhaps empty, that give their keywords and each property that the sidecar
+     * and the packets before them lack */
+    const struct ica_buffer *const *sources;
+    size_t n_sources;
 };
 
 struct ica_sidecar {
@@ -39,11 +44,17 @@ struct ica_sidecar {
     /* Append a sidecar with the keywords to the empty `out`: that of `size` bytes, in which
      * everything else stays as it is, byte for byte; or a new one if `size` is 0. `image` is the
      * file name of the photo. Programs that find a sidecar may overlook keywords that the photo
-     * itself has: name those too in a new one. ICA_ECORRUPT (it is damaged), ICA_EUNAVAILABLE (in
-     * UTF-16, or its keywords are written in an unusual way), ICA_ETOOLARGE, ICA_ENOMEM. */
+     * itself has: give those as a source. ICA_ECORRUPT (it or a source is damaged),
+     * ICA_EUNAVAILABLE (in UTF-16, or its keywords are written in an unusual way), ICA_ETOOLARGE,
+     * ICA_ENOMEM. */
     enum ica_status (*write)(const char *image, const uint8_t *bytes, size_t size,
                              const struct ica_keyword_change *change, struct ica_buffer *out,
                              struct ica_error *err);
+
+    /* Append the IPTC data of a photo's file to `packet` as XMP; nothing if there is none.
+     * ICA_ECORRUPT, ICA_EUNAVAILABLE, ICA_ETOOLARGE, ICA_ENOMEM. */
+    enum ica_status (*from_iptc)(const uint8_t *bytes, size_t size, struct ica_buffer *packet,
+                                 struct ica_error *err);
 };
 
 #endif

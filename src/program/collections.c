@@ -34,7 +34,8 @@ static enum ica_status open_store(struct program *program, const struct ica_sett
                 "%s is on a network file system: using it from two machines can corrupt it", path);
     }
     if (!status) {
-        status = ica_sqlite_collection_store_open(&program->collection_store, folder->database, err);
+        status =
+            ica_sqlite_collection_store_open(&program->collection_store, folder->database, err);
     }
     if (!status) {
         status = ica_sqlite_job_store_open(&program->job_store, folder->database, err);
@@ -111,7 +112,14 @@ enum ica_status ica_program_copy_collections(const struct ica_settings *settings
     const struct ica_sqlite_store store = {folder, ica_blob_folder_open};
     enum ica_status status = ica_path_collections(folder, settings->collections, err);
     return status ? status
-                  : (is_restore ? ica_sqlite_restore : ica_sqlite_back_up)(&store, request, summary, err);
+                  : (is_restore ? ica_sqlite_restore : ica_sqlite_back_up)(&store, request, summary,
+                                                                           err);
+}
+
+static enum ica_status fetch(struct ica_program *self, const char *path, struct ica_buffer *out,
+                             struct ica_error *err)
+{
+    return ica_api_client_fetch(((struct program *)self)->remote, path, out, err);
 }
 
 enum ica_status ica_program_open_collections(struct ica_program *self,
@@ -132,6 +140,7 @@ enum ica_status ica_program_open_collections(struct ica_program *self,
         .collections = program->collections,
         .jobs = {.collections = program->collections, .store = program->job_store},
         .clock = &ica_system_clock,
+        .fetch = is_remote ? fetch : NULL,
     };
     return status;
 }

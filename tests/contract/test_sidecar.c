@@ -42,9 +42,9 @@ static struct sidecar_facts read_facts(const struct ica_buffer *sidecar)
 
 /* The sidecar with these keywords. */
 static struct ica_buffer change(const struct ica_buffer *sidecar,
-                                const struct ica_keyword *keywords, size_t n, const char *replaced)
+                                const struct ica_keyword *keywords, size_t n, const char *top)
 {
-    const struct ica_keyword_change wanted = {keywords, n, replaced};
+    const struct ica_keyword_change wanted = {.keywords = keywords, .n_keywords = n, .top = top};
     struct ica_buffer out;
     struct ica_error err = {0};
     ica_buffer_init(&out, MAX_BYTES);
@@ -219,7 +219,8 @@ static void test_damaged_sidecars(void **state)
     struct test_random random = {3};
     for (int round = 0; round < 6000; round++) {
         struct ica_buffer sidecar = read_sample(samples[round % 3]);
-        const struct ica_keyword_change wanted = {&keyword, 1, "animals"};
+        const struct ica_keyword_change wanted = {
+            .keywords = &keyword, .n_keywords = 1, .top = "animals"};
         struct ica_buffer out;
         ica_buffer_init(&out, MAX_BYTES);
         for (int i = 0; i < 3; i++) {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Fuzz target: XMP sidecars, read and given another keyword. What comes out has it, and is left as
- * it is when that is done again. */
+ * it is when that is done again. The same bytes as a photo's XMP or IPTC give a valid sidecar. */
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,10 +11,27 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
+static void use_as_source(const struct ica_buffer *source)
+{
+    const struct ica_keyword_change change = {.sources = &source, .n_sources = 1};
+    struct ica_buffer once;
+    struct ica_buffer twice;
+    ica_buffer_init(&once, MAX_BYTES);
+    ica_buffer_init(&twice, MAX_BYTES);
+    if (!ica_xmp_sidecar.write("a.jpg", NULL, 0, &change, &once, NULL) &&
+        ica_xmp_sidecar.write("a.jpg", once.data, once.size, &change, &twice, NULL) ==
+            ICA_ECORRUPT) {
+        abort();
+    }
+    ica_buffer_clear(&once);
+    ica_buffer_clear(&twice);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     static const struct ica_keyword keyword = {{"groups", "birds"}};
-    const struct ica_keyword_change change = {&keyword, 1, "groups"};
+    const struct ica_keyword_change change = {
+        .keywords = &keyword, .n_keywords = 1, .top = "groups"};
     struct ica_image_info info = {0};
     struct ica_buffer once;
     struct ica_buffer twice;
@@ -28,6 +45,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
             strcmp(ica_buffer_text(&once), ica_buffer_text(&twice)) != 0) {
             abort();
         }
+    }
+    use_as_source(&(struct ica_buffer){.data = (uint8_t *)data, .size = size});
+    ica_buffer_clear(&once);
+    if (!ica_xmp_sidecar.from_iptc(data, size, &once, NULL)) {
+        use_as_source(&once);
     }
     free(notes);
     ica_buffer_clear(&once);

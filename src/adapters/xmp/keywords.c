@@ -54,34 +54,47 @@ static bool is_below(const char *path, const char *top)
     return top && strncmp(path, top, size) == 0 && path[size] == '|';
 }
 
-/* Add a path of the sidecar, or its last level to those that are `gone`. */
-static enum ica_status take_path(const char *path, const char *replaced, struct ica_text_set *paths,
-                                 struct ica_text_set *gone, struct ica_error *err)
+static enum ica_status add(struct ica_text_set *set, const char *text, struct ica_error *err)
 {
-    const char *level = last_level(path);
-    return is_below(path, replaced) ? ica_text_set_add(gone, level, strlen(level), err)
-                                    : ica_text_set_add(paths, path, strlen(path), err);
+    return ica_text_set_add(set, text, strlen(text), err);
 }
 
-/* The paths that stay: of both lists, and what the flat one has beyond them. */
-static enum ica_status take_paths(const struct ica_text_set from[ICA_N_KEYWORD_LISTS],
-                                  const char *replaced, struct ica_text_set *paths,
-                                  struct ica_text_set *gone, struct ica_error *err)
+static bool has(const struct ica_text_set *set, const char *text)
 {
+    return ica_text_set_has(set, text, strlen(text));
+}
+
+/* Keep a path, unless it is ours; then the last level of an unrecorded one is `gone`. */
+static enum ica_status keep_path(const char *path, const struct ica_text_set *added,
+                                 const char *top, struct ica_text_set *paths,
+                                 struct ica_text_set *gone, struct ica_error *err)
+{
+    if (is_below(path, top)) {
+        return add(gone, last_level(path), err);
+    }
+    return has(added, path) ? ICA_OK : add(paths, path, err);
+}
+
+enum ica_status ica_keywords_keep(const struct ica_text_set from[ICA_N_KEYWORD_LISTS],
+                                  const char *top, struct ica_text_set to[ICA_N_KEYWORD_LISTS],
+                                  struct ica_error *err)
+{
+    const struct ica_text_set *added = &from[ICA_LIST_ADDED];
     const char *item = NULL;
+    struct ica_text_set gone;
     enum ica_status status = ICA_OK;
+    ica_text_set_init(&gone);
     while (!status && (item = ica_text_set_next(&from[ICA_LIST_SLASHES], item))) {
         struct path path = exchange(item);
-        status = take_path(path.text, replaced, paths, gone, err);
+        status = keep_path(path.text, added, top, &to[ICA_LIST_BARS], &gone, err);
     }
     while (!status && (item = ica_text_set_next(&from[ICA_LIST_BARS], item))) {
-        status = take_path(item, replaced, paths, gone, err);
+        status = keep_path(item, added, top, &to[ICA_LIST_BARS], &gone, err);
     }
     while (!status && (item = ica_text_set_next(&from[ICA_LIST_FLAT], item))) {
-        if (!has_level(paths, item) && !ica_text_set_has(gone, item, strlen(item))) {
-            status = ica_text_set_add(paths, item, strlen(item), err);
-        }
+        status = has(added, item) || has(&gone, item) ? ICA_OK : add(&to[ICA_LIST_FLAT], item, err);
     }
+    ica_text_set_clear(&gone);
     return status;
 }
 
@@ -106,32 +119,45 @@ static struct path join(const struct ica_keyword *keyword)
     return path;
 }
 
-enum ica_status ica_keywords_merge(const struct ica_text_set from[ICA_N_KEYWORD_LISTS],
-                                   const struct ica_keyword_change *change,
-                                   struct ica_text_set to[ICA_N_KEYWORD_LISTS],
-                                   struct ica_error *err)
+/* A flat keyword that no path has becomes a path of its own, and the reverse. */
+static enum ica_status reconcile(struct ica_text_set lists[ICA_N_KEYWORD_LISTS],
+                                 struct ica_error *err)
 {
     const char *item = NULL;
-    struct ica_text_set gone;
-    ica_text_set_init(&gone);
-    enum ica_status status = take_paths(from, change->replaced, &to[ICA_LIST_BARS], &gone, err);
+    enum ica_status status = ICA_OK;
+    while (!status && (item = ica_text_set_next(&lists[ICA_LIST_FLAT], item))) {
+        status =
+            has_level(&lists[ICA_LIST_BARS], item) ? ICA_OK : add(&lists[ICA_LIST_BARS], item, err);
+    }
+    while (!status && (item = ica_text_set_next(&lists[ICA_LIST_BARS], item))) {
+        status = add(&lists[ICA_LIST_FLAT], last_level(item), err);
+    }
+    return status;
+}
+
+static enum ica_status add_recorded(struct ica_text_set lists[ICA_N_KEYWORD_LISTS],
+                                    enum ica_keyword_list list, const char *text,
+                                    struct ica_error *err)
+{
+    enum ica_status status =
+        has(&lists[list], text) ? ICA_OK : add(&lists[ICA_LIST_ADDED], text, err);
+    return status ? status : add(&lists[list], text, err);
+}
+
+enum ica_status ica_keywords_add(const struct ica_keyword_change *change,
+                                 struct ica_text_set lists[ICA_N_KEYWORD_LISTS],
+                                 struct ica_error *err)
+{
+    const char *item = NULL;
+    enum ica_status status = reconcile(lists, err);
     for (size_t i = 0; i < change->n_keywords && !status; i++) {
         struct path path = join(&change->keywords[i]);
-        status = ica_text_set_add(&to[ICA_LIST_BARS], path.text, path.size, err);
+        status = add_recorded(lists, ICA_LIST_BARS, path.text, err);
+        status = status ? status : add_recorded(lists, ICA_LIST_FLAT, last_level(path.text), err);
     }
-    while (!status && (item = ica_text_set_next(&from[ICA_LIST_FLAT], item))) {
-        if (!ica_text_set_has(&gone, item, strlen(item))) {
-            status = ica_text_set_add(&to[ICA_LIST_FLAT], item, strlen(item), err);
-        }
-    }
-    while (!status && (item = ica_text_set_next(&to[ICA_LIST_BARS], item))) {
+    while (!status && (item = ica_text_set_next(&lists[ICA_LIST_BARS], item))) {
         struct path path = exchange(item);
-        const char *level = last_level(item);
-        status = ica_text_set_add(&to[ICA_LIST_SLASHES], path.text, path.size, err);
-        if (!status) {
-            status = ica_text_set_add(&to[ICA_LIST_FLAT], level, strlen(level), err);
-        }
+        status = add(&lists[ICA_LIST_SLASHES], path.text, err);
     }
-    ica_text_set_clear(&gone);
     return status;
 }

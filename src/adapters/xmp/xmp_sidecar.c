@@ -7,18 +7,21 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "adapters/xmp/iptc.h"
 #include "adapters/xmp/keywords.h"
+#include "adapters/xmp/properties.h"
+#include "adapters/xmp/xml_text.h"
 #include "domain/image/photo_facts.h"
 #include "support/xmp/xmp_facts.h"
 #include "support/xmp/xmp_visit.h"
 
-#define RDF "xmlns:rdf=\"http://www.w3.org/1999/02/22-rdf-syntax-ns#\""
+#define EARLIER_TOOLKIT "x:xmptk=\"Image Cluster AI\"" /* of versions without ICA_LIST_ADDED */
 
 /* A sidecar without keywords; the suffix of the photo is to be filled in. */
 static const char blank[] =
     "<?xpacket begin=\"\xef\xbb\xbf\" id=\"W5M0MpCehiHzreSzNTczkc9d\"?>\n"
-    "<x:xmpmeta xmlns:x=\"adobe:ns:meta/\" x:xmptk=\"Image Cluster AI\">\n"
-    " <rdf:RDF " RDF ">\n"
+    "<x:xmpmeta xmlns:x=\"adobe:ns:meta/\" x:xmptk=\"image-cluster-ai\">\n"
+    " <rdf:RDF " ICA_XMLNS_RDF ">\n"
     "  <rdf:Description rdf:about=\"\" xmlns:photoshop=\"http://ns.adobe.com/photoshop/1.0/\">\n"
     "   <photoshop:SidecarForExtension>%s</photoshop:SidecarForExtension>\n"
     "  </rdf:Description>\n"
@@ -30,6 +33,7 @@ static const enum ica_xmp_property properties[ICA_N_KEYWORD_LISTS] = {
     [ICA_LIST_FLAT] = ICA_XMP_SUBJECT,
     [ICA_LIST_BARS] = ICA_XMP_HIERARCHICAL_SUBJECT,
     [ICA_LIST_SLASHES] = ICA_XMP_TAGS_LIST,
+    [ICA_LIST_ADDED] = ICA_XMP_ADDED_KEYWORDS,
 };
 
 struct sidecar {
@@ -42,6 +46,7 @@ struct sidecar {
         size_t begin;
         size_t end; /* 0 = there is no such list */
     } elements[ICA_N_KEYWORD_LISTS];
+    struct ica_xmp_properties properties;
     enum ica_status status; /* of the visit */
 };
 
@@ -76,7 +81,9 @@ static void on_text(void *context, enum ica_xmp_property property, const char *t
     if (list < ICA_N_KEYWORD_LISTS && !sidecar->status) {
         char keyword[ICA_MAX_XMP_TEXT_BYTES];
         ica_photo_text(text, size, keyword, sizeof keyword);
-        sidecar->status = ica_text_set_add(&sidecar->before[list], keyword, strlen(keyword), NULL);
+        sidecar->status = size < sizeof keyword ? ica_text_set_add(&sidecar->before[list], keyword,
+                                                                   strlen(keyword), NULL)
+                                                : ICA_ETOOLARGE;
     }
 }
 
@@ -90,49 +97,77 @@ static void on_element(void *context, enum ica_xmp_property property, size_t beg
     }
 }
 
-static enum ica_status open_sidecar(struct sidecar *sidecar, struct ica_error *err)
+/* Read the lists of a packet, and add what stays of them to `kept`. */
+static enum ica_status read_lists(struct sidecar *packet, const char *top,
+                                  struct ica_text_set kept[ICA_N_KEYWORD_LISTS],
+                                  struct ica_error *err)
 {
     const struct ica_xmp_visitor visitor = {
-        .context = sidecar, .text = on_text, .element = on_element};
-    struct ica_xmp_packet packet = ica_xmp_visit(sidecar->bytes, sidecar->size, &visitor);
-    sidecar->insert_at = packet.insert_at;
-    if (!packet.is_whole || !packet.insert_at) {
-        return ica_error_set(err, ICA_ECORRUPT, "It is no XMP, damaged, or not in UTF-8.");
+        .context = packet, .text = on_text, .element = on_element};
+    if (packet->size > ICA_MAX_XMP_BYTES) {
+        return ica_error_set(err, ICA_ETOOLARGE, "Its XMP has %zu bytes; the limit is %zu.",
+                             packet->size, ICA_MAX_XMP_BYTES);
     }
-    for (size_t i = 0; i < ICA_N_KEYWORD_LISTS && !sidecar->status; i++) {
+    struct ica_xmp_packet found = ica_xmp_visit(packet->bytes, packet->size, &visitor);
+    packet->insert_at = found.insert_at;
+    if (!found.is_whole) {
+        return ica_error_set(err, ICA_ECORRUPT, "Its XMP is damaged, or not in UTF-8.");
+    }
+    if (packet->status) {
+        return ica_error_set(err, packet->status,
+                             "Its keywords exceed the limit of %d bytes each, or %d in all.",
+                             ICA_MAX_XMP_TEXT_BYTES - 1, ICA_MAX_TEXT_SET_BYTES);
+    }
+    bool is_earlier = !packet->before[ICA_LIST_ADDED].n &&
+                      memmem(packet->bytes, packet->size, EARLIER_TOOLKIT, strlen(EARLIER_TOOLKIT));
+    return ica_keywords_keep(packet->before, is_earlier ? top : NULL, kept, err);
+}
+
+static enum ica_status open_sidecar(struct sidecar *sidecar, const char *top, struct ica_error *err)
+{
+    enum ica_status status = read_lists(sidecar, top, sidecar->after, err);
+    if (!status && !sidecar->insert_at) {
+        return ica_error_set(err, ICA_ECORRUPT, "Its sidecar is not XMP.");
+    }
+    for (size_t i = 0; i < ICA_N_KEYWORD_LISTS && !status; i++) {
         if (sidecar->before[i].n && !sidecar->elements[i].end) {
-            return ica_error_set(err, ICA_EUNAVAILABLE, "Its %s is no list.",
+            return ica_error_set(err, ICA_EUNAVAILABLE, "Its %s is not a list.",
                                  ica_xmp_name(properties[i]));
         }
     }
-    return sidecar->status ? ica_error_set(err, sidecar->status, "It has too many keywords.")
-                           : ICA_OK;
+    const struct ica_xmp_bytes packet = {sidecar->bytes, sidecar->size};
+    return status ? status : ica_xmp_properties_init(&sidecar->properties, packet, err);
 }
 
-/* Text within an element. What XML cannot hold was left out before, but for two code points. */
-static enum ica_status append_escaped(struct ica_buffer *out, const char *text,
-                                      struct ica_error *err)
+static struct sidecar new_sidecar(const uint8_t *bytes, size_t size)
 {
-    enum ica_status status = ICA_OK;
-    while (*text && !status) {
-        size_t plain = strcspn(text, "&<>\xef");
-        status = ica_buffer_append(out, text, plain, err);
-        text += plain;
-        if (status || !*text) {
-            break;
-        }
-        bool is_no_character =
-            strncmp(text, "\xef\xbf\xbe", 3) == 0 || strncmp(text, "\xef\xbf\xbf", 3) == 0;
-        const char *escaped = *text == '&'   ? "&amp;"
-                              : *text == '<' ? "&lt;"
-                              : *text == '>' ? "&gt;"
-                                             : "\xef";
-        if (!is_no_character) {
-            status = ica_buffer_append_text(out, escaped, err);
-        }
-        text += is_no_character ? 3 : 1;
+    struct sidecar sidecar = {.bytes = bytes, .size = size};
+    for (size_t i = 0; i < ICA_N_KEYWORD_LISTS; i++) {
+        ica_text_set_init(&sidecar.before[i]);
+        ica_text_set_init(&sidecar.after[i]);
     }
-    return status;
+    return sidecar;
+}
+
+static void clear_sidecar(struct sidecar *sidecar)
+{
+    for (size_t i = 0; i < ICA_N_KEYWORD_LISTS; i++) {
+        ica_text_set_clear(&sidecar->before[i]);
+        ica_text_set_clear(&sidecar->after[i]);
+    }
+    ica_xmp_properties_clear(&sidecar->properties);
+}
+
+static enum ica_status add_source(struct sidecar *sidecar, const struct ica_buffer *packet,
+                                  const char *top, struct ica_error *err)
+{
+    struct sidecar source = new_sidecar(packet->data, packet->size);
+    enum ica_status status = read_lists(&source, top, sidecar->after, err);
+    clear_sidecar(&source);
+    return status
+               ? status
+               : ica_xmp_properties_copy(&sidecar->properties,
+                                         (struct ica_xmp_bytes){packet->data, packet->size}, err);
 }
 
 /* The element of a list, or nothing if that is empty. */
@@ -145,12 +180,12 @@ static enum ica_status append_list(const struct sidecar *sidecar, size_t list,
     if (sidecar->after[list].n == 0) {
         return ICA_OK;
     }
-    enum ica_status status =
-        ica_buffer_printf(out, err, "<%s xmlns:%.*s=\"%s\"\n    " RDF ">\n    <rdf:%s>\n", name,
-                          (int)strcspn(name, ":"), name, ica_xmp_namespace(properties[list]), kind);
+    enum ica_status status = ica_buffer_printf(
+        out, err, "<%s xmlns:%.*s=\"%s\"\n    " ICA_XMLNS_RDF ">\n    <rdf:%s>\n", name,
+        (int)strcspn(name, ":"), name, ica_xmp_namespace(properties[list]), kind);
     while (!status && (item = ica_text_set_next(&sidecar->after[list], item))) {
         if (!(status = ica_buffer_append_text(out, "     <rdf:li>", err)) &&
-            !(status = append_escaped(out, item, err))) {
+            !(status = ica_xml_append_text(out, item, err))) {
             status = ica_buffer_append_text(out, "</rdf:li>\n", err);
         }
     }
@@ -184,7 +219,8 @@ static enum ica_status append_new_lists(const struct sidecar *sidecar, struct ic
             continue;
         }
         if (!is_open) {
-            status = ica_buffer_append_text(out, " <rdf:Description " RDF " rdf:about=\"\">", err);
+            status = ica_xmp_begin_description(&sidecar->properties, out, err);
+            status = status ? status : ica_buffer_append_text(out, ">", err);
             is_open = true;
         }
         if (!status && !(status = ica_buffer_append_text(out, "\n   ", err))) {
@@ -212,6 +248,10 @@ static enum ica_status put_together(const struct sidecar *sidecar, struct ica_bu
     if (!status) {
         status = ica_buffer_append(out, sidecar->bytes + at, sidecar->insert_at - at, err);
     }
+    if (!status && sidecar->properties.copied.size > 0) {
+        status = ica_buffer_append(out, sidecar->properties.copied.data,
+                                   sidecar->properties.copied.size, err);
+    }
     if (!status) {
         status = append_new_lists(sidecar, out, err);
     }
@@ -236,26 +276,18 @@ static enum ica_status write(const char *image, const uint8_t *bytes, size_t siz
     struct ica_buffer made;
     ica_buffer_init(&made, ICA_MAX_XMP_BYTES);
     enum ica_status status = size ? ICA_OK : make_blank(image, &made, err);
-    struct sidecar sidecar = {.bytes = size ? bytes : made.data, .size = size ? size : made.size};
-    for (size_t i = 0; i < ICA_N_KEYWORD_LISTS; i++) {
-        ica_text_set_init(&sidecar.before[i]);
-        ica_text_set_init(&sidecar.after[i]);
+    struct sidecar sidecar = new_sidecar(size ? bytes : made.data, size ? size : made.size);
+    status = status ? status : open_sidecar(&sidecar, change->top, err);
+    for (size_t i = 0; i < change->n_sources && !status; i++) {
+        const struct ica_buffer *source = change->sources[i];
+        status = source->size ? add_source(&sidecar, source, change->top, err) : ICA_OK;
     }
-    if (!status) {
-        status = open_sidecar(&sidecar, err);
-    }
-    if (!status) {
-        status = ica_keywords_merge(sidecar.before, change, sidecar.after, err);
-    }
-    if (!status) {
-        status = put_together(&sidecar, out, err);
-    }
-    for (size_t i = 0; i < ICA_N_KEYWORD_LISTS; i++) {
-        ica_text_set_clear(&sidecar.before[i]);
-        ica_text_set_clear(&sidecar.after[i]);
-    }
+    status = status ? status : ica_keywords_add(change, sidecar.after, err);
+    status = status ? status : put_together(&sidecar, out, err);
+    clear_sidecar(&sidecar);
     ica_buffer_clear(&made);
     return status;
 }
 
-const struct ica_sidecar ica_xmp_sidecar = {.read = read, .write = write};
+const struct ica_sidecar ica_xmp_sidecar = {
+    .read = read, .write = write, .from_iptc = ica_iptc_to_xmp};

@@ -1,145 +1,218 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The groups of a collection as keywords in XMP sidecars, in a folder of their own: the photos' own
- * folder is only read. */
+ * folder is only read. People copy the result over their sidecars, so each file has all that the
+ * photo and its sidecars say, or is not there. */
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
+#include <unistd.h>
 
 #include "base/file_io.h"
-#include "base/text.h"
-#include "cli/collections/collection_verbs.h"
+#include "base/scratch.h"
+#include "cli/collections/sidecar_sources.h"
 #include "cli/console.h"
-#include "domain/image/photo_notes.h"
-#include "domain/image/sidecar_name.h"
+#include "cli/copies/confined_path.h"
+#include "cli/interrupt.h"
 
-#define MAX_KEYWORDS 64       /* that a photo has itself */
-#define TOP_KEYWORD  "Groups" /* above the groups' names, so that they can be replaced */
+#define TOP_KEYWORD "Groups"
+#define OUTDATED    ".outdated" /* behind the name of an earlier export that cannot be renewed */
 
 struct writing {
-    const struct ica_sidecar *sidecar;
+    const struct ica_collection_command *command;
     const struct ica_album *album;
-    const char *folder; /* that the sidecars go to */
-    size_t n;           /* written */
+    struct ica_companions companions;
+    struct ica_target_folder target;
+    struct ica_taken_names stems; /* whose IMG.xmp is an earlier image's */
+    size_t n_written;
+    size_t n_failed;
+    enum ica_status first_failure;
 };
 
-/* What is in the sidecar that is there: in the folder, from an earlier time, or beside the photo.
- */
-static void read_existing(const struct writing *writing, const char *path, const char *target,
-                          struct ica_buffer *out)
+/* IMG.xmp can serve only one of IMG.CR2 and IMG.JPG; the other gets IMG.JPG.xmp. */
+static enum ica_status choose_naming(struct writing *writing, const char *path,
+                                     const struct ica_sidecar_sources *sources,
+                                     enum ica_sidecar_naming *out, struct ica_error *err)
 {
-    for (int naming = 0; naming <= ICA_N_SIDECAR_NAMINGS && out->size == 0; naming++) {
-        char *photo = NULL;
-        char *beside = NULL;
-        if (naming == 0) {
-            (void)!ica_file_read(target, out, NULL);
-        } else if ((photo = ica_file_path(writing->album->collection.folder, path)) &&
-                   (beside = ica_sidecar_path(photo, (enum ica_sidecar_naming)(naming - 1)))) {
-            (void)!ica_file_read(beside, out, NULL);
-        }
-        free(photo);
-        free(beside);
+    struct ica_taken_name *taken = NULL;
+    enum ica_sidecar_names wanted = writing->command->settings->sidecar_names;
+    bool has_only_short =
+        sources->names[ICA_SIDECAR_OF_NAME] && !sources->names[ICA_SIDECAR_OF_FILE];
+    *out = ICA_SIDECAR_OF_FILE;
+    char *stem = ica_sidecar_path(path, ICA_SIDECAR_OF_NAME);
+    enum ica_status status = stem ? ica_taken_names_find(&writing->stems, stem, &taken, err)
+                                  : ica_error_nomem(err, "a path");
+    if (!status && !taken) {
+        bool is_short = wanted == ICA_SIDECAR_NAMES_LIGHTROOM ||
+                        (wanted == ICA_SIDECAR_NAMES_AUTO && has_only_short);
+        *out = is_short ? ICA_SIDECAR_OF_NAME : ICA_SIDECAR_OF_FILE;
+        status = ica_taken_names_add(&writing->stems, stem, &taken, err);
     }
+    free(stem);
+    return status;
 }
 
-/* The group's name, and in a new sidecar also the keywords of the photo itself. */
-static enum ica_status make_sidecar(const struct writing *writing,
-                                    const struct ica_collection_image *image, const char *name,
-                                    const struct ica_buffer *existing, struct ica_buffer *out,
-                                    struct ica_error *err)
+/* A sidecar that exists keeps its spelling, so that the new one replaces it. */
+static enum ica_status choose_target(struct writing *writing, const char *path,
+                                     const struct ica_sidecar_sources *sources,
+                                     enum ica_sidecar_naming naming, char **out,
+                                     struct ica_error *err)
 {
-    struct ica_keyword keywords[1 + MAX_KEYWORDS] = {{.levels = {TOP_KEYWORD, name}}};
-    char *own = existing->size == 0 && image->notes ? ica_text_copy(image->notes) : NULL;
-    const char *slash = strrchr(image->path, '/');
-    struct ica_keyword_change change = {
-        .keywords = keywords, .n_keywords = 1, .replaced = TOP_KEYWORD};
-    char *rest = own;
-    (void)strsep(&rest, "\n"); /* the title */
-    for (char *keyword; rest && change.n_keywords <= MAX_KEYWORDS;) {
-        keyword = strsep(&rest, "\n");
-        if (*keyword) {
-            keywords[change.n_keywords++].levels[0] = keyword;
-        }
+    const char *existing = sources->names[naming];
+    char *name = existing ? strdup(existing) : ica_sidecar_path(path, naming);
+    if (!name) {
+        return ica_error_nomem(err, "a path");
     }
-    enum ica_status status = writing->sidecar->write(
-        slash ? slash + 1 : image->path, existing->data, existing->size, &change, out, err);
-    free(own);
+    char suffix[sizeof ".xmp"];
+    char *dot = name + strlen(name) - strlen(".xmp");
+    memcpy(suffix, dot, sizeof suffix);
+    *dot = 0;
+    enum ica_status status = ica_confined_path(&writing->target, name, suffix, out, err);
+    free(name);
     return status;
+}
+
+/* The sidecar that will be replaced is changed in place; the others fill its gaps. An earlier
+ * export counts least, and only while the photo has no sidecar. */
+static enum ica_status compose(const struct writing *writing, const char *path, const char *group,
+                               const struct ica_sidecar_sources *sources,
+                               enum ica_sidecar_naming naming, const char *target,
+                               struct ica_buffer *out, struct ica_error *err)
+{
+    const struct ica_buffer *same = &sources->sidecars[naming];
+    const struct ica_buffer *other = &sources->sidecars[ICA_N_SIDECAR_NAMINGS - 1 - naming];
+    const struct ica_buffer *base = same->size ? same : other;
+    struct ica_buffer earlier;
+    ica_buffer_init(&earlier, ICA_MAX_SIDECAR_BYTES);
+    enum ica_status status = base->size ? ICA_ENOTFOUND : ica_file_read(target, &earlier, err);
+    const struct ica_keyword keyword = {.levels = {TOP_KEYWORD, group}};
+    const struct ica_buffer *const more[] = {other, &sources->embedded, &sources->iptc, &earlier};
+    const struct ica_keyword_change change = {
+        .keywords = &keyword,
+        .n_keywords = *group ? 1 : 0,
+        .top = TOP_KEYWORD,
+        .sources = more,
+        .n_sources = sizeof more / sizeof *more,
+    };
+    const char *slash = strrchr(path, '/');
+    if (!status || status == ICA_ENOTFOUND) {
+        status = writing->command->sidecar->write(slash ? slash + 1 : path, base->data, base->size,
+                                                  &change, out, err);
+    }
+    ica_buffer_clear(&earlier);
+    return status;
+}
+
+/* Copying it to the photo would undo what has been done there since. */
+static void retire(const char *target)
+{
+    char *outdated = NULL;
+    if (target && access(target, F_OK) == 0 && asprintf(&outdated, "%s" OUTDATED, target) >= 0) {
+        if (rename(target, outdated) == 0) {
+            ica_complain("the earlier export is renamed to %s", outdated);
+        }
+        free(outdated);
+    }
 }
 
 static enum ica_status write_sidecar(struct writing *writing,
-                                     const struct ica_collection_image *image, const char *name,
+                                     const struct ica_collection_image *image, const char *group,
+                                     struct ica_sidecar_sources *sources,
+                                     enum ica_sidecar_naming naming, const char *target,
                                      struct ica_error *err)
 {
-    struct ica_buffer existing;
     struct ica_buffer text;
-    char *photo = ica_file_path(writing->folder, image->path);
-    char *target = photo ? ica_sidecar_path(photo, ICA_SIDECAR_OF_FILE) : NULL;
-    ica_buffer_init(&existing, ICA_MAX_SIDECAR_BYTES);
     ica_buffer_init(&text, 2 * ICA_MAX_SIDECAR_BYTES);
-    enum ica_status status = target ? ICA_OK : ica_error_nomem(err, "a sidecar");
-    if (!status) {
-        read_existing(writing, image->path, target, &existing);
-        status = make_sidecar(writing, image, name, &existing, &text, err);
-    }
-    if (!status) {
-        ica_file_make_folders(target);
-        status = ica_file_replace(target, text.data, text.size, err);
-        writing->n += !status;
-    }
-    if (status) {
-        (void)ica_error_prefix(err, status, "%.200s: ", image->path);
-    }
-    ica_buffer_clear(&existing);
+    enum ica_status status = ica_sidecar_sources_read_photo(
+        writing->command, &writing->album->collection, image, sources, err);
+    status =
+        status ? status : compose(writing, image->path, group, sources, naming, target, &text, err);
+    status = status ? status : ica_file_replace(target, text.data, text.size, err);
     ica_buffer_clear(&text);
-    free(photo);
-    free(target);
     return status;
 }
 
-/* A sidecar that cannot be written stops no other. */
-static enum ica_status write_all(struct writing *writing, size_t grouping, struct ica_error *err)
+/* A photo without a group only gets its earlier export renewed. A failure stops no other photo. */
+static void export_image(struct writing *writing, const struct ica_collection_image *image,
+                         const char *group)
 {
-    const struct ica_decided_groups *groups = &writing->album->groups[grouping];
-    enum ica_status first = ICA_OK;
-    for (size_t g = 0; g < groups->n_groups; g++) {
+    struct ica_error error = {0};
+    struct ica_sidecar_sources sources;
+    enum ica_sidecar_naming naming = ICA_SIDECAR_OF_FILE;
+    char *target = NULL;
+    enum ica_status read = ica_sidecar_sources_open(writing->command, &writing->album->collection,
+                                                    &writing->companions, image, &sources, &error);
+    enum ica_status status = choose_naming(writing, image->path, &sources, &naming, &error);
+    status =
+        status ? status : choose_target(writing, image->path, &sources, naming, &target, &error);
+    if (*group || (target && access(target, F_OK) == 0)) {
+        status = status ? status : read;
+        status = status ? status
+                        : write_sidecar(writing, image, group, &sources, naming, target, &error);
+        writing->n_written += !status;
+        if (status) {
+            ica_complain("no sidecar for %s: %s", image->path, error.text);
+            retire(target);
+            writing->first_failure = writing->n_failed++ ? writing->first_failure : status;
+        }
+    }
+    free(target);
+    ica_sidecar_sources_clear(&sources);
+}
+
+static enum ica_status find_companions(struct writing *writing, struct ica_scratch *scratch,
+                                       struct ica_error *err)
+{
+    const struct ica_album *album = writing->album;
+    size_t n = *album->collection.folder ? album->images->n : 0;
+    const char **paths = ica_scratch_array(scratch, n, sizeof *paths);
+    for (size_t i = 0; i < n && !scratch->failed; i++) {
+        size_t size = strlen(album->collection.folder) + strlen(album->images->items[i].path) + 2;
+        char *path = ica_scratch_array(scratch, size, 1);
+        if (path) {
+            (void)snprintf(path, size, "%s/%s", album->collection.folder,
+                           album->images->items[i].path);
+        }
+        paths[i] = path;
+    }
+    return scratch->failed ? ica_error_nomem(err, "the images")
+                           : ica_companions_find(&writing->companions, paths, n, err);
+}
+
+/* For each image the name of its group; NULL if that is hidden, or there is none. */
+static const char **name_groups(const struct ica_album *album, size_t grouping,
+                                struct ica_scratch *scratch)
+{
+    const struct ica_decided_groups *groups = &album->groups[grouping];
+    const char **names = ica_scratch_array(scratch, album->images->n, sizeof *names);
+    for (size_t g = 0; names && g < groups->n_groups; g++) {
         const struct ica_decided_group *group = &groups->items[g];
-        const char *name = ica_album_group_name(writing->album, grouping, group);
-        for (size_t m = 0; m < group->n_members && *name && !group->is_hidden; m++) {
-            struct ica_error error = {0};
-            const struct ica_collection_image *image =
-                &writing->album->images->items[group->members[m]];
-            enum ica_status status = write_sidecar(writing, image, name, &error);
-            if (status && !first) {
-                first = ica_error_set(err, status, "%s", error.text);
+        for (size_t m = 0; m < group->n_members && !group->is_hidden; m++) {
+            names[group->members[m]] = ica_album_group_name(album, grouping, group);
+        }
+    }
+    return names;
+}
+
+/* Raw files come first, because IMG.xmp is theirs. */
+static enum ica_status export_all(struct writing *writing, const char *const groups[],
+                                  struct ica_error *err)
+{
+    const struct ica_album *album = writing->album;
+    for (int wants_raw = 1; wants_raw >= 0; wants_raw--) {
+        for (size_t i = 0; i < album->images->n && !ica_interrupted(); i++) {
+            const struct ica_collection_image *image = &album->images->items[i];
+            if ((image->info.format && strcmp(image->info.format, "raw") == 0) == wants_raw) {
+                export_image(writing, image, groups[i] ? groups[i] : "");
             }
         }
     }
-    return first;
-}
-
-/* The folder, or the nearest one above it that is there, absolute and without links; to be freed.
- */
-static char *find_real(const char *folder)
-{
-    char *path = ica_text_copy(folder);
-    char *found = path ? realpath(path, NULL) : NULL;
-    for (char *slash; path && !found && (slash = strrchr(path, '/')) && slash != path;) {
-        *slash = 0;
-        found = realpath(path, NULL);
+    (void)printf("%zu sidecars in %s\n", writing->n_written, writing->target.path);
+    if (ica_interrupted()) {
+        return ica_error_set(err, ICA_ECANCELLED, "The export was cancelled.");
     }
-    free(path);
-    return found ? found : realpath(*folder == '/' ? "/" : ".", NULL);
-}
-
-/* Whether the sidecars would lie in the photos' own folder. */
-static bool is_within(const char *folder, const char *collection_folder)
-{
-    char *found = find_real(folder);
-    size_t length = strlen(collection_folder);
-    bool within = found && length > 0 && strncmp(found, collection_folder, length) == 0 &&
-                  (found[length] == '/' || !found[length]);
-    free(found);
-    return within;
+    return writing->n_failed
+               ? ica_error_set(err, writing->first_failure, "%zu photo%s got no sidecar.",
+                               writing->n_failed, writing->n_failed == 1 ? "" : "s")
+               : ICA_OK;
 }
 
 enum ica_status ica_collections_sidecars_verb(const struct ica_collection_command *command,
@@ -151,18 +224,28 @@ enum ica_status ica_collections_sidecars_verb(const struct ica_collection_comman
     if (status) {
         return status;
     }
+    const char *folder = album->collection.folder;
+    struct ica_scratch scratch = {0};
     struct writing writing = {
-        .sidecar = command->sidecar, .album = album, .folder = command->arguments[1]};
-    if (is_within(writing.folder, album->collection.folder)) {
+        .command = command,
+        .album = album,
+        .target = {.path = command->arguments[1],
+                   .has_local_names = *folder != 0,
+                   .replaces = true},
+    };
+    const char **groups = name_groups(album, grouping, &scratch);
+    if (ica_path_is_within(writing.target.path, folder)) {
         status = ica_error_set(err, ICA_EINVALID,
                                "%.200s belongs to the collection, which is only read: name another "
                                "folder, and copy the sidecars to the photos yourself.",
-                               writing.folder);
+                               writing.target.path);
     }
-    if (!status) {
-        status = write_all(&writing, grouping, err);
-        (void)printf("%zu sidecars in %s\n", writing.n, writing.folder);
-    }
+    status = status ? status : find_companions(&writing, &scratch, err);
+    status = status ? status : export_all(&writing, groups, err);
+    ica_taken_names_clear(&writing.stems);
+    ica_target_folder_clear(&writing.target);
+    ica_companions_clear(&writing.companions);
+    ica_scratch_clear(&scratch);
     ica_album_release(album);
     return status;
 }

@@ -26,3 +26,55 @@ const struct ica_codec *const ica_codecs[] = {
 };
 
 const size_t ica_n_codecs = sizeof ica_codecs / sizeof *ica_codecs;
+
+static const struct ica_codec *find_codec(const uint8_t *bytes, size_t size)
+{
+    for (size_t i = 0; i < ica_n_codecs; i++) {
+        if (ica_codecs[i]->sniff(bytes, size)) {
+            return ica_codecs[i];
+        }
+    }
+    return NULL;
+}
+
+/* XMP is made to be found by scanning where a format is not understood: in CR3, RAF or GIF. */
+static void scan_for_xmp(const uint8_t *bytes, size_t size, struct ica_buffer *packet)
+{
+    static const char begin[] = "<x:xmpmeta";
+    static const char end[] = "</x:xmpmeta>";
+    const uint8_t *first = memmem(bytes, size, begin, strlen(begin));
+    const uint8_t *last =
+        first ? memmem(first, size - (size_t)(first - bytes), end, strlen(end)) : NULL;
+    if (last) {
+        (void)!ica_buffer_append(packet, first, (size_t)(last - first) + strlen(end), NULL);
+    }
+}
+
+/* JPEG XL may compress it, so that only its decoder finds it. */
+static void unwrap_xmp(const struct ica_codec *codec, const uint8_t *bytes, size_t size,
+                       struct ica_buffer *packet)
+{
+    struct ica_image_info info = {0};
+    struct ica_inner_file inner = {0};
+    const struct ica_codec *inner_codec = codec->unwrap(bytes, size, &info, &inner, NULL)
+                                              ? NULL
+                                              : find_codec(inner.bytes, inner.size);
+    if (inner_codec && inner_codec->find_xmp) {
+        inner_codec->find_xmp(inner.bytes, inner.size, packet);
+    }
+    ica_buffer_clear(&inner.made);
+}
+
+void ica_codecs_find_xmp(const uint8_t *bytes, size_t size, struct ica_buffer *packet)
+{
+    const struct ica_codec *codec = find_codec(bytes, size);
+    if (codec && codec->find_xmp) {
+        codec->find_xmp(bytes, size, packet);
+    }
+    if (codec && !packet->size && (codec->unwrap || !codec->find_xmp)) {
+        scan_for_xmp(bytes, size, packet);
+    }
+    if (codec && !packet->size && codec->unwrap && !codec->find_xmp) {
+        unwrap_xmp(codec, bytes, size, packet);
+    }
+}

@@ -11,4 +11,7 @@
 extern const struct ica_codec *const ica_codecs[];
 extern const size_t ica_n_codecs;
 
+/* Append the XMP packet of a file in any of their formats to the empty `packet`, if it has one. */
+void ica_codecs_find_xmp(const uint8_t *bytes, size_t size, struct ica_buffer *packet);
+
 #endif

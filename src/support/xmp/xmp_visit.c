@@ -40,6 +40,7 @@ static const struct {
     [ICA_XMP_HIERARCHICAL_SUBJECT] = {"http://ns.adobe.com/lightroom/1.0/",
                                       "lr:hierarchicalSubject"},
     [ICA_XMP_TAGS_LIST] = {"http://www.digikam.org/ns/1.0/", "digiKam:TagsList"},
+    [ICA_XMP_ADDED_KEYWORDS] = {"urn:image-cluster-ai:xmp/1.0/", "ica:AddedKeywords"},
 };
 
 struct walk {
@@ -201,17 +202,33 @@ static bool is_filler(uint8_t byte)
     return byte == 0 || isspace(byte);
 }
 
+static bool may_be_utf8(struct ica_xmp_bytes packet)
+{
+    return packet.size > 0 && packet.data[0] < UTF16_MARK;
+}
+
+struct ica_xmp_bytes ica_xmp_trim(struct ica_xmp_bytes packet)
+{
+    while (may_be_utf8(packet) && is_filler(packet.data[packet.size - 1])) {
+        packet.size--;
+    }
+    while (packet.size > 0 && isspace(*packet.data)) {
+        packet.data++;
+        packet.size--;
+    }
+    return packet;
+}
+
 struct ica_xmp_packet ica_xmp_visit(const uint8_t *bytes, size_t size,
                                     const struct ica_xmp_visitor *visitor)
 {
-    struct walk walk = {.visitor = visitor, .is_utf8 = size > 0 && bytes[0] < UTF16_MARK};
-    while (size > 0 && walk.is_utf8 && is_filler(bytes[size - 1])) {
-        size--;
+    const struct ica_xmp_bytes xml = ica_xmp_trim((struct ica_xmp_bytes){bytes, size});
+    if (xml.size == 0) {
+        return (struct ica_xmp_packet){0};
     }
-    while (walk.begin < size && isspace(bytes[walk.begin])) {
-        walk.begin++;
-    }
-    size -= walk.begin;
+    struct walk walk = {
+        .visitor = visitor, .is_utf8 = may_be_utf8(xml), .begin = (size_t)(xml.data - bytes)};
+    size = xml.size;
     walk.parser = size <= ICA_MAX_XMP_BYTES ? XML_ParserCreateNS(NULL, SEPARATOR) : NULL;
     if (!walk.parser) {
         return (struct ica_xmp_packet){0};

@@ -7,7 +7,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define ICA_MAX_XMP_BYTES      ((size_t)1 << 20)
+#define ICA_MAX_XMP_BYTES      ((size_t)16 << 20)
 #define ICA_MAX_XMP_TEXT_BYTES 4096 /* longer texts are cut off */
 
 /* The properties that this program knows; others are passed over. */
@@ -28,6 +28,7 @@ enum ica_xmp_property {
     ICA_XMP_SUBJECT,              /* keywords */
     ICA_XMP_HIERARCHICAL_SUBJECT, /* Lightroom's: "animals|dogs" */
     ICA_XMP_TAGS_LIST,            /* digiKam's: "animals/dogs" */
+    ICA_XMP_ADDED_KEYWORDS,       /* ours: those that this program has added, and may remove */
     ICA_N_XMP_PROPERTIES,
 };
 
@@ -47,6 +48,14 @@ struct ica_xmp_packet {
     bool is_whole;    /* well-formed XML in UTF-8, without references between its parts */
     size_t insert_at; /* where another rdf:Description can stand; 0 = nowhere */
 };
+
+struct ica_xmp_bytes {
+    const uint8_t *data;
+    size_t size;
+};
+
+/* The XML of a packet, without the blanks and zeros that files put around it. */
+struct ica_xmp_bytes ica_xmp_trim(struct ica_xmp_bytes packet);
 
 /* Visit the properties of a packet in their order, up to the first fault. Entities and other things
  * of a document type, which no XMP has, are a fault. */
