@@ -91,7 +91,9 @@ target_link_options(image_cluster_ai PRIVATE -Wl,--version-script=${ica_exports}
 set_target_properties(image_cluster_ai PROPERTIES
   LINK_DEPENDS ${ica_exports} SOVERSION 1 LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib)
 
-set_target_properties(image-cluster-ai image_cluster_ai PROPERTIES
+# What is installed is linked with its final RPATH. Otherwise CMake pads the RPATH with empty entries,
+# and the loader takes an empty entry for the working directory.
+set_target_properties(image-cluster-ai image_cluster_ai PROPERTIES BUILD_WITH_INSTALL_RPATH ON
   INSTALL_RPATH "$ORIGIN/../${CMAKE_INSTALL_LIBDIR}/image-cluster-ai")
 
 # ica_helper(NAME PACKAGE sources...): a program that the main one starts (see base/helper.h), where its
@@ -105,6 +107,7 @@ function(ica_helper name package)
     target_link_libraries(${name} PRIVATE ica_options ica_domain ica_support_sandbox ${package})
     set_target_properties(${name} PROPERTIES
       RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/libexec/image-cluster-ai
+      BUILD_WITH_INSTALL_RPATH ON
       INSTALL_RPATH "$ORIGIN/../../${CMAKE_INSTALL_LIBDIR}/image-cluster-ai")
     set(ICA_HELPERS ${ICA_HELPERS} ${name} PARENT_SCOPE)
   endif()
@@ -125,7 +128,13 @@ foreach(layer ica_domain ica_codecs)
     $<$<TARGET_EXISTS:draw-svg>:ICA_WITH_SVG> $<$<TARGET_EXISTS:decode-jxl>:ICA_WITH_JXL>)
 endforeach()
 
-# The build folder looks like an installation: bin/ and share/image-cluster-ai/ beside each other.
+# The build folder looks like an installation: bin/, lib/ and share/ beside each other.
+if(TARGET openvino::runtime::c)
+  get_target_property(ICA_OPENVINO_LIBRARY openvino::runtime::c LOCATION)
+endif()
+get_filename_component(engine_folder ${ICA_OPENVINO_LIBRARY} DIRECTORY)
+file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/${CMAKE_INSTALL_LIBDIR})
+file(CREATE_LINK ${engine_folder} ${CMAKE_BINARY_DIR}/${CMAKE_INSTALL_LIBDIR}/image-cluster-ai SYMBOLIC)
 set(share ${CMAKE_BINARY_DIR}/share/image-cluster-ai)
 file(MAKE_DIRECTORY ${share})
 file(CREATE_LINK ${PROJECT_SOURCE_DIR}/models ${share}/models SYMBOLIC)

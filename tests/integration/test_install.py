@@ -3,6 +3,7 @@
 import json
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 import sys
@@ -13,6 +14,15 @@ PROGRAM = pathlib.Path(os.environ.get("ICA_TEST_PROGRAM", ""))
 SANITIZED = bool(os.environ.get("ICA_TEST_SANITIZE"))
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 TIMEOUT_S = 240
+
+
+def search_paths(path):
+    """The entries of RPATH and RUNPATH; none if the file is no ELF file."""
+    with path.open("rb") as file:
+        if file.read(4) != b"\x7fELF":
+            return []
+    dynamic = subprocess.run(["readelf", "-d", path], capture_output=True, text=True, check=True).stdout
+    return [entry for found in re.findall(r"\(R(?:UN)?PATH\).*?\[(.*)\]", dynamic) for entry in found.split(":")]
 
 
 class InstallTest(unittest.TestCase):
@@ -52,6 +62,13 @@ class InstallTest(unittest.TestCase):
                      "zsh/vendor-completions/_image-cluster-ai",
                      "fish/vendor_completions.d/image-cluster-ai.fish"):
             self.assertGreater((self.moved / "share" / name).stat().st_size, 100, name)
+
+    def test_no_library_is_loaded_from_the_working_directory(self):
+        for root in (PROGRAM.parents[1], self.moved):
+            files = [path for part in ("bin", "lib*") for path in root.glob(f"{part}/**/*") if path.is_file()]
+            entries = [(path, entry) for path in files for entry in search_paths(path)]
+            self.assertGreater(len(entries), 2)
+            self.assertEqual([one for one in entries if not re.match(r"/|\$ORIGIN(/|$)", one[1])], [])
 
     def test_its_files_lead_nowhere_else(self):
         for path in self.moved.rglob("*"):
