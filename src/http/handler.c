@@ -63,7 +63,6 @@ static void release(struct ica_http_request *request)
     }
     ica_http_upload_close(request->upload);
     ica_http_images_close(request->images);
-    json_decref(request->json);
     ica_http_exchange_clear(&request->exchange);
     ica_http_crowd_leave(service->crowd, &request->guest);
     free(request);
@@ -83,6 +82,7 @@ static void work(void *context)
     struct ica_http_request *request = context;
     ica_trace_enter(&request->trace);
     make_reply(request);
+    ica_http_json_release(request);
     ica_trace_enter(NULL);
     release(request);
 }

@@ -61,6 +61,7 @@ struct ica_http_request {
     struct ica_http_image_upload *images; /* owned; NULL = no images come to a collection */
     bool brings_json;                     /* which the route takes */
     json_t *json;                         /* owned: the body, an object; NULL = it brings none */
+    size_t json_bytes;                    /* its share of the service's `json_bytes` */
     bool wants_events;                    /* as the reply, instead of a document */
     struct ica_http_event_source events;  /* owned; all zero = the reply has none */
     struct ica_http_problem problem;

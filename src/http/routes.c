@@ -33,7 +33,7 @@ const struct ica_http_route ica_http_api_routes[] = {
     {"GET", "/v1/session", .reply = ica_http_session_reply, .is_instant = true, .is_private = true,
      .is_open = true},
     {"POST", "/v1/session", .reply = ica_http_session_begin_reply, .is_private = true,
-     .is_open = true, .json = ICA_HTTP_JSON_NEEDED},
+     .is_open = true, .json = ICA_HTTP_JSON_NEEDED, .max_json_bytes = 4096},
     {"DELETE", "/v1/session", .reply = ica_http_session_end_reply, .is_private = true,
      .is_open = true},
     {"GET", "/v1/models", .reply = ica_http_models_reply},

@@ -28,6 +28,8 @@
 #define MAX_WAITING_REQUESTS 1024
 #define IMAGE_MEMORY_BYTES   ((uint64_t)512 << 20) /* of all requests, or */
 #define IMAGE_MEMORY_SHARE   4                     /* this part of what the process may use */
+#define JSON_MEMORY_BYTES    ((uint64_t)192 << 20) /* likewise for JSON bodies */
+#define JSON_MEMORY_SHARE    8
 
 static enum ica_status check_config(const struct ica_http_config *config, struct ica_error *err)
 {
@@ -71,6 +73,7 @@ static uint64_t least(uint64_t one, uint64_t other)
 static enum ica_status open_parts(struct ica_http_service *service, struct ica_error *err)
 {
     const uint64_t memory = least(ica_memory_of_machine(), ica_memory_of_groups(""));
+    service->max_json_bytes = (size_t)least(memory / JSON_MEMORY_SHARE, JSON_MEMORY_BYTES);
     enum ica_status status =
         ica_http_api_document_make(&service->api_document, &service->config, err);
     if (!status) {

@@ -29,7 +29,9 @@ struct ica_http_service {
     struct ica_http_crowd *crowd;                 /* those of requests that bring images */
     struct ica_http_places *places;               /* of requests that group */
     struct ica_http_memory_budget *budget;        /* for the images of all requests */
-    struct ica_answer_store *answers;             /* to requests with an Idempotency-Key */
+    atomic_size_t json_bytes;                     /* held by the JSON bodies of all requests */
+    size_t max_json_bytes;
+    struct ica_answer_store *answers; /* to requests with an Idempotency-Key */
     struct ica_http_metrics *metrics;
     struct ica_http_keyring *keyring;
     struct ica_http_sessions *sessions;

@@ -2,10 +2,16 @@
 /* Bodies that are JSON. */
 #include "http/request/json_body.h"
 
+#include <malloc.h>
 #include <string.h>
 
+#include "http/request/json_measure.h"
 #include "http/routes.h"
 #include "http/size_text.h"
+
+#define TREE_FACTOR 4 /* a parsed body may take this many times the route's limit on bytes */
+#define SMALL_BYTES ((size_t)64 << 10) /* always allowed, and not counted */
+#define TRIM_BYTES  ((size_t)8 << 20)  /* from here on, freed memory goes back to the system */
 
 static size_t max_bytes(const struct ica_http_request *request)
 {
@@ -43,50 +49,67 @@ void ica_http_json_begin(struct ica_http_request *request)
     }
 }
 
-/* The offset at which brackets are nested too deeply; the size if they are not. Whether they match,
- * the parser finds out. */
-static size_t find_too_deep(const struct ica_buffer *text)
+static bool refuse_memory(struct ica_http_request *request)
 {
-    size_t depth = 0;
-    bool in_string = false;
-    for (size_t i = 0; i < text->size; i++) {
-        uint8_t c = text->data[i];
-        if (c == '"') {
-            in_string = !in_string;
-        } else if (in_string) {
-            i += c == '\\';
-        } else if (c == '{' || c == '[') {
-            depth++;
-        } else if (c == '}' || c == ']') {
-            depth -= depth > 0;
-        }
-        if (depth > ICA_MAX_HTTP_JSON_DEPTH) {
-            return i;
-        }
+    ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0,
+                    "The server has no memory for this body at the moment: try again soon.");
+    return false;
+}
+
+/* Count `bytes` in all for this request. False if that exceeds the budget of all requests, unless
+ * this is the only one. */
+static bool reserve(struct ica_http_request *request, size_t bytes)
+{
+    struct ica_http_service *service = request->service;
+    if (bytes <= SMALL_BYTES || bytes <= request->json_bytes) {
+        return true;
     }
-    return text->size;
+    size_t more = bytes - request->json_bytes;
+    size_t total = atomic_fetch_add(&service->json_bytes, more) + more;
+    if (total > service->max_json_bytes && total > bytes) {
+        atomic_fetch_sub(&service->json_bytes, more);
+        return false;
+    }
+    request->json_bytes = bytes;
+    return true;
+}
+
+/* Refuse a text that is too deep or too costly to parse. */
+static bool may_parse(struct ica_http_request *request, const struct ica_buffer *text)
+{
+    struct ica_error error = {0};
+    const struct ica_json_measure measure = ica_json_measure(text, ICA_MAX_HTTP_JSON_DEPTH);
+    if (measure.too_deep_at < text->size) {
+        ica_error_set(&error, ICA_EINVALID,
+                      "The body has lists or objects in one another more than %d times, at byte "
+                      "%zu.",
+                      ICA_MAX_HTTP_JSON_DEPTH, measure.too_deep_at + 1);
+        ica_http_refuse(request, MHD_HTTP_BAD_REQUEST, 0, error.text);
+        return false;
+    }
+    if (measure.tree_bytes > TREE_FACTOR * max_bytes(request) + SMALL_BYTES) {
+        ica_http_refuse(request, MHD_HTTP_CONTENT_TOO_LARGE, 0,
+                        "The body has too many values for this route.");
+        return false;
+    }
+    return reserve(request, text->capacity + measure.tree_bytes) || refuse_memory(request);
 }
 
 static bool parse(struct ica_http_request *request, const struct ica_buffer *text)
 {
     struct ica_error error = {0};
     json_error_t place;
-    size_t too_deep = find_too_deep(text);
-    if (too_deep < text->size) {
+    request->json = json_loadb(ica_buffer_text(text), text->size,
+                               JSON_REJECT_DUPLICATES | JSON_DECODE_ANY, &place);
+    if (!request->json && !place.text[0]) { /* jansson gives no reason when an allocation fails */
+        return refuse_memory(request);
+    }
+    if (!request->json) {
         ica_error_set(&error, ICA_EINVALID,
-                      "The body has lists or objects in one another more than %d times, at byte "
-                      "%zu.",
-                      ICA_MAX_HTTP_JSON_DEPTH, too_deep + 1);
-    } else {
-        request->json = json_loadb(ica_buffer_text(text), text->size,
-                                   JSON_REJECT_DUPLICATES | JSON_DECODE_ANY, &place);
-        if (!request->json) {
-            ica_error_set(&error, ICA_EINVALID,
-                          "The body is no JSON that can be used: line %d, column %d: %s.",
-                          place.line, place.column, place.text);
-        } else if (!json_is_object(request->json)) {
-            ica_error_set(&error, ICA_EINVALID, "The body must be a JSON object.");
-        }
+                      "The body is no JSON that can be used: line %d, column %d: %s.", place.line,
+                      place.column, place.text);
+    } else if (!json_is_object(request->json)) {
+        ica_error_set(&error, ICA_EINVALID, "The body must be a JSON object.");
     }
     if (error.status) {
         ica_http_refuse(request, MHD_HTTP_BAD_REQUEST, 0, error.text);
@@ -103,17 +126,31 @@ bool ica_http_json_read(struct ica_http_request *request)
     enum ica_status status = ICA_OK;
     while (!status && ica_http_exchange_next(&request->exchange, &bytes, &size)) {
         status = ica_buffer_append(&text, bytes, size, NULL);
+        status = status || reserve(request, text.capacity) ? status : ICA_ENOMEM;
     }
     bool good = false;
     if (status == ICA_ETOOLARGE) {
         refuse_size(request); /* it was not announced */
     } else if (status) {
-        ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0, "Memory is short.");
+        (void)refuse_memory(request);
     } else if (!ica_http_exchange_is_whole(&request->exchange)) {
         ica_http_refuse(request, MHD_HTTP_BAD_REQUEST, 0, "The body ended early.");
     } else {
-        good = parse(request, &text);
+        good = may_parse(request, &text) && parse(request, &text);
     }
     ica_buffer_clear(&text);
     return good;
+}
+
+void ica_http_json_release(struct ica_http_request *request)
+{
+    json_decref(request->json);
+    request->json = NULL;
+#ifdef __GLIBC__
+    if (request->json_bytes >= TRIM_BYTES) {
+        (void)malloc_trim(0); /* or each thread's arena keeps its largest tree */
+    }
+#endif
+    atomic_fetch_sub(&request->service->json_bytes, request->json_bytes);
+    request->json_bytes = 0;
 }
