@@ -175,19 +175,20 @@ enum ica_status ica_file_write_all(int fd, const void *bytes, size_t size, struc
 
 /* Write to the temporary file and give it its name. */
 static enum ica_status write_and_rename(int fd, const char *temporary, const char *path,
-                                        const void *bytes, size_t size, struct ica_error *err)
+                                        mode_t mode, const void *bytes, size_t size,
+                                        struct ica_error *err)
 {
     enum ica_status status = ica_file_write_all(fd, bytes, size, err);
     mode_t mask = umask(0);
     (void)umask(mask);
-    if (!status && (fchmod(fd, 0666 & ~mask) || rename(temporary, path))) {
+    if (!status && (fchmod(fd, mode & ~mask) || rename(temporary, path))) {
         status = ica_error_set_errno(err, errno);
     }
     return status;
 }
 
-enum ica_status ica_file_replace(const char *path, const void *bytes, size_t size,
-                                 struct ica_error *err)
+static enum ica_status replace(const char *path, mode_t mode, const void *bytes, size_t size,
+                               struct ica_error *err)
 {
     static const char suffix[] = ".XXXXXX";
     size_t length = strlen(path);
@@ -202,7 +203,7 @@ enum ica_status ica_file_replace(const char *path, const void *bytes, size_t siz
     if (fd < 0) {
         status = ica_error_set_errno(err, errno);
     } else {
-        status = write_and_rename(fd, temporary, path, bytes, size, err);
+        status = write_and_rename(fd, temporary, path, mode, bytes, size, err);
         if (status) {
             (void)unlink(temporary);
         }
@@ -210,6 +211,18 @@ enum ica_status ica_file_replace(const char *path, const void *bytes, size_t siz
     }
     free(temporary);
     return status;
+}
+
+enum ica_status ica_file_replace(const char *path, const void *bytes, size_t size,
+                                 struct ica_error *err)
+{
+    return replace(path, 0666, bytes, size, err);
+}
+
+enum ica_status ica_file_replace_private(const char *path, const void *bytes, size_t size,
+                                         struct ica_error *err)
+{
+    return replace(path, 0600, bytes, size, err);
 }
 
 char *ica_file_path(const char *folder, const char *name)

@@ -45,4 +45,8 @@ void ica_file_make_folders(char *path);
 enum ica_status ica_file_replace(const char *path, const void *bytes, size_t size,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
+/* The same for a file that only its owner may read. */
+enum ica_status ica_file_replace_private(const char *path, const void *bytes, size_t size,
+                                         struct ica_error *err) ICA_MUST_CHECK;
+
 #endif

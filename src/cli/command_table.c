@@ -169,6 +169,7 @@ static const char concepts_text[] =
 static const char keys_text[] =
     "Usage: image-cluster-ai keys create [OPTION]... NAME\n"
     "       image-cluster-ai keys list\n"
+    "       image-cluster-ai keys rotate NAME|ID\n"
     "       image-cluster-ai keys revoke NAME|ID\n\n"
     "Makes keys for those who may use a server that others can reach. As soon as there is one, "
     "the\n"
@@ -176,6 +177,8 @@ static const char keys_text[] =
     "`Authorization: Bearer KEY`; the web page asks for it. It is printed once and kept only as a\n"
     "hash. A running server notices changes within seconds. Run this as the user that the server\n"
     "runs as, or give both the same --keys.\n\n"
+    "`rotate` prints a new secret for a key, which keeps its collections, rights and limits. The\n"
+    "old secret and its log-ins stop working.\n\n"
     "Rights: read is to group images and to look at the key's own collections, write to make and\n"
     "change them, admin to do so with everybody's, and to open folders of the server.\n\n"
     "Examples:\n"
@@ -250,7 +253,7 @@ const struct ica_command_info ica_commands[ICA_COMMAND_COUNT] = {
                           .arguments = "",
                           .summary = "say who may use the server: make and revoke keys",
                           .takes_arguments = true,
-                          .verbs = "list create revoke",
+                          .verbs = "list create rotate revoke",
                           .text = keys_text},
     [ICA_COMMAND_COMPLETION] = {.name = "completion",
                                 .arguments = "SHELL",

@@ -12,6 +12,21 @@
 #define NAME_COLUMNS    24
 
 /* The secret alone goes to standard output, so that a script can take it. */
+static enum ica_status print_secret(const struct ica_settings *settings, const char *name,
+                                    const char *secret, struct ica_error *err)
+{
+    if (!settings->quiet) {
+        ica_complain("this key for %s is shown only now; a running server knows it within seconds",
+                     name);
+    }
+    struct ica_buffer text;
+    ica_buffer_init(&text, MAX_TABLE_BYTES);
+    enum ica_status status = ica_buffer_printf(&text, err, "%s\n", secret);
+    status = status ? status : ica_console_print(&text, err);
+    ica_buffer_clear(&text);
+    return status;
+}
+
 static enum ica_status create(struct ica_key_store *store, const struct ica_settings *settings,
                               struct ica_error *err)
 {
@@ -25,19 +40,7 @@ static enum ica_status create(struct ica_key_store *store, const struct ica_sett
     }
     (void)snprintf(key.name, sizeof key.name, "%s", settings->paths[1]);
     enum ica_status status = ica_access_new_key(store, &key, secret, err);
-    if (status) {
-        return status;
-    }
-    if (!settings->quiet) {
-        ica_complain("this key for %s is shown only now; a running server knows it within seconds",
-                     key.name);
-    }
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_TABLE_BYTES);
-    status = ica_buffer_printf(&text, err, "%s\n", secret);
-    status = status ? status : ica_console_print(&text, err);
-    ica_buffer_clear(&text);
-    return status;
+    return status ? status : print_secret(settings, key.name, secret, err);
 }
 
 static const char *limit_text(uint64_t limit, char text[24])
@@ -90,28 +93,31 @@ static enum ica_status list(struct ica_key_store *store, struct ica_error *err)
 }
 
 /* `given` is an id, or a name that only one key has. */
-static enum ica_status revoke(struct ica_key_store *store, const char *given, struct ica_error *err)
+static enum ica_status find(struct ica_key_store *store, const char *given,
+                            struct ica_access_key *out, struct ica_error *err)
 {
     struct ica_access_keys keys = {0};
-    char id[ICA_RANDOM_ID_SIZE] = "";
-    size_t n_found = 0;
     enum ica_status status = store->ops->load(store, &keys, err);
-    for (size_t i = 0; i < keys.n; i++) {
-        const struct ica_access_key *key = &keys.items[i];
-        if (strcmp(key->id, given) == 0 || strcmp(key->name, given) == 0) {
-            (void)snprintf(id, sizeof id, "%s", key->id);
-            n_found++;
-        }
-    }
+    status = status ? status : ica_access_keys_resolve(&keys, given, out, err);
     ica_access_keys_clear(&keys);
-    if (!status && n_found != 1) {
-        status = ica_error_set(err, ICA_ENOTFOUND,
-                               n_found ? "Several keys are called %.80s: give the id of one."
-                                       : "There is no key %.80s: `image-cluster-ai keys list` "
-                                         "lists them.",
-                               given);
-    }
-    return status ? status : store->ops->remove(store, id, err);
+    return status;
+}
+
+static enum ica_status revoke(struct ica_key_store *store, const char *given, struct ica_error *err)
+{
+    struct ica_access_key key;
+    enum ica_status status = find(store, given, &key, err);
+    return status ? status : store->ops->remove(store, key.id, err);
+}
+
+static enum ica_status rotate(struct ica_key_store *store, const struct ica_settings *settings,
+                              struct ica_error *err)
+{
+    struct ica_access_key key;
+    char secret[ICA_KEY_SECRET_SIZE];
+    enum ica_status status = find(store, settings->paths[1], &key, err);
+    status = status ? status : ica_access_rotate_key(store, key.id, secret, err);
+    return status ? status : print_secret(settings, key.name, secret, err);
 }
 
 enum ica_status ica_command_keys(struct ica_program *program, const struct ica_settings *settings,
@@ -121,9 +127,11 @@ enum ica_status ica_command_keys(struct ica_program *program, const struct ica_s
     bool is_list = strcmp(verb, "list") == 0 && settings->n_paths <= 1;
     bool is_create = strcmp(verb, "create") == 0 && settings->n_paths == 2;
     bool is_revoke = strcmp(verb, "revoke") == 0 && settings->n_paths == 2;
+    bool is_rotate = strcmp(verb, "rotate") == 0 && settings->n_paths == 2;
     struct ica_key_store *store;
-    if (!is_list && !is_create && !is_revoke) {
-        return ica_error_set(err, ICA_EINVALID, "keys takes create NAME, list or revoke NAME|ID.");
+    if (!is_list && !is_create && !is_revoke && !is_rotate) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "keys takes create NAME, list, rotate NAME|ID or revoke NAME|ID.");
     }
     enum ica_status status = program->open_keys(program, settings, &store, err);
     if (status) {
@@ -131,5 +139,6 @@ enum ica_status ica_command_keys(struct ica_program *program, const struct ica_s
     }
     return is_list     ? list(store, err)
            : is_create ? create(store, settings, err)
+           : is_rotate ? rotate(store, settings, err)
                        : revoke(store, settings->paths[1], err);
 }

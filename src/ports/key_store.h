@@ -23,6 +23,10 @@ struct ica_key_store_ops {
     /* ICA_ENOTFOUND. */
     enum ica_status (*remove)(struct ica_key_store *self, const char *id, struct ica_error *err);
 
+    /* Give the key of that id another secret, by its hash. ICA_ENOTFOUND. */
+    enum ica_status (*set_secret)(struct ica_key_store *self, const char *id, const char *sha256,
+                                  struct ica_error *err);
+
     /* A number that is another one once the keys have changed. */
     uint64_t (*version)(struct ica_key_store *self);
 
@@ -32,6 +36,7 @@ struct ica_key_store_ops {
 
 struct ica_key_store {
     const struct ica_key_store_ops *ops;
+    const char *path; /* for messages */
 };
 
 static inline void ica_key_store_destroy(struct ica_key_store *self)

@@ -5,6 +5,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
@@ -12,6 +13,7 @@
 #include <unistd.h>
 
 #include "base/file_io.h"
+#include "base/log.h"
 #include "base/text.h"
 #include "support/json/json_members.h"
 
@@ -22,6 +24,60 @@ struct key_file {
     struct ica_key_store base;
     char *path; /* owned */
 };
+
+/* ---- Permissions ------------------------------------------------------------------------------
+ */
+
+/* Owned; NULL when memory is short. */
+static char *folder_of(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    return slash ? strndup(path, (size_t)(slash - path) + 1) : strdup(".");
+}
+
+/* Root often manages the keys of a service, which must still be able to read them. They belong to
+ * the file's owner or, if that is root, to the folder's. */
+static uid_t rightful_owner(const char *path)
+{
+    struct stat info;
+    if (!stat(path, &info) && info.st_uid != 0) {
+        return info.st_uid;
+    }
+    char *folder = folder_of(path);
+    uid_t owner = folder && !stat(folder, &info) ? info.st_uid : 0;
+    free(folder);
+    return owner;
+}
+
+/* Only root can. Links are not followed: the folder may be another user's. */
+static void give_to(const char *path, uid_t owner)
+{
+    struct stat info;
+    int fd = geteuid() == 0 && owner != 0
+                 ? open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC)
+                 : -1;
+    if (fd < 0) {
+        return;
+    }
+    if (!fstat(fd, &info) && S_ISREG(info.st_mode) && info.st_nlink == 1) {
+        (void)!fchown(fd, owner, (gid_t)-1);
+    }
+    (void)close(fd);
+}
+
+/* Earlier versions left the file readable by everybody. */
+static void make_private(const char *path)
+{
+    struct stat info;
+    if (stat(path, &info) || !(info.st_mode & (S_IRWXG | S_IRWXO))) {
+        return;
+    }
+    give_to(path, rightful_owner(path));
+    if (chmod(path, info.st_mode & S_IRWXU) && info.st_mode & S_IRWXO) {
+        ica_log(ICA_LOG_WARNING, "keys",
+                "%.200s is open to other users, and its mode cannot be changed", path);
+    }
+}
 
 /* ---- Reading ----------------------------------------------------------------------------------
  */
@@ -96,6 +152,8 @@ static enum ica_status load(struct ica_key_store *self, struct ica_access_keys *
     ica_buffer_clear(&text);
     if (status) {
         ica_access_keys_clear(out);
+    } else {
+        make_private(file->path);
     }
     return status;
 }
@@ -138,7 +196,11 @@ static enum ica_status save(const struct key_file *file, const struct ica_access
     if (!text) {
         return ica_error_nomem(err, "the keys");
     }
-    enum ica_status status = ica_file_replace(file->path, text, strlen(text), err);
+    uid_t owner = rightful_owner(file->path);
+    enum ica_status status = ica_file_replace_private(file->path, text, strlen(text), err);
+    if (!status) {
+        give_to(file->path, owner);
+    }
     free(text);
     return status ? ica_error_prefix(err, status, "The keys cannot be kept in %.200s: ", file->path)
                   : ICA_OK;
@@ -148,8 +210,7 @@ static enum ica_status save(const struct key_file *file, const struct ica_access
 static enum ica_status lock(const struct key_file *file, int *fd, struct ica_error *err)
 {
     ica_file_make_folders(file->path);
-    const char *slash = strrchr(file->path, '/');
-    char *folder = slash ? strndup(file->path, (size_t)(slash - file->path) + 1) : strdup(".");
+    char *folder = folder_of(file->path);
     *fd = folder ? open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
     free(folder);
     if (*fd < 0) {
@@ -160,9 +221,34 @@ static enum ica_status lock(const struct key_file *file, int *fd, struct ica_err
     return ICA_OK;
 }
 
-/* Read the keys, put `added` to them or take that of the id `removed` away, and write them. */
-static enum ica_status change(struct ica_key_store *self, const struct ica_access_key *added,
-                              const char *removed, struct ica_error *err)
+/* One of: add a key; give the key `id` a new hash; without a hash, remove it. */
+struct edit {
+    const struct ica_access_key *added;
+    const char *id;
+    const char *sha256;
+};
+
+static enum ica_status apply(struct ica_access_keys *keys, struct edit edit, struct ica_error *err)
+{
+    if (edit.added) {
+        return ica_access_keys_add(keys, edit.added)
+                   ? ICA_OK
+                   : ica_error_set(err, ICA_EFULL, "There can be no more than %d keys: revoke one.",
+                                   ICA_MAX_ACCESS_KEYS);
+    }
+    struct ica_access_key *key = ica_access_keys_find_id(keys, edit.id);
+    if (!key) {
+        return ica_error_set(err, ICA_ENOTFOUND, "There is no key %.40s.", edit.id);
+    }
+    if (edit.sha256) {
+        (void)snprintf(key->sha256, sizeof key->sha256, "%s", edit.sha256);
+    } else {
+        (void)ica_access_keys_remove(keys, edit.id);
+    }
+    return ICA_OK;
+}
+
+static enum ica_status change(struct ica_key_store *self, struct edit edit, struct ica_error *err)
 {
     const struct key_file *file = (const struct key_file *)self;
     struct ica_access_keys keys = {0};
@@ -171,12 +257,8 @@ static enum ica_status change(struct ica_key_store *self, const struct ica_acces
     if (!status) {
         status = load(self, &keys, err);
     }
-    if (!status && added && !ica_access_keys_add(&keys, added)) {
-        status = ica_error_set(err, ICA_EFULL, "There can be no more than %d keys: revoke one.",
-                               ICA_MAX_ACCESS_KEYS);
-    }
-    if (!status && removed && !ica_access_keys_remove(&keys, removed)) {
-        status = ica_error_set(err, ICA_ENOTFOUND, "There is no key %.40s.", removed);
+    if (!status) {
+        status = apply(&keys, edit, err);
     }
     if (!status) {
         status = save(file, &keys, err);
@@ -191,12 +273,18 @@ static enum ica_status change(struct ica_key_store *self, const struct ica_acces
 static enum ica_status add(struct ica_key_store *self, const struct ica_access_key *key,
                            struct ica_error *err)
 {
-    return change(self, key, NULL, err);
+    return change(self, (struct edit){.added = key}, err);
 }
 
 static enum ica_status remove_key(struct ica_key_store *self, const char *id, struct ica_error *err)
 {
-    return change(self, NULL, id, err);
+    return change(self, (struct edit){.id = id}, err);
+}
+
+static enum ica_status set_secret(struct ica_key_store *self, const char *id, const char *sha256,
+                                  struct ica_error *err)
+{
+    return change(self, (struct edit){.id = id, .sha256 = sha256}, err);
 }
 
 static void destroy(struct ica_key_store *self)
@@ -206,8 +294,12 @@ static void destroy(struct ica_key_store *self)
     free(file);
 }
 
-static const struct ica_key_store_ops ops = {
-    .load = load, .add = add, .remove = remove_key, .version = version, .destroy = destroy};
+static const struct ica_key_store_ops ops = {.load = load,
+                                             .add = add,
+                                             .remove = remove_key,
+                                             .set_secret = set_secret,
+                                             .version = version,
+                                             .destroy = destroy};
 
 enum ica_status ica_key_file_open(struct ica_key_store **out, const char *path,
                                   struct ica_error *err)
@@ -220,7 +312,7 @@ enum ica_status ica_key_file_open(struct ica_key_store **out, const char *path,
         free(copy);
         return ica_error_nomem(err, "the store of keys");
     }
-    *file = (struct key_file){.base = {.ops = &ops}, .path = copy};
+    *file = (struct key_file){.base = {.ops = &ops, .path = copy}, .path = copy};
     *out = &file->base;
     return ICA_OK;
 }

@@ -23,15 +23,47 @@ bool ica_access_keys_add(struct ica_access_keys *keys, const struct ica_access_k
     return true;
 }
 
+struct ica_access_key *ica_access_keys_find_id(const struct ica_access_keys *keys, const char *id)
+{
+    for (size_t i = 0; i < keys->n; i++) {
+        if (strcmp(keys->items[i].id, id) == 0) {
+            return &keys->items[i];
+        }
+    }
+    return NULL;
+}
+
+enum ica_status ica_access_keys_resolve(const struct ica_access_keys *keys, const char *given,
+                                        struct ica_access_key *out, struct ica_error *err)
+{
+    const struct ica_access_key *by_id = ica_access_keys_find_id(keys, given);
+    if (by_id) {
+        *out = *by_id;
+        return ICA_OK;
+    }
+    size_t n_found = 0;
+    for (size_t i = 0; i < keys->n; i++) {
+        if (strcmp(keys->items[i].name, given) == 0) {
+            *out = keys->items[i];
+            n_found++;
+        }
+    }
+    return n_found == 1
+               ? ICA_OK
+               : ica_error_set(err, ICA_ENOTFOUND,
+                               n_found ? "Several keys are called %.80s: give the id of one."
+                                       : "There is no key %.80s: `image-cluster-ai keys list` "
+                                         "lists them.",
+                               given);
+}
+
 bool ica_access_keys_remove(struct ica_access_keys *keys, const char *id)
 {
-    size_t i = 0;
-    while (i < keys->n && strcmp(keys->items[i].id, id) != 0) {
-        i++;
-    }
-    if (i == keys->n) {
+    const struct ica_access_key *key = ica_access_keys_find_id(keys, id);
+    if (!key) {
         return false;
     }
+    size_t i = (size_t)(key - keys->items);
     memmove(keys->items + i, keys->items + i + 1, (keys->n - i - 1) * sizeof *keys->items);
     keys->n--;
     return true;

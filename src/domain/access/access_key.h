@@ -8,6 +8,7 @@
 #include <stdint.h>
 
 #include "base/choice.h"
+#include "base/error.h"
 #include "base/random_id.h"
 #include "base/sha256.h"
 
@@ -44,6 +45,14 @@ struct ica_access_keys {
 
 /* False when memory is short, or there are ICA_MAX_ACCESS_KEYS already. */
 bool ica_access_keys_add(struct ica_access_keys *keys, const struct ica_access_key *key);
+
+/* NULL if there is none. */
+struct ica_access_key *ica_access_keys_find_id(const struct ica_access_keys *keys, const char *id);
+
+/* Copy the key that has the id `given`, or else the only one of that name. ICA_ENOTFOUND. */
+enum ica_status ica_access_keys_resolve(const struct ica_access_keys *keys, const char *given,
+                                        struct ica_access_key *out,
+                                        struct ica_error *err) ICA_MUST_CHECK;
 
 /* Remove the key of that id; false if there is none. */
 bool ica_access_keys_remove(struct ica_access_keys *keys, const char *id);

@@ -55,15 +55,15 @@ static bool find_key(const struct ica_http_request *request, struct ica_access_k
 {
     struct ica_http_service *service = request->service;
     const char *header = ica_http_header(request, MHD_HTTP_HEADER_AUTHORIZATION);
-    char id[ICA_RANDOM_ID_SIZE];
+    char sha256[ICA_SHA256_TEXT_SIZE];
     if (header && strncasecmp(header, SCHEME, strlen(SCHEME)) == 0) {
         *is_shown = true;
         return ica_http_keyring_find(service->keyring, header + strlen(SCHEME), key);
     }
     const char *token = ica_http_session_token(request);
     return token && ica_http_is_same_origin(request) &&
-           ica_http_sessions_find(service->sessions, token, id) &&
-           ica_http_keyring_find_id(service->keyring, id, key);
+           ica_http_sessions_find(service->sessions, token, sha256) &&
+           ica_http_keyring_find_hash(service->keyring, sha256, key);
 }
 
 struct ica_http_caller ica_http_caller_of(const struct ica_http_request *request)

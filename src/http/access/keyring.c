@@ -121,6 +121,21 @@ bool ica_http_keyring_find_id(struct ica_http_keyring *keyring, const char *id,
     return is_there;
 }
 
+bool ica_http_keyring_find_hash(struct ica_http_keyring *keyring, const char *sha256,
+                                struct ica_access_key *out)
+{
+    bool is_there = false;
+    (void)pthread_mutex_lock(&keyring->mutex);
+    for (size_t i = 0; i < keyring->keys.n && !is_there; i++) {
+        is_there = strcmp(keyring->keys.items[i].sha256, sha256) == 0;
+        if (is_there) {
+            *out = keyring->keys.items[i];
+        }
+    }
+    (void)pthread_mutex_unlock(&keyring->mutex);
+    return is_there;
+}
+
 /* Take an image, or else a request, of what the key may have. */
 static double take(struct ica_http_keyring *keyring, const char *id, bool is_image)
 {

@@ -27,6 +27,10 @@ bool ica_http_keyring_find(struct ica_http_keyring *keyring, const char *secret,
 bool ica_http_keyring_find_id(struct ica_http_keyring *keyring, const char *id,
                               struct ica_access_key *out);
 
+/* The same by the hash of its current secret. */
+bool ica_http_keyring_find_hash(struct ica_http_keyring *keyring, const char *sha256,
+                                struct ica_access_key *out);
+
 /* Count a request, or an image, of the key with that id. Returns 0, or after how many seconds it
  * may come again: it is not counted then. */
 double ica_http_keyring_take_request(struct ica_http_keyring *keyring, const char *id);

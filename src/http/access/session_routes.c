@@ -28,7 +28,9 @@ const char *ica_http_session_token(const struct ica_http_request *request)
 static void set_cookie(struct ica_http_request *request, const char *token, unsigned seconds)
 {
     const char *origin = ica_http_header(request, MHD_HTTP_HEADER_ORIGIN);
-    bool is_encrypted = origin && strncmp(origin, "https://", strlen("https://")) == 0;
+    const char *certificate = request->service->config.certificate;
+    bool is_encrypted = (certificate && *certificate) ||
+                        (origin && strncmp(origin, "https://", strlen("https://")) == 0);
     char name[40];
     write_cookie_name(request, name);
     (void)snprintf(request->cookie, sizeof request->cookie,
@@ -71,7 +73,7 @@ enum MHD_Result ica_http_session_begin_reply(struct ica_http_request *request)
         ica_http_refuse(request, MHD_HTTP_UNAUTHORIZED, 0, "The server does not know this key.");
         return ica_http_reply_problem(request);
     }
-    ica_http_sessions_begin(request->service->sessions, key.id, token);
+    ica_http_sessions_begin(request->service->sessions, key.sha256, token);
     set_cookie(request, token, ICA_HTTP_SESSION_S);
     return reply_caller(request, &key);
 }

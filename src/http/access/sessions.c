@@ -12,7 +12,7 @@
 
 struct session {
     char token[ICA_HTTP_SESSION_SIZE]; /* "" = none */
-    char key[ICA_RANDOM_ID_SIZE];
+    char key[ICA_SHA256_TEXT_SIZE];
     double ends_s;
 };
 
@@ -53,7 +53,7 @@ static struct session *find(struct ica_http_sessions *sessions, const char *toke
 }
 
 bool ica_http_sessions_find(struct ica_http_sessions *sessions, const char *token,
-                            char key[ICA_RANDOM_ID_SIZE])
+                            char key[ICA_SHA256_TEXT_SIZE])
 {
     (void)pthread_mutex_lock(&sessions->mutex);
     const struct session *session = find(sessions, token);
