@@ -13,6 +13,7 @@
 #include "base/log.h"
 #include "http/access/caller.h"
 #include "http/access/keyring.h"
+#include "http/access/origin_list.h"
 #include "http/capacity/connections.h"
 #include "http/capacity/thread_pool.h"
 #include "http/certificate.h"
@@ -64,6 +65,11 @@ static bool has_certificate(const struct ica_http_config *config)
 static enum ica_status read_certificate(const struct ica_http_config *config, struct ica_error *err)
 {
     bool is_one_file = !config->private_key || !*config->private_key;
+    if (!is_one_file && !has_certificate(config)) {
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "--tls-key needs --tls-certificate: without it, nothing would be encrypted.");
+    }
     return has_certificate(config)
                ? ica_http_certificate_read(config->certificate,
                                            is_one_file ? config->certificate : config->private_key,
@@ -148,6 +154,7 @@ enum ica_status ica_http_server_open(struct ica_http_server **out,
     }
     ica_http_jobs_listen(&server->service);
     ica_http_caller_warn(&server->service);
+    ica_http_origins_warn(server->service.config.origins);
     *out = server;
     return ICA_OK;
 }
@@ -176,7 +183,13 @@ enum ica_status ica_http_server_limit(struct ica_http_server *server,
 
 enum ica_status ica_http_server_refresh_keys(struct ica_http_server *server, struct ica_error *err)
 {
-    return ica_http_keyring_refresh(server->service.keyring, err);
+    struct ica_http_service *service = &server->service;
+    bool had_keys = !ica_http_keyring_is_empty(service->keyring);
+    enum ica_status status = ica_http_keyring_refresh(service->keyring, err);
+    if (had_keys && ica_http_keyring_is_empty(service->keyring)) {
+        ica_http_caller_warn(service);
+    }
+    return status;
 }
 
 enum ica_status ica_http_server_refresh_certificate(struct ica_http_server *server,

@@ -28,9 +28,10 @@ static struct ica_http_caller anybody(const struct ica_http_service *service)
     if (ica_is_loopback(config->listen) && !config->needs_key) {
         return (struct ica_http_caller){.rights = ICA_RIGHTS_ADMIN, .has_collections = true};
     }
-    bool has_doors = config->needs_key || !ica_http_keyring_is_empty(service->keyring);
+    bool is_open =
+        !config->needs_key && (config->is_shared || ica_http_keyring_is_empty(service->keyring));
     return (struct ica_http_caller){
-        .rights = config->is_shared || !has_doors ? ICA_RIGHTS_WRITE : ICA_RIGHTS_NONE,
+        .rights = is_open ? ICA_RIGHTS_WRITE : ICA_RIGHTS_NONE,
         .has_collections = config->is_shared,
     };
 }
@@ -46,6 +47,11 @@ void ica_http_caller_warn(const struct ica_http_service *service)
         ica_log(ICA_LOG_WARNING, "http",
                 "everybody who can reach this server may group images; collections stay closed "
                 "until there is a key: image-cluster-ai keys create NAME");
+    } else if (service->config.needs_key && ica_http_keyring_is_empty(service->keyring)) {
+        ica_log(ICA_LOG_WARNING, "http",
+                "nobody can use this server: it requires a key, and there is none in %.200s; "
+                "make one with image-cluster-ai keys create NAME",
+                service->config.keys ? service->config.keys->path : "any file (see --keys)");
     }
 }
 

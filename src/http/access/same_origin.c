@@ -5,11 +5,11 @@
 #include <string.h>
 
 #include "base/loopback.h"
+#include "http/access/origin_list.h"
 #include "http/routes.h"
 
-#define MAX_HOST   256
-#define ANY        "*"
-#define SEPARATORS " ,"
+#define MAX_HOST 256
+#define ANY      "*"
 
 /* The host of "example.org:8001" or "[::1]:8001". */
 static void cut_port(const char *authority, char host[MAX_HOST])
@@ -20,37 +20,16 @@ static void cut_port(const char *authority, char host[MAX_HOST])
                    (int)(has_port ? (size_t)(colon - authority) : strlen(authority)), authority);
 }
 
-/* What follows the scheme of the `size` bytes at `origin`; moves them on. */
-static const char *authority_of(const char *origin, size_t *size)
+static bool is_listed(const struct ica_http_request *request, const char *origin)
 {
-    const char *mark = memmem(origin, *size, "://", 3);
-    const char *authority = mark ? mark + 3 : origin;
-    *size -= (size_t)(authority - origin);
-    return authority;
-}
-
-/* Whether the option lists the origin, or, without a scheme, the server "example.org:8443". */
-static bool is_listed(const struct ica_http_request *request, const char *wanted)
-{
-    const char *item = request->service->config.origins;
-    bool is_origin = strstr(wanted, "://") != NULL;
-    bool found = false;
-    for (size_t length; !found && *item; item += length) {
-        item += strspn(item, SEPARATORS);
-        length = strcspn(item, SEPARATORS);
-        size_t size = length;
-        const char *text = is_origin ? item : authority_of(item, &size);
-        found = size > 0 && size == strlen(wanted) && strncmp(text, wanted, size) == 0;
-    }
-    return found;
+    return ica_http_origins_have(request->service->config.origins, origin);
 }
 
 /* Whether "http://example.org:8001" is the server that was asked as "example.org:8001". */
 static bool is_own(const char *origin, const char *authority)
 {
-    size_t size = strlen(origin);
-    const char *own = authority_of(origin, &size);
-    return own != origin && strcmp(own, authority) == 0;
+    const char *mark = strstr(origin, "://");
+    return mark && strcmp(mark + strlen("://"), authority) == 0;
 }
 
 bool ica_http_is_same_origin(const struct ica_http_request *request)
@@ -65,7 +44,7 @@ bool ica_http_is_same_origin(const struct ica_http_request *request)
         return true;
     }
     if (ica_is_loopback(request->service->config.listen) && !ica_is_loopback(host) &&
-        !is_listed(request, authority)) {
+        !ica_http_origins_have_host(request->service->config.origins, authority)) {
         return false;
     }
     return (!site || strcmp(site, "same-origin") == 0 || strcmp(site, "none") == 0) &&
