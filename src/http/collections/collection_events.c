@@ -5,10 +5,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/log.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/collection_routes.h"
 #include "http/event_feed.h"
+#include "http/server_paths.h"
 
 static void tell(struct ica_http_service *service, const char *kind, const char *id,
                  const char *name, json_t *data)
@@ -34,7 +36,11 @@ static void tell_job(void *context, const struct ica_job *job)
     struct ica_http_service *service = context;
     bool is_over = job->state != ICA_JOB_WAITING && job->state != ICA_JOB_RUNNING;
     struct ica_collection collection;
-    tell(service, "jobs", job->id, is_over ? "end" : "progress", ica_http_job_json(job));
+    char shown[ICA_MAX_ERROR_TEXT];
+    if (is_over && ica_http_hide_paths(service, ICA_HTTP_HIDE_STORE, job->message, shown)) {
+        ica_log(ICA_LOG_ERROR, "http", "job %s: %s", job->id, job->message);
+    }
+    tell(service, "jobs", job->id, is_over ? "end" : "progress", ica_http_job_json(service, job));
     if (is_over && !ica_collection_read(ica_collections_config(service->config.collections)->store,
                                         job->collection, &collection, NULL)) {
         ica_http_tell_change(service, job->collection, collection.revision);

@@ -9,6 +9,7 @@
 #include "domain/description/colours/colour_shares.h"
 #include "domain/image/exif.h"
 #include "domain/image/photo_notes.h"
+#include "http/server_paths.h"
 #include "support/json/settings_json.h"
 
 #define SECOND_MS 1000
@@ -186,12 +187,14 @@ json_t *ica_http_decision_json(const struct ica_decision *decision, bool holds)
         "redoable", (int)(decision->is_undone && !decision->is_past), "holds", (int)holds);
 }
 
-json_t *ica_http_job_json(const struct ica_job *job)
+json_t *ica_http_job_json(const struct ica_http_service *service, const struct ica_job *job)
 {
+    char message[ICA_MAX_ERROR_TEXT];
+    (void)ica_http_hide_paths(service, ICA_HTTP_HIDE_STORE, job->message, message);
     return json_pack("{s:s, s:s, s:s, s:o, s:I, s:I, s:o, s:o, s:o}", "id", job->id, "collection",
                      job->collection, "state", ica_choice_name(ica_job_states, (int)job->state),
                      "stage", text_or_null(job->stage), "done", (json_int_t)job->done, "total",
-                     (json_int_t)job->total, "message", text_or_null(job->message), "created_at",
+                     (json_int_t)job->total, "message", text_or_null(message), "created_at",
                      time_json(job->created_ms / SECOND_MS), "changed_at",
                      time_json(job->changed_ms / SECOND_MS));
 }

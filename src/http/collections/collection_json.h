@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "application/collections/album.h"
+#include "http/service.h"
 #include "ports/job_store.h"
 
 json_t *ica_http_collection_json(const struct ica_collection *collection);
@@ -25,6 +26,7 @@ json_t *ica_http_image_json(const struct ica_album *album, size_t grouping, size
 /* `holds` is whether it makes sense of the first grouping. */
 json_t *ica_http_decision_json(const struct ica_decision *decision, bool holds);
 
-json_t *ica_http_job_json(const struct ica_job *job);
+/* Its message names no file of the store. */
+json_t *ica_http_job_json(const struct ica_http_service *service, const struct ica_job *job);
 
 #endif

@@ -91,7 +91,8 @@ static enum MHD_Result reply_job(struct ica_http_request *request, const struct 
 {
     char location[64];
     (void)snprintf(location, sizeof location, "/v1/jobs/%s", job->id);
-    return ica_http_reply_made(request, MHD_HTTP_ACCEPTED, location, ica_http_job_json(job));
+    return ica_http_reply_made(request, MHD_HTTP_ACCEPTED, location,
+                               ica_http_job_json(request->service, job));
 }
 
 enum MHD_Result ica_http_collection_create_reply(struct ica_http_request *request)

@@ -29,7 +29,7 @@ static enum MHD_Result reply(struct ica_http_request *request, const struct ica_
     return status ? ica_http_reply_collection_failure(request, error)
                   : ica_http_reply_made(request, MHD_HTTP_ACCEPTED, location,
                                         json_pack("{s:I, s:o}", "id", (json_int_t)grouping, "job",
-                                                  ica_http_job_json(&job)));
+                                                  ica_http_job_json(request->service, &job)));
 }
 
 /* Put a grouping, 0 for a new one, and have it filled. */

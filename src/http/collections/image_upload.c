@@ -242,7 +242,7 @@ static enum MHD_Result reply(struct ica_http_image_upload *upload)
     return ica_http_reply_made(request, MHD_HTTP_ACCEPTED, location,
                                json_pack("{s:O, s:O, s:o}", "images", upload->batch.images,
                                          "errors", upload->batch.errors, "job",
-                                         ica_http_job_json(&job)));
+                                         ica_http_job_json(request->service, &job)));
 }
 
 enum MHD_Result ica_http_images_send_reply(struct ica_http_request *request)

@@ -30,7 +30,8 @@ static enum ica_status append(void *context, const struct ica_job *job, struct i
 {
     struct listing *listing = context;
     if (json_object_get(listing->known, job->collection)) {
-        listing->jobs = ica_http_json_append(listing->jobs, ica_http_job_json(job));
+        listing->jobs =
+            ica_http_json_append(listing->jobs, ica_http_job_json(listing->request->service, job));
     }
     return listing->jobs ? ICA_OK : ica_error_nomem(err, "the answer");
 }
@@ -61,8 +62,9 @@ enum MHD_Result ica_http_jobs_reply(struct ica_http_request *request)
 enum MHD_Result ica_http_job_reply(struct ica_http_request *request)
 {
     struct ica_job job;
-    return ica_http_find_job(request, &job) ? ica_http_reply_value(request, ica_http_job_json(&job))
-                                            : ica_http_reply_problem(request);
+    return ica_http_find_job(request, &job)
+               ? ica_http_reply_value(request, ica_http_job_json(request->service, &job))
+               : ica_http_reply_problem(request);
 }
 
 enum MHD_Result ica_http_job_cancel_reply(struct ica_http_request *request)
