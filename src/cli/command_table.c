@@ -67,6 +67,8 @@ static const char collections_text[] =
     "       image-cluster-ai collections merge COLLECTION GROUP GROUP...\n"
     "       image-cluster-ai collections move COLLECTION GROUP IMAGE...\n"
     "       image-cluster-ai collections split COLLECTION IMAGE...\n"
+    "       image-cluster-ai collections share [--read-only] COLLECTION [KEY]\n"
+    "       image-cluster-ai collections unshare|transfer COLLECTION KEY\n"
     "       image-cluster-ai collections undo|redo COLLECTION\n"
     "       image-cluster-ai collections regroup [OPTION]... COLLECTION\n"
     "       image-cluster-ai collections remove COLLECTION\n"
@@ -82,7 +84,10 @@ static const char collections_text[] =
     "`labels` takes the folders for labels and lists images that look like another one's.\n"
     "`sidecars` writes the groups as keywords into XMP files below DIR, for programs that keep\n"
     "photos. `backup` copies all that is kept, also while a server runs; `--collections DIR`\n"
-    "opens the copy. `restore` verifies a backup and makes it the store; the previous one is kept.\n\n"
+    "opens the copy. `restore` verifies a backup and makes it the store; the previous one is "
+    "kept.\n\n"
+    "`share` lets another key of the server use a collection, or lists those that may; `unshare`\n"
+    "withdraws that, and `transfer` makes the key its owner. KEY is a key's name or id.\n\n"
     "Examples:\n"
     "  image-cluster-ai collections add ~/Pictures --name family\n"
     "  image-cluster-ai collections rename family 3 \"Anna's birthday\"\n"
@@ -222,7 +227,7 @@ const struct ica_command_info ica_commands[ICA_COMMAND_COUNT] = {
                                  .summary = "keep folders in groups, with your corrections",
                                  .takes_arguments = true,
                                  .verbs = "list add update show duplicates labels search compare "
-                                          "sidecars rename merge move split "
+                                          "sidecars rename merge move split share unshare transfer "
                                           "undo redo regroup remove backup",
                                  .text = collections_text},
     [ICA_COMMAND_SERVE] = {.name = "serve",

@@ -379,8 +379,11 @@ const struct ica_option ica_options[] = {
      .help = "how long requests that have begun may take to finish when the server is told to stop"},
 
     {.name = "keys", .type = ICA_OPTION_TEXT, INTO(keys),
-     .commands = SERVE | KEYS | DOCTOR, .group = "Access", .argument = "FILE",
+     .commands = SERVE | KEYS | DOCTOR | COLLECTIONS, .group = "Access", .argument = "FILE",
      .help = "where the keys are that `image-cluster-ai keys` makes, if not with the user's data"},
+    {.name = "read-only", .type = ICA_OPTION_FLAG, INTO(read_only),
+     .commands = COLLECTIONS, .group = "Access",
+     .help = "share: the key may look at the collection, but not change it"},
     {.name = "require-key", .type = ICA_OPTION_FLAG, INTO(require_key),
      .commands = SERVE, .group = "Access",
      .help = "ask for a key on this machine, too, as is right behind a proxy"},

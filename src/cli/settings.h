@@ -158,6 +158,7 @@ struct ica_settings {
 
     /* Who may use it */
     const char *keys;            /* a file; "": in the user's data */
+    bool read_only;              /* of a collection that is shared */
     bool require_key;            /* also of those on this machine */
     const char *tls_certificate; /* a PEM file; "": connections are not encrypted */
     const char *tls_key;         /* its file; "": the same */

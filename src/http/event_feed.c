@@ -8,6 +8,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "base/memory.h"
 #include "base/text.h"
 
 #define ENOUGH_BYTES ((size_t)64 << 10) /* for a client at a time */
@@ -22,6 +23,8 @@ struct listener {
     struct ica_http_feed *feed;
     struct ica_http_request *request;
     char topic[ICA_MAX_FEED_TOPIC];
+    uint64_t serial; /* no two have the same */
+    bool is_cut_off;
     uint64_t next_id;
     struct ica_buffer pending;
     double spoke_s; /* when it got something */
@@ -39,6 +42,7 @@ struct ica_http_feed {
     size_t n_bytes;
     uint64_t first_id; /* of the first event; the others follow */
     struct listener *first;
+    uint64_t n_begun;
     bool is_over;
 };
 
@@ -148,9 +152,10 @@ static ssize_t read_feed(void *context, char *bytes, size_t max_bytes)
     struct listener *listener = context;
     struct ica_http_feed *feed = listener->feed;
     (void)pthread_mutex_lock(&feed->mutex);
-    enum ica_status status = listener->pending.size ? ICA_OK : refill(listener);
+    enum ica_status status =
+        listener->pending.size || listener->is_cut_off ? ICA_OK : refill(listener);
     size_t n = ica_http_take_events(&listener->pending, bytes, max_bytes);
-    bool is_over = feed->is_over;
+    bool is_over = feed->is_over || listener->is_cut_off;
     if (n) {
         listener->spoke_s = ica_clock_now_s(feed->clock);
     }
@@ -181,6 +186,7 @@ static enum ica_status begin(struct listener *listener, const char *last_id)
 {
     struct ica_http_feed *feed = listener->feed;
     uint64_t last;
+    listener->serial = ++feed->n_begun;
     listener->next = feed->first;
     if (feed->first) {
         feed->first->previous = listener;
@@ -218,6 +224,58 @@ enum MHD_Result ica_http_feed_reply(struct ica_http_feed *feed, struct ica_http_
     const struct ica_http_event_source source = {
         .read = read_feed, .close = close_listener, .context = listener};
     return ica_http_reply_events(request, source);
+}
+
+/* ---- Access that has ended --------------------------------------------------------------------
+ * The check may wait, and the ports' threads need the mutex: so it works on copies. */
+
+struct review {
+    uint64_t serial;
+    struct ica_http_caller caller;
+    char topic[ICA_MAX_FEED_TOPIC];
+};
+
+/* Owned; NULL when memory is short. */
+static struct review *copy_listeners(struct ica_http_feed *feed, size_t *n)
+{
+    (void)pthread_mutex_lock(&feed->mutex);
+    size_t count = 0;
+    for (const struct listener *one = feed->first; one; one = one->next) {
+        count++;
+    }
+    struct review *copies = ica_array_new(count, sizeof *copies);
+    *n = 0;
+    for (const struct listener *one = feed->first; one && copies; one = one->next) {
+        copies[*n] = (struct review){.serial = one->serial, .caller = one->request->caller};
+        memcpy(copies[(*n)++].topic, one->topic, sizeof one->topic);
+    }
+    (void)pthread_mutex_unlock(&feed->mutex);
+    return copies;
+}
+
+static void cut_off(struct ica_http_feed *feed, uint64_t serial)
+{
+    (void)pthread_mutex_lock(&feed->mutex);
+    for (struct listener *one = feed->first; one; one = one->next) {
+        if (one->serial == serial) {
+            one->is_cut_off = true;
+            ica_http_wake_events(one->request);
+        }
+    }
+    (void)pthread_mutex_unlock(&feed->mutex);
+}
+
+void ica_http_feed_review(struct ica_http_feed *feed, ica_http_may_listen *may_listen,
+                          void *context)
+{
+    size_t n;
+    struct review *copies = copy_listeners(feed, &n);
+    for (size_t i = 0; i < n; i++) {
+        if (!may_listen(context, &copies[i].caller, copies[i].topic)) {
+            cut_off(feed, copies[i].serial);
+        }
+    }
+    free(copies);
 }
 
 /* ---- Opening and closing ----------------------------------------------------------------------

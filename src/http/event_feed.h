@@ -33,6 +33,13 @@ enum ica_status ica_http_feed_tell(struct ica_http_feed *feed, const char *topic
 enum MHD_Result ica_http_feed_reply(struct ica_http_feed *feed, struct ica_http_request *request,
                                     const char *topic);
 
+/* Whether a caller, as it was when its stream began, may go on listening. It may wait. */
+typedef bool ica_http_may_listen(void *context, struct ica_http_caller *caller, const char *topic);
+
+/* End the streams of those who may not. From any thread but a port's. */
+void ica_http_feed_review(struct ica_http_feed *feed, ica_http_may_listen *may_listen,
+                          void *context);
+
 /* End all streams, and new ones at once. */
 void ica_http_feed_end(struct ica_http_feed *feed);
 

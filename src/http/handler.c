@@ -237,15 +237,20 @@ static int socket_of(struct MHD_Connection *connection)
 static void log_request(const struct ica_http_request *request, unsigned status, size_t bytes,
                         double duration_s, bool complete)
 {
+    const char *key = request->caller.name;
     const struct ica_log_member members[] = {
-        {.name = "method", .text = request->method},  {.name = "path", .text = request->path},
-        {.name = "status", .number = status},         {.name = "bytes", .number = (double)bytes},
-        {.name = "duration_s", .number = duration_s}, {0},
+        {.name = "method", .text = request->method},
+        {.name = "path", .text = request->path},
+        {.name = "status", .number = status},
+        {.name = "bytes", .number = (double)bytes},
+        {.name = "duration_s", .number = duration_s},
+        {.name = *key ? "key" : NULL, .text = key},
+        {0},
     };
     ica_trace_enter(&request->trace);
-    ica_log_members(ICA_LOG_INFO, AREA, members, "%s %s %u %zu bytes %.1f ms%s", request->method,
-                    request->path, status, bytes, duration_s * 1e3,
-                    complete ? "" : ", connection lost");
+    ica_log_members(ICA_LOG_INFO, AREA, members, "%s %s %u %zu bytes %.1f ms%s%s%s",
+                    request->method, request->path, status, bytes, duration_s * 1e3,
+                    *key ? ", key " : "", key, complete ? "" : ", connection lost");
     ica_trace_enter(NULL);
 }
 

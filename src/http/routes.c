@@ -8,6 +8,7 @@
 #include "http/access/same_origin.h"
 #include "http/access/session_routes.h"
 #include "http/cluster_routes.h"
+#include "http/collections/access_routes.h"
 #include "http/collections/collection_routes.h"
 #include "http/idempotency.h"
 #include "http/info_routes.h"
@@ -49,7 +50,10 @@ const struct ica_http_route ica_http_api_routes[] = {
     {"PATCH", "/v1/collections/{id}", .reply = ica_http_collection_change_reply, .is_private = true,
      .json = ICA_HTTP_JSON_NEEDED},
     {"DELETE", "/v1/collections/{id}", .reply = ica_http_collection_remove_reply,
-     .is_private = true},
+     .is_private = true, .needs_owner = true},
+    {"GET", "/v1/collections/{id}/access", .reply = ica_http_access_reply, .is_private = true},
+    {"POST", "/v1/collections/{id}/access", .reply = ica_http_access_change_reply,
+     .is_private = true, .needs_owner = true, .json = ICA_HTTP_JSON_NEEDED, .max_json_bytes = 4096},
     {"POST", "/v1/collections/{id}/update", .reply = ica_http_collection_update_reply,
      .is_private = true, .json = ICA_HTTP_JSON_OPTIONAL},
     {"GET", "/v1/collections/{id}/images", .reply = ica_http_images_reply, .is_private = true},

@@ -29,7 +29,8 @@ struct ica_http_route {
     /* What a key must be for; unless it is said, reading needs ICA_RIGHTS_READ and all else
      * ICA_RIGHTS_WRITE. */
     enum ica_rights needs;
-    bool is_open; /* nobody needs a key, and nobody is too many */
+    bool needs_owner; /* of the collection: a grant to write is not enough */
+    bool is_open;     /* nobody needs a key, and nobody is too many */
 
     enum ica_http_json_use json; /* whether the body is a JSON object, which is `request->json` */
     size_t max_json_bytes;       /* of it; 0 = ICA_DEFAULT_HTTP_JSON_BYTES */

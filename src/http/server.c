@@ -189,6 +189,7 @@ enum ica_status ica_http_server_refresh_keys(struct ica_http_server *server, str
     if (had_keys && ica_http_keyring_is_empty(service->keyring)) {
         ica_http_caller_warn(service);
     }
+    ica_http_review_streams(service);
     return status;
 }
 

@@ -89,8 +89,8 @@ enum ica_status ica_http_server_limit(struct ica_http_server *server,
                                       const struct ica_http_config *config,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
-/* Take over keys that have come or gone. When they cannot be read, those that are known stay. From
- * one thread. */
+/* Take over keys that have come or gone, and end the event streams of callers without access. When
+ * they cannot be read, those that are known stay. From one thread. */
 enum ica_status ica_http_server_refresh_keys(struct ica_http_server *server,
                                              struct ica_error *err) ICA_MUST_CHECK;
 

@@ -31,7 +31,11 @@ struct ica_image_entry {
 
 /* Changes of one collection, made at a stroke. */
 struct ica_collection_change {
-    const char *name;                     /* NULL: as it is */
+    const char *name; /* NULL: as it is */
+    /* A key's new role; NULL: none. A new owner replaces the old one, who keeps no role.
+     * ICA_EINVALID: too many grants. A remote store takes the key by its `name`, which may be an
+     * id. */
+    const struct ica_grant *grant;
     const struct ica_model *model;        /* of the features below */
     const struct ica_image_entry *images; /* put, or replaced by number */
     size_t n_images;

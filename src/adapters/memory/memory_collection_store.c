@@ -450,6 +450,9 @@ static void put_head(struct kept *kept, const struct ica_collection_change *chan
         head->has_news = false;
     }
     head->has_news |= change->is_quiet && has_images;
+    if (change->grant && change->grant->role == ICA_ROLE_OWNER) {
+        memcpy(head->owner, change->grant->key, sizeof head->owner);
+    }
     if (change->grouping || change->removed_grouping) {
         head->groupings_revision = head->revision;
     }
@@ -487,7 +490,11 @@ static enum ica_status apply(struct kept *kept, int64_t revision,
                              const struct ica_collection_change *change, struct ica_error *err)
 {
     struct staged staged = {0};
+    struct ica_grants grants = kept->head.grants;
     enum ica_status status = check(kept, revision, change, err);
+    if (!status && change->grant) {
+        status = ica_grants_put(&grants, change->grant, err);
+    }
     if (!status) {
         status = prepare(&staged, kept, change, err);
     }
@@ -500,6 +507,7 @@ static enum ica_status apply(struct kept *kept, int64_t revision,
         ica_shelf_put(&kept->shelves[staged.kinds[i]], &staged.items[i]);
     }
     if (!status) {
+        kept->head.grants = grants;
         put_head(kept, change);
     }
     free(staged.items);

@@ -92,6 +92,18 @@ static enum ica_status take_revision(void *context, const struct ica_collection 
     return ICA_OK;
 }
 
+static enum ica_status grant(struct ica_collection_store *self, const char *id,
+                             const struct ica_grant *wanted, struct ica_error *err)
+{
+    char path[ICA_MAX_REMOTE_ADDRESS];
+    (void)snprintf(path, sizeof path, "/v1/collections/%s/access", id);
+    json_t *body = json_pack("{s:s, s:s}", "key", wanted->name, "role",
+                             ica_choice_name(ica_role_names, (int)wanted->role));
+    enum ica_status status = ica_remote_ask(self, "POST", path, body, 0, NULL, err);
+    json_decref(body);
+    return status;
+}
+
 enum ica_status ica_remote_change(struct ica_collection_store *self, const char *id,
                                   int64_t revision, const struct ica_collection_change *wanted,
                                   int64_t *now, struct ica_error *err)
@@ -104,6 +116,8 @@ enum ica_status ica_remote_change(struct ica_collection_store *self, const char 
         json_t *body = json_pack("{s:s}", "name", wanted->name);
         status = ica_remote_ask(self, "PATCH", path, body, revision, NULL, err);
         json_decref(body);
+    } else if (!status && wanted->grant) {
+        status = grant(self, id, wanted->grant, err);
     } else if (!status && wanted->n_decisions > 0) {
         status = decide(self, id, revision, wanted, err);
     } else if (!status && wanted->grouping) {

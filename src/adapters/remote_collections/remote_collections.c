@@ -13,6 +13,29 @@
 /* ---- Collections ------------------------------------------------------------------------------
  */
 
+static struct ica_grant read_grant(const json_t *json)
+{
+    int role = ICA_ROLE_NONE;
+    (void)ica_choice_find(ica_role_names, ica_remote_text(json, "role"), &role);
+    struct ica_grant grant = {.role = (enum ica_role)role};
+    (void)snprintf(grant.key, sizeof grant.key, "%s", ica_remote_text(json, "id"));
+    (void)snprintf(grant.name, sizeof grant.name, "%s", ica_remote_text(json, "name"));
+    return grant;
+}
+
+/* Only the list of all collections has their grants. */
+static void read_access(const json_t *json, struct ica_collection *out)
+{
+    const struct ica_grant owner = read_grant(json_object_get(json, "owner"));
+    const json_t *shared = json_object_get(json, "shared_with");
+    memcpy(out->owner, owner.key, sizeof out->owner);
+    memcpy(out->owner_name, owner.name, sizeof out->owner_name);
+    out->grants.n = ica_size_min(json_array_size(shared), ICA_MAX_GRANTS);
+    for (size_t i = 0; i < out->grants.n; i++) {
+        out->grants.items[i] = read_grant(json_array_get(shared, i));
+    }
+}
+
 static enum ica_status visit_one(const json_t *json, ica_visit_collection *visit, void *context,
                                  struct ica_error *err)
 {
@@ -30,6 +53,7 @@ static enum ica_status visit_one(const json_t *json, ica_visit_collection *visit
     (void)snprintf(collection.name, sizeof collection.name, "%s", ica_remote_text(json, "name"));
     (void)snprintf(collection.folder, sizeof collection.folder, "%s",
                    ica_remote_text(json, "folder"));
+    read_access(json, &collection);
     return visit(context, &collection, err);
 }
 

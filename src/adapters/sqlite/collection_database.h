@@ -37,6 +37,16 @@ enum ica_status ica_collection_read_decisions(const struct ica_database *databas
                                               ica_visit_decision *visit, void *context,
                                               struct ica_error *err) ICA_MUST_CHECK;
 
+/* Add to `out`. */
+enum ica_status ica_collection_read_grants(const struct ica_database *database, const char *id,
+                                           struct ica_grants *out,
+                                           struct ica_error *err) ICA_MUST_CHECK;
+
+/* Within a transaction. */
+enum ica_status ica_collection_write_grant(const struct ica_database *database, const char *id,
+                                           const struct ica_grant *grant,
+                                           struct ica_error *err) ICA_MUST_CHECK;
+
 /* Within a transaction. */
 enum ica_status ica_collection_write(const struct ica_database *database, const char *id,
                                      int64_t revision, const struct ica_collection_change *change,

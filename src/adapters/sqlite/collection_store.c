@@ -94,9 +94,11 @@ static enum ica_status list(struct ica_collection_store *self, const char *id,
         status = ica_database_step(database, statement, &row, err);
         if (!status && row) {
             struct ica_collection collection = {0};
-            status = read_collection(statement, &collection)
-                         ? visit(context, &collection, err)
-                         : ica_collection_damaged(database, err);
+            status =
+                read_collection(statement, &collection)
+                    ? ica_collection_read_grants(database, collection.id, &collection.grants, err)
+                    : ica_collection_damaged(database, err);
+            status = status ? status : visit(context, &collection, err);
         }
     }
     (void)sqlite3_finalize(statement);

@@ -478,6 +478,9 @@ enum ica_status ica_collection_write(const struct ica_database *database, const 
     if (!status && change->grouping) {
         status = put_grouping(database, id, change->grouping, err);
     }
+    if (!status && change->grant) {
+        status = ica_collection_write_grant(database, id, change->grant, err);
+    }
     if (!status && change->map) {
         status = put_map(database, id, change->map, change->n_map, err);
     }

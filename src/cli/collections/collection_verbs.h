@@ -57,6 +57,17 @@ enum ica_status ica_collection_print_now(const struct ica_collection_command *co
 enum ica_status ica_collection_refresh(const struct ica_collection_command *command, const char *id,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
+/* Fill the all-zero `out` with the local keys; with --server it stays empty. Once a command. */
+enum ica_status ica_collection_load_keys(const struct ica_collection_command *command,
+                                         struct ica_access_keys *out,
+                                         struct ica_error *err) ICA_MUST_CHECK;
+
+/* What a table calls the key `id`: its name in `keys`, else the one that a server gave, else the
+ * id;
+ * "-" for nobody. */
+const char *ica_collection_key_name(const struct ica_access_keys *keys, const char *id,
+                                    const char *remote_name);
+
 /* ---- Verbs ------------------------------------------------------------------------------------
  */
 
@@ -96,6 +107,12 @@ enum ica_status ica_collections_move_verb(const struct ica_collection_command *c
                                           struct ica_error *err);
 enum ica_status ica_collections_split_verb(const struct ica_collection_command *command,
                                            struct ica_error *err);
+enum ica_status ica_collections_share_verb(const struct ica_collection_command *command,
+                                           struct ica_error *err);
+enum ica_status ica_collections_unshare_verb(const struct ica_collection_command *command,
+                                             struct ica_error *err);
+enum ica_status ica_collections_transfer_verb(const struct ica_collection_command *command,
+                                              struct ica_error *err);
 enum ica_status ica_collections_undo_verb(const struct ica_collection_command *command,
                                           struct ica_error *err);
 enum ica_status ica_collections_redo_verb(const struct ica_collection_command *command,

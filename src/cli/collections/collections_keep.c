@@ -16,16 +16,47 @@
 /* ---- list -------------------------------------------------------------------------------------
  */
 
+#define OWNER_COLUMNS 16
+
+struct listing {
+    struct ica_buffer *table;
+    struct ica_access_keys keys;
+    bool has_owners; /* without, the table has no column for them */
+};
+
+static enum ica_status note_owner(void *context, const struct ica_collection *collection,
+                                  struct ica_error *err)
+{
+    (void)err;
+    ((struct listing *)context)->has_owners |= *collection->owner != 0;
+    return ICA_OK;
+}
+
+static enum ica_status append_owner(const struct listing *listing,
+                                    const struct ica_collection *collection, struct ica_error *err)
+{
+    const char *name =
+        ica_collection_key_name(&listing->keys, collection->owner, collection->owner_name);
+    size_t columns = ica_text_columns(name);
+    int padding = columns < OWNER_COLUMNS ? (int)(OWNER_COLUMNS - columns) : 0;
+    enum ica_status status = ica_console_append(listing->table, name, OWNER_COLUMNS, err);
+    return status ? status : ica_buffer_printf(listing->table, err, "%*s  ", padding, "");
+}
+
 static enum ica_status append_collection(void *context, const struct ica_collection *collection,
                                          struct ica_error *err)
 {
-    struct ica_buffer *table = context;
+    const struct listing *listing = context;
+    struct ica_buffer *table = listing->table;
     size_t columns = ica_text_columns(collection->name);
     int padding = columns < NAME_COLUMNS ? (int)(NAME_COLUMNS - columns) : 0;
     enum ica_status status = ica_console_append(table, collection->name, NAME_COLUMNS, err);
     if (!status) {
         status = ica_buffer_printf(table, err, "%*s  %8zu  %s  ", padding, "", collection->n_images,
                                    collection->id);
+    }
+    if (!status && listing->has_owners) {
+        status = append_owner(listing, collection, err);
     }
     if (!status) {
         const char *folder = *collection->folder ? collection->folder : "(images that were sent)";
@@ -61,12 +92,21 @@ enum ica_status ica_collections_list_verb(const struct ica_collection_command *c
     struct ica_collection_store *store = ica_collections_config(command->tools.collections)->store;
     struct ica_buffer table;
     ica_buffer_init(&table, MAX_TABLE_BYTES);
-    enum ica_status status = ica_buffer_printf(&table, err, "%-*s  %8s  %-16s  %s\n", NAME_COLUMNS,
-                                               "collection", "images", "id", "folder");
+    struct listing listing = {.table = &table};
+    enum ica_status status = store->ops->list(store, NULL, note_owner, &listing, err);
+    if (!status && listing.has_owners) {
+        (void)!ica_collection_load_keys(command, &listing.keys, NULL); /* else ids are shown */
+    }
+    if (!status) {
+        status = ica_buffer_printf(
+            &table, err, "%-*s  %8s  %-16s  %-*sfolder\n", NAME_COLUMNS, "collection", "images",
+            "id", listing.has_owners ? OWNER_COLUMNS + 2 : 0, listing.has_owners ? "owner" : "");
+    }
     size_t head = table.size;
     if (!status) {
-        status = store->ops->list(store, NULL, append_collection, &table, err);
+        status = store->ops->list(store, NULL, append_collection, &listing, err);
     }
+    ica_access_keys_clear(&listing.keys);
     if (!status && table.size == head) {
         ica_buffer_clear(&table);
         status = ica_buffer_append_text(&table,

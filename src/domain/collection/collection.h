@@ -10,6 +10,7 @@
 #include "base/random_id.h"
 #include "base/sha256.h"
 #include "domain/clustering/growth/cluster_ids.h"
+#include "domain/collection/sharing.h"
 #include "domain/image/image.h"
 #include "domain/image/sidecar_name.h"
 
@@ -20,9 +21,11 @@
 struct ica_collection {
     char id[ICA_COLLECTION_ID_SIZE]; /* made by the program */
     char name[ICA_MAX_COLLECTION_NAME];
-    char folder[ICA_MAX_COLLECTION_PATH]; /* absolute; "" = its images were uploaded */
-    char owner[ICA_RANDOM_ID_SIZE];       /* id of the key that it belongs to; "" = nobody's */
-    int64_t created_s;                    /* since the epoch */
+    char folder[ICA_MAX_COLLECTION_PATH];     /* absolute; "" = its images were uploaded */
+    char owner[ICA_RANDOM_ID_SIZE];           /* id of the key that it belongs to; "" = nobody's */
+    char owner_name[ICA_MAX_ACCESS_KEY_NAME]; /* like the name of a grant */
+    struct ica_grants grants;
+    int64_t created_s; /* since the epoch */
     size_t n_images;
     int64_t next_image; /* above every number of an image that was ever used */
     int64_t next_group; /* the same of groups, of all groupings together */

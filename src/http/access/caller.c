@@ -2,6 +2,7 @@
 #include "http/access/caller.h"
 
 #include <math.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -57,7 +58,7 @@ void ica_http_caller_warn(const struct ica_http_service *service)
 
 /* The session counts only for pages of this server: browsers send cookies whoever asks them to. */
 static bool find_key(const struct ica_http_request *request, struct ica_access_key *key,
-                     bool *is_shown)
+                     bool *is_shown, const char **session)
 {
     struct ica_http_service *service = request->service;
     const char *header = ica_http_header(request, MHD_HTTP_HEADER_AUTHORIZATION);
@@ -66,7 +67,7 @@ static bool find_key(const struct ica_http_request *request, struct ica_access_k
         *is_shown = true;
         return ica_http_keyring_find(service->keyring, header + strlen(SCHEME), key);
     }
-    const char *token = ica_http_session_token(request);
+    const char *token = *session = ica_http_session_token(request);
     return token && ica_http_is_same_origin(request) &&
            ica_http_sessions_find(service->sessions, token, sha256) &&
            ica_http_keyring_find_hash(service->keyring, sha256, key);
@@ -76,14 +77,33 @@ struct ica_http_caller ica_http_caller_of(const struct ica_http_request *request
 {
     struct ica_http_caller caller = anybody(request->service);
     struct ica_access_key key;
+    const char *session = "";
     if (caller.rights == ICA_RIGHTS_ADMIN) {
         return caller;
     }
-    if (find_key(request, &key, &caller.is_stranger)) {
+    if (find_key(request, &key, &caller.is_stranger, &session)) {
         caller = (struct ica_http_caller){.rights = key.rights, .has_collections = true};
         memcpy(caller.key, key.id, sizeof caller.key);
+        memcpy(caller.name, key.name, sizeof caller.name);
+        memcpy(caller.sha256, key.sha256, sizeof caller.sha256);
+        (void)snprintf(caller.session, sizeof caller.session, "%s", session);
     }
     return caller;
+}
+
+bool ica_http_caller_renew(const struct ica_http_service *service, struct ica_http_caller *caller)
+{
+    struct ica_access_key key;
+    char sha256[ICA_SHA256_TEXT_SIZE];
+    if (!*caller->key) {
+        *caller = anybody(service);
+        return caller->rights != ICA_RIGHTS_NONE;
+    }
+    if (!ica_http_keyring_find_hash(service->keyring, caller->sha256, &key)) {
+        return false;
+    }
+    caller->rights = key.rights;
+    return !*caller->session || ica_http_sessions_find(service->sessions, caller->session, sha256);
 }
 
 /* ---- What it may do ---------------------------------------------------------------------------
@@ -150,12 +170,23 @@ bool ica_http_caller_may(struct ica_http_request *request)
     return !request->problem.status;
 }
 
-bool ica_http_caller_sees(const struct ica_http_request *request, const char *owner)
+enum ica_role ica_http_caller_role(const struct ica_http_service *service,
+                                   const struct ica_http_caller *caller,
+                                   const struct ica_collection *collection)
 {
-    const struct ica_http_caller *caller = &request->caller;
-    bool is_everybodys = !*owner && request->service->config.is_shared;
-    return caller->rights == ICA_RIGHTS_ADMIN || is_everybodys ||
-           (*caller->key && strcmp(caller->key, owner) == 0);
+    bool is_owner = *collection->owner ? strcmp(caller->key, collection->owner) == 0
+                                       : service->config.is_shared;
+    enum ica_role role = is_owner || caller->rights == ICA_RIGHTS_ADMIN
+                             ? ICA_ROLE_OWNER
+                             : ica_grants_role(&collection->grants, caller->key);
+    return role && caller->rights < ICA_RIGHTS_WRITE ? ICA_ROLE_READ : role;
+}
+
+enum ica_role ica_http_needed_role(const struct ica_http_request *request)
+{
+    return request->route->needs_owner                 ? ICA_ROLE_OWNER
+           : needed(request->route) == ICA_RIGHTS_READ ? ICA_ROLE_READ
+                                                       : ICA_ROLE_WRITE;
 }
 
 enum ica_status ica_http_caller_take_image(struct ica_http_request *request, struct ica_error *err)

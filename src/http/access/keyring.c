@@ -136,6 +136,18 @@ bool ica_http_keyring_find_hash(struct ica_http_keyring *keyring, const char *sh
     return is_there;
 }
 
+enum ica_status ica_http_keyring_copy(struct ica_http_keyring *keyring, struct ica_access_keys *out,
+                                      struct ica_error *err)
+{
+    bool good = true;
+    (void)pthread_mutex_lock(&keyring->mutex);
+    for (size_t i = 0; i < keyring->keys.n && good; i++) {
+        good = ica_access_keys_add(out, &keyring->keys.items[i]);
+    }
+    (void)pthread_mutex_unlock(&keyring->mutex);
+    return good ? ICA_OK : ica_error_nomem(err, "the keys");
+}
+
 /* Take an image, or else a request, of what the key may have. */
 static double take(struct ica_http_keyring *keyring, const char *id, bool is_image)
 {

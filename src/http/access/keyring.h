@@ -31,6 +31,10 @@ bool ica_http_keyring_find_id(struct ica_http_keyring *keyring, const char *id,
 bool ica_http_keyring_find_hash(struct ica_http_keyring *keyring, const char *sha256,
                                 struct ica_access_key *out);
 
+/* Fill the all-zero `out`, which the caller owns, with all keys. ICA_ENOMEM. */
+enum ica_status ica_http_keyring_copy(struct ica_http_keyring *keyring, struct ica_access_keys *out,
+                                      struct ica_error *err) ICA_MUST_CHECK;
+
 /* Count a request, or an image, of the key with that id. Returns 0, or after how many seconds it
  * may come again: it is not counted then. */
 double ica_http_keyring_take_request(struct ica_http_keyring *keyring, const char *id);

@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/log.h"
 #include "http/collections/collection_json.h"
@@ -59,6 +60,36 @@ void ica_http_jobs_leave(struct ica_http_service *service)
     if (service->config.jobs) {
         ica_jobs_listen(service->config.jobs, NULL, NULL);
     }
+}
+
+/* The collection that a topic is about. False if that is gone, or cannot be read now. */
+static bool find_subject(const struct ica_http_config *config, const char *topic,
+                         struct ica_collection *out)
+{
+    const char *slash = strchr(topic, '/');
+    bool is_job = strncmp(topic, "jobs/", strlen("jobs/")) == 0;
+    struct ica_job job;
+    if (!slash || !config->collections ||
+        (is_job && ica_jobs_find(config->jobs, slash + 1, &job, NULL))) {
+        return false;
+    }
+    return !ica_collection_read(ica_collections_config(config->collections)->store,
+                                is_job ? job.collection : slash + 1, out, NULL);
+}
+
+static bool may_listen(void *context, struct ica_http_caller *caller, const char *topic)
+{
+    const struct ica_http_service *service = context;
+    struct ica_collection collection;
+    return ica_http_caller_renew(service, caller) &&
+           (caller->rights == ICA_RIGHTS_ADMIN ||
+            !find_subject(&service->config, topic, &collection) ||
+            ica_http_caller_role(service, caller, &collection) != ICA_ROLE_NONE);
+}
+
+void ica_http_review_streams(struct ica_http_service *service)
+{
+    ica_http_feed_review(service->feed, may_listen, service);
 }
 
 /* ---- GET /v1/jobs/{job}/events, GET /v1/collections/{id}/events -------------------------------

@@ -15,4 +15,7 @@ void ica_http_jobs_leave(struct ica_http_service *service);
 /* The collection has this revision now. */
 void ica_http_tell_change(struct ica_http_service *service, const char *id, int64_t revision);
 
+/* End the event streams whose key, session or role is gone. May wait. */
+void ica_http_review_streams(struct ica_http_service *service);
+
 #endif

@@ -25,16 +25,27 @@ bool ica_http_has_collections(struct ica_http_request *request)
     return !request->problem.status;
 }
 
-/* Whether there is such a collection, and it is the caller's. */
-static enum ica_status look_up(const struct ica_http_request *request, const char *id,
+/* Whether there is such a collection, and the caller's role in it is enough for the route. One
+ * without a role cannot tell it from a missing one. */
+static enum ica_status look_up(struct ica_http_request *request, const char *id,
                                struct ica_error *err)
 {
     struct ica_collection collection;
     enum ica_status status = ica_collection_read(
         ica_collections_config(request->service->config.collections)->store, id, &collection, err);
-    return status || ica_http_caller_sees(request, collection.owner)
-               ? status
-               : ica_error_set(err, ICA_ENOTFOUND, "There is no collection %.16s.", id);
+    if (status) {
+        return status;
+    }
+    enum ica_role role = ica_http_caller_role(request->service, &request->caller, &collection);
+    if (role == ICA_ROLE_NONE) {
+        return ica_error_set(err, ICA_ENOTFOUND, "There is no collection %.16s.", id);
+    }
+    if (role < ica_http_needed_role(request)) {
+        ica_http_refuse(request, MHD_HTTP_FORBIDDEN, 0,
+                        role == ICA_ROLE_READ ? "This collection is shared with your key read-only."
+                                              : "Only the owner of this collection may do this.");
+    }
+    return ICA_OK;
 }
 
 bool ica_http_knows_collection(struct ica_http_request *request, const char *id)
@@ -66,7 +77,7 @@ bool ica_http_find_job(struct ica_http_request *request, struct ica_job *out)
     if (status) {
         ica_http_refuse_failure(request, &error);
     }
-    return !status;
+    return !request->problem.status;
 }
 
 enum MHD_Result ica_http_reply_collection_failure(struct ica_http_request *request,

@@ -11,8 +11,8 @@
  */
 bool ica_http_has_collections(struct ica_http_request *request);
 
-/* Whether the caller also knows the collection of that id; what is another's is refused as if there
- * were none. */
+/* Whether the caller also has the role that the route needs in the collection of that id. Else the
+ * request is refused: with 403, or, for a caller without a role, as if there were no such one. */
 bool ica_http_knows_collection(struct ica_http_request *request, const char *id);
 
 /* The same for the job that the address names, which is put into `out`. */

@@ -8,6 +8,7 @@
 #include "application/collections/upkeep.h"
 #include "application/collections/grouping_settings.h"
 #include "application/collections/jobs.h"
+#include "http/collections/access_routes.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/settings_member.h"
@@ -29,11 +30,12 @@ static enum ica_status append(void *context, const struct ica_collection *collec
                               struct ica_error *err)
 {
     struct listing *listing = context;
-    if (!ica_http_caller_sees(listing->request, collection->owner)) {
+    if (!ica_http_caller_role(listing->request->service, &listing->request->caller, collection)) {
         return ICA_OK;
     }
-    listing->collections =
-        ica_http_json_append(listing->collections, ica_http_collection_json(collection));
+    listing->collections = ica_http_json_append(
+        listing->collections,
+        ica_http_add_access(listing->request, collection, ica_http_collection_json(collection)));
     return listing->collections ? ICA_OK : ica_error_nomem(err, "the answer");
 }
 

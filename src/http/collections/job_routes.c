@@ -20,7 +20,8 @@ static enum ica_status note_collection(void *context, const struct ica_collectio
                                        struct ica_error *err)
 {
     const struct listing *listing = context;
-    return !ica_http_caller_sees(listing->request, collection->owner) ||
+    return !ica_http_caller_role(listing->request->service, &listing->request->caller,
+                                 collection) ||
                    json_object_set_new(listing->known, collection->id, json_true()) == 0
                ? ICA_OK
                : ica_error_nomem(err, "the answer");

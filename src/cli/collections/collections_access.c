@@ -1,0 +1,122 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* share, unshare and transfer: which keys may use a collection. */
+#include <string.h>
+
+#include "application/access/share_collection.h"
+#include "cli/collections/collection_verbs.h"
+#include "cli/console.h"
+
+#define MAX_TABLE_BYTES ((size_t)1 << 20)
+
+enum ica_status ica_collection_load_keys(const struct ica_collection_command *command,
+                                         struct ica_access_keys *out, struct ica_error *err)
+{
+    struct ica_program *program = command->program;
+    struct ica_key_store *store;
+    if (*command->settings->server) {
+        return ICA_OK;
+    }
+    enum ica_status status = program->open_keys(program, command->settings, &store, err);
+    return status ? status : store->ops->load(store, out, err);
+}
+
+const char *ica_collection_key_name(const struct ica_access_keys *keys, const char *id,
+                                    const char *remote_name)
+{
+    const struct ica_access_key *key = ica_access_keys_find_id(keys, id);
+    return key ? key->name : *remote_name ? remote_name : *id ? id : "-";
+}
+
+struct listing {
+    const char *id;
+    const struct ica_access_keys *keys;
+    struct ica_buffer table;
+};
+
+static enum ica_status append_key(struct listing *listing, enum ica_role role, const char *id,
+                                  const char *remote_name, struct ica_error *err)
+{
+    enum ica_status status =
+        ica_buffer_printf(&listing->table, err, "%-5s  %-16s  ",
+                          ica_choice_name(ica_role_names, (int)role), *id ? id : "-");
+    if (!status) {
+        status = ica_console_append(&listing->table,
+                                    ica_collection_key_name(listing->keys, id, remote_name),
+                                    ICA_MAX_ACCESS_KEY_NAME, err);
+    }
+    return status ? status : ica_buffer_append_text(&listing->table, "\n", err);
+}
+
+static enum ica_status append_access(void *context, const struct ica_collection *collection,
+                                     struct ica_error *err)
+{
+    struct listing *listing = context;
+    if (strcmp(collection->id, listing->id) != 0) {
+        return ICA_OK;
+    }
+    enum ica_status status =
+        ica_buffer_printf(&listing->table, err, "%-5s  %-16s  key\n", "role", "id");
+    if (!status) {
+        status =
+            append_key(listing, ICA_ROLE_OWNER, collection->owner, collection->owner_name, err);
+    }
+    for (size_t i = 0; i < collection->grants.n && !status; i++) {
+        const struct ica_grant *grant = &collection->grants.items[i];
+        status = append_key(listing, grant->role, grant->key, grant->name, err);
+    }
+    return status;
+}
+
+/* Prints nothing if a server no longer shows the collection, as after a transfer. */
+static enum ica_status print_access(struct ica_collection_store *store, const char *id,
+                                    const struct ica_access_keys *keys, struct ica_error *err)
+{
+    struct listing listing = {.id = id, .keys = keys};
+    ica_buffer_init(&listing.table, MAX_TABLE_BYTES);
+    enum ica_status status = store->ops->list(store, NULL, append_access, &listing, err);
+    status = status ? status : ica_console_print(&listing.table, err);
+    ica_buffer_clear(&listing.table);
+    return status;
+}
+
+/* Give the role to the key of the second argument, if there is one, and print who has access. */
+static enum ica_status set_role(const struct ica_collection_command *command, enum ica_role role,
+                                struct ica_error *err)
+{
+    struct ica_collection_store *store = ica_collections_config(command->tools.collections)->store;
+    struct ica_access_keys keys = {0};
+    char id[ICA_COLLECTION_ID_SIZE];
+    enum ica_status status = ica_collection_find(command, command->arguments[0], id, err);
+    if (!status) {
+        status = ica_collection_load_keys(command, &keys, err);
+    }
+    if (!status && command->n_arguments > 1) {
+        status = ica_access_share(store, id, *command->settings->server ? NULL : &keys,
+                                  command->arguments[1], role, err);
+    }
+    status = status ? status : print_access(store, id, &keys, err);
+    ica_access_keys_clear(&keys);
+    return status;
+}
+
+enum ica_status ica_collections_share_verb(const struct ica_collection_command *command,
+                                           struct ica_error *err)
+{
+    return set_role(command, command->settings->read_only ? ICA_ROLE_READ : ICA_ROLE_WRITE, err);
+}
+
+enum ica_status ica_collections_unshare_verb(const struct ica_collection_command *command,
+                                             struct ica_error *err)
+{
+    return set_role(command, ICA_ROLE_NONE, err);
+}
+
+enum ica_status ica_collections_transfer_verb(const struct ica_collection_command *command,
+                                              struct ica_error *err)
+{
+    if (command->settings->read_only) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "--read-only is for collections share: an owner can always write.");
+    }
+    return set_role(command, ICA_ROLE_OWNER, err);
+}
