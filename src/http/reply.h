@@ -95,7 +95,7 @@ void ica_http_refuse_field(struct ica_http_request *request, const char *name, c
 enum MHD_Result ica_http_reply(struct ica_http_request *request, unsigned status,
                                struct MHD_Response *response);
 
-/* Reply without a body: 204, 304. */
+/* Reply without a body: 204. */
 enum MHD_Result ica_http_reply_empty(struct ica_http_request *request, unsigned status);
 
 /* Reply with the content of `body`, which is moved out. */

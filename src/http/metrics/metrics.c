@@ -16,8 +16,9 @@
 #define MAX_METRICS_BYTES ((size_t)1 << 20)
 
 /* Those that the API answers with; all others are counted as the last. */
-static const unsigned codes[] = {200, 201, 202, 204, 304, 400, 401, 403, 404, 405,
-                                 409, 412, 413, 415, 422, 428, 429, 500, 503, ICA_HTTP_CLIENT_GONE,
+static const unsigned codes[] = {200, 201, 202, 204, 304, 400, 401,
+                                 403, 404, 405, 409, 412, 413, 415,
+                                 422, 428, 429, 500, 503, 507, ICA_HTTP_CLIENT_GONE,
                                  0};
 #define N_CODES (sizeof codes / sizeof *codes)
 

@@ -35,9 +35,22 @@ bool ica_http_is_known(struct ica_http_request *request, uint64_t revision)
     return known && has_etag(known, request->etag, true);
 }
 
+/* MHD_ContentReaderCallback */
+static ssize_t read_nothing(void *context, uint64_t position, char *bytes, size_t max_bytes)
+{
+    (void)context;
+    (void)position;
+    (void)bytes;
+    (void)max_bytes;
+    return (ssize_t)MHD_CONTENT_READER_END_OF_STREAM;
+}
+
+/* A Content-Length would have to be that of the 200 (RFC 9110, 8.6), which is not known here. */
 enum MHD_Result ica_http_reply_unchanged(struct ica_http_request *request)
 {
-    return ica_http_reply_empty(request, MHD_HTTP_NOT_MODIFIED);
+    return ica_http_reply(
+        request, MHD_HTTP_NOT_MODIFIED,
+        MHD_create_response_from_callback(MHD_SIZE_UNKNOWN, 1, read_nothing, NULL, NULL));
 }
 
 void ica_http_refuse_changed(struct ica_http_request *request)
