@@ -35,13 +35,25 @@ static cairo_status_t write_png(void *to, const unsigned char *bytes, unsigned s
     return fwrite(bytes, 1, size, to) == size ? CAIRO_STATUS_SUCCESS : CAIRO_STATUS_WRITE_ERROR;
 }
 
+/* Without libxml2's limit of 10 MB on an attribute, which embedded pictures exceed. The process has
+ * limits of its own. */
+static RsvgHandle *parse(const struct ica_helper_input *input, GError **error)
+{
+    GInputStream *stream =
+        g_memory_input_stream_new_from_data(input->bytes, (gssize)input->size, NULL);
+    RsvgHandle *drawing =
+        rsvg_handle_new_from_stream_sync(stream, NULL, RSVG_HANDLE_FLAG_UNLIMITED, NULL, error);
+    g_object_unref(stream);
+    return drawing;
+}
+
 int main(void)
 {
     struct ica_helper_input input = ica_helper_begin(MAX_SECONDS, ICA_SANDBOX_SYSTEM_FILES);
     double width;
     double height;
     GError *error = NULL;
-    RsvgHandle *drawing = rsvg_handle_new_from_data(input.bytes, input.size, &error);
+    RsvgHandle *drawing = parse(&input, &error);
     if (!drawing) {
         ica_helper_fail(ICA_ECORRUPT, "The SVG is damaged: %s", error->message);
     }
