@@ -44,6 +44,34 @@ static void find_collector(char url[MAX_URL_BYTES])
     }
 }
 
+static double sampling_ratio(void)
+{
+    const char *text = variable("OTEL_TRACES_SAMPLER_ARG", "1");
+    double ratio = 1;
+    if (!ica_text_parse_double(text, 0, 1, &ratio)) {
+        ica_log(ICA_LOG_WARNING, "otlp",
+                "OTEL_TRACES_SAMPLER_ARG must be 0 to 1, not %.40s: all traces are sent", text);
+        return 1;
+    }
+    return ratio;
+}
+
+static void read_sampler(struct ica_otlp_config *config)
+{
+    static const char prefix[] = "parentbased_";
+    const char *sampler = variable("OTEL_TRACES_SAMPLER", "parentbased_always_on");
+    config->follows_parent = strncasecmp(sampler, prefix, strlen(prefix)) == 0;
+    const char *root = sampler + (config->follows_parent ? strlen(prefix) : 0);
+    if (strcasecmp(root, "always_off") == 0) {
+        config->drop_share = 1;
+    } else if (strcasecmp(root, "traceidratio") == 0) {
+        config->drop_share = 1 - sampling_ratio();
+    } else if (strcasecmp(root, "always_on") != 0) {
+        ica_log(ICA_LOG_WARNING, "otlp", "the sampler %.40s is not supported: all traces are sent",
+                sampler);
+    }
+}
+
 enum ica_status ica_program_open_tracer(struct program *program, struct ica_error *err)
 {
     char url[MAX_URL_BYTES];
@@ -56,15 +84,16 @@ enum ica_status ica_program_open_tracer(struct program *program, struct ica_erro
     if (strcmp(protocol, "http/json") != 0) {
         ica_log(ICA_LOG_WARNING, "otlp", "traces are sent as http/json, not as %.40s", protocol);
     }
-    const struct ica_otlp_config config = {
+    struct ica_otlp_config config = {
         .url = url,
         .headers = variable("OTEL_EXPORTER_OTLP_TRACES_HEADERS",
                             variable("OTEL_EXPORTER_OTLP_HEADERS", "")),
         .attributes = variable("OTEL_RESOURCE_ATTRIBUTES", ""),
-        .service = variable("OTEL_SERVICE_NAME", "image-cluster-ai"),
+        .service = variable("OTEL_SERVICE_NAME", ""),
         .version = ICA_VERSION,
         .delay_ms = milliseconds("OTEL_BSP_SCHEDULE_DELAY", 5000),
         .timeout_ms = milliseconds("OTEL_EXPORTER_OTLP_TIMEOUT", 10000),
     };
+    read_sampler(&config);
     return ica_otlp_tracer_open(&program->tracer, &config, err);
 }

@@ -39,18 +39,26 @@ bool ica_otlp_read_pairs(const char *text,
 /* ---- The head-----------------------------------------------------------------------------------
  */
 
+/* Keys must be unique: a later value replaces an earlier one. */
 static bool add_attribute(void *context, const char *name, const char *value)
 {
-    return !json_array_append_new(
-        context, json_pack("{s:s, s:{s:s}}", "key", name, "value", "stringValue", value));
+    json_t *attribute = json_pack("{s:s, s:{s:s}}", "key", name, "value", "stringValue", value);
+    for (size_t i = 0; i < json_array_size(context); i++) {
+        if (strcmp(json_string_value(json_object_get(json_array_get(context, i), "key")), name) ==
+            0) {
+            return !json_array_set_new(context, i, attribute);
+        }
+    }
+    return !json_array_append_new(context, attribute);
 }
 
 char *ica_otlp_head(const struct ica_otlp_config *config)
 {
     json_t *attributes = json_array();
-    bool good = add_attribute(attributes, "service.name", config->service) &&
+    bool good = add_attribute(attributes, "service.name", "image-cluster-ai") &&
                 add_attribute(attributes, "service.version", config->version) &&
-                ica_otlp_read_pairs(config->attributes, add_attribute, attributes);
+                ica_otlp_read_pairs(config->attributes, add_attribute, attributes) &&
+                (!*config->service || add_attribute(attributes, "service.name", config->service));
     char *text = good ? json_dumps(attributes, JSON_COMPACT) : NULL;
     json_decref(attributes);
     struct ica_buffer head;

@@ -14,16 +14,22 @@
 #include "base/text.h"
 #include "support/curl/authorities.h"
 #include "support/curl/near.h"
+#include "support/curl/retry.h"
 
 #define AREA            "otlp"
 #define MANY_BYTES      (ICA_MAX_OTLP_BYTES / 4) /* that wait for no others */
 #define LAST_TIMEOUT_MS 2000                     /* when the program ends */
+#define MAX_ATTEMPTS    5
+#define FIRST_RETRY_S   1.0
+#define RANDOM_DIGITS   14 /* at the end of a trace id (W3C Trace Context, level 2) */
 
 struct otlp_tracer {
     struct ica_tracer base;
     char *url;
     char *head; /* of each message: who sends it */
     struct curl_slist *headers;
+    double drop_share;
+    bool follows_parent;
     uint32_t delay_ms;
     uint32_t timeout_ms;
     pthread_t thread;
@@ -34,9 +40,22 @@ struct otlp_tracer {
     bool is_closing;
 };
 
+static bool is_dropped(const struct otlp_tracer *self, const struct ica_trace *trace)
+{
+    size_t length = strlen(trace->trace_id);
+    if (length < RANDOM_DIGITS || (self->follows_parent && *trace->parent_id)) {
+        return false;
+    }
+    uint64_t number = strtoull(trace->trace_id + length - RANDOM_DIGITS, NULL, 16);
+    return number < (uint64_t)(self->drop_share * (double)(UINT64_C(1) << (4 * RANDOM_DIGITS)));
+}
+
 static void record(struct ica_tracer *tracer, const struct ica_span *span)
 {
     struct otlp_tracer *self = (struct otlp_tracer *)tracer;
+    if (is_dropped(self, span->trace)) {
+        return;
+    }
     (void)pthread_mutex_lock(&self->mutex);
     size_t size = self->spans.size;
     if (ica_otlp_append_span(&self->spans, span)) {
@@ -59,8 +78,13 @@ static size_t ignore(char *bytes, size_t unit, size_t count, void *context)
     return unit * count;
 }
 
+struct answer {
+    long status; /* 0: none came */
+    curl_off_t retry_after_s;
+};
+
 static CURLcode post(const struct otlp_tracer *self, const struct ica_buffer *body,
-                     uint32_t timeout_ms)
+                     uint32_t timeout_ms, struct answer *answer)
 {
     CURL *curl = curl_easy_init();
     if (!curl) {
@@ -81,12 +105,48 @@ static CURLcode post(const struct otlp_tracer *self, const struct ica_buffer *bo
     CURLcode code = curl_easy_setopt(curl, CURLOPT_URL, self->url);
     code = code ? code : curl_easy_setopt(curl, CURLOPT_POSTFIELDS, ica_buffer_text(body));
     code = code ? code : curl_easy_perform(curl);
+    (void)curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &answer->status);
+    (void)curl_easy_getinfo(curl, CURLINFO_RETRY_AFTER, &answer->retry_after_s);
     curl_easy_cleanup(curl);
     return code;
 }
 
-static void send_spans(const struct otlp_tracer *self, struct ica_buffer *spans,
-                       uint32_t timeout_ms)
+static bool is_retryable(CURLcode code, const struct answer *answer)
+{
+    long status = answer->status;
+    return code == CURLE_COULDNT_CONNECT || code == CURLE_GOT_NOTHING ||
+           ((status == 429 || status == 502 || status == 503 || status == 504) &&
+            (double)answer->retry_after_s <= ICA_MAX_RETRY_AFTER_S);
+}
+
+/* False if the program ends meanwhile. */
+static bool pause_for(struct otlp_tracer *self, double seconds)
+{
+    const struct timespec deadline = ica_deadline_after((uint32_t)(seconds * 1000));
+    (void)pthread_mutex_lock(&self->mutex);
+    while (!self->is_closing &&
+           pthread_cond_timedwait(&self->changed, &self->mutex, &deadline) == 0) {
+    }
+    bool goes_on = !self->is_closing;
+    (void)pthread_mutex_unlock(&self->mutex);
+    return goes_on;
+}
+
+static CURLcode post_with_retries(struct otlp_tracer *self, const struct ica_buffer *body,
+                                  uint32_t timeout_ms)
+{
+    for (size_t attempt = 1;; attempt++) {
+        struct answer answer = {0};
+        CURLcode code = post(self, body, timeout_ms, &answer);
+        if (!is_retryable(code, &answer) || attempt == MAX_ATTEMPTS ||
+            !pause_for(self, ica_retry_delay_s(FIRST_RETRY_S, attempt, body->size,
+                                               (double)answer.retry_after_s))) {
+            return code;
+        }
+    }
+}
+
+static void send_spans(struct otlp_tracer *self, struct ica_buffer *spans, uint32_t timeout_ms)
 {
     static atomic_long told;
     struct ica_buffer body;
@@ -95,7 +155,7 @@ static void send_spans(const struct otlp_tracer *self, struct ica_buffer *spans,
     CURLcode code = ica_buffer_printf(&body, NULL, "%s%.*s" ICA_OTLP_END, self->head,
                                       (int)spans->size, ica_buffer_text(spans))
                         ? CURLE_OUT_OF_MEMORY
-                        : post(self, &body, timeout_ms);
+                        : post_with_retries(self, &body, timeout_ms);
     if (code && ica_log_is_due(&told)) {
         ica_log(ICA_LOG_WARNING, AREA, "spans are lost, the collector does not take them: %s",
                 curl_easy_strerror(code));
@@ -175,6 +235,8 @@ enum ica_status ica_otlp_tracer_open(struct ica_tracer **out, const struct ica_o
         return ica_error_nomem(err, "the tracer");
     }
     self->base.ops = &ops;
+    self->drop_share = config->drop_share;
+    self->follows_parent = config->follows_parent;
     self->delay_ms = config->delay_ms;
     self->timeout_ms = config->timeout_ms;
     self->url = ica_text_copy(config->url);
