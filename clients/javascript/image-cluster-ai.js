@@ -261,7 +261,8 @@ export class Collection {
   /** @type {(path: string, request?: Request & Call) => Promise<any>} */
   async #read(path, request) {
     const response = await this.#client.request(this.#path + path, request);
-    this.#revision = response.headers.get("etag") ?? this.#revision;
+    // A proxy that compresses an answer makes its ETag weak or adds a suffix; If-Match needs the original.
+    this.#revision = response.headers.get("etag")?.replace(/^W\//, "").replace(/-\w+"$/, '"') ?? this.#revision;
     return received(response.json());
   }
 
@@ -300,14 +301,24 @@ export class Collection {
   }
 
   /**
-   * Send pictures, and wait until they are in their groups.
+   * Send pictures, in as many requests as the server's limit takes, and wait until they are in their groups.
    * @param {Iterable<Picture>} pictures
    * @param {JobCall} [call]
    * @returns {Promise<api.SentImages>} their numbers, and the files that were not taken
    */
   async add(pictures, call = {}) {
-    const sent = await this.#read("/images", { method: "POST", body: formOf(pictures), signal: call.signal });
-    return { ...sent, job: await this.#finish(sent.job, call) };
+    const { signal } = call;
+    const { limits } = await received((await this.#client.request("/v1/info", { signal })).json());
+    const rest = [...pictures];
+    const answers = [];
+    do {
+      const body = formOf(rest.splice(0, limits.max_images));
+      answers.push(await this.#read("/images", { method: "POST", body, signal }));
+    } while (rest.length);
+    const last = answers[answers.length - 1];
+    const lists = Object.keys(last).filter((name) => Array.isArray(last[name]));
+    const joined = Object.fromEntries(lists.map((name) => [name, answers.flatMap((answer) => answer[name] ?? [])]));
+    return { ...last, ...joined, job: await this.#finish(last.job, call) };
   }
 
   /**

@@ -3,6 +3,7 @@
 
 import uuid
 from collections.abc import Iterable, Iterator, Mapping
+from itertools import chain, islice
 from urllib.parse import quote
 
 from .images import Image, as_file, name_of
@@ -28,6 +29,17 @@ class Form:
         number = len(self.names)
         name = "".join(filter(str.isprintable, name_of(image, number).decode(errors="replace")))
         return f"{number} {name}" if name in self.names else name
+
+    def batches(self, size: int) -> Iterator["Form"]:
+        """One or more forms of up to `size` images, whose names stay unique. Send each before taking the next."""
+        images = iter(self._images)
+        first = list(islice(images, 1))
+        while True:
+            batch = Form(chain(first, islice(images, size - 1)), self._fields)
+            batch.names = self.names
+            yield batch
+            if not (first := list(islice(images, 1))):
+                return
 
     def __iter__(self) -> Iterator[bytes]:
         for field, value in self._fields.items():

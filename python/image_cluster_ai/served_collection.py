@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Collections that a running server keeps."""
 
+import re
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, Any
 
@@ -68,9 +69,12 @@ class Collection:
     def add(self, images: Image | Iterable[Image]) -> dict[str, str]:
         """Send images, and wait until they are in groups. Returns why some were not taken."""
         form = self._client.form(images, {})
-        sent = self._client.read("POST", f"{self._path}/images", body=form, headers=form.headers)
+        refused: dict[str, str] = {}
+        for batch in form.batches(self._client.read("GET", "/v1/info")["limits"]["max_images"]):
+            sent = self._client.read("POST", f"{self._path}/images", body=batch, headers=batch.headers)
+            refused.update((error["name"], error["reason"]) for error in sent["errors"])
         self._finish(sent["job"])
-        return {error["name"]: error["reason"] for error in sent["errors"]}
+        return refused
 
     def update(self) -> None:
         """Look at what is new in the folder."""
@@ -84,7 +88,8 @@ class Collection:
 
     def _change(self, path: str, body: dict[str, Any] | None = None) -> None:
         with self._client.request("GET", self._path) as response:
-            revision = response.headers["ETag"]
+            # A proxy that compresses an answer makes its ETag weak or adds a suffix; If-Match needs the original.
+            revision = re.sub(r'^W/|-\w+(?="$)', "", response.headers["ETag"])
         self._client.read("POST", self._path + path, body=body, headers={"If-Match": revision})
 
     def _label(self, group: int | str) -> int:

@@ -34,6 +34,7 @@ struct ica_http_image_upload {
     bool is_url;                 /* likewise; its text is `name` */
     bool is_sidecar;             /* likewise */
     bool is_too_large;
+    size_t n_images; /* files and addresses so far */
     struct ica_buffer name;
     struct ica_buffer content;
     struct ica_sent_sidecar sidecar; /* of the next image */
@@ -54,6 +55,11 @@ static enum ica_status part_begin(void *context, const struct ica_multipart_part
     upload->is_file = ica_slice_is(part->field, FIELD);
     upload->is_url = ica_slice_is(part->field, URL_FIELD);
     upload->is_sidecar = ica_slice_is(part->field, XMP_FIELD);
+    size_t max_images = upload->request->service->limits.max_images;
+    if ((upload->is_file || upload->is_url) && ++upload->n_images > max_images) {
+        return ica_error_set(err, ICA_EINVALID, "Too many images: the limit is %zu in one request.",
+                             max_images);
+    }
     enum ica_status status = upload->is_file || upload->is_url
                                  ? ica_http_caller_take_image(upload->request, err)
                                  : ICA_OK;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The API of kept collections: /v1/collections and /v1/jobs.
 
-import { ApiError, problem } from "./client.js";
+import { ApiError, info, problem } from "./client.js";
 
 /**
  * The ETag of what was read. Who changes something says which revision they have seen; if there is a
@@ -65,13 +65,19 @@ function withQuery(path, values = {}) {
 }
 
 /**
+ * A proxy that compresses an answer makes its ETag weak or adds a suffix; If-Match needs the original.
+ * @type {(etag: string) => Revision}
+ */
+const revisionOf = (etag) => etag.replace(/^W\//, "").replace(/-\w+"$/, '"');
+
+/**
  * The answer's members, and its revision where it has one.
  * @type {(text: string, etag?: string|null) => any}
  */
 function readAnswer(text, etag) {
   try {
     const answer = text ? JSON.parse(text) : {};
-    return etag ? { ...answer, revision: etag } : answer;
+    return etag ? { ...answer, revision: revisionOf(etag) } : answer;
   } catch {
     throw new ApiError("answer");
   }
@@ -258,14 +264,14 @@ export const originalUrl = (id, number) => pathOf(id, "images", number, "origina
 /** Address of the XMP file that was sent with it. @type {(id: string, number: number) => string} */
 export const sidecarUrl = (id, number) => pathOf(id, "images", number, "sidecar");
 
-/** As many files as one request is to bring. @type {(files: NamedFile[]) => NamedFile[][]} */
-function batches(files) {
+/** As many files as one request is to bring. @type {(files: NamedFile[], maxFiles: number) => NamedFile[][]} */
+function batches(files, maxFiles) {
   const list = [];
   /** @type {NamedFile[]} */
   let batch = [];
   let bytes = Infinity;
   for (const item of files) {
-    if (bytes + item.file.size > BATCH_BYTES || batch.length >= BATCH_FILES) {
+    if (bytes + item.file.size > BATCH_BYTES || batch.length >= maxFiles) {
       batch = [];
       list.push(batch);
       bytes = 0;
@@ -329,7 +335,8 @@ export async function sendImages(id, files, onProgress = () => {}, { signal } = 
   const total = sizeOf(files);
   const answers = [];
   let before = 0;
-  for (const batch of batches(files)) {
+  const maxImages = (await info({ signal }).catch(() => null))?.limits?.max_images ?? BATCH_FILES;
+  for (const batch of batches(files, Math.min(maxImages, BATCH_FILES))) {
     answers.push(await upload(pathOf(id, "images"), batch,
       (bytes) => onProgress(Math.min(before + bytes, total), total), signal));
     before += sizeOf(batch);
