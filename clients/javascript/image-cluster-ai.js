@@ -225,9 +225,12 @@ export class Client {
    * @returns {Promise<Collection>}
    */
   async openCollection(name, { signal, ...options } = {}) {
-    const known = (await this.collections({ signal })).find((one) => one.name === name);
+    /** @type {api.Collections} */
+    const { collections } = await this.#read("/v1/collections", { signal });
+    const named = collections.filter((one) => one.name === name);
+    const known = named.find(({ role }) => role === "owner") ?? named[0]; // the key's own before a shared one
     if (known) {
-      return known;
+      return new Collection(this, known.id, name);
     }
     const made = await this.#read("/v1/collections", { method: "POST", body: { name, ...options }, signal });
     return new Collection(this, made.id, name);
@@ -400,6 +403,27 @@ export class Collection {
    */
   redo() {
     return this.#change("/redo");
+  }
+
+  /**
+   * The caller's role, the owner, and the keys that it is shared with.
+   * @param {Call} [call]
+   * @returns {Promise<api.Access>}
+   */
+  access(call) {
+    return this.#read("/access", call);
+  }
+
+  /**
+   * Give a key a role: "read" or "write" shares the collection, "none" withdraws that, "owner" transfers it.
+   * @param {string} key its name or id
+   * @param {api.Role} [role]
+   * @returns {Promise<api.Access>}
+   */
+  async share(key, role = "write") {
+    const access = await this.#read("/access", { method: "POST", body: { key, role } });
+    this.#revision = ""; // it has a new one
+    return access;
   }
 
   /** Forget it; the files of a folder stay. */

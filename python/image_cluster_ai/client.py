@@ -185,7 +185,8 @@ class Client:
     def open_collection(self, name: str, *, folder: str | None = None, **settings: Option) -> Collection:
         """The collection of that name. If there is none it is made: of a folder of the server's machine, or for images that
         are added. Settings are options of grouping."""
-        for known in self.read("GET", "/v1/collections")["collections"]:
+        listed = self.read("GET", "/v1/collections")["collections"]
+        for known in sorted(listed, key=lambda one: one.get("role") != "owner"):  # the key's own before shared ones
             if known["name"] == name:
                 return Collection(self, known["id"])
         wanted = {"name": name, "settings": settings, **({"folder": folder} if folder else {})}

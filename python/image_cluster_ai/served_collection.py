@@ -3,7 +3,7 @@
 
 import re
 from collections.abc import Iterable, Iterator
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Literal
 
 from .errors import NOT_FOUND, Error, make_error
 from .images import Image
@@ -123,6 +123,15 @@ class Collection:
 
     def redo(self) -> None:
         self._change("/redo")
+
+    @property
+    def access(self) -> dict[str, Any]:
+        """The caller's `role`, the `owner`, and the keys that it is `shared_with`."""
+        return dict(self._read("/access"))
+
+    def share(self, key: str, role: Literal["none", "read", "write", "owner"] = "write") -> None:
+        """Give the key of that name or id a role: "none" withdraws it, "owner" transfers the collection."""
+        self._client.read("POST", f"{self._path}/access", body={"key": key, "role": role})
 
     def remove(self) -> None:
         """Forget it. The images of a folder stay where they are."""

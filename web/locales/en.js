@@ -267,6 +267,7 @@ export default {
     opening: "Opening the collection …",
     comes: "The groups appear here when all images have been looked at. That goes on if you close "
       + "this page.",
+    readOnly: "read-only",
     empty: "This collection has no images yet. Add some, or drop them here.",
     offer: "Gone when you close this page.",
     keepThis: "Keep this",

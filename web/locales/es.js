@@ -272,6 +272,7 @@ export default {
     opening: "Abriendo la colección …",
     comes: "Los grupos aparecen aquí cuando se hayan mirado todas las imágenes. El trabajo sigue "
       + "aunque cierres esta página.",
+    readOnly: "solo lectura",
     empty: "Esta colección aún no tiene imágenes. Añade algunas o suéltalas aquí.",
     offer: "Se pierden al cerrar la página.",
     keepThis: "Conservar",

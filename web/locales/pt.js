@@ -272,6 +272,7 @@ export default {
     opening: "Abrindo a coleção …",
     comes: "Os grupos aparecem aqui quando todas as imagens tiverem sido olhadas. O trabalho "
       + "continua mesmo que você feche esta página.",
+    readOnly: "somente leitura",
     empty: "Esta coleção ainda não tem imagens. Adicione algumas ou solte-as aqui.",
     offer: "Perdem-se ao fechar a página.",
     keepThis: "Guardar",

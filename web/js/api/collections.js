@@ -14,7 +14,9 @@ import { ApiError, info, problem } from "./client.js";
 
 /**
  * What the server sends, as /openapi.json describes it.
- * @typedef {{id: string, name: string, folder: string|null, created_at: string, images: number}} Summary
+ * @typedef {{id: string, name: string, folder: string|null, created_at: string, images: number,
+ *   role?: Role, owner?: {name: string|null}|null}} Summary
+ * @typedef {"read"|"write"|"owner"} Role
  * @typedef {{id: number, name: string|null, settings: Record<string, string>, reason: string|null,
  *   due: boolean, groups: number}} Grouping
  * @typedef {Summary & {groupings: Grouping[], revision: Revision}} Collection
@@ -136,6 +138,12 @@ export const renameCollection = (id, revision, name) =>
  * @type {(id: string) => Promise<void>}
  */
 export const forgetCollection = (id) => ask(pathOf(id), { method: "DELETE" });
+
+/**
+ * What this browser's key may do with it.
+ * @type {(id: string, how?: How) => Promise<Role>}
+ */
+export const role = async (id, how) => (await ask(pathOf(id, "access"), how)).role;
 
 /** Look for what is new or has changed in its folder. @type {(id: string) => Promise<Job>} */
 export const updateCollection = (id) => ask(pathOf(id, "update"), { method: "POST", body: {} });

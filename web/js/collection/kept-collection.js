@@ -11,8 +11,8 @@ import { actionOf, lastDone, nextToRedo, placesOf, readGroup } from "./kept-stat
  * @typedef {import("./kept-state.js").KeptGroup} KeptGroup
  * @typedef {import("./kept-state.js").Action} Action
  * @typedef {{collection: api.Collection, groups: KeptGroup[], loose: string[],
- *   problems: {file: string, reason: string}[], decisions: api.MadeDecision[]}} State all of one
- *   revision
+ *   problems: {file: string, reason: string}[], decisions: api.MadeDecision[], role: api.Role}} State
+ *   all of one revision
  */
 
 const NAMED_LOOSE = 100; // images in no group that the wall shows with their names
@@ -96,6 +96,11 @@ export class KeptCollection extends EventTarget {
   /** The folder of the server's machine that it is, or null. */
   get folder() {
     return this.#state.collection.folder;
+  }
+
+  /** What the reader's key may do with it. */
+  get role() {
+    return this.#state.role;
   }
 
   /** Where it is in the page's address. */
@@ -513,15 +518,15 @@ export class KeptCollection extends EventTarget {
  */
 async function readState(id, how) {
   for (let attempt = 1; ; attempt++) {
-    const [collection, { groups, ungrouped, revision }, unread, decisions] = await Promise.all([
+    const [collection, { groups, ungrouped, revision }, unread, decisions, role] = await Promise.all([
       api.collection(id, how), api.allGroups(id, how),
-      api.allImages(id, { problem: true }, how), api.decisions(id, how)]);
+      api.allImages(id, { problem: true }, how), api.decisions(id, how), api.role(id, how)]);
     if (revision === collection.revision || attempt === READINGS) {
       const shown = groups.map(readGroup);
       const problems = unread.filter(({ problem }) => problem) // others are no images at all
         .map((image) => ({ file: String(image.id), reason: image.problem ?? "" }));
       const loose = ungrouped.map(String);
-      return { collection, groups: shown, loose, problems, decisions, records: unread };
+      return { collection, groups: shown, loose, problems, decisions, role, records: unread };
     }
   }
 }

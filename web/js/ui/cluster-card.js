@@ -24,7 +24,7 @@ export function cardVersion({ title, ids, representatives, pinned }) {
 /** Let the reader write another name on a card. */
 export async function renameOnCard(card, key, actions) {
   const link = card.querySelector(".card-open");
-  if (link && !link.hidden) {
+  if (link && !link.hidden && actions.collection.role !== "read") {
     actions.rename(key, await renameInPlace(link, actions.titleOf(key)));
   }
 }
@@ -41,12 +41,12 @@ export function clusterCard({ key, ids, representatives, pinned, hidden }, actio
   ...representatives.map((id) => picture(actions.images.get(id))));
   const link = element("a", { className: "card-open", draggable: false, title,
     href: actions.route.addressOf({ group: key }) }, title);
-  const card = element("div", { className: "card", draggable: true }, mosaic,
+  const card = element("div", { className: "card", draggable: actions.collection.role !== "read" }, mosaic,
     element("div", { className: "card-text" },
       element("h3", {}, link),
       element("p", { className: "hint" }, [plural("wall.images", ids.length),
         pinned && t("kept.pinned"), hidden && t("kept.hidden")].filter(Boolean).join(" · "))),
-    button("icon-button card-rename", icon("pencil", 18), () => renameOnCard(card, key, actions),
+    button("icon-button card-rename edits", icon("pencil", 18), () => renameOnCard(card, key, actions),
       { "aria-label": t("edit.renameGroup", { title }), title: t("edit.rename") }),
     button("tick", icon("check", 18), null, { role: "checkbox", "aria-checked": "false",
       "aria-label": t("edit.selectGroup", { title }) }));

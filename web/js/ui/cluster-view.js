@@ -108,10 +108,10 @@ export class ClusterView extends HTMLElement {
       return ids.length ? [selectAll] : [];
     }
     return [
-      button("button small", [icon("pencil", 16), t("edit.rename")], () => this.rename()),
-      collection.clusters.length > 1 && button("button small", [icon("merge", 16),
+      button("button small edits", [icon("pencil", 16), t("edit.rename")], () => this.rename()),
+      collection.clusters.length > 1 && button("button small edits", [icon("merge", 16),
         t("edit.mergeWith")], () => this.#actions.askMerge([group.key])),
-      ...this.#actions.marksFor([group.key], "button small"),
+      ...this.#actions.marksFor([group.key], "button small edits"),
       collection.address && element("a", { className: "button small",
         href: `#${collection.address}/search?like=${group.representatives}` },
       icon("alike", 16), t("find.moreLikeThis")),

@@ -37,6 +37,7 @@ export class GranularitySlider extends HTMLElement {
     }
     const { levels, chosenLevelIndex } = this.#collection;
     this.hidden = levels.length < 2;
+    this.classList.add("edits");
     const track = element("span", { className: "granularity-track" }, this.#range,
       element("span", { className: "granularity-mark", title: t("wall.suggested"),
         "aria-hidden": "true" }));

@@ -85,7 +85,7 @@ export class PickBar extends HTMLElement {
       act(images);
     };
     /** @type {(sign: string, words: string, act: () => void) => HTMLElement} */
-    const tool = (sign, words, act) => button("button quiet small",
+    const tool = (sign, words, act) => button(`button quiet small${sign === "download" ? "" : " edits"}`,
       [icon(/** @type {any} */ (sign), 18), element("span", {}, t(words))], act);
     this.content = () => [this.#text, element("span", { className: "dock-tools" },
       tool("move", "edit.moveTo", () => move(view, selection)),

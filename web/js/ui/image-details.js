@@ -39,7 +39,7 @@ function groupPart(actions, id, known) {
   if (known.cluster === undefined) { // a kept collection has no measures, but covers of its own
     const isCover = collection.cluster(key).cover === id;
     lines.push(element("p", { className: "hint" }, isCover ? t("kept.isCover") : ""), !isCover
-      && button("button small", [icon("image", 16), t("kept.setCover")], () => collection.setCover(id)),
+      && button("button small edits", [icon("image", 16), t("kept.setCover")], () => collection.setCover(id)),
     element("a", { className: "button small", href: `#${collection.address}/search?like=${id}` },
       icon("alike", 16), t("find.moreLikeThis")));
   } else if (isWhereItWas(collection, id, known.cluster)) {
@@ -104,7 +104,7 @@ export function imageDetails(actions, id) {
   const known = actions.collection.image(id);
   return [
     element("div", {}, element("h3", {}, t("lightbox.group")), ...groupPart(actions, id, known),
-      button("button small", [icon("move", 16), t("edit.moveTo")], () => actions.askMove([id]))),
+      button("button small edits", [icon("move", 16), t("edit.moveTo")], () => actions.askMove([id]))),
     nearestPart(actions, id, known),
     element("div", {}, element("h3", {}, t("lightbox.about")),
       filePart(actions.collection, actions.images.get(id), known)),

@@ -50,7 +50,7 @@ export class LightBox {
         button("icon-button", icon("close"), close, named("edit.close")),
         element("div", { className: "lb-names" }, this.#name, this.#position),
         this.#out, this.#in,
-        button("icon-button", icon("move"), () => actions.askMove([this.#id]),
+        button("icon-button edits", icon("move"), () => actions.askMove([this.#id]),
           named("edit.moveTo")),
         this.#info),
       stage, this.#note, this.#panel);

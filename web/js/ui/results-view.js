@@ -118,8 +118,8 @@ export class Results extends HTMLElement {
     this.#back = button("button quiet back",
       [icon("back", 18), element("span", {}, t("wall.groups"))], () => actions.route.up());
     this.#back.hidden = true;
-    this.#undo = button("icon-button", icon("undo"), () => actions.undo(), named("edit.undo"));
-    this.#redo = button("icon-button", icon("redo"), () => actions.redo(), named("edit.redo"));
+    this.#undo = button("icon-button edits", icon("undo"), () => actions.undo(), named("edit.undo"));
+    this.#redo = button("icon-button edits", icon("redo"), () => actions.redo(), named("edit.redo"));
     return element("div", { className: "toolbar", role: "group", "aria-label": t("edit.tools") },
       this.#back, this.#slider, element("div", { className: "toolbar-actions" },
         this.#undo, this.#redo,

@@ -59,7 +59,7 @@ export class SelectionBar extends HTMLElement {
   #forImages() {
     const actions = this.#actions;
     const tool = (sign, words, act) =>
-      button("button quiet small", [icon(sign, 18), element("span", {}, t(words))], act);
+      button("button quiet small edits", [icon(sign, 18), element("span", {}, t(words))], act);
     return [
       tool("move", "edit.moveTo", () => actions.askMove(actions.selection.keys)),
       tool("add", "edit.newGroup", () => actions.move(actions.selection.keys, "new")),
@@ -69,16 +69,16 @@ export class SelectionBar extends HTMLElement {
 
   #forGroups() {
     const { selection } = this.#actions;
-    const marks = this.#actions.marksFor(selection.keys, "button quiet small");
+    const marks = this.#actions.marksFor(selection.keys, "button quiet small edits");
     if (selection.size === 1) {
       return [
-        button("button quiet small", [icon("pencil", 18), element("span", {}, t("edit.rename"))],
+        button("button quiet small edits", [icon("pencil", 18), element("span", {}, t("edit.rename"))],
           () => this.#rename(selection.keys[0])),
-        button("button quiet small", [icon("merge", 18), element("span", {}, t("edit.mergeWith"))],
+        button("button quiet small edits", [icon("merge", 18), element("span", {}, t("edit.mergeWith"))],
           () => this.#actions.askMerge(selection.keys)), ...marks,
       ];
     }
-    return [button("button quiet small", [icon("merge", 18), element("span", {}, t("edit.merge"))],
+    return [button("button quiet small edits", [icon("merge", 18), element("span", {}, t("edit.merge"))],
       () => this.#actions.merge(selection.keys)), ...marks];
   }
 }

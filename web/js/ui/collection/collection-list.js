@@ -50,13 +50,14 @@ export class CollectionList extends HTMLElement {
   }
 
   /** @param {api.Summary & {covers?: number[]}} collection */
-  #item({ id, name, images, folder, covers = [] }) {
+  #item({ id, name, images, folder, role, owner, covers = [] }) {
+    const facts = [plural("wall.images", images), owner?.name, role === "read" && t("kept.readOnly")];
     return element("li", { className: "collection" },
       element("div", { className: "collection-pictures", "aria-hidden": "true" },
         ...covers.map((image) => element("img", { src: api.previewUrl(id, image), alt: "",
           loading: "lazy", decoding: "async" }))),
       element("a", { href: `#/c/${encodeURIComponent(id)}` }, name),
-      element("p", { className: "hint", title: folder ?? "" }, plural("wall.images", images)));
+      element("p", { className: "hint", title: folder ?? "" }, facts.filter(Boolean).join(" · ")));
   }
 }
 

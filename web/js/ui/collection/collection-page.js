@@ -94,7 +94,7 @@ export class CollectionPage extends HTMLElement {
     this.#views, this.#notices, this.#body);
     listenForFiles(this, {
       isOpen: () => !this.hidden && this.#collection !== null && !document.querySelector("dialog[open]")
-        && ("takeFiles" in this.#shown || this.#collection.folder === null),
+        && ("takeFiles" in this.#shown || (this.#collection.folder === null && this.#collection.role !== "read")),
       onFiles: (found, isChosen) => ("takeFiles" in this.#shown && !isChosen
         ? this.#shown.takeFiles(found) : this.#add(found)) });
     document.addEventListener("languagechange", () => this.#write());
@@ -133,6 +133,7 @@ export class CollectionPage extends HTMLElement {
     this.#life = new AbortController();
     this.#viewLife.abort();
     this.#collection = this.#view = null;
+    this.classList.remove("read-only");
     this.#notices.remove();
     for (const part of [this.#body, this.#tools, this.#views, this.#title, this.#facts]) {
       part.replaceChildren();
@@ -229,11 +230,11 @@ export class CollectionPage extends HTMLElement {
     this.#side.update(collection.id);
     this.#title.textContent = collection.name;
     document.title = `${collection.name} – Image Cluster AI`;
-    const more = /** @type {HTMLButtonElement} */ (button("icon-button", icon("more"), null,
+    const more = /** @type {HTMLButtonElement} */ (button("icon-button edits", icon("more"), null,
       { "aria-label": t("kept.more"), title: t("kept.more") }));
     const add = collection.folder === null
-      ? button("button", [icon("add", 18), element("span", {}, t("kept.add"))], () => this.#choose("files"))
-      : button("button", [icon("refresh", 18), element("span", {}, t("kept.update"))], () => this.#update());
+      ? button("button edits", [icon("add", 18), element("span", {}, t("kept.add"))], () => this.#choose("files"))
+      : button("button edits", [icon("refresh", 18), element("span", {}, t("kept.update"))], () => this.#update());
     this.#tools.replaceChildren(searchField(collection), add, more,
       menuOf(more, { id: "kept-menu", label: t("kept.more"), items: () => this.#menuItems(collection) }));
     this.#drawViews();
@@ -241,7 +242,7 @@ export class CollectionPage extends HTMLElement {
   }
 
   /** @param {KeptCollection} collection */
-  #menuItems({ folder }) {
+  #menuItems({ folder, role }) {
     const canFolder = folder === null && !this.querySelector(".choose-folder")?.hasAttribute("hidden");
     /** @type {(words: string, act: () => void) => HTMLElement} */
     const item = (words, act) => button("menu-item", element("span", { className: "menu-title" }, t(words)),
@@ -253,7 +254,7 @@ export class CollectionPage extends HTMLElement {
       item("kept.rename", () => this.#rename()),
       item("kept.options", () => this.#try((collection) => askOptions(collection))),
       ...(canFolder ? [item("kept.addFolder", () => this.#choose("folder"))] : []),
-      item("kept.forgetMenu", () => this.#forget()),
+      ...(role === "owner" ? [item("kept.forgetMenu", () => this.#forget())] : []),
     ];
   }
 
@@ -265,8 +266,11 @@ export class CollectionPage extends HTMLElement {
     } else {
       this.#work.hide();
     }
+    const isReadOnly = collection?.role === "read";
+    this.classList.toggle("read-only", isReadOnly);
     this.#facts.textContent = collection === null ? ""
-      : [plural("wall.images", collection.count), collection.folder].filter(Boolean).join(" · ");
+      : [plural("wall.images", collection.count), collection.folder, isReadOnly && t("kept.readOnly")]
+        .filter(Boolean).join(" · ");
     this.#body.classList.toggle("cutting", collection?.isCutting ?? false);
     const isEmpty = collection !== null && collection.size === 0 && collection.errors.length === 0;
     this.#body.hidden = isEmpty && this.#view === "";
