@@ -5,12 +5,16 @@ from typing import Any, Literal
 
 import numpy as np
 import numpy.typing as npt
-from sklearn.base import BaseEstimator, ClusterMixin
-from sklearn.utils.validation import validate_data
 
 from . import native
 from .options import Option
 from .vectors import cluster_vectors, pointer
+
+try:
+    from sklearn.base import BaseEstimator, ClusterMixin
+    from sklearn.utils.validation import validate_data
+except ImportError as error:
+    raise ImportError('HDBSCAN and AutoCluster need scikit-learn 1.6 or newer: pip install "scikit-learn>=1.6"') from error
 
 
 class _Strategy(ClusterMixin, BaseEstimator):  # type: ignore[misc]
@@ -36,7 +40,9 @@ class _Strategy(ClusterMixin, BaseEstimator):  # type: ignore[misc]
 
 
 class HDBSCAN(_Strategy):
-    """Clusters of varying density, with noise. Exact to 150,000 rows, and further with neighbours="exact"."""
+    """Clusters of varying density, with noise. Exact to 150,000 rows, and further with neighbours="exact".
+
+    `min_samples` does not count the row itself, as in the package hdbscan: 8 here is 9 in sklearn.cluster.HDBSCAN."""
 
     def __init__(self, min_cluster_size: int = 5, min_samples: int | None = None, cluster_selection_epsilon: float = 0.0,
                  cluster_selection_method: Literal["eom", "leaf"] = "eom",

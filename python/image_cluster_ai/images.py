@@ -15,7 +15,7 @@ import numpy as np
 # A path, the content of a file, a picture of Pillow's, or an array of height x width (x 1 to 4).
 Image: TypeAlias = str | os.PathLike[str] | bytes | Any
 
-_PNG_MODES = {"1", "L", "LA", "I", "I;16", "P", "RGB", "RGBA"}
+_PNG_MODES = {"1", "L", "LA", "I;16", "P", "RGB", "RGBA"}
 _PNG_COLOURS = {1: 0, 2: 4, 3: 2, 4: 6}
 
 
@@ -43,18 +43,32 @@ def _png(pixels: Any) -> bytes:
             + _png_part(b"IEND", b""))
 
 
+def _from_pillow(picture: Any) -> bytes:
+    """Upright, at its own depth, and with its colour profile."""
+    from PIL import Image as Pillow
+    from PIL import ImageOps
+
+    file = io.BytesIO()
+    profile = picture.info.get("icc_profile")
+    picture = ImageOps.exif_transpose(picture)
+    if picture.mode.startswith("I;16"):  # of any byte order
+        picture = Pillow.fromarray(np.asarray(picture).astype("<u2"))
+    if picture.mode in ("I", "F"):  # too deep for PNG; a new picture has none of the source's tags
+        Pillow.fromarray(np.asarray(picture)).save(file, "TIFF", icc_profile=profile)
+        return file.getvalue()
+    if picture.mode not in _PNG_MODES:
+        picture, profile = picture.convert("RGBA" if picture.mode in ("PA", "RGBa") else "RGB"), None
+    picture.save(file, "PNG", compress_level=0, icc_profile=profile)
+    return file.getvalue()
+
+
 def as_file(image: Image) -> bytes:
     if isinstance(image, (bytes, bytearray, memoryview)):
         return bytes(image)
     if isinstance(image, (str, os.PathLike)):
         return pathlib.Path(image).read_bytes()
-    if hasattr(image, "save") and hasattr(image, "info"):  # Pillow's, with what it knows of colours
-        file = io.BytesIO()
-        profile = image.info.get("icc_profile")
-        if image.mode not in _PNG_MODES:
-            image, profile = image.convert("RGB"), None
-        image.save(file, "PNG", compress_level=0, icc_profile=profile)
-        return file.getvalue()
+    if hasattr(image, "save") and hasattr(image, "info"):
+        return _from_pillow(image)
     if hasattr(image, "__array__"):
         return _png(image)
     raise TypeError(f"An image is a path, bytes, a picture of Pillow's or an array, not {type(image).__name__}.")

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The Python package over the library and the program of the build folder."""
 import importlib
+import io
+import importlib
 import json
 import os
 import pathlib
@@ -11,6 +13,7 @@ import subprocess
 import sys
 import tempfile
 import unittest
+from unittest import mock
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 TOOLS = ROOT / "deps/python-tools"
@@ -58,6 +61,23 @@ class Images(unittest.TestCase):
             ica.embed([3])
         with self.assertRaisesRegex(TypeError, "float64"):
             ica.embed([np.zeros((4, 4, 3))])
+
+    def test_pillow_pictures_mean_what_their_files_mean(self):
+        grey = np.asarray(PIL.open(SAMPLES[0]).convert("L"))
+        exif = PIL.Exif()
+        exif[0x0112] = 6  # orientation
+        files = [io.BytesIO() for _ in range(4)]
+        PIL.open(SAMPLES[0]).save(files[0], "JPEG", exif=exif)
+        for file, kind in zip(files[1:], ("float32", "int32", ">u2"), strict=True):
+            PIL.fromarray((grey.astype(int) * 257).astype(kind)).save(file, "TIFF")
+        pictures = ica.embed([PIL.open(file) for file in files], pixels="exact")
+        np.testing.assert_allclose(pictures, ica.embed([file.getvalue() for file in files], pixels="exact"), atol=0.02)
+
+    def test_an_old_scikit_learn_is_named(self):
+        with mock.patch.dict(sys.modules, {"sklearn.base": mock.Mock(), "sklearn.utils.validation": object()}):
+            sys.modules.pop("image_cluster_ai.estimators", None)
+            with self.assertRaisesRegex(ImportError, "scikit-learn 1.6 or newer"):
+                importlib.import_module("image_cluster_ai.estimators")
 
     def test_what_cannot_be_read_keeps_its_place(self):
         given = [SAMPLES[0], b"no image", SAMPLES[1]]
