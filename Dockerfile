@@ -42,14 +42,18 @@ RUN apt-get update \
     && rm -rf /var/lib/apt/lists/* \
     && useradd --system --no-log-init --uid 10001 --user-group --home-dir /nonexistent \
         --shell /usr/sbin/nologin image-cluster-ai \
-    && install -d -o image-cluster-ai -g image-cluster-ai /var/cache/image-cluster-ai
+    && install -d -o image-cluster-ai -g image-cluster-ai /var/cache/image-cluster-ai \
+        /var/lib/image-cluster-ai
 
 COPY --from=build /opt/image-cluster-ai/ /usr/local/
 
 # Compiled models are kept in the cache, if it can be written to. They are not part of the image,
-# because they suit one kind of processor and one number of threads only.
+# because they suit one kind of processor and one number of threads only. Collections and keys
+# cannot be made again, so they have a folder of their own.
 ENV ICA_LISTEN=0.0.0.0 \
-    ICA_CACHE_DIR=/var/cache/image-cluster-ai
+    ICA_CACHE_DIR=/var/cache/image-cluster-ai \
+    ICA_COLLECTIONS=/var/lib/image-cluster-ai/collections \
+    ICA_KEYS=/var/lib/image-cluster-ai/keys.json
 USER 10001:10001
 EXPOSE 8001 8082
 HEALTHCHECK --interval=10s --timeout=6s --start-period=10s CMD ["image-cluster-ai", "health"]

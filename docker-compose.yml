@@ -2,7 +2,7 @@
 #
 #   docker-compose up --build
 #   docker-compose exec app image-cluster-ai cluster /samples
-#   docker-compose down                     # and -v to forget the compiled model too
+#   docker-compose down                     # -v also deletes the volume data: collections and keys
 #
 # The files of a request may lie in the volume tmp while it is answered, up to 2 GB of each.
 #
@@ -15,6 +15,7 @@ services:
     volumes:
       - ./samples:/samples:ro
       - cache:/var/cache/image-cluster-ai
+      - data:/var/lib/image-cluster-ai
       - tmp:/var/tmp
     ports:
       - "${ICA_PUBLISH:-127.0.0.1}:8001:8001"
@@ -39,4 +40,5 @@ services:
 
 volumes:
   cache:
+  data:
   tmp:

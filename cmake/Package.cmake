@@ -29,6 +29,7 @@ set(CPACK_DEBIAN_PACKAGE_PRIORITY optional)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS_PRIVATE_DIRS ${ICA_DEPS_DIR}/openvino/lib)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
+set(CPACK_DEBIAN_PACKAGE_DEPENDS procps) # kill, which reloads the service
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS ca-certificates) # for captioning servers with https
 set(CPACK_DEBIAN_COMPRESSION_TYPE xz)
 foreach(control conffiles postinst prerm postrm)

@@ -16,6 +16,7 @@ from server import PROGRAM, SANITIZED, Server
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 DEPLOY = ROOT / "deploy"
 UNIT = DEPLOY / "image-cluster-ai.service"
+DATA = "/var/lib/image-cluster-ai"
 MAX_EXPOSURE = "20"  # tenths
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.fspath(DEPLOY))
@@ -78,7 +79,9 @@ class DockerTest(unittest.TestCase):
         """The files of a large request go to a disk: a tmpfs would be full, or be the memory."""
         cache = self.stage.environment()["ICA_CACHE_DIR"]
         self.assertEqual(self.service["volumes"],
-                         ["./samples:/samples:ro", f"cache:{cache}", "tmp:/var/tmp"])
+                         ["./samples:/samples:ro", f"cache:{cache}", f"data:{DATA}", "tmp:/var/tmp"])
+        for name in ("ICA_COLLECTIONS", "ICA_KEYS"):
+            self.assertEqual(os.path.dirname(self.stage.environment()[name]), DATA)
 
     def test_the_version_is_the_programs(self):
         version = self.stage.last("LABEL").pairs()["org.opencontainers.image.version"]
@@ -135,6 +138,10 @@ class PackageTest(unittest.TestCase):
         self.assertEqual(re.findall(r"DESTINATION (/etc/\S+)", rules),
                          [os.path.dirname(name) for name in listed])
         self.assertIn(f"--config {listed[0]}", UNIT.read_text())
+
+    def test_the_package_brings_what_reloads_the_service(self):
+        self.assertIn("ExecReload=kill ", UNIT.read_text())
+        self.assertRegex((ROOT / "cmake/Package.cmake").read_text(), r"PACKAGE_DEPENDS [^)]*procps")
 
     def test_scripts_parse(self):
         for path in [*DEPLOY.glob("*.sh"), *DEPLOY.glob("debian/p*")]:
