@@ -115,6 +115,29 @@ test("a collection is made, filled, decided about and searched", async () => {
   assert.deepEqual(await client.collections(), []);
 });
 
+test("a collection behind limits and a compressing proxy is filled, changed and shared", async (t) => {
+  const limited = await Server.start("--max-images", "2", `--keys=${join(scratch.path, "keys.json")}`,
+    "--models-dir", join(ROOT, "tests/data/models"), "--model", "clip-tiny");
+  t.after(() => limited.stop());
+  const realFetch = fetch;
+  t.mock.method(globalThis, "fetch", async (...request) => {
+    const response = await realFetch(...request);
+    const headers = new Headers(response.headers);
+    if (headers.has("etag")) {
+      headers.set("etag", `W/${headers.get("etag")}`);
+    }
+    return new Response(response.body, { status: response.status, headers });
+  });
+  const shop = await new Client(limited.api).openCollection("Shop");
+  const { images } = await shop.add(samples().slice(0, 5).map(picture));
+  assert.equal(images.length, 5);
+  await shop.groups();
+  await shop.decide({ kind: "gather", into: "new", images: images.slice(0, 2) });
+  await shop.share("Anna", "read");
+  assert.deepEqual(names((await shop.access()).shared_with), ["Anna"]);
+  await shop.undo();
+});
+
 test("the server's library is searched", async () => {
   const { results } = await client.similar("mug-1.jpg", { limit: 3 });
   assert.deepEqual([results.length, results[0].image_id], [3, "mug-1.jpg"]);

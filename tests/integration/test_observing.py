@@ -39,6 +39,7 @@ class Collector(http.server.ThreadingHTTPServer):
     def __init__(self):
         super().__init__(("127.0.0.1", 0), CollectorHandler)
         self.messages = queue.Queue()
+        self.refusals = []  # statuses of its first answers
         threading.Thread(target=self.serve_forever).start()
 
     def __exit__(self, *_):
@@ -50,7 +51,7 @@ class CollectorHandler(http.server.BaseHTTPRequestHandler):
     def do_POST(self):
         body = self.rfile.read(int(self.headers["Content-Length"]))
         self.server.messages.put((self.path, self.headers, json.loads(body)))
-        self.send_response(200)
+        self.send_response(self.server.refusals.pop() if self.server.refusals else 200)
         self.end_headers()
 
     def log_message(self, *_):
@@ -141,6 +142,36 @@ class Observing(unittest.TestCase):
                 self.assertEqual((stage["traceId"], stage["parentSpanId"]), (trace, span))
                 self.assertLessEqual(int(stage["startTimeUnixNano"]), int(stage["endTimeUnixNano"]))
             self.assertTrue(collector.messages.empty())
+
+    def test_spans_are_sampled_and_sent_again(self):
+        trace = "4bf92f3577b34da6a3ce929d0e0e4736"
+        with Collector() as collector:
+            collector.refusals = [503]
+            environment = {
+                "OTEL_EXPORTER_OTLP_ENDPOINT": f"http://127.0.0.1:{collector.server_port}",
+                "OTEL_RESOURCE_ATTRIBUTES": "service.name=photos", "OTEL_BSP_SCHEDULE_DELAY": "20",
+                "OTEL_TRACES_SAMPLER": "parentbased_always_off"}
+            with Server(*SMALL_MODEL, environment=environment) as server:
+                server.request("GET", "/v1/models")
+                server.request("GET", "/v1/models", None, {"traceparent": f"00-{trace}-00f067aa0ba902b7-01"})
+                refused, again = (collector.messages.get(timeout=60)[2] for _ in range(2))
+        self.assertEqual(refused, again)
+        [resource] = again["resourceSpans"]
+        self.assertEqual([one["value"]["stringValue"] for one in resource["resource"]["attributes"]
+                          if one["key"] == "service.name"], ["photos"])
+        self.assertEqual([span["traceId"] for span in resource["scopeSpans"][0]["spans"]], [trace])
+
+    def test_failures_are_counted_and_shown(self):
+        """Every status of the API has its own series, and the board shows 0 before the first."""
+        root = os.path.join(support.HERE, "..", "..")
+        api = json.loads(support.read_file(os.path.join(root, "src/http/api/openapi.json")))
+        statuses = {status for path in api["paths"].values() for operation in path.values()
+                    for status in operation["responses"] if status.isdigit()}
+        counted = re.search(r"codes\[\] = \{(.*?)\}", support.read_file(
+            os.path.join(root, "src/http/metrics/metrics.c")).decode(), re.DOTALL)[1]
+        self.assertEqual(statuses - set(re.findall(r"\d+", counted)), set())
+        self.assertRegex(support.read_file(os.path.join(root, "deploy/grafana-board.json")).decode(),
+                         r"5\.\..* or vector\(0\)")
 
     def test_not_ready_while_it_stops(self):
         """It says so, or does not answer any more; what it has begun it finishes."""

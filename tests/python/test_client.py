@@ -15,6 +15,19 @@ sys.path[:0] = PACKAGES
 import server as support
 
 
+def with_weak_tags(ica_client):
+    """The client gets ETags as a compressing proxy gives them."""
+    request = ica_client.request
+
+    def weakened(*arguments, **options):
+        response = request(*arguments, **options)
+        if "ETag" in response.headers:
+            response.headers.replace_header("ETag", "W/" + response.headers["ETag"])
+        return response
+    ica_client.request = weakened
+    return ica_client
+
+
 class Served(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
@@ -93,6 +106,18 @@ class Served(unittest.TestCase):
         with self.assertRaisesRegex(ica.Error, 'no group "Shoes"'):
             shop.rename("Shoes", "Boots")
         shop.remove()
+
+    def test_a_collection_behind_limits_and_a_compressing_proxy(self):
+        with tempfile.TemporaryDirectory() as folder:
+            keys = f"--keys={folder}/keys.json"
+            subprocess.check_output([support.PROGRAM, "keys", "create", "Ben", "--quiet", keys])
+            with support.Server(*support.SMALL_MODEL, "--max-images", "2", keys) as server:
+                shop = with_weak_tags(client.Client(f"http://127.0.0.1:{server.port}")).open_collection("Shop")
+                self.assertEqual(shop.add(path.read_bytes() for path in SAMPLES[:5]), {})
+                self.assertEqual(sorted(shop.images), list("01234"))
+                shop.split("0", "4")
+                shop.share("Ben", "read")
+                self.assertEqual([(one["name"], one["role"]) for one in shop.access["shared_with"]], [("Ben", "read")])
 
     def test_a_folder_of_the_server_becomes_a_collection(self):
         folder = self.ica.open_collection("Folder", folder=support.SAMPLES)

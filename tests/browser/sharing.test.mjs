@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+// A collection that is shared: read-only it has no edit controls, and with the right to write it takes
+// uploads and changes, also behind a low limit and a compressing proxy.
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { after, before } from "node:test";
+
+import { Client } from "../../clients/javascript/image-cluster-ai.js";
+import { pageTest } from "./support/browser.mjs";
+import { t } from "./support/client.mjs";
+import { samples, Scratch } from "./support/images.mjs";
+import { Server } from "./support/server.mjs";
+
+const MODELS = new URL("../data/models", import.meta.url).pathname;
+const scratch = new Scratch();
+let server;
+let shop;
+let ben;
+
+before(async () => {
+  const keys = `--keys=${join(scratch.path, "keys.json")}`;
+  const create = (name) =>
+    execFileSync(process.env.ICA_TEST_PROGRAM, ["keys", "create", name, "--quiet", keys], { encoding: "utf8" }).trim();
+  const key = create("Anna");
+  ben = create("Ben");
+  server = await Server.start("--require-key", keys, "--max-images", "2", "--models-dir", MODELS,
+    "--model", "dinov2-tiny", "--describer", "none");
+  shop = await new Client(server.api, { key }).openCollection("Shop", { settings: { strategy: "kmeans", clusters: 1 } });
+  await shop.add(samples().slice(0, 2).map((path) => ({ name: basename(path), data: readFileSync(path) })));
+  await shop.share("Ben", "read");
+});
+after(async () => {
+  assert.equal(await server?.stop(), 0);
+  scratch.remove();
+});
+
+pageTest("the role decides what the page offers", () => server.url, { tolerate: /status of 401/, widths: [1280] },
+  async (page) => {
+    await page.request.post(new URL("v1/session", server.url).href, { data: { key: ben } });
+    await page.addInitScript(() => {
+      const { get } = Headers.prototype;
+      Headers.prototype.get = function weak(name) {
+        const value = get.call(this, name);
+        return name === "etag" && value ? `W/${value}` : value;
+      };
+    });
+    await page.reload();
+    await page.locator("ic-collections").getByText(`Anna · ${t("kept.readOnly")}`).waitFor();
+    await page.locator("ic-collections").getByRole("link", { name: "Shop" }).click();
+    const shown = page.locator("ic-collection");
+    await shown.locator(".card").first().waitFor();
+    await shown.locator(".kept-names").getByText(t("kept.readOnly")).waitFor();
+    assert.equal(await shown.locator(".edits:visible").count(), 0);
+
+    await shop.share("Ben", "write");
+    await shown.getByRole("button", { name: t("kept.more") }).click();
+    assert.equal(await page.getByRole("menuitem", { name: t("kept.forgetMenu") }).count(), 0);
+    await page.getByRole("menuitem", { name: t("kept.rename") }).click();
+    await shown.locator(".kept-names input").fill("Store");
+    await page.keyboard.press("Enter");
+    await shown.getByRole("heading", { name: "Store" }).waitFor();
+    await shown.locator("input.files").setInputFiles(samples().slice(2, 7));
+    await shown.locator(".kept-names").getByText("7 images").waitFor();
+  });
