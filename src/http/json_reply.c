@@ -25,17 +25,32 @@ enum MHD_Result ica_http_reply_value(struct ica_http_request *request, json_t *j
     return write_text(json, &body) ? MHD_NO : ica_http_reply_json(request, &body);
 }
 
+/* `body` is moved out. */
+static enum MHD_Result reply_unless_known(struct ica_http_request *request, struct ica_buffer *body,
+                                          uint64_t revision)
+{
+    if (!ica_http_is_known(request, revision)) {
+        return ica_http_reply_json(request, body);
+    }
+    size_t size = body->size;
+    ica_buffer_clear(body);
+    return ica_http_reply_unchanged_size(request, size);
+}
+
 enum MHD_Result ica_http_reply_known_value(struct ica_http_request *request, json_t *json)
 {
     struct ica_buffer body;
-    if (write_text(json, &body)) {
-        return MHD_NO;
-    }
-    if (!ica_http_is_known(request, ica_http_content_revision(body.data, body.size))) {
-        return ica_http_reply_json(request, &body);
-    }
-    ica_buffer_clear(&body);
-    return ica_http_reply_unchanged(request);
+    return write_text(json, &body)
+               ? MHD_NO
+               : reply_unless_known(request, &body,
+                                    ica_http_content_revision(body.data, body.size));
+}
+
+enum MHD_Result ica_http_reply_revised_value(struct ica_http_request *request, json_t *json,
+                                             uint64_t revision)
+{
+    struct ica_buffer body;
+    return write_text(json, &body) ? MHD_NO : reply_unless_known(request, &body, revision);
 }
 
 enum MHD_Result ica_http_reply_made(struct ica_http_request *request, unsigned status,

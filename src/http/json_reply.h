@@ -13,6 +13,10 @@ enum MHD_Result ica_http_reply_value(struct ica_http_request *request, json_t *j
 /* The same with an ETag for the content, or 304 if the client has it. */
 enum MHD_Result ica_http_reply_known_value(struct ica_http_request *request, json_t *json);
 
+/* The same with the ETag of `revision`. */
+enum MHD_Result ica_http_reply_revised_value(struct ica_http_request *request, json_t *json,
+                                             uint64_t revision);
+
 /* Answer 201 for what is made, 202 for what will be; `location` is where it is found. */
 enum MHD_Result ica_http_reply_made(struct ica_http_request *request, unsigned status,
                                     const char *location, json_t *json);

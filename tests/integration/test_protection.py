@@ -2,6 +2,7 @@
 """Protection that is asked for is there, or its absence is reported."""
 import json
 import os
+import re
 import shutil
 import subprocess
 
@@ -81,14 +82,18 @@ class Protection(CollectionTest):
             self.assertNotIn("secret", json.dumps(answers))
 
     def test_not_modified_gives_no_false_length(self):
-        with self.guard() as server, server.dial() as connection:
+        with self.guard() as server:
             shop = server.create("Shop")
-            connection.sendall(f"GET {shop} HTTP/1.1\r\nHost: localhost\r\nIf-None-Match: W/{server.etag(shop)}\r\n\r\n"
-                               "GET /livez HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n".encode())
-            head, _, rest = connection.makefile("rb").read().partition(b"\r\n\r\n")
-            self.assertIn(b" 304 ", head)
-            self.assertNotIn(b"Content-Length", head)
-            self.assertTrue(rest.startswith(b"HTTP/1.1 200"), (head, rest))
+            server.send(shop, photos(("red", 2)))
+            server.wait(shop)
+            for path in ("/v1/collections", *(shop + rest for rest in ("", "/groups", "/images/1/preview", "/images/1/original"))):
+                whole = server.request("GET", path)
+                with server.dial() as connection:
+                    connection.sendall(f"GET {path} HTTP/1.1\r\nHost: localhost\r\nIf-None-Match: W/{whole.headers['ETag']}\r\n"
+                                       "Connection: close\r\n\r\n".encode())
+                    head, _, body = connection.makefile("rb").read().decode().partition("\r\n\r\n")
+                self.assertEqual((head.split()[1], body), ("304", ""), path)
+                self.assertEqual(re.findall(r"Content-Length: (\d+)", head), [] if "groups" in path else [str(len(whole.body))], path)
 
 
 if __name__ == "__main__":

@@ -5,9 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "application/collections/upkeep.h"
 #include "application/collections/grouping_settings.h"
 #include "application/collections/jobs.h"
+#include "application/collections/upkeep.h"
 #include "http/collections/access_routes.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
@@ -145,10 +145,7 @@ enum MHD_Result ica_http_collection_reply(struct ica_http_request *request)
     if (!album) {
         return ica_http_reply_problem(request);
     }
-    if (ica_http_is_known(request, (uint64_t)album->collection.revision)) {
-        ica_album_release(album);
-        return ica_http_reply_unchanged(request);
-    }
+    uint64_t revision = (uint64_t)album->collection.revision;
     json_t *json = ica_http_collection_json(&album->collection);
     json_t *groupings = json_array();
     for (size_t i = 0; i < album->groupings->n; i++) {
@@ -158,7 +155,7 @@ enum MHD_Result ica_http_collection_reply(struct ica_http_request *request)
         (void)json_object_set_new(json, "groupings", groupings);
     }
     ica_album_release(album);
-    return ica_http_reply_value(request, json);
+    return ica_http_reply_revised_value(request, json, revision);
 }
 
 enum MHD_Result ica_http_collection_change_reply(struct ica_http_request *request)

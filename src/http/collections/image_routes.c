@@ -304,10 +304,7 @@ enum MHD_Result ica_http_preview_reply(struct ica_http_request *request)
     if (!album) {
         return ica_http_reply_problem(request);
     }
-    if (is_known(request, &album->images->items[image])) {
-        ica_album_release(album);
-        return ica_http_reply_unchanged(request);
-    }
+    bool is_unchanged = is_known(request, &album->images->items[image]);
     struct ica_collection_store *store =
         ica_collections_config(request->service->config.collections)->store;
     ica_buffer_init(&jpeg, SIZE_MAX);
@@ -318,6 +315,11 @@ enum MHD_Result ica_http_preview_reply(struct ica_http_request *request)
         ica_buffer_clear(&jpeg);
         return status ? ica_http_reply_collection_failure(request, &error)
                       : ica_http_reply_missing(request, "There is no preview of the image yet.");
+    }
+    if (is_unchanged) {
+        size_t size = jpeg.size;
+        ica_buffer_clear(&jpeg);
+        return ica_http_reply_unchanged_size(request, size);
     }
     return reply_bytes(request, &jpeg, "image/jpeg");
 }
@@ -351,8 +353,9 @@ enum MHD_Result ica_http_original_reply(struct ica_http_request *request)
     const struct ica_collection_image *of = &album->images->items[image];
     const char *type = media_type(of->info.format);
     if (is_known(request, of)) {
+        uint64_t size = of->size_bytes;
         ica_album_release(album);
-        return ica_http_reply_unchanged(request);
+        return ica_http_reply_unchanged_size(request, size);
     }
     ica_buffer_init(&content, ica_collections_config(collections)->max_file_bytes);
     enum ica_status status =

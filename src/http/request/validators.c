@@ -45,12 +45,20 @@ static ssize_t read_nothing(void *context, uint64_t position, char *bytes, size_
     return (ssize_t)MHD_CONTENT_READER_END_OF_STREAM;
 }
 
-/* A Content-Length would have to be that of the 200 (RFC 9110, 8.6), which is not known here. */
+enum MHD_Result ica_http_reply_unchanged_size(struct ica_http_request *request, uint64_t size_bytes)
+{
+    struct MHD_Response *response =
+        MHD_create_response_from_callback(size_bytes, 1, read_nothing, NULL, NULL);
+    if (response && size_bytes == MHD_SIZE_UNKNOWN) {
+        /* Else libmicrohttpd 0.9.75 sends a last chunk, though a 304 has no body. */
+        (void)MHD_set_response_options(response, MHD_RF_HTTP_VERSION_1_0_ONLY, MHD_RO_END);
+    }
+    return ica_http_reply(request, MHD_HTTP_NOT_MODIFIED, response);
+}
+
 enum MHD_Result ica_http_reply_unchanged(struct ica_http_request *request)
 {
-    return ica_http_reply(
-        request, MHD_HTTP_NOT_MODIFIED,
-        MHD_create_response_from_callback(MHD_SIZE_UNKNOWN, 1, read_nothing, NULL, NULL));
+    return ica_http_reply_unchanged_size(request, MHD_SIZE_UNKNOWN);
 }
 
 void ica_http_refuse_changed(struct ica_http_request *request)

@@ -18,7 +18,11 @@ void ica_http_set_revision(struct ica_http_request *request, uint64_t revision);
  * ica_http_reply_unchanged() is all it needs. */
 bool ica_http_is_known(struct ica_http_request *request, uint64_t revision);
 
-/* Reply with 304. */
+/* Reply with 304 and the Content-Length that the 200 would have (RFC 9110, 8.6). */
+enum MHD_Result ica_http_reply_unchanged_size(struct ica_http_request *request,
+                                              uint64_t size_bytes);
+
+/* The same without a length, where that is costly to find out. It closes the connection. */
 enum MHD_Result ica_http_reply_unchanged(struct ica_http_request *request);
 
 /* Whether the client may change what is at `revision` now. False if the request is refused: with
