@@ -570,6 +570,36 @@ static void test_writers(void **state)
     assert_int_equal(head(f, ID).next_image, N_WRITERS * N_IMAGES + 1);
 }
 
+static void grant(struct fixture *f, const char *key, enum ica_role role)
+{
+    struct ica_grant wanted = {.role = role};
+    (void)snprintf(wanted.key, sizeof wanted.key, "%s", key);
+    change(f, &(struct ica_collection_change){.grant = &wanted});
+}
+
+static void test_grants(void **state)
+{
+    struct fixture *f = *state;
+    grant(f, "a", ICA_ROLE_WRITE);
+    grant(f, "a", ICA_ROLE_READ);
+    grant(f, "b", ICA_ROLE_WRITE);
+    grant(f, "b", ICA_ROLE_OWNER);
+    grant(f, "c", ICA_ROLE_READ);
+    grant(f, "c", ICA_ROLE_NONE);
+    open_again(f);
+    const struct ica_collection now = head(f, ID);
+    assert_string_equal(now.owner, "b");
+    assert_int_equal(now.grants.n, 1);
+    assert_int_equal(ica_grants_role(&now.grants, "a"), ICA_ROLE_READ);
+    for (int i = 1; i < ICA_MAX_GRANTS; i++) {
+        grant(f, (const char[]){'k', (char)('0' + i), 0}, ICA_ROLE_READ);
+    }
+    const struct ica_collection_change more = {
+        .grant = &(struct ica_grant){.key = "z", .role = ICA_ROLE_READ}};
+    assert_int_equal(f->store->ops->change(f->store, ID, 0, &more, NULL, NULL), ICA_EINVALID);
+    grant(f, "a", ICA_ROLE_WRITE);
+}
+
 #define BY_EACH(test)                                                                              \
     {"sqlite: " #test, test, set_up_sqlite, tear_down, NULL},                                      \
     {                                                                                              \
@@ -584,7 +614,7 @@ int main(void)
         BY_EACH(test_groupings), BY_EACH(test_map),
         BY_EACH(test_decisions), BY_EACH(test_all_or_nothing),
         BY_EACH(test_revisions), BY_EACH(test_uses),
-        BY_EACH(test_writers),
+        BY_EACH(test_writers),   BY_EACH(test_grants),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

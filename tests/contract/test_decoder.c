@@ -290,6 +290,27 @@ static enum ica_status decode_text(const struct fixture *fixture, const char *te
     return decode(fixture, (const uint8_t *)text, strlen(text), decoded, err);
 }
 
+/* libxml2 takes 10 MB of an attribute unless it is told otherwise. */
+static void test_drawings_with_large_pictures(void **state)
+{
+    static const char head[] = "<svg xmlns='http://www.w3.org/2000/svg' width='48' height='32'>"
+                               "<rect width='9' height='9'/><image href='data:image/png;base64,";
+    static const char tail[] = "'/></svg>";
+    const size_t n = 10400000;
+    struct ica_decoded decoded;
+    if (!reads_drawings()) {
+        skip_because("built without SVG support");
+    }
+    char *text = malloc(sizeof head + n + sizeof tail);
+    assert_non_null(text);
+    memcpy(text, head, strlen(head));
+    memset(text + strlen(head), 'A', n);
+    memcpy(text + strlen(head) + n, tail, sizeof tail);
+    assert_int_equal(decode_text(*state, text, &decoded, NULL), ICA_OK);
+    ica_decoded_clear(&decoded);
+    free(text);
+}
+
 /* What an SVG refers to outside itself is left out. */
 static void test_drawings_see_no_files(void **state)
 {
@@ -699,6 +720,7 @@ int main(void)
         cmocka_unit_test(test_raw_photos),
         cmocka_unit_test(test_jpeg_xl),
         cmocka_unit_test(test_drawings),
+        cmocka_unit_test(test_drawings_with_large_pictures),
         cmocka_unit_test(test_drawings_see_no_files),
         cmocka_unit_test(test_damage_in_files_for_helpers),
         cmocka_unit_test(test_all_of_a_panorama_is_seen),
