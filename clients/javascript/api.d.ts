@@ -93,6 +93,36 @@ export interface components {
             revision: number;
             /** @description With `covers`: numbers of images that stand for the first groups. */
             covers?: number[];
+            role?: components["schemas"]["Role"];
+            /** @description In the list of collections. The key that owns it; null if it was made without one. */
+            owner?: components["schemas"]["KeyRole"] | null;
+            /** @description In the list of collections. The keys that it is shared with. Only its owner and admins see other keys than their own. */
+            shared_with?: components["schemas"]["KeyRole"][];
+        };
+        /**
+         * @description What a key may do with a collection: look at it, also change it, or also share, transfer and remove it.
+         * @enum {string}
+         */
+        Role: "none" | "read" | "write" | "owner";
+        KeyRole: {
+            /** @description The key's id, which is no secret. */
+            id: string;
+            /** @description Its name; null if it was revoked. */
+            name: string | null;
+            role: components["schemas"]["Role"];
+        };
+        /** @description Who may use a collection. `role` is the caller's. */
+        Access: {
+            role: components["schemas"]["Role"];
+            /** @description The key that owns it; null if it was made without one. */
+            owner: components["schemas"]["KeyRole"] | null;
+            /** @description The keys that it is shared with. Only its owner and admins see other keys than their own. */
+            shared_with: components["schemas"]["KeyRole"][];
+        };
+        NewRole: {
+            /** @description The name or id of a key. */
+            key: string;
+            role: components["schemas"]["Role"];
         };
         Collections: {
             /** @description The oldest first. */
@@ -1293,6 +1323,10 @@ export type Labels = components['schemas']['Labels'];
 export type Comparison = components['schemas']['Comparison'];
 export type Map = components['schemas']['Map'];
 export type Collection = components['schemas']['Collection'];
+export type Role = components['schemas']['Role'];
+export type KeyRole = components['schemas']['KeyRole'];
+export type Access = components['schemas']['Access'];
+export type NewRole = components['schemas']['NewRole'];
 export type Collections = components['schemas']['Collections'];
 export type WholeCollection = components['schemas']['WholeCollection'];
 export type Grouping = components['schemas']['Grouping'];

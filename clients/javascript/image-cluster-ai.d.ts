@@ -89,7 +89,7 @@ export class Collection {
     id: string;
     name: string;
     /**
-     * Send pictures, and wait until they are in their groups.
+     * Send pictures, in as many requests as the server's limit takes, and wait until they are in their groups.
      * @param {Iterable<Picture>} pictures
      * @param {JobCall} [call]
      * @returns {Promise<api.SentImages>} their numbers, and the files that were not taken
@@ -148,6 +148,19 @@ export class Collection {
      * @returns {Promise<api.Decided>}
      */
     redo(): Promise<api.Decided>;
+    /**
+     * The caller's role, the owner, and the keys that it is shared with.
+     * @param {Call} [call]
+     * @returns {Promise<api.Access>}
+     */
+    access(call?: Call): Promise<api.Access>;
+    /**
+     * Give a key a role: "read" or "write" shares the collection, "none" withdraws that, "owner" transfers it.
+     * @param {string} key its name or id
+     * @param {api.Role} [role]
+     * @returns {Promise<api.Access>}
+     */
+    share(key: string, role?: api.Role): Promise<api.Access>;
     /** Forget it; the files of a folder stay. */
     remove(): Promise<void>;
     #private;

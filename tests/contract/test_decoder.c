@@ -35,7 +35,7 @@ static void open_decoder(struct fixture *fixture, struct ica_decode_limits limit
     if (in_sandbox) {
         bool closed;
         const struct ica_sandbox_config config = {
-            .limits = limits, .max_file_bytes = 1u << 20, .n_workers = 1, .max_seconds = 60};
+            .limits = limits, .max_file_bytes = 16u << 20, .n_workers = 1, .max_seconds = 60};
         fixture->colour = NULL;
         assert_int_equal(ica_sandboxed_decoder_open(&fixture->decoder, &closed, &config, &err),
                          ICA_OK);

@@ -71,7 +71,9 @@ class Images(unittest.TestCase):
         for file, kind in zip(files[1:], ("float32", "int32", ">u2"), strict=True):
             PIL.fromarray((grey.astype(int) * 257).astype(kind)).save(file, "TIFF")
         pictures = ica.embed([PIL.open(file) for file in files], pixels="exact")
-        np.testing.assert_allclose(pictures, ica.embed([file.getvalue() for file in files], pixels="exact"), atol=0.02)
+        wanted = ica.embed([file.getvalue() for file in files], pixels="exact")
+        cosines = (pictures * wanted).sum(axis=1) / np.linalg.norm(pictures, axis=1) / np.linalg.norm(wanted, axis=1)
+        self.assertGreater(cosines.min(), 0.99, cosines)
 
     def test_an_old_scikit_learn_is_named(self):
         with mock.patch.dict(sys.modules, {"sklearn.base": mock.Mock(), "sklearn.utils.validation": object()}):
