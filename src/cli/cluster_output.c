@@ -74,11 +74,12 @@ bool ica_output_has_hierarchy(const struct ica_output *output)
     return output->report && strcmp(output->report->name, DOCUMENT) == 0;
 }
 
-static enum ica_status fill_folders(const struct ica_settings *settings,
+static enum ica_status fill_folders(const struct ica_output *output,
                                     const struct ica_result *result, const char *const names[],
                                     struct ica_progress *progress, struct ica_error *err)
 {
-    const struct ica_folders folders = ica_folders_wanted(settings, progress);
+    struct ica_folders folders = ica_folders_wanted(output->settings, progress);
+    folders.uploads = output->uploads;
     return *folders.path ? ica_folders_fill(&folders, result, names, err) : ICA_OK;
 }
 
@@ -125,7 +126,7 @@ enum ica_status ica_output_write(const struct ica_output *output, const struct i
                                  struct ica_error *err)
 {
     struct ica_error not_filled = {0};
-    enum ica_status filled = fill_folders(output->settings, result, names, progress, &not_filled);
+    enum ica_status filled = fill_folders(output, result, names, progress, &not_filled);
     enum ica_status status = filled;
     if (status != ICA_ECANCELLED) {
         status = write_gallery(output, result, err);

@@ -6,6 +6,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "cli/copies/uploads.h"
 #include "cli/progress.h"
 #include "cli/settings.h"
 #include "domain/result.h"
@@ -15,6 +16,7 @@ struct ica_output {
     const struct ica_settings *settings;
     const struct ica_report *report;  /* NULL: the table */
     const struct ica_report *gallery; /* NULL: none wanted */
+    const struct ica_upload *uploads; /* see struct ica_folders; NULL after ica_output_prepare() */
 };
 
 /* Check, before any work is done, that the result can go where the settings say; makes the folder

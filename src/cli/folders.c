@@ -191,12 +191,30 @@ static enum ica_status go_on(struct filling *filling, struct ica_error *err)
     return goes_on ? ICA_OK : ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
 }
 
+/* The photo, or the folder of its group, cannot be had: the next one has its turn. */
+static enum ica_status fail_photo(struct filling *filling, const char *path,
+                                  const struct ica_error *failure, struct ica_error *err)
+{
+    filling->n_placed++;
+    filling->report.n_files++;
+    return ica_copy_report_failure(&filling->report, path, failure, err);
+}
+
 /* Put an image, and what belongs to it, into the folder that is called `shown` in the target. */
 static enum ica_status place_photo(struct filling *filling, struct ica_copy_folder *folder,
-                                   const char *shown, const char *path, struct ica_error *err)
+                                   const char *shown, size_t file, struct ica_error *err)
 {
-    struct ica_photo_set set = ica_companions_of(&filling->companions, path);
+    const struct ica_upload *upload =
+        filling->folders->uploads ? &filling->folders->uploads[file] : NULL;
+    struct ica_photo_set set = upload
+                                   ? ica_photo_set_of_upload(upload->name, upload->file,
+                                                             upload->sidecar_name, upload->sidecar)
+                                   : ica_companions_of(&filling->companions, filling->files[file]);
     struct ica_copy_names names;
+    struct ica_error failure = {0};
+    if (upload && !filling->is_rehearsal && ica_upload_verify(upload, &failure)) {
+        return fail_photo(filling, upload->name, &failure, err);
+    }
     enum ica_status status = go_on(filling, err);
     if (!status) {
         status = ica_copy_folder_name(folder, &set, &names, err);
@@ -210,22 +228,15 @@ static enum ica_status place_photo(struct filling *filling, struct ica_copy_fold
     for (size_t i = 0; i < set.n && !status; i++) {
         filling->report.n_files += 1;
         if (!names.is_there[i]) {
-            status =
-                ica_copy_report_name(&filling->report, set.paths[i], shown, names.names[i], err);
+            const char *known_as = !upload  ? set.paths[i]
+                                   : i == 0 ? upload->name
+                                            : upload->sidecar_name;
+            status = ica_copy_report_name(&filling->report, known_as, shown, names.names[i], err);
             status =
                 status ? status : place_file(filling, folder, set.paths[i], names.names[i], err);
         }
     }
     return status;
-}
-
-/* The folder of a group cannot be had: its images fail, and the next group has its turn. */
-static enum ica_status fail_photo(struct filling *filling, const char *path,
-                                  const struct ica_error *failure, struct ica_error *err)
-{
-    filling->n_placed++;
-    filling->report.n_files++;
-    return ica_copy_report_failure(&filling->report, path, failure, err);
 }
 
 /* The names in an open folder that is being compared. */
@@ -260,9 +271,9 @@ static enum ica_status fill_group(struct filling *filling, size_t first, size_t 
     for (size_t c = first; c < end && !status; c++) {
         const struct ica_cluster *cluster = &result->clustering.clusters[c];
         for (size_t m = 0; m < cluster->n_members && !status; m++) {
-            const char *path = filling->files[result->images[cluster->members[m]].source];
-            status = failure.status ? fail_photo(filling, path, &failure, err)
-                                    : place_photo(filling, &folder, name, path, err);
+            size_t file = result->images[cluster->members[m]].source;
+            status = failure.status ? fail_photo(filling, filling->files[file], &failure, err)
+                                    : place_photo(filling, &folder, name, file, err);
         }
     }
     ica_copy_folder_close(&folder);
@@ -287,7 +298,7 @@ static enum ica_status fill_root(struct filling *filling, struct ica_error *err)
     enum ica_status status =
         ica_copy_folder_open(&folder, filling->root, ".", filling->folders->link, err);
     for (size_t i = 0; i < filling->n_images && !status; i++) {
-        status = place_photo(filling, &folder, "", filling->files[i], err);
+        status = place_photo(filling, &folder, "", i, err);
     }
     ica_copy_folder_close(&folder);
     return status;
@@ -339,8 +350,8 @@ static enum ica_status begin(struct filling *filling, const char *const images[]
                              struct ica_error *err)
 {
     ica_copy_report_init(&filling->report);
-    enum ica_status status =
-        ica_companions_find(&filling->companions, images, filling->n_images, err);
+    size_t n_local = filling->folders->uploads ? 0 : filling->n_images;
+    enum ica_status status = ica_companions_find(&filling->companions, images, n_local, err);
     if (status) {
         return status;
     }

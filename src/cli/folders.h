@@ -12,6 +12,7 @@
 #include <stddef.h>
 
 #include "base/error.h"
+#include "cli/copies/uploads.h"
 #include "cli/progress.h"
 #include "cli/settings.h"
 #include "domain/result.h"
@@ -19,9 +20,10 @@
 /* Where the images go. */
 struct ica_folders {
     const char *path;
-    bool link;                     /* absolute symbolic links instead of copies */
-    bool quiet;                    /* do not tell which files have another name there */
-    struct ica_progress *progress; /* NULL: nobody watches */
+    bool link;                        /* absolute symbolic links instead of copies */
+    bool quiet;                       /* do not tell which files have another name there */
+    struct ica_progress *progress;    /* NULL: nobody watches */
+    const struct ica_upload *uploads; /* one for each file, which is the store's; or NULL */
 };
 
 /* Where the settings want them; the path is "" for nowhere. */

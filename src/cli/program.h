@@ -39,6 +39,7 @@ struct ica_models {
 /* What the command `collections` works on. */
 struct ica_collection_tools {
     struct ica_collections *collections;
+    char store_folder[ICA_MAX_COLLECTION_PATH]; /* "" with --server */
     struct ica_jobs_config jobs;
     struct ica_clock *clock;
     /* Append the file at a path of the API of --server to `out`; NULL without that option. */

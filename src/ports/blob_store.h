@@ -33,6 +33,10 @@ struct ica_blob_store_ops {
     enum ica_status (*read)(struct ica_blob_store *self, const char *sha256, struct ica_buffer *out,
                             struct ica_error *err);
 
+    /* The path of the file that has the content, for copying it or linking to it; it is only to be
+     * read, and may be missing or damaged. Owned; NULL when memory is short. */
+    char *(*locate)(struct ica_blob_store *self, const char *sha256);
+
     /* All of them, in any order; they may be read and removed meanwhile. */
     enum ica_status (*list)(struct ica_blob_store *self, ica_visit_blob *visit, void *context,
                             struct ica_error *err);

@@ -142,5 +142,8 @@ enum ica_status ica_program_open_collections(struct ica_program *self,
         .clock = &ica_system_clock,
         .fetch = is_remote ? fetch : NULL,
     };
-    return status;
+    _Static_assert(sizeof out->store_folder >= ICA_MAX_PATH, "room for a path");
+    return status || is_remote
+               ? status
+               : ica_path_collections(out->store_folder, settings->collections, err);
 }

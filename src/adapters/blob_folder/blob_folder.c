@@ -201,6 +201,13 @@ static uint64_t free_bytes(struct ica_blob_store *self)
     return statvfs(folder_of(self), &disk) ? UINT64_MAX : (uint64_t)disk.f_bavail * disk.f_frsize;
 }
 
+static char *locate(struct ica_blob_store *self, const char *sha256)
+{
+    char path[MAX_PATH];
+    write_path(self, sha256, path);
+    return strdup(path);
+}
+
 static void destroy(struct ica_blob_store *self)
 {
     free(self);
@@ -209,9 +216,10 @@ static void destroy(struct ica_blob_store *self)
 static const struct ica_blob_store_ops ops = {.put = put,
                                               .sync = sync_all,
                                               .read = read_blob,
+                                              .locate = locate,
                                               .list = list,
                                               .remove = remove_blob,
-.free_bytes = free_bytes,
+                                              .free_bytes = free_bytes,
                                               .destroy = destroy};
 
 enum ica_status ica_blob_folder_open(struct ica_blob_store **out, const char *path,

@@ -28,6 +28,12 @@ enum ica_status ica_collection_find(const struct ica_collection_command *command
 enum ica_status ica_collection_demand_here(const struct ica_collection_command *command,
                                            const char *what, struct ica_error *err) ICA_MUST_CHECK;
 
+/* ICA_EINVALID: the folder `target`, which files are to be put into, is or lies in the collection's
+ * folder or the store. "" passes. */
+enum ica_status ica_collection_check_target(const struct ica_collection_command *command,
+                                            const struct ica_album *album, const char *target,
+                                            struct ica_error *err) ICA_MUST_CHECK;
+
 /* The album of the collection that the first argument names; to be released. */
 enum ica_status ica_collection_look(const struct ica_collection_command *command,
                                     struct ica_album **album, size_t *grouping,

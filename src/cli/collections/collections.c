@@ -5,6 +5,7 @@
 
 #include "cli/collections/collection_verbs.h"
 #include "cli/commands.h"
+#include "cli/copies/confined_path.h"
 #include "cli/interrupt.h"
 
 typedef enum ica_status run_verb(const struct ica_collection_command *command,
@@ -103,6 +104,23 @@ enum ica_status ica_collection_demand_here(const struct ica_collection_command *
                                "collections %s works where the collections are, or on the web page "
                                "there, not with --server.",
                                what)
+               : ICA_OK;
+}
+
+enum ica_status ica_collection_check_target(const struct ica_collection_command *command,
+                                            const struct ica_album *album, const char *target,
+                                            struct ica_error *err)
+{
+    if (*target && ica_path_is_within(target, album->collection.folder)) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "%.300s is in the collection's folder, where the files would be found "
+                             "again: name a folder outside it.",
+                             target);
+    }
+    return *target && ica_path_is_within(target, command->tools.store_folder)
+               ? ica_error_set(err, ICA_EINVALID,
+                               "%.300s is in the store of collections: name a folder outside it.",
+                               target)
                : ICA_OK;
 }
 

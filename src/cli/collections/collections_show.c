@@ -6,6 +6,7 @@
 #include "application/collections/collection_result.h"
 #include "base/file_io.h"
 #include "base/memory.h"
+#include "base/text.h"
 #include "cli/cluster_output.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
@@ -169,18 +170,47 @@ enum ica_status ica_collection_print_now(const struct ica_collection_command *co
 /* ---- All that `cluster` writes ----------------------------------------------------------------
  */
 
-/* The paths of the result's images, so that they can be copied; to be freed. */
-static enum ica_status list_paths(const struct ica_collection_result *made,
-                                  const struct ica_album *album, char ***out, struct ica_error *err)
+/* Where the files of the result's images are, so that they can be copied. */
+struct sources {
+    size_t n;
+    char **paths;               /* owned; of uploads, their safe names */
+    struct ica_upload *uploads; /* owned; NULL for a folder */
+};
+
+static enum ica_status find_sources(struct sources *out, struct ica_blob_store *blobs,
+                                    const struct ica_collection_result *made, const char *folder,
+                                    struct ica_error *err)
 {
-    char **paths = *out = ica_array_new(made->result.n_images, sizeof *paths);
-    for (size_t i = 0; i < made->result.n_images && paths; i++) {
-        paths[i] = ica_file_path(album->collection.folder, made->images[i]->path);
-        if (!paths[i]) {
-            return ica_error_nomem(err, "the images' paths");
+    size_t n = made->result.n_images;
+    out->paths = ica_array_new(n, sizeof *out->paths);
+    out->uploads = *folder ? NULL : ica_array_new(n, sizeof *out->uploads);
+    if (!out->paths || (!*folder && !out->uploads)) {
+        return ica_error_nomem(err, "the images' paths");
+    }
+    out->n = n;
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < n && !status; i++) {
+        status =
+            *folder ? ICA_OK : ica_upload_locate(&out->uploads[i], blobs, made->images[i], err);
+        if (!status) {
+            out->paths[i] = *folder ? ica_file_path(folder, made->images[i]->path)
+                                    : ica_text_copy(out->uploads[i].name);
+            status = out->paths[i] ? ICA_OK : ica_error_nomem(err, "the images' paths");
         }
     }
-    return paths ? ICA_OK : ica_error_nomem(err, "the images' paths");
+    return status;
+}
+
+static void sources_clear(struct sources *sources)
+{
+    for (size_t i = 0; i < sources->n; i++) {
+        free(sources->paths[i]);
+        if (sources->uploads) {
+            ica_upload_clear(&sources->uploads[i]);
+        }
+    }
+    free(sources->paths);
+    free(sources->uploads);
 }
 
 static enum ica_status write_result(const struct ica_collection_command *command,
@@ -190,7 +220,8 @@ static enum ica_status write_result(const struct ica_collection_command *command
     struct ica_output output = {0};
     struct ica_collection_result made = {0};
     struct ica_progress progress;
-    char **paths = NULL;
+    struct sources sources = {0};
+    const struct ica_settings *settings = command->settings;
     ica_progress_init(&progress, command->tools.clock, album->images->n, command->settings->quiet);
     const struct ica_result_wish wish = {
         .grouping = grouping,
@@ -198,21 +229,24 @@ static enum ica_status write_result(const struct ica_collection_command *command
         .previews = ica_output_thumbnail_side(command->settings, album->images->n) > 0,
         .monitor = &progress.monitor,
     };
-    enum ica_status status = ica_output_prepare(&output, command->reports, command->settings, err);
+    enum ica_status status = ica_collection_check_target(
+        command, album, *settings->link_to ? settings->link_to : settings->copy_to, err);
+    if (!status) {
+        status = ica_output_prepare(&output, command->reports, settings, err);
+    }
     if (!status) {
         status = ica_collection_result_make(&made, command->tools.collections, album, &wish, err);
     }
     if (!status) {
-        status = list_paths(&made, album, &paths, err);
+        status = find_sources(&sources, ica_collections_config(command->tools.collections)->blobs,
+                              &made, album->collection.folder, err);
     }
     if (!status) {
-        status =
-            ica_output_write(&output, &made.result, (const char *const *)paths, &progress, err);
+        output.uploads = sources.uploads;
+        status = ica_output_write(&output, &made.result, (const char *const *)sources.paths,
+                                  &progress, err);
     }
-    for (size_t i = 0; i < made.result.n_images && paths; i++) {
-        free(paths[i]);
-    }
-    free(paths);
+    sources_clear(&sources);
     ica_progress_erase(&progress);
     ica_collection_result_clear(&made);
     return status;

@@ -3,11 +3,13 @@
 #include "cli/copies/companions.h"
 
 #include <dirent.h>
+#include <limits.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <unistd.h>
 
 #include "base/memory.h"
 #include "base/text.h"
@@ -31,15 +33,29 @@ static size_t stem_of(const char *path)
 /* Whether files of that suffix say what was done to a photo. */
 static bool is_sidecar(const char *suffix)
 {
-    return strcasecmp(suffix, ".xmp") == 0 || strcasecmp(suffix, ".aae") == 0;
+    static const char *const known[] = {".xmp", ".aae", ".json", ".pp3", ".dop",
+                                        ".on1", ".acr", ".arp",  ".thm", ".wav"};
+    for (size_t i = 0; i < sizeof known / sizeof *known; i++) {
+        if (strcasecmp(suffix, known[i]) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_film(const char *path)
+{
+    const struct ica_format *format = ica_format_by_suffix(path);
+    return strcasecmp(path + stem_of(path), ".mp") == 0 ||
+           (format && (strcmp(format->name, "mov") == 0 || strcmp(format->name, "mp4") == 0));
 }
 
 /* Whether a file can belong to a photo, by its name. */
 static bool may_belong(const char *path)
 {
     const struct ica_format *format = ica_format_by_suffix(path);
-    return is_sidecar(path + stem_of(path)) ||
-           (format && (strcmp(format->name, "mov") == 0 || strcmp(format->name, "raw") == 0));
+    return is_sidecar(path + stem_of(path)) || is_film(path) ||
+           (format && strcmp(format->name, "raw") == 0);
 }
 
 /* Takes `path`, which may be NULL for lack of memory. */
@@ -144,20 +160,14 @@ enum ica_status ica_companions_find(struct ica_companions *companions, const cha
     return status;
 }
 
-/* How an item stands to those that begin with the first `stem` bytes of `path` and a dot. */
-static int compare_stem(const struct ica_beside *item, const char *path, size_t stem)
-{
-    int order = strncmp(item->path, path, stem);
-    return order ? order : item->path[stem] - '.';
-}
-
-static size_t find_first(const struct ica_companions *companions, const char *path, size_t stem)
+/* The first item that does not sort before `prefix`. */
+static size_t find_first(const struct ica_companions *companions, const char *prefix)
 {
     size_t first = 0;
     size_t end = companions->n;
     while (first < end) {
         size_t middle = first + (end - first) / 2;
-        if (compare_stem(&companions->items[middle], path, stem) < 0) {
+        if (strcmp(companions->items[middle].path, prefix) < 0) {
             first = middle + 1;
         } else {
             end = middle;
@@ -166,31 +176,125 @@ static size_t find_first(const struct ica_companions *companions, const char *pa
     return first;
 }
 
-/* Whether what follows the stem of both belongs to the photo: ".xmp", ".MOV", or ".JPG.xmp". */
-static bool belongs(const char *suffix, const char *photo_suffix)
+/* ".JPG.xmp", ".CR2.pp3", ".JPG.supplemental-metadata.json": a sidecar of a file of the set.
+ * Takeout's "IMG.JPG.supplemental-metadata(1).json" is that of IMG(1).JPG. */
+static bool is_sidecar_of_member(const struct ica_photo_set *set, const char *suffix)
 {
-    size_t length = strlen(photo_suffix);
-    bool is_direct = *suffix == '.' && !strchr(suffix + 1, '.');
-    return is_direct ||
-           (strncasecmp(suffix, photo_suffix, length) == 0 && is_sidecar(suffix + length));
+    const char *last = strrchr(suffix, '.');
+    for (size_t i = 0; i < set->n && last && last > suffix && last[-1] != ')'; i++) {
+        size_t length = strlen(set->suffixes[i]);
+        if (length > 0 && strncasecmp(suffix, set->suffixes[i], length) == 0 &&
+            suffix[length] == '.' && is_sidecar(last) &&
+            (suffix + length == last || strcasecmp(last, ".xmp") != 0)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* darktable's further versions, "IMG_01.JPG.xmp", unless there is a photo IMG_01.JPG. */
+static bool is_version_sidecar(const struct ica_photo_set *set, const char *path)
+{
+    const char *number = path + set->stem + 1;
+    size_t n_digits = strspn(number, "0123456789");
+    size_t length = strlen(set->suffixes[0]);
+    char photo[PATH_MAX];
+    (void)snprintf(photo, sizeof photo, "%.*s", (int)stem_of(path), path);
+    return n_digits == 2 && strncasecmp(number + 2, set->suffixes[0], length) == 0 &&
+           strcasecmp(number + 2 + length, ".xmp") == 0 && access(photo, F_OK) != 0;
+}
+
+/* Whether a file that begins with the photo's stem belongs to it. */
+static bool belongs(const struct ica_photo_set *set, const struct ica_beside *item)
+{
+    const char *suffix = item->path + set->stem;
+    if (*suffix == '_') {
+        return !item->is_image &&
+               (strcasecmp(suffix, "_HEVC.MOV") == 0 || is_version_sidecar(set, item->path));
+    }
+    if (!*suffix) { /* PXL_1.MP beside PXL_1.MP.jpg */
+        return !item->is_image && is_film(item->path);
+    }
+    return !strchr(suffix + 1, '.') || is_sidecar_of_member(set, suffix);
+}
+
+static void add_to_set(struct ica_photo_set *set, const char *path, const char *suffix)
+{
+    if (set->n <= ICA_MAX_COMPANIONS) {
+        set->paths[set->n] = path;
+        set->suffixes[set->n++] = suffix;
+    }
+}
+
+/* Add what belongs to the photo of the files in which `next`, which may be 0, follows its stem. */
+static void add_with_stem(const struct ica_companions *companions, struct ica_photo_set *set,
+                          char next)
+{
+    char prefix[PATH_MAX];
+    if (snprintf(prefix, sizeof prefix, "%.*s%c", (int)set->stem, set->name, next) >= PATH_MAX) {
+        return;
+    }
+    for (size_t i = find_first(companions, prefix);
+         i < companions->n && strncmp(companions->items[i].path, prefix, set->stem + 1) == 0; i++) {
+        const struct ica_beside *item = &companions->items[i];
+        if (strcmp(item->path, set->name) == 0 || strchr(item->path + set->stem, '/') ||
+            !belongs(set, item)) {
+            continue;
+        }
+        if (item->is_image) {
+            set->has_siblings = true;
+        } else {
+            add_to_set(set, item->path, item->path + set->stem);
+        }
+    }
+}
+
+/* IMG_O0001.AAE of IMG_0001.HEIC. */
+static void add_apple_original(const struct ica_companions *companions, struct ica_photo_set *set)
+{
+    const char *name = name_of(set->name);
+    size_t before = (size_t)(name - set->name) + strlen("IMG_");
+    char wanted[PATH_MAX];
+    if (strncmp(name, "IMG_", strlen("IMG_")) != 0 || set->n > ICA_MAX_COMPANIONS ||
+        snprintf(wanted, sizeof wanted, "%.*sO%.*s.", (int)before, set->name,
+                 (int)(set->stem - before), set->name + before) >= PATH_MAX) {
+        return;
+    }
+    size_t i = find_first(companions, wanted);
+    const char *path = i < companions->n ? companions->items[i].path : "";
+    if (strncmp(path, wanted, set->stem + 2) == 0 && strcasecmp(path + set->stem + 2, "aae") == 0) {
+        set->marked = set->n;
+        add_to_set(set, path, path + set->stem + 1);
+    }
 }
 
 struct ica_photo_set ica_companions_of(const struct ica_companions *companions, const char *path)
 {
-    struct ica_photo_set set = {.paths = {path}, .n = 1, .stem = stem_of(path)};
-    for (size_t i = find_first(companions, path, set.stem);
-         i < companions->n && compare_stem(&companions->items[i], path, set.stem) == 0; i++) {
-        const struct ica_beside *item = &companions->items[i];
-        if (strcmp(item->path, path) == 0 || !belongs(item->path + set.stem, path + set.stem)) {
-            continue;
-        }
-        if (item->is_image) {
-            set.has_siblings = true;
-        } else if (set.n <= ICA_MAX_COMPANIONS) {
-            set.paths[set.n++] = item->path;
-        }
+    struct ica_photo_set set = {.name = path, .stem = stem_of(path)};
+    add_to_set(&set, path, path + set.stem);
+    add_with_stem(companions, &set, '.');
+    add_with_stem(companions, &set, '_');
+    add_with_stem(companions, &set, 0);
+    add_apple_original(companions, &set);
+    return set;
+}
+
+struct ica_photo_set ica_photo_set_of_upload(const char *name, const char *file,
+                                             const char *sidecar_name, const char *sidecar)
+{
+    struct ica_photo_set set = {.name = name, .stem = stem_of(name)};
+    add_to_set(&set, file, name + set.stem);
+    if (sidecar) {
+        add_to_set(&set, sidecar, sidecar_name + set.stem);
     }
     return set;
+}
+
+bool ica_photo_set_shares(const struct ica_photo_set *set, size_t i)
+{
+    const char *own = set->suffixes[0];
+    const char *found = *own ? strstr(set->suffixes[i], own) : NULL;
+    return set->has_siblings && !(found && found[strlen(own)] == '.');
 }
 
 void ica_companions_clear(struct ica_companions *companions)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What belongs to a photo and lies beside it: what was done to it (IMG.xmp, IMG.JPG.xmp, IMG.AAE),
- * the film of a Live Photo (IMG.MOV), and the camera's own data of a JPEG (IMG.CR2 and others). */
+ * the film of a Live Photo (IMG.MOV), the camera's own data of a JPEG (IMG.CR2) and others that
+ * docs/files.md lists. */
 #ifndef ICA_CLI_COPIES_COMPANIONS_H
 #define ICA_CLI_COPIES_COMPANIONS_H
 
@@ -23,9 +24,12 @@ struct ica_companions {
 
 /* A photo and what belongs to it; borrowed. */
 struct ica_photo_set {
-    const char *paths[1 + ICA_MAX_COMPANIONS]; /* the photo itself first */
+    const char *paths[1 + ICA_MAX_COMPANIONS];    /* the photo itself first */
+    const char *suffixes[1 + ICA_MAX_COMPANIONS]; /* what follows the stem in each name */
     size_t n;
-    size_t stem;       /* bytes of the first path that all of them begin with, without the dot */
+    const char *name;  /* the path that the photo is named after: its own, unless it was uploaded */
+    size_t stem;       /* bytes of `name` before its extension */
+    size_t marked;     /* the file whose stem has Apple's mark, IMG_O0001.AAE; 0 if there is none */
     bool has_siblings; /* others of the images belong to it as well */
 };
 
@@ -36,6 +40,14 @@ enum ica_status ica_companions_find(struct ica_companions *companions, const cha
 
 /* The set of one of these images. Images themselves are in no set but their own. */
 struct ica_photo_set ica_companions_of(const struct ica_companions *companions, const char *path);
+
+/* The set of an uploaded image called `name`, of its file in the store and that of its sidecar,
+ * which may be NULL. `sidecar_name` is `name`, or its stem, followed by ".xmp". */
+struct ica_photo_set ica_photo_set_of_upload(const char *name, const char *file,
+                                             const char *sidecar_name, const char *sidecar);
+
+/* Whether file `i` of the set may also belong to another image. */
+bool ica_photo_set_shares(const struct ica_photo_set *set, size_t i);
 
 /* Free everything and return to all zero. */
 void ica_companions_clear(struct ica_companions *companions);

@@ -87,12 +87,12 @@ static void add_suffix(struct parts *parts, size_t i, const char *suffix)
 
 static void split(const struct ica_photo_set *set, struct parts *parts)
 {
-    const char *slash = strrchr(set->paths[0], '/');
-    const char *name = slash ? slash + 1 : set->paths[0];
-    size_t length = set->stem - (size_t)(name - set->paths[0]);
+    const char *slash = strrchr(set->name, '/');
+    const char *name = slash ? slash + 1 : set->name;
+    size_t length = set->stem - (size_t)(name - set->name);
     parts->longest = 0;
     for (size_t i = 0; i < set->n; i++) {
-        add_suffix(parts, i, set->paths[i] + set->stem);
+        add_suffix(parts, i, set->suffixes[i]);
     }
     if (parts->longest == 0) { /* nothing follows that would keep what is at the end */
         length = ica_name_length(name, length);
@@ -136,7 +136,8 @@ static bool is_company(const struct ica_photo_set *set)
 static bool has_same_stem(const struct ica_taken_name *taken, const struct ica_photo_set *set)
 {
     return taken->source && taken->stem == set->stem &&
-           strncmp(taken->source, set->paths[0], set->stem) == 0;
+           strncmp(taken->source, set->name, set->stem) == 0 &&
+           set->name == set->paths[0]; /* uploads of one name have nothing to do with each other */
 }
 
 /* What belongs to one photo must not seem to belong to another. */
@@ -184,6 +185,11 @@ static enum ica_status try_number(const struct ica_copy_folder *folder,
     enum ica_status status = is_stem_free(folder, set, stem, is_free, err);
     for (size_t i = 0; i < set->n && *is_free && !status; i++) {
         join(out->names[i], stem, parts->suffixes[i]);
+        if (i > 0 && i == set->marked) { /* number_stem() has left a byte to spare */
+            char *number_start = out->names[i] + strlen("IMG_");
+            memmove(number_start + 1, number_start, strlen(number_start) + 1);
+            *number_start = 'O';
+        }
         status = is_name_free(folder, set, i, out, is_free, err);
     }
     return status;
@@ -200,7 +206,7 @@ static enum ica_status take_all(struct ica_copy_folder *folder, const struct ica
     join(stem_name, stem, ".");
     enum ica_status status = ica_taken_names_add(&folder->names, stem_name, &taken, err);
     if (!status && !taken->source) {
-        taken->source = set->paths[0];
+        taken->source = set->name;
         taken->stem = set->stem;
         taken->has_company = is_company(set);
     }
