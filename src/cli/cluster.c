@@ -3,6 +3,7 @@
 #include "cli/cluster_output.h"
 #include "cli/cluster_run.h"
 #include "cli/commands.h"
+#include "cli/copies/copy_inspection.h"
 #include "cli/feed.h"
 #include "cli/interrupt.h"
 #include "cli/progress.h"
@@ -59,6 +60,9 @@ enum ica_status ica_command_cluster(struct ica_program *program,
     }
     if (!status && output.report) { /* the table has nothing of it */
         status = ica_sidecars_read(program->sidecar, job.feed.names, &job.result, err);
+    }
+    if (!status) {
+        status = ica_copies_inspect(&job.result, job.feed.names, false, err);
     }
     if (!status) {
         status = ica_output_write(&output, &job.result, job.feed.names, &job.progress, err);

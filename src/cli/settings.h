@@ -96,6 +96,7 @@ struct ica_settings {
     bool rest;               /* of duplicates: only what need not be kept is printed */
     const char *move_rest;   /* the folder that it is moved to; "": it stays */
     enum ica_sidecar_names sidecar_names;
+    const char *move_back;  /* the folder that it is brought back from; "": none */
     bool share_collections; /* with everybody who can reach the server */
     uint64_t grouping_id;   /* 0: the first */
 

@@ -4,8 +4,10 @@
 #include "cli/table.h"
 
 #include <stdint.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "domain/best_copy.h"
 
 #define COLUMNS_BEFORE   16 /* number, count and the blanks around them */
@@ -210,6 +212,11 @@ enum ica_status ica_table_append_merits(const struct ica_best_copy *best, struct
                                         struct ica_error *err)
 {
     static const char *const merits[ICA_N_MERITS] = {
+        [ICA_MERIT_ORIGINAL] = "the original",
+        [ICA_MERIT_COLOUR] = "in colour",
+        [ICA_MERIT_FORMAT] = "better format",
+        [ICA_MERIT_METADATA] = "more metadata",
+        [ICA_MERIT_COMPANIONS] = "has related files",
         [ICA_MERIT_SHARPNESS] = "sharper",
         [ICA_MERIT_RESOLUTION] = "more pixels",
         [ICA_MERIT_COMPRESSION] = "less compressed",
@@ -226,6 +233,30 @@ enum ica_status ica_table_append_merits(const struct ica_best_copy *best, struct
     return status || *before != ',' ? status : ica_buffer_append_text(out, ")", err);
 }
 
+/* "a.dng (the original) + a.jpg": the copies of set `s` that stay. */
+static enum ica_status append_kept(const struct table *table, size_t s, struct ica_buffer *names)
+{
+    const struct ica_result *result = table->result;
+    const struct ica_duplicate_set *set = &result->clustering.near_duplicates.sets[s];
+    struct ica_copy_fate *fates = ica_array_new(set->n_members, sizeof *fates);
+    if (!fates) {
+        return ica_error_nomem(table->err, "near-duplicates");
+    }
+    ica_copy_fates(result, s, true, fates);
+    struct ica_best_copy best = ica_copy_to_keep(result, s, fates);
+    enum ica_status status =
+        ica_buffer_append_text(names, result->images[best.row].id + table->prefix, table->err);
+    status = status ? status : ica_table_append_merits(&best, names, table->err);
+    for (size_t m = 0; m < set->n_members && !status; m++) {
+        if (fates[m].verdict != ICA_COPY_SPARE && set->members[m] != best.row) {
+            status = ica_buffer_printf(names, table->err, " + %s",
+                                       result->images[set->members[m]].id + table->prefix);
+        }
+    }
+    free(fates);
+    return status;
+}
+
 /* "best copies: a.jpg (more pixels); d.jpg", as much as fits. */
 static void best_copies(struct table *table)
 {
@@ -233,12 +264,9 @@ static void best_copies(struct table *table)
     struct ica_buffer names;
     ica_buffer_init(&names, SIZE_MAX);
     for (size_t s = 0; s < n_sets && names.size < MAX_NAMES_BYTES && !table->status; s++) {
-        struct ica_best_copy best = ica_best_copy(table->result, s);
-        table->status = ica_buffer_printf(
-            &names, table->err, "%s%s",
-            s > 0 ? "; " : "best copies: ", table->result->images[best.row].id + table->prefix);
+        table->status = ica_buffer_append_text(&names, s > 0 ? "; " : "best copies: ", table->err);
         if (!table->status) {
-            table->status = ica_table_append_merits(&best, &names, table->err);
+            table->status = append_kept(table, s, &names);
         }
     }
     if (n_sets > 0) {

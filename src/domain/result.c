@@ -10,6 +10,7 @@ void ica_result_clear(struct ica_result *result)
         free(result->images[i].id);
         free(result->images[i].path_bytes);
         free(result->images[i].notes);
+        free(result->images[i].copy.companions);
         ica_buffer_clear(&result->images[i].thumbnail);
     }
     for (size_t i = 0; i < result->n_errors; i++) {

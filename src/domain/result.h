@@ -17,6 +17,20 @@
 #include "domain/model.h"
 #include "domain/reason.h"
 
+/* What counts in the choice between near-duplicates (best_copy.h); all zero for other images. */
+struct ica_copy_facts {
+    size_t look;     /* equal for the images of a set that differ by no visible edit */
+    unsigned chroma; /* ica_miniature_chroma() */
+    bool is_chosen;  /* a user has decided that it stays */
+    /* From the disk, where there is one: */
+    bool is_changed; /* its file is missing, or not the one that was compared */
+    bool is_link;    /* its path leads through a symbolic link */
+    uint64_t device;
+    uint64_t inode; /* 0 = unknown */
+    size_t n_companions;
+    char (*companions)[ICA_SHA256_TEXT_SIZE]; /* owned; hashes of its related files, "" = unknown */
+};
+
 /* An image that was read; its index is its row in the clustering. */
 struct ica_result_image {
     char *id;         /* owned, valid UTF-8, unique within the result */
@@ -28,6 +42,7 @@ struct ica_result_image {
     char sha256[ICA_SHA256_TEXT_SIZE]; /* of the file */
     double sharpness;                  /* of what the model sees; domain/image/sharpness.h */
     struct ica_buffer thumbnail;       /* JPEG, empty unless asked for */
+    struct ica_copy_facts copy;
 };
 
 /* An image that could not be read. */

@@ -9,6 +9,7 @@
 #include "adapters/xmp/xmp_sidecar.h"
 #include "base/log.h"
 #include "base/loopback.h"
+#include "cli/copies/copy_inspection.h"
 #include "cli/secret.h"
 #include "program/program.h"
 
@@ -51,6 +52,7 @@ static enum ica_status open_store(struct program *program, const struct ica_sett
         .max_file_bytes = (size_t)settings->max_file_size_bytes,
         .sidecar = &ica_xmp_sidecar,
         .open_folder = open_folder,
+        .inspect_copies = ica_copies_inspect,
         .context = (void *)(uintptr_t)settings, /* open_folder() does not change them */
     };
     return status ? status : ica_collections_open(&program->collections, &config, err);

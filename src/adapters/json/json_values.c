@@ -2,7 +2,10 @@
 /* Parts of a result as JSON values. */
 #include "adapters/json/json_values.h"
 
+#include <stdlib.h>
+
 #include "base/base64.h"
+#include "base/memory.h"
 #include "domain/best_copy.h"
 #include "domain/image/exif.h"
 #include "domain/image/photo_notes.h"
@@ -193,17 +196,43 @@ json_t *ica_json_duplicate_set(const struct ica_result *result, size_t s)
     return ids_of(result, set->members, set->n_members);
 }
 
-json_t *ica_json_best_copy(const struct ica_result *result, size_t s)
+static json_t *merits_of(const struct ica_best_copy *best)
 {
-    struct ica_best_copy best = ica_best_copy(result, s);
     json_t *because = json_array();
     for (size_t i = 0; i < ICA_N_MERITS; i++) {
-        if (best.because[i] && json_array_append_new(because, json_string(ica_merit_names[i]))) {
+        if (best->because[i] && json_array_append_new(because, json_string(ica_merit_names[i]))) {
             json_decref(because);
             return NULL;
         }
     }
-    return json_pack("{s:s, s:o}", "id", result->images[best.row].id, "because", because);
+    return because;
+}
+
+json_t *ica_json_best_copy(const struct ica_result *result, size_t s)
+{
+    const struct ica_duplicate_set *set = &result->clustering.near_duplicates.sets[s];
+    struct ica_copy_fate *fates = ica_array_new(set->n_members, sizeof *fates);
+    size_t *also = ica_array_new(set->n_members, sizeof *also);
+    json_t *json = NULL;
+    if (fates && also) {
+        ica_copy_fates(result, s, true, fates);
+        struct ica_best_copy best = ica_copy_to_keep(result, s, fates);
+        size_t n = 0;
+        for (size_t m = 0; m < set->n_members; m++) {
+            if (fates[m].verdict != ICA_COPY_SPARE && set->members[m] != best.row) {
+                also[n++] = set->members[m];
+            }
+        }
+        json =
+            json_pack("{s:s, s:o}", "id", result->images[best.row].id, "because", merits_of(&best));
+        if (json && n > 0 && json_object_set_new(json, "also_keep", ids_of(result, also, n))) {
+            json_decref(json);
+            json = NULL;
+        }
+    }
+    free(fates);
+    free(also);
+    return json;
 }
 
 json_t *ica_json_error(const struct ica_result *result, size_t e)

@@ -6,10 +6,10 @@
 #include <string.h>
 
 #include "application/collections/collection_run.h"
+#include "application/collections/copy_check.h"
 #include "application/collections/grouping_settings.h"
 #include "base/memory.h"
 #include "base/text.h"
-#include "domain/best_copy.h"
 #include "domain/reason.h"
 
 /* Which images are shown, and the group of each as a number from 0 on. */
@@ -155,33 +155,41 @@ static void apply_distinct(struct ica_collection_result *out, const struct ica_a
     drop_singles(&out->result.clustering);
 }
 
+/* Mark the copies of set `s` that a user has chosen; `numbers` has room for all members. */
+static bool mark_chosen(struct ica_collection_result *out, const struct ica_album *album, size_t s,
+                        int64_t numbers[])
+{
+    const struct ica_duplicate_set *set = &out->result.clustering.near_duplicates.sets[s];
+    for (size_t m = 0; m < set->n_members; m++) {
+        numbers[m] = out->images[set->members[m]]->number;
+    }
+    const struct ica_decision *choice = ica_decision_on_copies(
+        album->decisions->items, album->decisions->n, numbers, set->n_members);
+    for (size_t m = 0; m < set->n_members && choice; m++) {
+        out->result.images[set->members[m]].copy.is_chosen = ica_decision_names(choice, numbers[m]);
+    }
+    return choice != NULL;
+}
+
 static enum ica_status choose_copies(struct ica_collection_result *out,
                                      const struct ica_album *album, struct ica_error *err)
 {
     const struct ica_near_duplicates *found = &out->result.clustering.near_duplicates;
-    int64_t *copies = ica_array_new(out->result.n_images, sizeof *copies);
+    int64_t *numbers = ica_array_new(out->result.n_images, sizeof *numbers);
+    struct ica_copy_fate *fates = ica_array_new(out->result.n_images, sizeof *fates);
     out->is_decided = ica_array_new(found->n_sets, sizeof *out->is_decided);
-    out->stays = ica_array_new(out->result.n_images, sizeof *out->stays);
-    if (!copies || !out->is_decided || !out->stays) {
-        free(copies);
-        return ica_error_nomem(err, "near-duplicates");
-    }
-    for (size_t s = 0; s < found->n_sets; s++) {
-        const struct ica_duplicate_set *set = &found->sets[s];
-        for (size_t m = 0; m < set->n_members; m++) {
-            copies[m] = out->images[set->members[m]]->number;
-        }
-        const struct ica_decision *choice = ica_decision_on_copies(
-            album->decisions->items, album->decisions->n, copies, set->n_members);
-        size_t best = ica_best_copy(&out->result, s).row;
-        out->is_decided[s] = choice != NULL;
-        for (size_t m = 0; m < set->n_members; m++) {
-            out->stays[set->members[m]] =
-                choice ? ica_decision_names(choice, copies[m]) : set->members[m] == best;
+    out->fates = ica_array_new(out->result.n_images, sizeof *out->fates);
+    bool has_room = numbers && fates && out->is_decided && out->fates;
+    for (size_t s = 0; s < found->n_sets && has_room; s++) {
+        out->is_decided[s] = mark_chosen(out, album, s, numbers);
+        ica_copy_fates(&out->result, s, true, fates);
+        for (size_t m = 0; m < found->sets[s].n_members; m++) {
+            out->fates[found->sets[s].members[m]] = fates[m];
         }
     }
-    free(copies);
-    return ICA_OK;
+    free(numbers);
+    free(fates);
+    return has_room ? ICA_OK : ica_error_nomem(err, "near-duplicates");
 }
 
 /* ---- All of it --------------------------------------------------------------------------------
@@ -239,7 +247,8 @@ static enum ica_status make(struct ica_collection_result *out, struct ica_collec
         ica_reason_write_corrected(&out->result.clustering, options.language, out->result.reason);
     }
     apply_distinct(out, album);
-    status = choose_copies(out, album, err);
+    status = ica_copies_check(config, &album->collection, out->images, &out->result, err);
+    status = status ? status : choose_copies(out, album, err);
     return !status && wish->previews ? add_previews(out, config->store, album, err) : status;
 }
 
@@ -271,6 +280,6 @@ void ica_collection_result_clear(struct ica_collection_result *result)
     free(result->images);
     free(result->groups);
     free(result->is_decided);
-    free(result->stays);
+    free(result->fates);
     *result = (struct ica_collection_result){0};
 }

@@ -5,6 +5,7 @@
 #define ICA_APPLICATION_COLLECTIONS_COLLECTION_RESULT_H
 
 #include "application/collections/collections.h"
+#include "domain/best_copy.h"
 
 struct ica_collection_result {
     struct ica_result result;
@@ -12,7 +13,7 @@ struct ica_collection_result {
                                                    the album */
     int64_t *groups;  /* owned; the id of each cluster, or ICA_NO_CLUSTER for what is in none */
     bool *is_decided; /* owned; per set of near-duplicates: a user has chosen which copies stay */
-    bool *stays;      /* owned; per image of such a set: it was chosen, or else is the best */
+    struct ica_copy_fate *fates; /* owned; per image of such a set, by the files as they are now */
 };
 
 /* Fill the all-zero `out` with the groups as their users decided, under their names; hidden ones

@@ -30,6 +30,10 @@ struct ica_collections_config {
     enum ica_status (*open_folder)(void *context, const char *path, struct ica_image_folder **out,
                                    struct ica_error *err);
     void *context;
+    /* Fill in what the disk says of the near-duplicates (struct ica_copy_facts), whose absolute
+     * paths are indexed by `source`. NULL: it cannot be asked, and no copy in a folder can go. */
+    enum ica_status (*inspect_copies)(struct ica_result *result, const char *const paths[],
+                                      bool verifies, struct ica_error *err);
 };
 
 struct ica_collections;

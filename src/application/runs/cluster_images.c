@@ -15,6 +15,7 @@
 #include "base/log.h"
 #include "base/memory.h"
 #include "base/path_bytes.h"
+#include "domain/copy_worth.h"
 #include "domain/image/image_id.h"
 #include "domain/stages.h"
 
@@ -401,6 +402,7 @@ static enum ica_status group(struct ica_run *run, const struct ica_grouping_opti
     enum ica_status status = cluster(run, options, known, features, result, err);
     double clustered_s = ica_clock_now_s(engine->clock);
     if (!status) {
+        ica_copies_find_looks(result, features->view.miniatures);
         ica_reason_write(&options->clustering, &result->clustering, options->language,
                          result->reason);
         status = describe(run, options, describer, features, result, err);

@@ -11,6 +11,18 @@
 #include "base/file_io.h"
 #include "cli/copies/copy_file.h"
 
+/* Wait until the file `name` of the open folder is on the disk, with its name. */
+static enum ica_status sync_copy(int folder, const char *name, struct ica_error *err)
+{
+    int fd = openat(folder, name, O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
+    enum ica_status status = fd < 0 || fsync(fd) ? ica_error_set_errno(err, errno) : ICA_OK;
+    if (fd >= 0) {
+        (void)close(fd);
+    }
+    (void)fsync(folder); /* not every file system can */
+    return status;
+}
+
 /* By a copy, which is complete before the file goes. */
 static enum ica_status move_across(const char *from, const char *folder, const char *name,
                                    struct ica_error *err)
@@ -20,9 +32,14 @@ static enum ica_status move_across(const char *from, const char *folder, const c
         return ica_error_set_errno(err, errno);
     }
     enum ica_status status = ica_copy_file(from, false, fd, name, err);
-    if (!status && unlink(from)) {
-        status = ica_error_set_errno(err, errno);
-        (void)unlinkat(fd, name, 0);
+    if (!status) {
+        status = sync_copy(fd, name, err);
+        if (!status && unlink(from)) {
+            status = ica_error_set_errno(err, errno);
+        }
+        if (status) {
+            (void)unlinkat(fd, name, 0);
+        }
     }
     (void)close(fd);
     return status;

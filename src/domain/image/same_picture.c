@@ -34,6 +34,14 @@
 #define MAX_LIGHT      80
 #define MAX_GAIN       2
 
+/* What resizing and saving again may change; more is an edit. */
+#define LOOK_COLOUR_GAP 2
+#define LOOK_CHROMA     0.7 /* of the other's */
+#define LOOK_SCALE      0.01
+#define LOOK_SHIFT      0.006
+#define LOOK_LIGHT      3
+#define LOOK_GAIN       0.06
+
 /* Of a whole picture, as a share of its contrast, by level. */
 static const double max_rests[ICA_MINIATURE_LEVELS] = {0.15, 0.1, 0.1, 0.25};
 
@@ -304,7 +312,7 @@ static bool lay_over(const struct ica_miniature *a, const struct ica_miniature *
 }
 
 static bool are_colours_alike(const struct ica_miniature *a, const struct ica_miniature *b,
-                              bool mirrored)
+                              bool mirrored, int max_gap)
 {
     int gap = 0;
     for (int y = 0; y < COLOURS; y++) {
@@ -314,7 +322,7 @@ static bool are_colours_alike(const struct ica_miniature *a, const struct ica_mi
                    abs(a->colours[1][y][x] - b->colours[1][y][other]);
         }
     }
-    return gap <= MAX_COLOUR_GAP * 2 * COLOURS * COLOURS;
+    return gap <= max_gap * 2 * COLOURS * COLOURS;
 }
 
 /* The miniatures have their samples at hand. */
@@ -341,8 +349,8 @@ bool ica_same_picture(const struct ica_miniature *a, const struct ica_miniature 
     bool smaller = (uint32_t)a->width * a->height <= (uint32_t)b->width * b->height;
     const struct ica_miniature *from = smaller ? a : b;
     const struct ica_miniature *to = smaller ? b : a;
-    bool straight = are_colours_alike(from, to, false);
-    bool mirrored = are_colours_alike(from, to, true);
+    bool straight = are_colours_alike(from, to, false, MAX_COLOUR_GAP);
+    bool mirrored = are_colours_alike(from, to, true, MAX_COLOUR_GAP);
     if (!straight && !mirrored) { /* most pairs: no samples are needed */
         return false;
     }
@@ -351,6 +359,58 @@ bool ica_same_picture(const struct ica_miniature *a, const struct ica_miniature 
     bool same = ica_miniature_take(from, &first) && ica_miniature_take(to, &second) &&
                 ((straight && is_same(&first, &second, false)) ||
                  (mirrored && is_same(&first, &second, true)));
+    ica_miniature_clear(&first);
+    ica_miniature_clear(&second);
+    return same;
+}
+
+unsigned ica_miniature_chroma(const struct ica_miniature *miniature)
+{
+    int chroma = 0;
+    for (int y = 0; y < COLOURS; y++) {
+        for (int x = 0; x < COLOURS; x++) {
+            chroma += abs(miniature->colours[0][y][x]) + abs(miniature->colours[1][y][x]);
+        }
+    }
+    return (unsigned)chroma;
+}
+
+static double mean_light(const struct ica_miniature *miniature)
+{
+    size_t n = (size_t)miniature->width * miniature->height;
+    double sum = 0;
+    for (size_t i = 0; i < n; i++) {
+        sum += miniature->samples[i];
+    }
+    return sum / (double)n;
+}
+
+/* The miniatures have their samples at hand. */
+static bool is_unedited(const struct ica_miniature *a, const struct ica_miniature *b)
+{
+    struct warp warp = {.scale = {1, 1}, .gain = 1};
+    bool is_same_look = fabs(mean_light(a) - mean_light(b)) < LOOK_LIGHT && lay_over(a, b, &warp) &&
+                        fabs(warp.gain - 1) < LOOK_GAIN;
+    for (int axis = 0; axis < 2; axis++) {
+        is_same_look = is_same_look && fabs(warp.scale[axis] - 1) < LOOK_SCALE &&
+                       fabs(warp.shift[axis]) < LOOK_SHIFT;
+    }
+    return is_same_look;
+}
+
+bool ica_same_look(const struct ica_miniature *a, const struct ica_miniature *b)
+{
+    double of_a = ica_miniature_chroma(a);
+    double of_b = ica_miniature_chroma(b);
+    if (fmin(of_a, of_b) < LOOK_CHROMA * fmax(of_a, of_b) ||
+        !are_colours_alike(a, b, false, LOOK_COLOUR_GAP)) {
+        return false;
+    }
+    bool smaller = (uint32_t)a->width * a->height <= (uint32_t)b->width * b->height;
+    struct ica_miniature first = {0};
+    struct ica_miniature second = {0};
+    bool same = ica_miniature_take(smaller ? a : b, &first) &&
+                ica_miniature_take(smaller ? b : a, &second) && is_unedited(&first, &second);
     ica_miniature_clear(&first);
     ica_miniature_clear(&second);
     return same;

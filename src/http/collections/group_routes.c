@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The groups of a collection, and its near-duplicates. */
 #include <stdio.h>
+#include <stdlib.h>
 
 #include "application/collections/collection_result.h"
+#include "application/collections/copy_check.h"
+#include "base/memory.h"
 #include "base/text.h"
 #include "domain/best_copy.h"
 #include "http/collections/collection_json.h"
@@ -146,6 +149,26 @@ enum MHD_Result ica_http_group_reply(struct ica_http_request *request)
 /* ---- GET /v1/collections/{id}/duplicates ------------------------------------------------------
  */
 
+/* The numbers of the copies that stay unless a user decides otherwise. */
+static json_t *list_suggested(const struct ica_collection_result *made, size_t s)
+{
+    const struct ica_duplicate_set *set = &made->result.clustering.near_duplicates.sets[s];
+    struct ica_copy_fate *fates = ica_array_new(set->n_members, sizeof *fates);
+    if (!fates) {
+        return NULL;
+    }
+    json_t *numbers = json_array();
+    ica_copy_fates(&made->result, s, false, fates);
+    for (size_t m = 0; m < set->n_members; m++) {
+        if (fates[m].verdict != ICA_COPY_SPARE) {
+            numbers =
+                ica_http_json_append(numbers, json_integer(made->images[set->members[m]]->number));
+        }
+    }
+    free(fates);
+    return numbers;
+}
+
 static json_t *set_json(const struct ica_collection_result *made, size_t s)
 {
     const struct ica_duplicate_set *set = &made->result.clustering.near_duplicates.sets[s];
@@ -153,11 +176,16 @@ static json_t *set_json(const struct ica_collection_result *made, size_t s)
     json_t *images = json_array();
     json_t *because = json_array();
     json_t *kept = json_array();
+    json_t *changed = json_array();
     for (size_t m = 0; m < set->n_members; m++) {
         int64_t number = made->images[set->members[m]]->number;
+        enum ica_copy_verdict verdict = made->fates[set->members[m]].verdict;
         images = ica_http_json_append(images, json_integer(number));
-        if (made->is_decided[s] && made->stays[set->members[m]]) {
+        if (made->is_decided[s] && verdict != ICA_COPY_SPARE) {
             kept = ica_http_json_append(kept, json_integer(number));
+        }
+        if (verdict == ICA_COPY_CHANGED) {
+            changed = ica_http_json_append(changed, json_integer(number));
         }
     }
     for (size_t i = 0; i < ICA_N_MERITS; i++) {
@@ -165,8 +193,9 @@ static json_t *set_json(const struct ica_collection_result *made, size_t s)
             because = ica_http_json_append(because, json_string(ica_merit_names[i]));
         }
     }
-    return json_pack("{s:o, s:I, s:o, s:o}", "images", images, "best",
-                     (json_int_t)made->images[best.row]->number, "because", because, "kept", kept);
+    return json_pack("{s:o, s:I, s:o, s:o, s:o, s:o}", "images", images, "best",
+                     (json_int_t)made->images[best.row]->number, "because", because, "kept", kept,
+                     "suggested", list_suggested(made, s), "changed", changed);
 }
 
 enum MHD_Result ica_http_duplicates_reply(struct ica_http_request *request)
@@ -177,7 +206,9 @@ enum MHD_Result ica_http_duplicates_reply(struct ica_http_request *request)
     if (!album) {
         return ica_http_reply_problem(request);
     }
-    if (ica_http_is_known(request, (uint64_t)album->collection.revision)) {
+    if (ica_http_is_known(request, (uint64_t)album->collection.revision) &&
+        ica_album_matches_folder(ica_collections_config(request->service->config.collections),
+                                 album)) {
         ica_album_release(album);
         return ica_http_reply_unchanged(request);
     }

@@ -1,0 +1,114 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "application/collections/copy_check.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "application/folders/folder_files.h"
+#include "base/file_io.h"
+#include "base/memory.h"
+
+static bool is_in_store(struct ica_blob_store *blobs, const char *sha256)
+{
+    char found[ICA_SHA256_TEXT_SIZE];
+    char *path = blobs ? blobs->ops->locate(blobs, sha256) : NULL;
+    bool is_intact = path && !ica_file_hash(path, found, NULL) && strcmp(found, sha256) == 0;
+    free(path);
+    return is_intact;
+}
+
+static enum ica_status check_upload(struct ica_blob_store *blobs,
+                                    const struct ica_collection_image *image,
+                                    struct ica_copy_facts *out, struct ica_error *err)
+{
+    const char *sidecar = image->sidecar.sha256;
+    out->is_changed =
+        !is_in_store(blobs, image->sha256) || (*sidecar && !is_in_store(blobs, sidecar));
+    if (!*sidecar) {
+        return ICA_OK;
+    }
+    out->companions = malloc(sizeof *out->companions);
+    if (!out->companions) {
+        return ica_error_nomem(err, "related files");
+    }
+    memcpy(out->companions[out->n_companions++], sidecar, sizeof *out->companions);
+    return ICA_OK;
+}
+
+static enum ica_status check_folder(const struct ica_collections_config *config, const char *folder,
+                                    const struct ica_collection_image *const images[],
+                                    struct ica_result *result, struct ica_error *err)
+{
+    struct ica_image_folder *opened = NULL; /* knows the folder's path without links */
+    char **paths = ica_array_new(result->n_images, sizeof *paths);
+    if (!paths) {
+        return ica_error_nomem(err, "the images' paths");
+    }
+    enum ica_status status = config->open_folder(config->context, folder, &opened, err);
+    for (size_t i = 0; i < result->n_images && !status; i++) {
+        paths[i] = ica_file_path(opened->path[1] ? opened->path : "", images[i]->path);
+        status = paths[i] ? ICA_OK : ica_error_nomem(err, "the images' paths");
+    }
+    if (!status) {
+        status = config->inspect_copies(result, (const char *const *)paths, true, err);
+    }
+    for (size_t i = 0; i < result->n_images; i++) {
+        free(paths[i]);
+    }
+    free(paths);
+    ica_image_folder_destroy(opened);
+    return status;
+}
+
+enum ica_status ica_copies_check(const struct ica_collections_config *config,
+                                 const struct ica_collection *collection,
+                                 const struct ica_collection_image *const images[],
+                                 struct ica_result *result, struct ica_error *err)
+{
+    const struct ica_near_duplicates *found = &result->clustering.near_duplicates;
+    if (*collection->folder && config->inspect_copies && found->n_sets > 0) {
+        return check_folder(config, collection->folder, images, result, err);
+    }
+    enum ica_status status = ICA_OK;
+    for (size_t s = 0; s < found->n_sets; s++) {
+        for (size_t m = 0; m < found->sets[s].n_members && !status; m++) {
+            size_t row = found->sets[s].members[m];
+            struct ica_copy_facts *copy = &result->images[row].copy;
+            copy->is_changed = true;
+            status =
+                *collection->folder ? ICA_OK : check_upload(config->blobs, images[row], copy, err);
+        }
+    }
+    return status;
+}
+
+static int by_path(const void *path, const void *file)
+{
+    return strcmp(path, ((const struct ica_folder_file *)file)->path);
+}
+
+bool ica_album_matches_folder(const struct ica_collections_config *config,
+                              const struct ica_album *album)
+{
+    struct ica_image_folder *folder = NULL;
+    struct ica_folder_files files = {0};
+    struct ica_error error = {0};
+    if (!*album->collection.folder) {
+        return true;
+    }
+    bool matches =
+        !config->open_folder(config->context, album->collection.folder, &folder, &error) &&
+        !ica_image_folder_list(folder, NULL, &files, &error);
+    for (size_t i = 0; i < album->images->n && matches; i++) {
+        const struct ica_collection_image *image = &album->images->items[i];
+        const struct ica_folder_file *file =
+            files.n_items == 0
+                ? NULL
+                : bsearch(image->path, files.items, files.n_items, sizeof *files.items, by_path);
+        matches =
+            file && file->size_bytes == image->size_bytes && file->mtime_ns == image->mtime_ns;
+    }
+    ica_folder_files_clear(&files);
+    ica_image_folder_destroy(folder);
+    return matches;
+}

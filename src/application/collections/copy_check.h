@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Compare what is stored of a collection's near-duplicates with their files as they are now. */
+#ifndef ICA_APPLICATION_COLLECTIONS_COPY_CHECK_H
+#define ICA_APPLICATION_COLLECTIONS_COPY_CHECK_H
+
+#include "application/collections/collections.h"
+
+/* Fill in the facts from the disk (struct ica_copy_facts) for the result, which has a row for each
+ * of `images`. Reads every near-duplicate and its related files. ICA_ENOMEM. */
+enum ica_status ica_copies_check(const struct ica_collections_config *config,
+                                 const struct ica_collection *collection,
+                                 const struct ica_collection_image *const images[],
+                                 struct ica_result *result, struct ica_error *err) ICA_MUST_CHECK;
+
+/* Whether the file of every image has the size and time that the album knows. Reads no image. */
+bool ica_album_matches_folder(const struct ica_collections_config *config,
+                              const struct ica_album *album);
+
+#endif

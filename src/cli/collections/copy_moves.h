@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* `duplicates --move-rest` and `--move-back`. Neither overwrites or deletes a file. A file that
+ * cannot be moved is named on stderr and stops no other; the first failure is returned. Both update
+ * the collection afterwards. */
+#ifndef ICA_CLI_COLLECTIONS_COPY_MOVES_H
+#define ICA_CLI_COLLECTIONS_COPY_MOVES_H
+
+#include "application/collections/collection_result.h"
+#include "cli/collections/collection_verbs.h"
+
+/* Move the spare copies of a folder's collection, with their related files, below `target`. Each is
+ * checked again, with the copy that stays, and journalled before it is moved. */
+enum ica_status ica_copies_move_out(const struct ica_collection_command *command,
+                                    const struct ica_album *album,
+                                    const struct ica_collection_result *made, const char *target,
+                                    struct ica_error *err) ICA_MUST_CHECK;
+
+/* Undo all moves of the collection that the journal of `source` has. */
+enum ica_status ica_copies_move_back(const struct ica_collection_command *command,
+                                     const struct ica_album *album, const char *source,
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
+/* What both have done. Starts all zero. */
+struct ica_move_tally {
+    size_t n_photos;
+    size_t n_failed;
+    enum ica_status failure; /* the first */
+};
+
+/* Say that the file at `path` stays where it is, and why. */
+void ica_move_tally_fail(struct ica_move_tally *tally, const char *path,
+                         const struct ica_error *failure);
+
+/* Update the collection and print "2 photos are now in `folder`". Returns `status`, which may have
+ * ended the work, or else what failed. */
+enum ica_status ica_move_tally_end(const struct ica_move_tally *tally,
+                                   const struct ica_collection_command *command, const char *id,
+                                   const char *folder, enum ica_status status,
+                                   struct ica_error *err) ICA_MUST_CHECK;
+
+#endif

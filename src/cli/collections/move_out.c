@@ -1,0 +1,226 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* `duplicates --move-rest`. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/file_io.h"
+#include "base/memory.h"
+#include "cli/collections/copy_moves.h"
+#include "cli/console.h"
+#include "cli/copies/companions.h"
+#include "cli/copies/confined_path.h"
+#include "cli/copies/copy_inspection.h"
+#include "cli/copies/move_file.h"
+#include "cli/copies/move_journal.h"
+#include "cli/interrupt.h"
+
+#define MAX_FILES (1 + ICA_MAX_COMPANIONS)
+
+struct moving {
+    const struct ica_collection_command *command;
+    const struct ica_album *album;
+    const struct ica_collection_result *made;
+    char *folder; /* owned; the collection's, without links */
+    char **paths; /* owned; of the album's images */
+    struct ica_companions companions;
+    struct ica_target_folder target;
+    struct ica_move_journal journal;
+    struct ica_move_tally tally;
+};
+
+/* A photo and the related files that go with it. */
+struct plan {
+    size_t n;
+    const char *sources[MAX_FILES];
+    char *targets[MAX_FILES]; /* owned */
+    char hashes[MAX_FILES][ICA_SHA256_TEXT_SIZE];
+    struct ica_move moves[MAX_FILES];
+};
+
+static const char *path_of(const struct moving *moving, size_t row)
+{
+    return moving->paths[moving->made->images[row] - moving->album->images->items];
+}
+
+/* Earlier moves take time, so both files are read once more. */
+static enum ica_status check_pair(const struct moving *moving, size_t row, struct ica_error *err)
+{
+    size_t other = moving->made->fates[row].instead;
+    struct ica_copy_facts goes = {0};
+    struct ica_copy_facts stays = {0};
+    ica_copy_inspect(path_of(moving, row), moving->made->images[row]->sha256, &goes);
+    ica_copy_inspect(path_of(moving, other), moving->made->images[other]->sha256, &stays);
+    if (goes.is_changed || goes.is_link || stays.is_changed || stays.is_link ||
+        (goes.device == stays.device && goes.inode == stays.inode)) {
+        return ica_error_set(err, ICA_ECONFLICT, "It or %.300s has just changed.",
+                             moving->made->images[other]->path);
+    }
+    return ICA_OK;
+}
+
+/* The target may lie above the collection's folder or the store, and a path lead back into them. */
+static enum ica_status check_place(const struct moving *moving, const char *name,
+                                   struct ica_error *err)
+{
+    char *path = ica_file_path(moving->target.path, name);
+    enum ica_status status =
+        path ? ica_collection_check_target(moving->command, moving->album, path, err)
+             : ica_error_nomem(err, "a path");
+    free(path);
+    return status;
+}
+
+/* Add the file `source`, which is to be called `name` below the target. */
+static enum ica_status plan_file(struct moving *moving, struct plan *plan, const char *source,
+                                 const char *name, struct ica_error *err)
+{
+    size_t i = plan->n;
+    enum ica_status status = check_place(moving, name, err);
+    status = status ? status : ica_file_hash(source, plan->hashes[i], err);
+    status = status ? status : ica_confined_path(&moving->target, name, "", &plan->targets[i], err);
+    if (status) {
+        return status;
+    }
+    plan->sources[i] = source;
+    plan->moves[plan->n++] = (struct ica_move){
+        .is_related = i > 0,
+        .collection = moving->album->collection.id,
+        .folder = moving->album->collection.folder,
+        .from = source + strlen(moving->folder) + 1,
+        .to = plan->targets[i] + strlen(moving->target.path) + 1,
+        .sha256 = plan->hashes[i],
+    };
+    return ICA_OK;
+}
+
+/* Related file `i` is named after the photo, which may have got a number. */
+static enum ica_status plan_related(struct moving *moving, struct plan *plan,
+                                    const struct ica_photo_set *set, size_t i,
+                                    struct ica_error *err)
+{
+    const char *photo = plan->moves[0].to;
+    const char *own = set->paths[i] + strlen(moving->folder) + 1;
+    size_t stem = strlen(photo) - ica_size_min(strlen(set->suffixes[0]), strlen(photo));
+    char *name = NULL;
+    if (asprintf(&name, "%.*s%s", (int)stem, photo, set->suffixes[i]) < 0) {
+        return ica_error_nomem(err, "a path");
+    }
+    enum ica_status status =
+        plan_file(moving, plan, set->paths[i], i == set->marked ? own : name, err);
+    free(name);
+    return status;
+}
+
+static enum ica_status plan_photo(struct moving *moving, struct plan *plan, size_t row,
+                                  struct ica_error *err)
+{
+    struct ica_photo_set set = ica_companions_of(&moving->companions, path_of(moving, row));
+    enum ica_status status = check_pair(moving, row, err);
+    if (!status) {
+        status = plan_file(moving, plan, set.paths[0], moving->made->images[row]->path, err);
+    }
+    for (size_t i = 1; i < set.n && !status; i++) {
+        struct ica_copy_facts facts = {0};
+        ica_copy_inspect(set.paths[i], NULL, &facts);
+        if (!facts.is_link && !ica_photo_set_shares(&set, i)) {
+            status = plan_related(moving, plan, &set, i, err);
+        }
+    }
+    return status;
+}
+
+/* The photo first: if it stays, so do the others. */
+static void carry_out(struct moving *moving, const struct plan *plan)
+{
+    for (size_t i = 0; i < plan->n; i++) {
+        struct ica_error failure = {0};
+        if (!ica_move_file(plan->sources[i], plan->targets[i], &failure)) {
+            moving->tally.n_photos += i == 0;
+            continue;
+        }
+        ica_move_tally_fail(&moving->tally, plan->moves[i].from, &failure);
+        if (i == 0) {
+            return;
+        }
+    }
+}
+
+/* Fails only if no further photo can be moved either. */
+static enum ica_status move_photo(struct moving *moving, size_t row, struct ica_error *err)
+{
+    struct plan plan = {0};
+    struct ica_error failure = {0};
+    if (ica_interrupted()) {
+        return ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+    }
+    enum ica_status status =
+        moving->journal.fd < 0
+            ? ica_move_journal_open(&moving->journal, moving->target.path, true, err)
+            : ICA_OK;
+    if (!status && plan_photo(moving, &plan, row, &failure)) {
+        ica_move_tally_fail(&moving->tally, moving->made->images[row]->path, &failure);
+    } else if (!status) {
+        status = ica_move_journal_add(&moving->journal, plan.moves, plan.n, err);
+        if (!status) {
+            carry_out(moving, &plan);
+        }
+    }
+    for (size_t i = 0; i < plan.n; i++) {
+        free(plan.targets[i]);
+    }
+    return status;
+}
+
+static enum ica_status find_files(struct moving *moving, struct ica_error *err)
+{
+    const struct ica_album_images *images = moving->album->images;
+    moving->folder = realpath(moving->album->collection.folder, NULL);
+    moving->paths = ica_array_new(images->n, sizeof *moving->paths);
+    bool has_all = moving->folder && moving->paths;
+    for (size_t i = 0; i < images->n && has_all; i++) {
+        moving->paths[i] = ica_file_path(moving->folder, images->items[i].path);
+        has_all = moving->paths[i] != NULL;
+    }
+    return has_all ? ica_companions_find(&moving->companions, (const char *const *)moving->paths,
+                                         images->n, err)
+                   : ica_error_nomem(err, "the paths");
+}
+
+static void moving_clear(struct moving *moving)
+{
+    for (size_t i = 0; i < moving->album->images->n && moving->paths; i++) {
+        free(moving->paths[i]);
+    }
+    free(moving->paths);
+    free(moving->folder);
+    ica_companions_clear(&moving->companions);
+    ica_target_folder_clear(&moving->target);
+    ica_move_journal_close(&moving->journal);
+}
+
+enum ica_status ica_copies_move_out(const struct ica_collection_command *command,
+                                    const struct ica_album *album,
+                                    const struct ica_collection_result *made, const char *target,
+                                    struct ica_error *err)
+{
+    struct moving moving = {
+        .command = command,
+        .album = album,
+        .made = made,
+        .target = {.path = target, .has_local_names = true},
+        .journal.fd = -1,
+    };
+    enum ica_status status = find_files(&moving, err);
+    for (size_t row = 0; row < made->result.n_images && !status; row++) {
+        if (made->fates[row].verdict == ICA_COPY_SPARE) {
+            status = move_photo(&moving, row, err);
+        }
+    }
+    moving_clear(&moving);
+    status = ica_move_tally_end(&moving.tally, command, album->collection.id, target, status, err);
+    if (moving.tally.n_photos > 0 && !command->settings->quiet) {
+        ica_complain("`collections duplicates %s --move-back %s` undoes this",
+                     command->arguments[0], target);
+    }
+    return status;
+}

@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The record of the files that were moved into a folder, kept in that folder.
+ *
+ * Format 1 is text. The first line is "image-cluster-ai moves 1". Each further line has six fields,
+ * separated by tabs: "photo" or "related" (to the photo before it), the collection's id, its
+ * folder, the file's path below that, its path below the journal's folder, and its SHA-256. Control
+ * characters and "%" are written as "%0A" and "%25". A line is on the disk before its file is
+ * moved, so a move may not have happened; a line that was cut short is ignored. */
+#ifndef ICA_CLI_COPIES_MOVE_JOURNAL_H
+#define ICA_CLI_COPIES_MOVE_JOURNAL_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/buffer.h"
+#include "base/error.h"
+
+#define ICA_MOVE_JOURNAL_NAME ".image-cluster-ai.moves"
+
+/* Texts are borrowed, and untrusted when read. */
+struct ica_move {
+    bool is_related;
+    const char *collection;
+    const char *folder;
+    const char *from;
+    const char *to;
+    const char *sha256;
+};
+
+struct ica_move_journal {
+    int fd;
+    struct ica_buffer text;
+    struct ica_move *moves; /* owned; those that it had when it was opened, the oldest first */
+    size_t n_moves;
+};
+
+/* Open and read the journal of `folder`, and keep other processes out. `creates` makes folder and
+ * journal if need be. To be closed in any case. ICA_ENOTFOUND, ICA_EBUSY, ICA_EINVALID (another
+ * format), and the errors of the file system. */
+enum ica_status ica_move_journal_open(struct ica_move_journal *journal, const char *folder,
+                                      bool creates, struct ica_error *err) ICA_MUST_CHECK;
+
+/* Append moves, and wait until they are on the disk. */
+enum ica_status ica_move_journal_add(struct ica_move_journal *journal,
+                                     const struct ica_move moves[], size_t n,
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
+/* Replace the journal of `folder`, which is open, by one of these moves; without any, delete it. */
+enum ica_status ica_move_journal_replace(const char *folder, const struct ica_move moves[],
+                                         size_t n, struct ica_error *err) ICA_MUST_CHECK;
+
+void ica_move_journal_close(struct ica_move_journal *journal);
+
+#endif

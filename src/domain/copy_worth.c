@@ -1,0 +1,190 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "domain/copy_worth.h"
+
+#include <ctype.h>
+#include <string.h>
+#include <strings.h>
+
+#include "domain/image/photo_notes.h"
+#include "domain/image/same_picture.h"
+
+#define MAX_LOOKS     16    /* of a set that further images are compared with */
+#define BLURRED       0.6   /* of another's sharpness: enlarged, not only saved again */
+#define SAME_PLACE_KM 0.005 /* formats round coordinates differently */
+
+static bool are_identical(const struct ica_result_image *a, const struct ica_result_image *b)
+{
+    return *a->sha256 && strcmp(a->sha256, b->sha256) == 0;
+}
+
+static bool is_format(const struct ica_result_image *image, const char *format)
+{
+    return image->info.format && strcmp(image->info.format, format) == 0;
+}
+
+static uint64_t pixels_of(const struct ica_result_image *image)
+{
+    return (uint64_t)image->info.width * image->info.height;
+}
+
+/* ---- Versions ---- */
+
+static void find_looks(struct ica_result_image images[], const struct ica_duplicate_set *set,
+                       const struct ica_miniature miniatures[])
+{
+    size_t firsts[MAX_LOOKS];
+    size_t n_looks = 0;
+    for (size_t m = 0; m < set->n_members; m++) {
+        size_t row = set->members[m];
+        size_t k = 0;
+        while (k < n_looks && !are_identical(&images[firsts[k]], &images[row]) &&
+               !(miniatures && ica_same_look(&miniatures[firsts[k]], &miniatures[row]))) {
+            k++;
+        }
+        images[row].copy.look = k < n_looks ? firsts[k] : row;
+        images[row].copy.chroma = miniatures ? ica_miniature_chroma(&miniatures[row]) : 0;
+        if (k == n_looks && n_looks < MAX_LOOKS) {
+            firsts[n_looks++] = row;
+        }
+    }
+}
+
+void ica_copies_find_looks(struct ica_result *result, const struct ica_miniature miniatures[])
+{
+    const struct ica_near_duplicates *found = &result->clustering.near_duplicates;
+    for (size_t s = 0; s < found->n_sets; s++) {
+        find_looks(result->images, &found->sets[s], miniatures);
+    }
+}
+
+static const char *name_of(const struct ica_result_image *image)
+{
+    const char *path = image->id ? image->id : "";
+    const char *slash = strrchr(path, '/');
+    return slash ? slash + 1 : path;
+}
+
+bool ica_copy_is_edit(const struct ica_result_image *image)
+{
+    /* Beginnings of words, as Google Photos, Lightroom and people write them. */
+    static const char *const words[] = {"edit",      "bearbeitet", "modifi", "bewerkt", "redigera",
+                                        "edytowane", "effects",    "crop",   "retouch"};
+    const char *name = name_of(image);
+    if (strncasecmp(name, "IMG_E", 5) == 0 && isdigit((unsigned char)name[5])) {
+        return true;
+    }
+    for (const char *at = name; (at = strpbrk(at, "-_ (.~")) != NULL;) {
+        at++;
+        for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
+            if (strncasecmp(at, words[i], strlen(words[i])) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+bool ica_copy_is_raw(const struct ica_result_image *image)
+{
+    return is_format(image, "raw");
+}
+
+bool ica_copies_are_versions(const struct ica_result_image *a, const struct ica_result_image *b)
+{
+    return !are_identical(a, b) &&
+           (a->copy.look != b->copy.look || ica_copy_is_raw(a) || ica_copy_is_raw(b) ||
+            ica_copy_is_edit(a) || ica_copy_is_edit(b));
+}
+
+/* ---- Metadata and related files ---- */
+
+static bool has_text(const char *a, const char *b)
+{
+    return !*b || strcmp(a, b) == 0;
+}
+
+static bool are_equal(struct ica_note a, struct ica_note b)
+{
+    return a.size == b.size && memcmp(a.text, b.text, b.size) == 0;
+}
+
+static bool has_keyword(const char *notes, struct ica_note wanted)
+{
+    struct ica_note note = ica_notes_next(ica_notes_title(notes));
+    while (note.text && !are_equal(note, wanted)) {
+        note = ica_notes_next(note);
+    }
+    return note.text != NULL;
+}
+
+static bool has_notes(const char *a, const char *b)
+{
+    struct ica_note note = ica_notes_title(b);
+    bool has_all = note.size == 0 || are_equal(ica_notes_title(a), note);
+    for (note = ica_notes_next(note); note.text && has_all; note = ica_notes_next(note)) {
+        has_all = has_keyword(a, note);
+    }
+    return has_all;
+}
+
+/* A date of a better kind stands for one that is only a guess. */
+static bool has_date(const struct ica_image_info *a, const struct ica_image_info *b)
+{
+    return (has_text(a->taken_at, b->taken_at) &&
+            has_text(a->facts.utc_offset, b->facts.utc_offset)) ||
+           (*a->taken_at && a->facts.date_kind > b->facts.date_kind);
+}
+
+bool ica_copy_has_metadata_of(const struct ica_result_image *a, const struct ica_result_image *b)
+{
+    const struct ica_photo_facts *x = &a->info.facts;
+    const struct ica_photo_facts *y = &b->info.facts;
+    return has_date(&a->info, &b->info) && has_text(x->camera, y->camera) &&
+           has_text(x->lens, y->lens) && (y->rating == 0 || x->rating == y->rating) &&
+           (!y->has_place || ica_photo_distance_km(x, y->latitude, y->longitude) < SAME_PLACE_KM) &&
+           has_notes(a->notes, b->notes);
+}
+
+bool ica_copy_has_companions_of(const struct ica_result_image *a, const struct ica_result_image *b)
+{
+    bool has_all = true;
+    for (size_t i = 0; i < b->copy.n_companions && has_all; i++) {
+        const char *wanted = b->copy.companions[i];
+        has_all = false;
+        for (size_t k = 0; k < a->copy.n_companions && *wanted; k++) {
+            has_all |= strcmp(a->copy.companions[k], wanted) == 0;
+        }
+    }
+    return has_all;
+}
+
+/* ---- The picture ---- */
+
+bool ica_copy_is_enlarged(const struct ica_result_image *a, const struct ica_result_image *b)
+{
+    return b->sharpness < BLURRED * a->sharpness && pixels_of(a) < pixels_of(b);
+}
+
+/* Only a JPEG gives way to another format: the others may be lossless, or hold transparency, more
+ * bits or further frames. Layers, drawings and animations give way only to identical files. */
+static bool has_format_for(const struct ica_result_image *a, const struct ica_result_image *b)
+{
+    if (is_format(b, "jpeg")) {
+        return !is_format(a, "gif") && !is_format(a, "svg");
+    }
+    return b->info.format && is_format(a, b->info.format) && !is_format(b, "psd") &&
+           !is_format(b, "svg") && !is_format(b, "gif");
+}
+
+/* A larger file may be less compressed, or hold what is not read, such as a motion photo's film. */
+static bool has_picture_of(const struct ica_result_image *a, const struct ica_result_image *b)
+{
+    return !ica_copies_are_versions(a, b) && !a->info.incomplete && pixels_of(a) >= pixels_of(b) &&
+           !ica_copy_is_enlarged(b, a) && has_format_for(a, b) && a->file_bytes >= b->file_bytes;
+}
+
+bool ica_copy_replaces(const struct ica_result_image *a, const struct ica_result_image *b)
+{
+    return (are_identical(a, b) || has_picture_of(a, b)) && ica_copy_has_metadata_of(a, b) &&
+           ica_copy_has_companions_of(a, b);
+}
