@@ -425,12 +425,16 @@ export interface components {
             sets: {
                 /** @description The most typical first. */
                 images: number[];
-                /** @description The one to keep. */
+                /** @description The best one. Others may have to stay too: see `suggested`. */
                 best: number;
-                /** @description Those that a decision `keep` chose. Empty without one, or if another copy has come since. */
+                /** @description Those that stay unless a user decides otherwise: the best, other versions, copies that have something of their own, links, and those in `changed`. Only the others can go. */
+                suggested: number[];
+                /** @description Those whose files are missing, or are not the ones that were compared. */
+                changed: number[];
+                /** @description Those that a decision `keep` chose, and those that cannot go because a file has changed or is a link. Empty without one, or if another copy has come since. */
                 kept: number[];
                 /** @description What the others fall short in. */
-                because: ("sharpness" | "resolution" | "compression" | "date")[];
+                because: ("original" | "colour" | "sharpness" | "resolution" | "format" | "compression" | "date" | "metadata" | "companions")[];
             }[];
         };
         /** @description Work on a collection that goes on in the background. */
@@ -607,8 +611,10 @@ export interface components {
             best_copies: {
                 /** @description Its id. */
                 id: string;
-                /** @description What others of the set fall short in: they are enlarged and blurred, have fewer pixels, are smaller files of the same format, or do not say when the photo was taken. Empty if all are alike. */
-                because: ("sharpness" | "resolution" | "compression" | "date")[];
+                /** @description Others of the set that have to stay too: other versions, and copies that have something of their own. Missing if there are none. */
+                also_keep?: string[];
+                /** @description What others of the set fall short in: they are edits or developed from a raw file, have lost their colours, are enlarged and blurred, have fewer pixels, are in a format that loses more, are smaller files of the same format, do not say when the photo was taken, have less metadata, or lack related files. Empty if all are alike. */
+                because: ("original" | "colour" | "sharpness" | "resolution" | "format" | "compression" | "date" | "metadata" | "companions")[];
             }[];
             /** @description What was asked for and makes no difference, such as an option that the strategy does not take. */
             warnings: {

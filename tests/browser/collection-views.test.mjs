@@ -2,7 +2,7 @@
 // The other views of a kept collection: duplicates, search, the map and folders, each used as people use them.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readFileSync, renameSync } from "node:fs";
 import { basename, join } from "node:path";
 import { after, afterEach, before } from "node:test";
 
@@ -118,6 +118,22 @@ pageTest("duplicates are compared, decided by key and listed", at("duplicates"),
   assert.deepEqual(groups.filter(({ hidden }) => hidden).map(({ images }) => images), [1]);
   await button(page, "edit.undo").click();
   await view.getByText(t("copies.position", { index: 2, count: COPIES })).waitFor();
+});
+
+pageTest("a copy is not listed when the one that stays has gone meanwhile", at("duplicates"), {}, async (page) => {
+  const view = page.locator("ic-duplicates");
+  await button(page, "copies.acceptAll").click();
+  await view.getByText(plural("copies.decided", COPIES, { done: COPIES })).waitFor();
+  const gone = join(photos.path, "copies", `heavier ${basename(samples()[0])}`);
+  renameSync(gone, join(kept.path, "aside"));
+  try {
+    const [download] = await Promise.all([page.waitForEvent("download"), button(page, "copies.text").click()]);
+    const paths = readFileSync(await download.path(), "utf8").trim().split("\n");
+    assert.deepEqual(paths.map((path) => basename(path)), [basename(samples()[1])]);
+    await view.getByText(t("copies.changed")).waitFor();
+  } finally {
+    renameSync(join(kept.path, "aside"), gone);
+  }
 });
 
 pageTest("images are found by words, filters and likeness, and make a group", at("search"),

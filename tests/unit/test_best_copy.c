@@ -31,7 +31,7 @@ static void assert_best(struct ica_result_image images[3], size_t row, const cha
     char letters[ICA_N_MERITS + 1] = "";
     for (size_t i = 0, n = 0; i < ICA_N_MERITS; i++) {
         if (best.because[i]) {
-            letters[n++] = "SRCD"[i];
+            letters[n++] = "OHSRFCDMA"[i];
         }
     }
     assert_int_equal(best.row, row);
@@ -67,10 +67,54 @@ static void test_formats_are_not_compared(void **state)
     assert_best(images, 0, "D");
 }
 
+/* A letter for each verdict on two copies. */
+static void assert_fates(struct ica_result_image a, struct ica_result_image b, const char *expected)
+{
+    struct ica_result_image images[] = {a, b};
+    size_t members[] = {0, 1};
+    struct ica_duplicate_set set = {.members = members, .n_members = 2};
+    const struct ica_result result = {
+        .n_images = 2, .images = images, .clustering.near_duplicates = {.n_sets = 1, .sets = &set}};
+    struct ica_copy_fate fates[2];
+    ica_copy_fates(&result, 0, true, fates);
+    const char found[] = {"BCVULX?-"[fates[0].verdict], "BCVULX?-"[fates[1].verdict], 0};
+    assert_string_equal(found, expected);
+}
+
+#define CHANGED(original, statement) (copy = (original), (statement), copy)
+
+static void test_what_stays_has_everything(void **state)
+{
+    struct ica_result_image plain = image(200, 100, 5, "");
+    struct ica_result_image large = image(400, 300, 5, "");
+    struct ica_result_image copy;
+    (void)state;
+    assert_fates(plain, large, "-B");
+    assert_fates(CHANGED(plain, copy.info.format = "raw"), large, "BV");
+    assert_fates(plain, CHANGED(large, copy.id = "a/IMG_E0001.JPG"), "BV");
+    assert_fates(plain, CHANGED(large, copy.id = "a-edited.jpg"), "BV");
+    assert_fates(CHANGED(plain, (copy.copy.look = 1, copy.copy.chroma = 99)), large, "BV");
+    assert_fates(CHANGED(plain, copy.info.format = "png"), large, "UB");
+    assert_fates(plain, CHANGED(large, copy.info.format = "heic"), "-B");
+    assert_fates(plain, CHANGED(large, copy.info.incomplete = true), "BU");
+    assert_fates(CHANGED(plain, copy.file_bytes = 400), large, "UB");
+    assert_fates(image(200, 100, 5, "2024:05:01 12:00:00"), large, "UB");
+    assert_fates(CHANGED(plain, copy.info.facts.has_place = true), large, "UB");
+    assert_fates(CHANGED(plain, copy.info.facts.rating = 5), large, "UB");
+    assert_fates(CHANGED(plain, copy.notes = "\nHall\n"), large, "UB");
+    assert_fates(plain, CHANGED(plain, copy.notes = "\nHall\n"), "-B");
+    assert_fates(CHANGED(plain, copy.id = "a (1).jpg"), plain, "-B");
+    assert_fates(plain, CHANGED(large, copy.copy.is_changed = true), "BX");
+    assert_fates(plain, CHANGED(large, copy.copy.is_link = true), "BU");
+    assert_fates(CHANGED(plain, copy.copy.is_chosen = true), large, "C-");
+    assert_fates(CHANGED(plain, copy.copy.is_chosen = copy.copy.is_changed = true), large, "X?");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_what_counts),
+        cmocka_unit_test(test_what_stays_has_everything),
         cmocka_unit_test(test_formats_are_not_compared),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -18,6 +18,8 @@ const image = (more) => ({ id: 1, name: "a/b.jpg", size: 1000, format: "jpeg", w
 test("only copies of decided sets can go", () => {
   const sets = [{ images: [7, 8], best: 7, kept: [] }, { images: [1, 2, 3], best: 2, kept: [1, 3] }];
   assert.deepEqual(spareOf(sets), [{ image: 2, instead: 1, set: 2 }]);
+  assert.deepEqual(spareOf([{ images: [1, 2], kept: [1], changed: [1] }]), []);
+  assert.deepEqual(spareOf([{ images: [1, 2], kept: [1], changed: [2] }]), []);
 });
 
 test("copies are told apart by what the suggestion goes by", () => {

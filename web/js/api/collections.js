@@ -87,18 +87,18 @@ function readAnswer(text, etag) {
 
 /**
  * @param {string} path
- * @param {How & {method?: string, revision?: Revision, body?: object}} [how] `body` is sent as JSON
- *   unless it is a form
+ * @param {How & {method?: string, revision?: Revision, body?: object, cache?: RequestCache}} [how]
+ *   `body` is sent as JSON unless it is a form
  * @returns {Promise<any>}
  */
-export async function ask(path, { method = "GET", revision, body, signal } = {}) {
+export async function ask(path, { method = "GET", revision, body, signal, cache = "no-cache" } = {}) {
   const isForm = body instanceof FormData; // the browser says of which type it is
   const headers = {
     ...(revision && { "if-match": revision }),
     ...(body && !isForm && { "content-type": "application/json" }),
   };
   try {
-    const response = await fetch(path, { method, headers, signal, cache: "no-cache",
+    const response = await fetch(path, { method, headers, signal, cache,
       body: isForm ? body : body && JSON.stringify(body) });
     const text = await response.text();
     if (!response.ok) {
@@ -414,8 +414,13 @@ export async function searchByFile(id, file, wanted, how) {
 export const outliers = (id, which, how) => ask(withQuery(pathOf(id, "outliers"), which), how);
 
 /**
- * @type {(id: string, how?: How) =>
- *   Promise<{sets: {images: number[], best: number, because: string[], kept: number[]}[], revision: Revision}>}
+ * @typedef {{images: number[], best: number, because: string[], kept: number[], suggested: number[],
+ *   changed: number[]}} CopySet
+ */
+
+/**
+ * With `cache: "reload"` the server checks the files even if it knows of no change.
+ * @type {(id: string, how?: How & {cache?: RequestCache}) => Promise<{sets: CopySet[], revision: Revision}>}
  */
 export const duplicates = (id, how) => ask(pathOf(id, "duplicates"), how);
 

@@ -55,7 +55,8 @@ export async function withMetadata(copy, photo) {
 
 /**
  * @typedef {{id: string, width: number, height: number, format: string|null, sha256?: string|null}} Facts
- * @typedef {{images?: Facts[], near_duplicates?: string[][], best_copies?: {id: string, because: string[]}[]}} Answer
+ * @typedef {{images?: Facts[], near_duplicates?: string[][],
+ *   best_copies?: {id: string, because: string[], also_keep?: string[]}[]}} Answer
  */
 
 /**
@@ -73,8 +74,15 @@ export function describePhotos({ images = [], near_duplicates: sets = [], best_c
   const pixels = (/** @type {string} */ id) => byId.get(id) ?? 0;
   best.forEach((suggested, i) => {
     const id = sets[i].reduce((most, one) => (pixels(one) > pixels(most) ? one : most), suggested.id);
-    if (id !== suggested.id && photoOf(id)) {
-      best[i] = { id, because: ["resolution"] };
+    if (id === suggested.id || !photoOf(id)) {
+      return;
+    }
+    const also = suggested.also_keep ?? [];
+    if (suggested.because.some((merit) => merit === "original" || merit === "colour")) {
+      suggested.also_keep = [...new Set([...also, id])];
+    } else {
+      best[i] = { id, because: ["resolution"],
+        ...(also.length > 0 && { also_keep: also.map((one) => (one === id ? suggested.id : one)) }) };
     }
   });
 }

@@ -3,8 +3,7 @@
 
 /**
  * @typedef {import("../api/collections.js").Image} Image
- * @typedef {{images: number[], best: number, because: string[], kept: number[]}} CopySet as the server
- *   answers it; `kept` is empty until somebody decides
+ * @typedef {import("../api/collections.js").CopySet} CopySet `kept` is empty until somebody decides
  * @typedef {{image: number, instead: number, set: number}} Spare an image that can go, one that stays
  *   instead, and the place of their set in the list
  */
@@ -17,10 +16,12 @@ const BLURRED = 0.6; // of a smaller one's sharpness: enlarged, not only saved a
 /** @type {(set: CopySet) => boolean} */
 export const isDecided = ({ kept }) => kept.length > 0;
 
-/** What need not be kept. @type {(sets: CopySet[]) => Spare[]} */
-export const spareOf = (sets) => sets.flatMap((set, index) => (isDecided(set) ? set.images : [])
-  .filter((image) => !set.kept.includes(image))
-  .map((image) => ({ image, instead: set.kept[0], set: index + 1 })));
+/** What need not be kept: never a changed file, nor in favour of one. @type {(sets: CopySet[]) => Spare[]} */
+export const spareOf = (sets) => sets.flatMap(({ images, kept, changed = [] }, index) =>
+  (kept.length > 0 ? images : [])
+    .filter((image) => !kept.includes(image) && !changed.includes(image))
+    .flatMap((image) => kept.filter((one) => !changed.includes(one)).slice(0, 1)
+      .map((instead) => ({ image, instead, set: index + 1 }))));
 
 /** @type {(image: Image) => number} */
 const pixels = ({ width, height }) => width * height;

@@ -8,8 +8,8 @@ export const toTable = (header, rows) =>
   [header, ...rows].map((row) => `${row.map((value) =>
     (typeof value === "string" ? field(value) : value)).join(",")}\r\n`).join("");
 
-/** One path a line. @type {(paths: string[]) => string} */
-export const toLines = (paths) => paths.map((path) => `${path}\n`).join("");
+/** One path a line; one with a line break would name other files. @type {(paths: string[]) => string} */
+export const toLines = (paths) => paths.filter((path) => !/[\r\n]/.test(path)).map((path) => `${path}\n`).join("");
 
 /**
  * Where an image lies: its whole path if the collection is a folder, else the name it came by.

@@ -70,7 +70,7 @@ function nearestPart(actions, id, { nearest }) {
 /** "a.jpg (more pixels, sharper)" */
 function bestCopy({ best }) {
   const why = best?.because.map((merit) => t(`lightbox.merits.${merit}`)).join(", ");
-  return best && (why ? `${best.id} (${why})` : best.id);
+  return best && [why ? `${best.id} (${why})` : best.id, ...best.also_keep ?? []].join(" + ");
 }
 
 /** Leads to all photos from there; only a kept collection can be searched. */

@@ -30,6 +30,16 @@ const dateText = (date) => new Date(`${date.slice(0, 19)}Z`).toLocaleString(lang
 /** @type {(name: string) => HTMLElement} */
 const key = (name) => element("kbd", { "aria-hidden": "true" }, name);
 
+/** Why a copy is suggested, or left alone. @type {(set: CopySet, id: number) => string|false} */
+function noteOn({ best, because, suggested, changed }, id) {
+  if (changed.includes(id)) {
+    return t("copies.changed");
+  }
+  const why = because.map((merit) => t(`lightbox.merits.${merit}`)).join(", ");
+  return best === id ? t("copies.suggested", { why: why || t("copies.first") })
+    : suggested.includes(id) && t("copies.suggestedToo");
+}
+
 export class DuplicatesView extends CollectionView {
   /** @type {CopySet[]} */
   #sets = [];
@@ -120,7 +130,7 @@ export class DuplicatesView extends CollectionView {
     if (!images || set !== this.#sets[this.#index]) {
       return; // gone on meanwhile
     }
-    this.#stay = new Set(isDecided(set) ? set.kept : [set.best]);
+    this.#stay = new Set(isDecided(set) ? set.kept : set.suggested);
     this.#open = set;
     const facts = compareCopies(images);
     const copies = images.map((image, i) => this.#copy(set, image, facts[i], i));
@@ -169,15 +179,14 @@ export class DuplicatesView extends CollectionView {
       : this.preview(id, { alt: name });
     const stage = element("div", { className: "copy-stage" }, img);
     const stays = this.#stay.has(id);
-    const why = set.because.map((merit) => t(`lightbox.merits.${merit}`)).join(", ");
+    const note = noteOn(set, id);
     const node = element("li", { className: `copy ${stays ? "stays" : ""}`, "data-image": id }, stage,
       element("label", { className: "check copy-keep" },
         element("input", { type: "checkbox", checked: stays, onchange: () => this.#toggle(index) }),
         element("span", {}, t("copies.keep"), " ", key(String(index + 1)),
           element("span", { className: "copy-name" }, name))),
       this.#facts(image, facts),
-      set.best === id && element("p", { className: "badge" },
-        t("copies.suggested", { why: why || t("copies.first") })));
+      note && element("p", { className: "badge" }, note));
     return { node, stage, img };
   }
 
@@ -271,9 +280,9 @@ export class DuplicatesView extends CollectionView {
   #acceptAll() {
     const open = this.#sets.filter((set) => !isDecided(set));
     return this.attempt(async () => {
-      await this.decide({ kind: "keep", images: open.map(({ best }) => best) });
+      await this.decide({ kind: "keep", images: open.flatMap(({ suggested }) => suggested) });
       for (const set of open) {
-        set.kept = [set.best];
+        set.kept = set.suggested;
       }
       this.draw();
       this.tell(plural("copies.acceptedAll", open.length), { label: t("edit.undo"), act: () => this.undo() });
@@ -289,11 +298,29 @@ export class DuplicatesView extends CollectionView {
     });
   }
 
+  /** What can go, by the files as they are now; says so if nothing can. */
+  async #checkedSpare() {
+    const answer = await this.attempt(() =>
+      this.client.duplicates(this.collection.id, { signal: this.life, cache: "reload" }));
+    if (!answer) {
+      return [];
+    }
+    const spare = spareOf(answer.sets);
+    if (JSON.stringify(spare) !== JSON.stringify(spareOf(this.#sets))) {
+      this.#sets = answer.sets;
+      this.#index = Math.max(0, this.#sets.findIndex(({ changed }) => changed.length > 0));
+      this.draw();
+    }
+    if (spare.length === 0) {
+      this.tell(t("copies.nothingSpare"));
+    }
+    return spare;
+  }
+
   /** What need not be kept goes into a hidden group: out of sight, and out of what is exported. */
   async #putAway() {
-    const images = spareOf(this.#sets).map(({ image }) => image);
+    const images = (await this.#checkedSpare()).map(({ image }) => image);
     if (images.length === 0) {
-      this.tell(t("copies.nothingSpare"));
       return;
     }
     const away = this.#away?.id;
@@ -315,9 +342,8 @@ export class DuplicatesView extends CollectionView {
 
   /** What need not be kept, to take along: nothing is deleted here. @param {"csv"|"txt"|"zip"} kind */
   async #export(kind) {
-    const spare = spareOf(this.#sets);
+    const spare = await this.#checkedSpare();
     if (spare.length === 0) {
-      this.tell(t("copies.nothingSpare"));
       return;
     }
     if (kind === "zip") {
