@@ -120,21 +120,22 @@ pageTest("duplicates are compared, decided by key and listed", at("duplicates"),
   await view.getByText(t("copies.position", { index: 2, count: COPIES })).waitFor();
 });
 
-pageTest("a copy is not listed when the one that stays has gone meanwhile", at("duplicates"), {}, async (page) => {
-  const view = page.locator("ic-duplicates");
-  await button(page, "copies.acceptAll").click();
-  await view.getByText(plural("copies.decided", COPIES, { done: COPIES })).waitFor();
-  const gone = join(photos.path, "copies", `heavier ${basename(samples()[0])}`);
-  renameSync(gone, join(kept.path, "aside"));
-  try {
-    const [download] = await Promise.all([page.waitForEvent("download"), button(page, "copies.text").click()]);
-    const paths = readFileSync(await download.path(), "utf8").trim().split("\n");
-    assert.deepEqual(paths.map((path) => basename(path)), [basename(samples()[1])]);
-    await view.getByText(t("copies.changed")).waitFor();
-  } finally {
-    renameSync(join(kept.path, "aside"), gone);
-  }
-});
+pageTest("a copy is not listed when the one that stays has gone meanwhile", at("duplicates"),
+  { tolerate: /status of 404/ }, async (page) => {
+    const view = page.locator("ic-duplicates");
+    await button(page, "copies.acceptAll").click();
+    await view.getByText(plural("copies.decided", COPIES, { done: COPIES })).waitFor();
+    const gone = join(photos.path, "copies", `heavier ${basename(samples()[0])}`);
+    renameSync(gone, join(kept.path, "aside"));
+    try {
+      const [download] = await Promise.all([page.waitForEvent("download"), button(page, "copies.text").click()]);
+      const paths = readFileSync(await download.path(), "utf8").trim().split("\n");
+      assert.deepEqual(paths.map((path) => basename(path)), [basename(samples()[1])]);
+      await view.getByText(t("copies.changed")).waitFor();
+    } finally {
+      renameSync(join(kept.path, "aside"), gone);
+    }
+  });
 
 pageTest("images are found by words, filters and likeness, and make a group", at("search"),
   { tolerate: /status of 400/ }, async (page, width) => { // the model reads no words, one file is none

@@ -16,7 +16,7 @@ DATA = pathlib.Path(__file__).parent.parent / "data"
 SAMPLES = [content for _, content in support.samples()[::5]]
 
 
-def picture(side=128, zoom=1.0, edit=lambda rgb: rgb):
+def picture(side=128, zoom=1.0, edit=lambda rgb: rgb, spot=0.0):
     """A PNG of coloured waves."""
     def chunk(kind, data):
         return struct.pack(">I", len(data)) + kind + data + struct.pack(">I", zlib.crc32(kind + data))
@@ -24,6 +24,7 @@ def picture(side=128, zoom=1.0, edit=lambda rgb: rgb):
     def pixel(x, y):
         x, y = (((value + 0.5) / side - 0.5) / zoom for value in (x, y))
         light = 120 + 45 * math.sin(14 * x + 9 * y * y) + 35 * math.cos(11 * y + 7 * x * y)
+        light += 25 * (math.hypot(x, y) < spot)
         return bytes(round(value) for value in edit((light + 14, light, light - 14)))
 
     rows = b"".join(b"\0" + b"".join(pixel(x, y) for x in range(side)) for y in range(side))
@@ -79,14 +80,14 @@ class Duplicates(CollectionTest):
         self.write({"b.png": picture(), "small.png": picture(96),
                     "a grey.png": picture(edit=lambda rgb: [rgb[1]] * 3),
                     "a light.png": picture(edit=lambda rgb: [value + 15 for value in rgb]),
-                    "a tight.png": picture(zoom=1.04)}.items())
+                    "a tight.png": picture(zoom=1.04), "a spot.png": picture(spot=0.03)}.items())
         done = subprocess.run([support.PROGRAM, "cluster", self.photos, "-f", "json", "--no-cache",
                                "--duplicate-threshold", "0.5", *support.SMALL_MODEL],
                               capture_output=True, check=True)
         best, = json.loads(done.stdout)["best_copies"]
         self.assertIn("colour", best["because"])
         self.assertCountEqual([os.path.basename(path) for path in (best["id"], *best["also_keep"])],
-                              ["b.png", "a grey.png", "a light.png", "a tight.png"])
+                              ["b.png", "a grey.png", "a light.png", "a tight.png", "a spot.png"])
 
     def test_related_files_count(self):
         self.add({"a/0.jpg": SAMPLES[0], "z/0.jpg": SAMPLES[0], "z/0.MOV": b"film",
@@ -94,9 +95,11 @@ class Duplicates(CollectionTest):
                   "2 (1).jpg": SAMPLES[2], "2.jpg": SAMPLES[2],
                   "a/3.jpg": SAMPLES[3], "a/3.jpg.pp3": b"own", "a/3.aae": b"shared",
                   "z/3.jpg": SAMPLES[3], "z/3.jpg.pp3": b"own", "z/3.aae": b"shared",
-                  "z/3.jpeg": SAMPLES[4]})
+                  "z/3.jpeg": SAMPLES[4],
+                  "5.jpg": SAMPLES[5], "5.MP.jpg": SAMPLES[5], "5.MP": b"film of both"})
         self.duplicates("--move-rest", self.out)
-        self.assertCountEqual(tree(self.out), ["a/0.jpg", "2 (1).jpg", "z/3.jpg", "z/3.jpg.pp3"])
+        self.assertCountEqual(tree(self.out), ["a/0.jpg", "2 (1).jpg", "z/3.jpg", "z/3.jpg.pp3",
+                                               "5.jpg"])
 
     def test_moves_are_undone(self):
         files = {f"{folder}/{n}{suffix}": content for folder in "az" for n in range(3)

@@ -111,10 +111,21 @@ static enum ica_status plan_related(struct moving *moving, struct plan *plan,
     return status;
 }
 
+static bool is_in_set(const struct ica_photo_set *set, const char *path)
+{
+    size_t i = 0;
+    while (i < set->n && strcmp(set->paths[i], path) != 0) {
+        i++;
+    }
+    return i < set->n;
+}
+
 static enum ica_status plan_photo(struct moving *moving, struct plan *plan, size_t row,
                                   struct ica_error *err)
 {
     struct ica_photo_set set = ica_companions_of(&moving->companions, path_of(moving, row));
+    struct ica_photo_set kept =
+        ica_companions_of(&moving->companions, path_of(moving, moving->made->fates[row].instead));
     enum ica_status status = check_pair(moving, row, err);
     if (!status) {
         status = plan_file(moving, plan, set.paths[0], moving->made->images[row]->path, err);
@@ -122,7 +133,7 @@ static enum ica_status plan_photo(struct moving *moving, struct plan *plan, size
     for (size_t i = 1; i < set.n && !status; i++) {
         struct ica_copy_facts facts = {0};
         ica_copy_inspect(set.paths[i], NULL, &facts);
-        if (!facts.is_link && !ica_photo_set_shares(&set, i)) {
+        if (!facts.is_link && !ica_photo_set_shares(&set, i) && !is_in_set(&kept, set.paths[i])) {
             status = plan_related(moving, plan, &set, i, err);
         }
     }

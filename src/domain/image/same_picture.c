@@ -40,6 +40,8 @@
 #define LOOK_SCALE      0.01
 #define LOOK_SHIFT      0.006
 #define LOOK_LIGHT      3
+#define LOOK_SPOT       3  /* side of the spots that are compared */
+#define LOOK_SPOT_REST  14 /* mean, in one of them */
 #define LOOK_GAIN       0.06
 
 /* Of a whole picture, as a share of its contrast, by level. */
@@ -385,6 +387,31 @@ static double mean_light(const struct ica_miniature *miniature)
     return sum / (double)n;
 }
 
+/* Whether some spot is clearly lighter or darker, as after a retouch. */
+static bool has_other_spot(const struct ica_miniature *a, const struct ica_miniature *b,
+                           const struct warp *warp)
+{
+    struct ica_miniature_level of_a = ica_miniature_level(a, 0);
+    struct ica_miniature_level of_b = find_like(b, of_a.span_x);
+    for (int top = 0; top < of_a.height; top += LOOK_SPOT) {
+        for (int left = 0; left < of_a.width; left += LOOK_SPOT) {
+            double rest = 0;
+            for (int i = 0; i < LOOK_SPOT * LOOK_SPOT; i++) {
+                int x = left + i % LOOK_SPOT;
+                int y = top + i / LOOK_SPOT;
+                struct place p;
+                if (x < of_a.width && y < of_a.height && find_place(&of_a, &of_b, warp, x, y, &p)) {
+                    rest += p.a - p.expected;
+                }
+            }
+            if (fabs(rest) > LOOK_SPOT_REST * LOOK_SPOT * LOOK_SPOT) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 /* The miniatures have their samples at hand. */
 static bool is_unedited(const struct ica_miniature *a, const struct ica_miniature *b)
 {
@@ -395,7 +422,7 @@ static bool is_unedited(const struct ica_miniature *a, const struct ica_miniatur
         is_same_look = is_same_look && fabs(warp.scale[axis] - 1) < LOOK_SCALE &&
                        fabs(warp.shift[axis]) < LOOK_SHIFT;
     }
-    return is_same_look;
+    return is_same_look && !has_other_spot(a, b, &warp);
 }
 
 bool ica_same_look(const struct ica_miniature *a, const struct ica_miniature *b)

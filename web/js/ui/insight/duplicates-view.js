@@ -175,8 +175,8 @@ export class DuplicatesView extends CollectionView {
    */
   #copy(set, image, facts, index) {
     const { id, name, format } = image;
-    const img = format && SHOWN_BY_BROWSERS.has(format) ? this.photo(image)
-      : this.preview(id, { alt: name });
+    const img = format && SHOWN_BY_BROWSERS.has(format) && !set.changed.includes(id)
+      ? this.photo(image) : this.preview(id, { alt: name });
     const stage = element("div", { className: "copy-stage" }, img);
     const stays = this.#stay.has(id);
     const note = noteOn(set, id);
