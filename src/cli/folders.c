@@ -206,10 +206,10 @@ static enum ica_status place_photo(struct filling *filling, struct ica_copy_fold
 {
     const struct ica_upload *upload =
         filling->folders->uploads ? &filling->folders->uploads[file] : NULL;
-    struct ica_photo_set set = upload
-                                   ? ica_photo_set_of_upload(upload->name, upload->file,
-                                                             upload->sidecar_name, upload->sidecar)
-                                   : ica_companions_of(&filling->companions, filling->files[file]);
+    struct ica_photo_set set =
+        upload ? ica_photo_set_of_upload(upload->name, upload->file, upload->sidecar_name,
+                                         upload->sidecar)
+               : ica_related_files_of(&filling->companions, filling->files[file]);
     struct ica_copy_names names;
     struct ica_error failure = {0};
     if (upload && !filling->is_rehearsal && ica_upload_verify(upload, &failure)) {

@@ -42,6 +42,9 @@ class CollectionFiles(CollectionTest):
         self.command("add", self.photos)
         self.command("show", "photos", "--copy-to", self.folder / "out")
         self.assertCountEqual([path.name for path in self.folder.glob("out/*/*")], images + related)
+        (self.photos / "IMG_2_02.PNG.xmp").unlink()  # what is left is no photo's own XMP file
+        self.command("rename", "photos", 0, "Red")
+        self.command("sidecars", "photos", self.folder / "xmp")
         for inside in (self.photos / "sorted", self.store / "sorted"):
             self.assertEqual(self.run_command("show", "photos", "--copy-to", inside).returncode, 2)
             self.assertFalse(inside.exists())

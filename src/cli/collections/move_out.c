@@ -123,9 +123,9 @@ static bool is_in_set(const struct ica_photo_set *set, const char *path)
 static enum ica_status plan_photo(struct moving *moving, struct plan *plan, size_t row,
                                   struct ica_error *err)
 {
-    struct ica_photo_set set = ica_companions_of(&moving->companions, path_of(moving, row));
-    struct ica_photo_set kept =
-        ica_companions_of(&moving->companions, path_of(moving, moving->made->fates[row].instead));
+    struct ica_photo_set set = ica_related_files_of(&moving->companions, path_of(moving, row));
+    struct ica_photo_set kept = ica_related_files_of(
+        &moving->companions, path_of(moving, moving->made->fates[row].instead));
     enum ica_status status = check_pair(moving, row, err);
     if (!status) {
         status = plan_file(moving, plan, set.paths[0], moving->made->images[row]->path, err);

@@ -268,7 +268,7 @@ static void add_apple_original(const struct ica_companions *companions, struct i
     }
 }
 
-struct ica_photo_set ica_companions_of(const struct ica_companions *companions, const char *path)
+struct ica_photo_set ica_related_files_of(const struct ica_companions *companions, const char *path)
 {
     struct ica_photo_set set = {.name = path, .stem = stem_of(path)};
     add_to_set(&set, path, path + set.stem);
@@ -276,6 +276,29 @@ struct ica_photo_set ica_companions_of(const struct ica_companions *companions, 
     add_with_stem(companions, &set, '_');
     add_with_stem(companions, &set, 0);
     add_apple_original(companions, &set);
+    return set;
+}
+
+static bool is_foreign_xmp(const struct ica_photo_set *set, size_t i)
+{
+    const char *suffix = set->suffixes[i];
+    const char *last = strrchr(suffix, '.');
+    size_t length = strlen(set->suffixes[0]);
+    return last && last != suffix && strcasecmp(last, ".xmp") == 0 &&
+           ((size_t)(last - suffix) != length ||
+            strncasecmp(suffix, set->suffixes[0], length) != 0);
+}
+
+struct ica_photo_set ica_companions_of(const struct ica_companions *companions, const char *path)
+{
+    const struct ica_photo_set all = ica_related_files_of(companions, path);
+    struct ica_photo_set set = {.name = path, .stem = all.stem, .has_siblings = all.has_siblings};
+    for (size_t i = 0; i < all.n; i++) {
+        if (i == 0 || !is_foreign_xmp(&all, i)) {
+            set.marked = i == all.marked ? set.n : set.marked;
+            add_to_set(&set, all.paths[i], all.suffixes[i]);
+        }
+    }
     return set;
 }
 

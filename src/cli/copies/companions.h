@@ -39,6 +39,11 @@ enum ica_status ica_companions_find(struct ica_companions *companions, const cha
                                     size_t n, struct ica_error *err) ICA_MUST_CHECK;
 
 /* The set of one of these images. Images themselves are in no set but their own. */
+struct ica_photo_set ica_related_files_of(const struct ica_companions *companions,
+                                          const char *path);
+
+/* The same for reading facts: its only XMP files are the photo's own, IMG.xmp and IMG.JPG.xmp, not
+ * those of its raw file or of further versions. */
 struct ica_photo_set ica_companions_of(const struct ica_companions *companions, const char *path);
 
 /* The set of an uploaded image called `name`, of its file in the store and that of its sidecar,

@@ -67,7 +67,7 @@ enum ica_status ica_copies_inspect(struct ica_result *result, const char *const 
         for (size_t m = 0; m < found->sets[s].n_members && !status; m++) {
             size_t row = found->sets[s].members[m];
             struct ica_result_image *image = &result->images[row];
-            struct ica_photo_set set = ica_companions_of(&companions, images[row]);
+            struct ica_photo_set set = ica_related_files_of(&companions, images[row]);
             ica_copy_inspect(images[row], verifies ? image->sha256 : NULL, &image->copy);
             status = hash_companions(&set, &image->copy, err);
         }
