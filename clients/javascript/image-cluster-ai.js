@@ -313,6 +313,7 @@ export class Collection {
     const { signal } = call;
     const { limits } = await received((await this.#client.request("/v1/info", { signal })).json());
     const rest = [...pictures];
+    /** @type {any[]} */
     const answers = [];
     do {
       const body = formOf(rest.splice(0, limits.max_images));

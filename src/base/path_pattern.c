@@ -17,7 +17,7 @@ static const char *next_name(const char *path)
 }
 
 /* Whether the first name of `pattern` fits that of `path`. */
-static bool name_fits(const char *pattern, const char *path)
+static bool name_fits(const struct ica_path_patterns *all, const char *pattern, const char *path)
 {
     char wanted[MAX_NAME];
     char name[MAX_NAME];
@@ -30,6 +30,10 @@ static bool name_fits(const char *pattern, const char *path)
     wanted[wanted_length] = 0;
     memcpy(name, path, length);
     name[length] = 0;
+    if (all->compose) {
+        all->compose(wanted);
+        all->compose(name);
+    }
     bool is_here_or_above = strcmp(name, ".") == 0 || strcmp(name, "..") == 0;
     return is_here_or_above ? strcmp(wanted, name) == 0 : fnmatch(wanted, name, 0) == 0;
 }
@@ -41,7 +45,8 @@ static bool is_any_depth(const char *pattern)
 
 /* Whether the pattern fits the whole path, or with `anywhere` the end of it. When a name does not
  * fit, the last "**" takes one folder more: those before it need not be tried again. */
-static bool path_fits(const char *pattern, const char *path, bool anywhere)
+static bool path_fits(const struct ica_path_patterns *all, const char *pattern, const char *path,
+                      bool anywhere)
 {
     const char *behind_any = anywhere ? pattern : NULL;
     const char *taken = path; /* by the last "**", up to here */
@@ -53,7 +58,7 @@ static bool path_fits(const char *pattern, const char *path, bool anywhere)
             }
             behind_any = pattern;
             taken = path;
-        } else if (*pattern && name_fits(pattern, path)) {
+        } else if (*pattern && name_fits(all, pattern, path)) {
             pattern = next_name(pattern);
             path = next_name(path);
         } else if (behind_any) {
@@ -67,25 +72,26 @@ static bool path_fits(const char *pattern, const char *path, bool anywhere)
     return !*pattern;
 }
 
-static bool fits(const char *pattern, const char *path, size_t root, bool is_folder)
+static bool fits(const struct ica_path_patterns *all, const char *pattern, const char *path,
+                 size_t root, bool is_folder)
 {
     size_t length = strlen(pattern);
     if (length == 0 || (pattern[length - 1] == '/' && !is_folder)) {
         return false;
     }
     if (*pattern != '/') {
-        return path_fits(pattern, path, true);
+        return path_fits(all, pattern, path, true);
     }
     const char *from_root = path + root + strspn(path + root, "/");
-    return path_fits(pattern + 1, from_root, false) ||
-           (*path == '/' && path_fits(pattern + 1, path + 1, false));
+    return path_fits(all, pattern + 1, from_root, false) ||
+           (*path == '/' && path_fits(all, pattern + 1, path + 1, false));
 }
 
 bool ica_path_patterns_fit(const struct ica_path_patterns *patterns, const char *path, size_t root,
                            bool is_folder)
 {
     for (size_t i = 0; i < patterns->n; i++) {
-        if (fits(patterns->items[i], path, root, is_folder)) {
+        if (fits(patterns, patterns->items[i], path, root, is_folder)) {
             return true;
         }
     }

@@ -17,6 +17,8 @@
 struct ica_path_patterns {
     const char *items[ICA_MAX_PATH_PATTERNS]; /* borrowed */
     size_t n;
+    /* Put a name into one Unicode form, in place, as macOS decomposes accents; may be NULL. */
+    void (*compose)(char *name);
 };
 
 /* Whether one of the patterns fits `path`, of which the first `root` bytes are the folder that was

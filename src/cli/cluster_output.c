@@ -2,7 +2,9 @@
 /* Where the result of `cluster` goes. */
 #include "cli/cluster_output.h"
 
+#include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/file_io.h"
@@ -101,10 +103,44 @@ static enum ica_status write_gallery(const struct ica_output *output,
     return status ? ica_error_prefix(err, status, "--gallery %.200s: ", path) : ICA_OK;
 }
 
+/* The length, with the last slash, of the folders that two paths begin with. */
+static size_t common_folders(const char *one, size_t length, const char *other)
+{
+    size_t common = 0;
+    for (size_t i = 0; i < length && (one[i] == other[i] || (one[i] == '/' && !other[i])); i++) {
+        common = one[i] == '/' ? i + 1 : common;
+        if (!other[i]) {
+            break;
+        }
+    }
+    return common;
+}
+
+/* How much of each id is the innermost folder that holds everything named on the command line. */
+static size_t dataset_folder_length(const struct ica_settings *settings,
+                                    const struct ica_result *result)
+{
+    const char *first = result->n_images ? result->images[0].id : "";
+    size_t length = strlen(first);
+    for (size_t i = 0; i < settings->n_paths; i++) {
+        length = common_folders(first, length, settings->paths[i]);
+    }
+    for (size_t i = 0; i < result->n_images; i++) {
+        length = common_folders(first, length, result->images[i].id);
+    }
+    return length;
+}
+
 static enum ica_status print(const struct ica_output *output, const struct ica_result *result,
                              struct ica_error *err)
 {
+    char named[PATH_MAX];
+    char real[PATH_MAX];
+    size_t length = output->folder ? 0 : dataset_folder_length(output->settings, result);
+    (void)snprintf(named, sizeof named, "%.*s.", (int)length, length ? result->images[0].id : "");
     const struct ica_report_options options = {
+        .folder = realpath(output->folder ? output->folder : named, real),
+        .folder_length = length,
         .name_is_text = output->settings->grouping.name_is_text,
         .hierarchy = true,
     };

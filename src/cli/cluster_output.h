@@ -17,6 +17,8 @@ struct ica_output {
     const struct ica_report *report;  /* NULL: the table */
     const struct ica_report *gallery; /* NULL: none wanted */
     const struct ica_upload *uploads; /* see struct ica_folders; NULL after ica_output_prepare() */
+    /* Of a collection: the folder that ids are relative to, "" for uploads. NULL: ids are paths. */
+    const char *folder;
 };
 
 /* Check, before any work is done, that the result can go where the settings say; makes the folder

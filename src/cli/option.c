@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/copies/portable_name.h"
+
 #define GROUPING_COMMANDS                                                                          \
     (1U << ICA_COMMAND_CLUSTER | 1U << ICA_COMMAND_COLLECTIONS | 1U << ICA_COMMAND_SERVE)
 #define MAX_EXPECTATION 192
@@ -75,6 +77,9 @@ enum ica_status ica_option_set(const struct ica_option *option, const char *valu
         struct ica_path_patterns patterns;
     } unused = {0};
     void *place = store ? (void *)((char *)settings + option->offset) : &unused;
+    if (option->type == ICA_OPTION_PATTERNS) {
+        ((struct ica_path_patterns *)place)->compose = ica_name_compose;
+    }
     if (ica_option_parse(option, value, place)) {
         return ICA_OK;
     }

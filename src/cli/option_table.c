@@ -149,6 +149,12 @@ const struct ica_option ica_options[] = {
     {.name = "move-rest", .type = ICA_OPTION_TEXT, INTO(move_rest), .commands = COLLECTIONS,
      .group = "Collections", .argument = "DIR",
      .help = "duplicates: move those photos, with what belongs to them, to the same places below DIR"},
+    {.name = "path-column", .type = ICA_OPTION_TEXT, INTO(path_column), .commands = COLLECTIONS,
+     .group = "Collections", .argument = "TITLE",
+     .help = "import: the column of paths, if it is not called path, filename, image or the like"},
+    {.name = "label-column", .type = ICA_OPTION_TEXT, INTO(label_column), .commands = COLLECTIONS,
+     .group = "Collections", .argument = "TITLE",
+     .help = "import: the column of labels, if it is not called label, cluster, class or the like"},
     {.name = "sidecar-names", .type = ICA_OPTION_CHOICE, INTO(sidecar_names), .commands = COLLECTIONS,
      .group = "Collections", .argument = "NAME", .fallback = "auto", .choices = sidecar_namings,
      .help = "sidecars: full is IMG.JPG.xmp, lightroom is IMG.xmp; auto is the name of the photo's "

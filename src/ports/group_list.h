@@ -17,10 +17,17 @@ struct ica_listed_image {
 typedef enum ica_status ica_visit_listed_image(void *context, const struct ica_listed_image *image,
                                                struct ica_error *err);
 
+struct ica_list_reading {
+    const char *path_column; /* their titles; NULL or "": one of the usual ones */
+    const char *label_column;
+    ica_visit_listed_image *visit;
+    void *context;
+};
+
 struct ica_group_list {
     /* Visit the images of a list, whose text (ica_text_file_read()) is written to. ICA_EINVALID:
      * it is no list that is known; the message says what it lacks. ICA_ENOMEM. */
-    enum ica_status (*read)(struct ica_buffer *text, ica_visit_listed_image *visit, void *context,
+    enum ica_status (*read)(struct ica_buffer *text, const struct ica_list_reading *reading,
                             struct ica_error *err);
 };
 

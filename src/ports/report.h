@@ -14,6 +14,10 @@ struct ica_report_options {
     bool name_is_text; /* clusters[].name is the short text instead of the number */
     bool hierarchy;    /* with what lies above and below the clusters, where the format has it */
     bool thumbnails;   /* images[].thumbnail, where there is one and the format has it */
+    /* Of formats for datasets, whose names are relative to a folder: where that is on this machine,
+     * NULL if unknown; and the bytes at the start of each id that spell it. */
+    const char *folder;
+    size_t folder_length;
 };
 
 struct ica_report {

@@ -25,7 +25,8 @@ static enum ica_status read_list(const char *bytes, size_t size, struct ica_buff
     ica_buffer_init(out, 2 * MAX_BYTES);
     enum ica_status status = ica_buffer_append(&text, bytes, size, err);
     status = status ? status : ica_text_decode(&text, err);
-    status = status ? status : ica_group_list.read(&text, append, out, err);
+    const struct ica_list_reading reading = {.visit = append, .context = out};
+    status = status ? status : ica_group_list.read(&text, &reading, err);
     ica_buffer_clear(&text);
     return status;
 }
@@ -54,7 +55,25 @@ static const char *const lists[][2] = {
      "{\"image_id\":9,\"category_id\":2}],\"categories\":[{\"id\":2,\"name\":\"dog\"}]}",
      "a.jpg|2|dog;"},
     {"{\"classes\":[\"cats\",\"dogs\"],\"labels\":{\"2019/a\":1,\"b\":\"birds\",\"c\":null}}",
-     "2019/a|dogs|dogs;b|birds|birds;c||;"},
+     "2019/a|1|dogs;b|birds|birds;c||;"},
+    /* As people save them */
+    {"path, label\na.jpg , \"Big, dogs\" \nb.jpg,\xC2\xA0\xC3\xA0\xC2\xA0\n",
+     "a.jpg|Big, dogs|Big, dogs;b.jpg|\xC3\xA0|\xC3\xA0;"},
+    {"My photos, sorted\n;;\n\n;File Name;Choice\n1;a.jpg;dogs\n;;\n", "a.jpg|dogs|dogs;"},
+    {"path,label,description\na.jpg,dogs,in the hall\n", "a.jpg|dogs|dogs;"},
+    {"name,labels\na.jpg,dogs\n", "a.jpg|dogs|dogs;"},
+    {"path;cluster\na.jpg;0,0\nb.jpg;-1\nc.jpg;-1.0\nd.jpg;007\n",
+     "a.jpg|0|0;b.jpg||;c.jpg||;d.jpg|007|007;"},
+    {"path,cluster,noise\na.jpg,1,True\n", "a.jpg||;"},
+    {"[1].jpg,dogs\n", "[1].jpg|dogs|dogs;"},
+    {"{\"classes\":[\"cats\",\"dogs\",\"2\"],\"labels\":{\"a\":0.0,\"b\":\"1\",\"c\":\"2\",\"d\":-"
+     "1,\"e\":[0,{\"label\":1}]}}",
+     "a|0|cats;b|1|dogs;c|2|2;d||;e|0|cats;e|1|dogs;"},
+    {"{\"images\":[{\"id\":\"x\",\"file_name\":\"a.jpg\"}],\"annotations\":[{\"image_id\":\"x\","
+     "\"category_id\":2.0}],\"categories\":[{\"id\":\"2\",\"name\":\"dog\"}]}",
+     "a.jpg|2|dog;"},
+    {"[{\"File Name\":\"a.jpg\",\"Label\":\"dogs\"}]", "a.jpg|dogs|dogs;"},
+    {"{\"a.jpg\":\"dogs\"}", "a.jpg|dogs|dogs;"},
 };
 
 static void test_known_lists(void **state)
@@ -80,6 +99,9 @@ static void test_says_what_is_wrong(void **state)
         {"path,width\na.jpg,12\n", "None of its columns"},
         {"{\"dogs\":[]}", "no clusters, annotations or labels"},
         {"{\"id\":\"a.jpg\",\"cluster\":2}\n{\"id\":\n", "Line 2"},
+        {"{\n\"labels\": {\n\"a\": 1,}}", "Line 3: invalid JSON"},
+        {"{\"classes\":[\"cats\"],\"labels\":{\"a\":1}}", "there are 1 classes"},
+        {"path,label\na.jpg,\"dogs\nb.jpg,cats\n", "quote is not closed"},
     };
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
         struct ica_buffer out;

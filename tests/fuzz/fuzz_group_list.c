@@ -16,12 +16,13 @@ static enum ica_status visit(void *context, const struct ica_listed_image *image
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
+    const struct ica_list_reading reading = {.visit = visit};
     struct ica_buffer text;
     struct ica_error err = {0};
     ica_buffer_init(&text, 2 * size + 1);
     if (ica_buffer_append(&text, data, size, NULL) == ICA_OK &&
         ica_text_decode(&text, NULL) == ICA_OK) {
-        ica_fuzz_check(ica_group_list.read(&text, visit, NULL, &err) == ICA_OK || err.text[0]);
+        ica_fuzz_check(ica_group_list.read(&text, &reading, &err) == ICA_OK || err.text[0]);
     }
     ica_buffer_clear(&text);
     return 0;

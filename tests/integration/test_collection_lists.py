@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Groups brought along from lists and folders, and copies that are moved out of the way."""
 import json
+import subprocess
 
 import server as support
 from collection_server import CollectionTest, photo, photos
@@ -33,9 +34,33 @@ class CollectionLists(CollectionTest):
                 again = self.command("import", "photos", self.write_list("again." + kind, written))
                 self.assertRegex(again, r" 2  Röses (.|\n)* 1  Seas (.|\n)* 2 in none")
 
+    def test_names_as_people_write_them(self):
+        self.write([("red/cafe\u0301.png", photo("red", 7)), ("red/twice.png", photo("red", 8)),
+                    ("blu/twice.png", photo("blue", 8)), ("red/a.png", photo("red", 9)), ("red/A.png", photo("red", 10))])
+        self.command("update", "photos")
+        listed = self.folder / "labels.csv"
+        listed.write_bytes("Exported on Monday\r\nDatei;Art\r\nred-0.png;Röses\r\nRED/RED-1.PNG;Röses\r\n"
+                           "café.png;Röses\r\ntwice.png;Seas\r\nblue-0;Trees\r\nblue-0.png;Seas\r\nA.png;Seas\r\n"
+                           "other/red-2.png;Seas\r\n".encode("cp1252"))
+        done = self.run_command("import", "photos", listed, "--path-column", "datei", "--label-column", "Art")
+        for words in ("twice.png fits several", 'as "Trees" and as "Seas"', "other/red-2.png is not in"):
+            self.assertIn(words, done.stderr)
+        exported = json.loads(self.command("show", "photos", "--grouping", "2", "--format", "fiftyone"))
+        self.assertEqual({key: exported["classes"][label] for key, label in exported["labels"].items() if label is not None},
+                         {"red/red-0": "Röses", "red/red-1": "Röses", "red/cafe\u0301": "Röses", "blu/blue-0": "Seas",
+                          "red/A": "Seas"})
+        self.command("split", "photos", "red/caf\xe9.png", "RED/red-0.png")
+        embedded = subprocess.run([support.PROGRAM, "embed", self.photos / "red", "--exclude", "caf\xe9.*",
+                                   *support.SMALL_MODEL[:4]], capture_output=True, text=True, check=True).stdout
+        self.assertEqual(embedded.count("\n"), 6)
+
+    def test_descriptions_of_images_do_not_name_numbered_groups(self):
+        listed = self.write_list("a.csv", "path,label,description\nred-0.png,7,in the hall\nred-1.png,7,a gift\n")
+        self.assertRegex(self.command("import", "photos", listed), r" 2  7 ")
+
     def test_import_refused(self):
         for text, words in (("a.jpg,dogs\n", "None of its 1 images"), ("{}", "no clusters"),
-                            ("dogs", "no table")):
+                            ("dogs", "no table"), ("path,label\nred-0.png,\n", "has a label")):
             with self.subTest(text):
                 done = self.run_command("import", "photos", self.write_list("bad.csv", text))
                 self.assertEqual(done.returncode, 2)

@@ -2,7 +2,6 @@
 """The Python package over the library and the program of the build folder."""
 import importlib
 import io
-import importlib
 import json
 import os
 import pathlib

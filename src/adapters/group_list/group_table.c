@@ -1,116 +1,82 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Tables as spreadsheets save them: fields between commas, semicolons or tabs, in quotes where they
- * need them. A title row says which column is which; without one, the first two are meant. */
-#include <stdbool.h>
+/* Tables as spreadsheets save them: fields between commas, semicolons, tabs or bars, in quotes
+ * where they need them. A header, perhaps below a few lines of other text, says which column is
+ * which; without one, the first two are meant. */
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
 #include "adapters/group_list/list_kinds.h"
+#include "base/memory.h"
 
-#define MAX_COLUMNS 64
-
-enum column { PATH, GROUP, NAME, NOISE, N_COLUMNS };
-
-/* The better title comes first. */
-static const char *const titles[N_COLUMNS][16] = {
-    [PATH] = {"path", "filepath", "file path", "file_path", "image_path", "image path", "filename",
-              "file name", "file_name", "file", "image", "photo", "id"},
-    [GROUP] = {"cluster", "group", "label", "class", "category", "folder", "album", "tag"},
-    [NAME] = {"description", "name", "title"},
-    [NOISE] = {"noise"},
-};
+#define MAX_LINES_ABOVE  32 /* the header */
+#define MAX_HEADER_BYTES 16384
+#define MAX_SHOWN        200 /* bytes of it in a message */
+#define NOWHERE          ICA_MAX_LIST_COLUMNS
 
 struct table {
     char *at;
     char delimiter;
-    char *fields[MAX_COLUMNS]; /* of the row at hand */
+    const char *fields[ICA_MAX_LIST_COLUMNS]; /* of the current row */
     size_t n_fields;
-    size_t columns[N_COLUMNS]; /* where each is; MAX_COLUMNS: nowhere */
+    size_t columns[ICA_N_LIST_COLUMNS];
+    bool has_open_quote;
 };
 
-/* ---- Rows -------------------------------------------------------------------------------------
- */
+/* ---- Rows ---- */
 
-/* The field that begins at `*at`, without its quotes, and what ended it; `*at` moves behind that.
- */
-static char *read_field(char **at, char delimiter, char *end)
+/* The bytes of the blank that `text` begins with; 0 if there is none. */
+static size_t blank_length(const char *text, char delimiter)
 {
-    char *field = *at;
-    char *to = field;
-    bool is_quoted = *field == '"';
-    char *from = field + is_quoted;
-    for (; *from && (is_quoted || (*from != delimiter && *from != '\n')); from++) {
-        if (is_quoted && *from == '"') {
-            if (from[1] != '"') {
-                is_quoted = false; /* whatever follows belongs to it as it is */
-                continue;
-            }
-            from++;
-        }
-        *to++ = *from;
+    bool is_blank = *text == ' ' || (*text == '\t' && delimiter != '\t');
+    return is_blank ? 1 : strncmp(text, "\xC2\xA0", 2) == 0 ? 2 : 0;
+}
+
+/* The next field, without its quotes and the blanks around it; `*end` gets what ended it. */
+static const char *read_field(struct table *table, char *end)
+{
+    char *from = table->at;
+    for (size_t n; (n = blank_length(from, table->delimiter));) {
+        from += n;
     }
+    char *field = from;
+    char *to = field;
+    char *trimmed = field; /* behind the last byte that counts */
+    bool is_quoted = *from == '"';
+    size_t n_blank = 0;
+    for (from += is_quoted; *from && (is_quoted || (*from != table->delimiter && *from != '\n'));
+         from++) {
+        if (is_quoted && *from == '"' && from[1] != '"') {
+            is_quoted = false; /* whatever follows belongs to it as it is */
+            continue;
+        }
+        from += is_quoted && *from == '"';
+        n_blank = n_blank > 1 ? n_blank - 1 : blank_length(from, table->delimiter);
+        *to++ = *from;
+        trimmed = n_blank ? trimmed : to;
+    }
+    table->has_open_quote |= is_quoted;
     *end = *from;
-    *at = from + (*end != 0);
-    *to = 0;
+    table->at = from + (*end != 0);
+    *trimmed = 0;
     return field;
 }
 
-/* Read a row that says something; false at the end. */
+/* Read a row; false at the end. */
 static bool read_row(struct table *table)
 {
     table->n_fields = 0;
-    table->at += strspn(table->at, "\n");
     if (!*table->at) {
         return false;
     }
     char end;
     do {
-        char *field = read_field(&table->at, table->delimiter, &end);
-        if (table->n_fields < MAX_COLUMNS) {
+        const char *field = read_field(table, &end);
+        if (table->n_fields < ICA_MAX_LIST_COLUMNS) {
             table->fields[table->n_fields++] = field;
         }
     } while (end == table->delimiter);
     return true;
-}
-
-/* The one that is most often in the first line. */
-static char find_delimiter(const char *text)
-{
-    char best = ',';
-    size_t most = 0;
-    for (const char *delimiter = ",;\t|"; *delimiter; delimiter++) {
-        size_t n = 0;
-        for (const char *c = text; *c && *c != '\n'; c++) {
-            n += *c == *delimiter;
-        }
-        if (n > most) {
-            most = n;
-            best = *delimiter;
-        }
-    }
-    return best;
-}
-
-/* ---- Columns ----------------------------------------------------------------------------------
- */
-
-static size_t find_column(const struct table *table, enum column column)
-{
-    for (const char *const *title = titles[column]; *title; title++) {
-        for (size_t i = 0; i < table->n_fields; i++) {
-            if (strcasecmp(table->fields[i], *title) == 0) {
-                return i;
-            }
-        }
-    }
-    return MAX_COLUMNS;
-}
-
-/* "" if the row does not have it. */
-static const char *get(const struct table *table, enum column column)
-{
-    size_t i = table->columns[column];
-    return i < table->n_fields ? table->fields[i] : "";
 }
 
 /* Text that a spreadsheet might take for a formula has an apostrophe before it: csv_report.c. */
@@ -119,50 +85,115 @@ static const char *without_guard(const char *text)
     return *text == '\'' && text[1] && strchr("=+-@\t\r\n", text[1]) ? text + 1 : text;
 }
 
-static enum ica_status visit_row(const struct table *table, ica_visit_listed_image *visit,
-                                 void *context, struct ica_error *err)
+static enum ica_status visit_rows(struct table *table, const struct ica_list_reading *reading,
+                                  struct ica_error *err)
 {
-    const char *group = strcmp(get(table, NOISE), "1") == 0 ? "" : without_guard(get(table, GROUP));
-    const char *name = without_guard(get(table, NAME));
-    const struct ica_listed_image image = {
-        .path = without_guard(get(table, PATH)), .group = group, .name = *name ? name : group};
-    return *image.path ? visit(context, &image, err) : ICA_OK;
-}
-
-enum ica_status ica_group_table_read(struct ica_buffer *text, ica_visit_listed_image *visit,
-                                     void *context, struct ica_error *err)
-{
-    struct table table = {.at = (char *)text->data};
-    if (text->size > 0 && strncasecmp(table.at, "sep=", 4) == 0 && table.at[4]) {
-        table.delimiter = table.at[4]; /* as some spreadsheets begin */
-        table.at += 4 + strcspn(table.at + 4, "\n");
-    } else {
-        table.delimiter = find_delimiter(ica_buffer_text(text));
-    }
-    if (text->size == 0 || !read_row(&table) || table.n_fields < 2) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "It is no table with a column of paths and one of groups.");
-    }
-    for (enum column column = 0; column < N_COLUMNS; column++) {
-        table.columns[column] = find_column(&table, column);
-    }
-    bool has_titles = table.columns[PATH] < MAX_COLUMNS;
-    if (has_titles && table.columns[GROUP] == MAX_COLUMNS) {
-        table.columns[GROUP] = table.columns[NAME]; /* which is all that tells them apart */
-    }
-    if (has_titles && table.columns[GROUP] == MAX_COLUMNS) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "None of its columns is called cluster, group, label, class or "
-                             "category.");
-    }
     enum ica_status status = ICA_OK;
-    if (!has_titles) {
-        table.columns[PATH] = 0;
-        table.columns[GROUP] = 1;
-        status = visit_row(&table, visit, context, err);
-    }
-    while (!status && read_row(&table)) {
-        status = visit_row(&table, visit, context, err);
+    while (!status && read_row(table)) {
+        const char *values[ICA_N_LIST_COLUMNS];
+        for (size_t c = 0; c < ICA_N_LIST_COLUMNS; c++) {
+            size_t i = table->columns[c];
+            values[c] = i < table->n_fields ? without_guard(table->fields[i]) : "";
+        }
+        status =
+            table->has_open_quote
+                ? ica_error_set(err, ICA_EINVALID, "A quote is not closed in the row of \"%.80s\".",
+                                table->fields[0])
+                : ica_list_visit(reading, values, err);
     }
     return status;
+}
+
+/* ---- The header ---- */
+
+/* What a line is when it is split at `delimiter`. */
+struct line {
+    char *start;
+    char delimiter;
+    size_t n_filled; /* fields */
+    size_t columns[ICA_N_LIST_COLUMNS];
+    int rank; /* 3: the header; 2: a header without groups; 1: a row; 0: other text */
+};
+
+static struct line try_line(char *start, char delimiter, const struct ica_list_reading *reading)
+{
+    char copy[MAX_HEADER_BYTES];
+    size_t length = strcspn(start, "\n");
+    struct table row = {.at = copy, .delimiter = delimiter};
+    struct line line = {.start = start, .delimiter = delimiter};
+    (void)snprintf(copy, sizeof copy, "%.*s", (int)ica_size_min(length, sizeof copy), start);
+    (void)read_row(&row);
+    for (size_t i = 0; i < row.n_fields; i++) {
+        line.n_filled += *row.fields[i] != 0;
+    }
+    ica_list_find_columns(reading, row.fields, row.n_fields, line.columns);
+    bool has_path = line.columns[ICA_COLUMN_PATH] != NOWHERE;
+    line.rank = line.n_filled < 2                           ? 0
+                : !has_path                                 ? 1
+                : line.columns[ICA_COLUMN_GROUP] == NOWHERE ? 2
+                                                            : 3;
+    return line;
+}
+
+/* The first of the best lines near the top, with the delimiter that splits it most. */
+static struct line find_header(char *text, const char *delimiters,
+                               const struct ica_list_reading *reading)
+{
+    struct line best = {0};
+    for (size_t i = 0; i <= MAX_LINES_ABOVE && *text && best.rank < 3; i++) {
+        for (const char *delimiter = delimiters; *delimiter; delimiter++) {
+            struct line line = try_line(text, *delimiter, reading);
+            bool is_same = line.rank == best.rank && line.start == best.start;
+            best =
+                line.rank > best.rank || (is_same && line.n_filled > best.n_filled) ? line : best;
+        }
+        text += strcspn(text, "\n");
+        text += *text != 0;
+    }
+    return best;
+}
+
+static enum ica_status check_header(const struct line *header,
+                                    const struct ica_list_reading *reading, struct ica_error *err)
+{
+    bool is_chosen = (reading->path_column && *reading->path_column) ||
+                     (reading->label_column && *reading->label_column);
+    if (header->rank == 0) {
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "It is no table with a column of paths and one of groups, separated by "
+            "commas, semicolons, tabs or bars.");
+    }
+    if (header->rank == 3 || (header->rank == 1 && !is_chosen)) {
+        return ICA_OK;
+    }
+    return ica_error_set(err, ICA_EINVALID,
+                         "None of its columns (%.*s) is recognised as the %s: name it with %s.",
+                         (int)ica_size_min(strcspn(header->start, "\n"), MAX_SHOWN), header->start,
+                         header->rank == 2 ? "label" : "path",
+                         header->rank == 2 ? "--label-column" : "--path-column");
+}
+
+enum ica_status ica_group_table_read(struct ica_buffer *text,
+                                     const struct ica_list_reading *reading, struct ica_error *err)
+{
+    char none[] = "";
+    char delimiters[] = ",;\t|";
+    char *start = text->size ? (char *)text->data : none;
+    if (strncasecmp(start, "sep=", 4) == 0 && start[4]) { /* as some spreadsheets begin */
+        (void)snprintf(delimiters, sizeof delimiters, "%c", start[4]);
+        start += 4 + strcspn(start + 4, "\n");
+    }
+    const struct line header = find_header(start, delimiters, reading);
+    enum ica_status status = check_header(&header, reading, err);
+    if (status) {
+        return status;
+    }
+    struct table table = {
+        .at = header.start, .delimiter = header.delimiter, .columns = {0, 1, NOWHERE, NOWHERE}};
+    if (header.rank == 3) {
+        memcpy(table.columns, header.columns, sizeof table.columns);
+        (void)read_row(&table);
+    }
+    return visit_rows(&table, reading, err);
 }

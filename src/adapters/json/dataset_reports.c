@@ -3,13 +3,20 @@
  * there may be a million. */
 #include "adapters/json/dataset_reports.h"
 
+#include <dirent.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "adapters/json/json_values.h"
+#include "base/file_io.h"
+#include "base/log.h"
 #include "domain/image/exif.h"
+
+#define FIRST_TURNED 5 /* from this EXIF orientation on, width and height swap */
 
 struct writer {
     const struct ica_result *result;
+    const struct ica_report_options *options;
     struct ica_buffer *out;
     struct ica_error *err;
     enum ica_status status; /* of the first failure; nothing is written after one */
@@ -48,38 +55,56 @@ static json_int_t class_of(const struct ica_result *result, size_t image)
     return result->clustering.clusters[cluster].unclustered ? -1 : cluster;
 }
 
+/* Relative to the dataset's folder, which readers are given as their data path. */
+static const char *name_of(const struct writer *writer, size_t image)
+{
+    return writer->result->images[image].id + writer->options->folder_length;
+}
+
 /* ---- COCO -------------------------------------------------------------------------------------
  */
 
-static json_t *coco_image(const struct ica_result *result, size_t i)
+struct size {
+    json_int_t width;
+    json_int_t height;
+};
+
+static struct size upright_size(const struct ica_image_info *info)
 {
-    const struct ica_result_image *image = &result->images[i];
+    return info->orientation >= FIRST_TURNED ? (struct size){info->height, info->width}
+                                             : (struct size){info->width, info->height};
+}
+
+static json_t *coco_image(const struct writer *writer, size_t i)
+{
+    const struct ica_image_info *info = &writer->result->images[i].info;
+    const struct size size = upright_size(info);
     char taken_at[ICA_TAKEN_AT_SIZE];
-    ica_image_date(&image->info, taken_at);
-    return json_pack("{s:I, s:s, s:I, s:I, s:s*}", "id", (json_int_t)i + 1, "file_name", image->id,
-                     "width", (json_int_t)image->info.width, "height",
-                     (json_int_t)image->info.height, "date_captured", *taken_at ? taken_at : NULL);
+    ica_image_date(info, taken_at);
+    return json_pack("{s:I, s:s, s:I, s:I, s:s*}", "id", (json_int_t)i + 1, "file_name",
+                     name_of(writer, i), "width", size.width, "height", size.height,
+                     "date_captured", *taken_at ? taken_at : NULL);
 }
 
 static json_t *coco_annotation(const struct ica_result *result, size_t i)
 {
-    json_int_t width = result->images[i].info.width;
-    json_int_t height = result->images[i].info.height;
+    const struct size size = upright_size(&result->images[i].info);
     return json_pack("{s:I, s:I, s:I, s:[I, I, I, I], s:I, s:i}", "id", (json_int_t)i + 1,
                      "image_id", (json_int_t)i + 1, "category_id", class_of(result, i) + 1, "bbox",
-                     (json_int_t)0, (json_int_t)0, width, height, "area", width * height, "iscrowd",
-                     0);
+                     (json_int_t)0, (json_int_t)0, size.width, size.height, "area",
+                     size.width * size.height, "iscrowd", 0);
 }
 
 static enum ica_status write_coco(const struct ica_result *result,
                                   const struct ica_report_options *options, struct ica_buffer *out,
                                   struct ica_error *err)
 {
-    struct writer writer = {.result = result, .out = out, .err = err};
-    (void)options;
-    begin_list(&writer, "{\"images\":[");
+    struct writer writer = {.result = result, .options = options, .out = out, .err = err};
+    begin_list(
+        &writer,
+        "{\"info\":{\"description\":\"Groups of Image Cluster AI\"},\"licenses\":[],\"images\":[");
     for (size_t i = 0; i < result->n_images; i++) {
-        element(&writer, coco_image(result, i));
+        element(&writer, coco_image(&writer, i));
     }
     begin_list(&writer, "],\"annotations\":[");
     for (size_t i = 0; i < result->n_images; i++) {
@@ -90,8 +115,8 @@ static enum ica_status write_coco(const struct ica_result *result,
     begin_list(&writer, "],\"categories\":[");
     for (size_t c = 0; c < result->clustering.n_clusters; c++) {
         if (!result->clustering.clusters[c].unclustered) {
-            element(&writer, json_pack("{s:I, s:s}", "id", (json_int_t)c + 1, "name",
-                                       result->descriptions[c].text));
+            element(&writer, json_pack("{s:I, s:s, s:s}", "id", (json_int_t)c + 1, "name",
+                                       result->descriptions[c].text, "supercategory", "group"));
         }
     }
     text(&writer, "]}\n");
@@ -103,21 +128,92 @@ const struct ica_report ica_coco_report = {.name = "coco", .write = write_coco};
 /* ---- FiftyOne ---------------------------------------------------------------------------------
  */
 
-/* "shop/boot" of "shop/boot.jpg" */
-static json_t *stem(const char *id)
+/* FiftyOne finds an image by its path without the suffix, among all files of the folder, sidecars
+ * included. Where that is ambiguous, it takes an absolute path as it is. */
+
+/* Of "shop/boot" in "shop/boot.jpg". */
+static size_t stem_length(const char *name)
 {
-    const char *dot = strrchr(id, '.');
-    const char *slash = strrchr(id, '/');
-    bool has_suffix = dot && dot != id && (!slash || dot > slash + 1);
-    return json_stringn(id, has_suffix ? (size_t)(dot - id) : strlen(id));
+    const char *dot = strrchr(name, '.');
+    const char *slash = strrchr(name, '/');
+    bool has_suffix = dot && dot != name && (!slash || dot > slash + 1);
+    return has_suffix ? (size_t)(dot - name) : strlen(name);
+}
+
+/* `stems` maps a stem to its only file, or to true if there are several. */
+static void note_file(json_t *stems, const char *name)
+{
+    char *stem = strndup(name, stem_length(name));
+    const json_t *known = stem ? json_object_get(stems, stem) : NULL;
+    bool is_other =
+        known && (!json_is_string(known) || strcmp(json_string_value(known), name) != 0);
+    if (stem) {
+        (void)json_object_set_new(stems, stem, is_other ? json_true() : json_string(name));
+    }
+    free(stem);
+}
+
+/* `inner` is "" or a subfolder with its slash. */
+static void note_folder(json_t *stems, const char *root, const char *inner)
+{
+    char *path = ica_file_path(root, inner);
+    DIR *folder = path ? opendir(path) : NULL;
+    for (const struct dirent *entry; folder && (entry = readdir(folder));) {
+        char *name = NULL;
+        if (entry->d_type != DT_DIR && asprintf(&name, "%s%s", inner, entry->d_name) >= 0) {
+            note_file(stems, name);
+            free(name);
+        }
+    }
+    if (folder) {
+        (void)closedir(folder);
+    }
+    free(path);
+}
+
+static json_t *find_stems(const struct writer *writer)
+{
+    json_t *stems = json_object();
+    json_t *folders = json_object();
+    for (size_t i = 0; i < writer->result->n_images; i++) {
+        const char *name = name_of(writer, i);
+        const char *slash = strrchr(name, '/');
+        char *inner = strndup(name, slash ? (size_t)(slash + 1 - name) : 0);
+        note_file(stems, name);
+        if (writer->options->folder && inner && !json_object_get(folders, inner)) {
+            (void)json_object_set_new(folders, inner, json_true());
+            note_folder(stems, writer->options->folder, inner);
+        }
+        free(inner);
+    }
+    json_decref(folders);
+    return stems;
+}
+
+static json_t *key_of(const struct writer *writer, const json_t *stems, size_t image)
+{
+    const char *name = name_of(writer, image);
+    json_t *stem = json_stringn(name, stem_length(name));
+    if (*name != '/' && (!stem || !json_is_true(json_object_get(stems, json_string_value(stem))))) {
+        return stem;
+    }
+    json_decref(stem);
+    json_t *absolute = *name != '/' && writer->options->folder
+                           ? json_sprintf("%s/%s", writer->options->folder, name)
+                           : NULL;
+    if (!absolute && *name != '/') {
+        ica_log(ICA_LOG_WARNING, "fiftyone",
+                "%s shares its stem with another file: FiftyOne finds it only by an absolute path",
+                name);
+    }
+    return absolute ? absolute : json_string(name);
 }
 
 static enum ica_status write_fiftyone(const struct ica_result *result,
                                       const struct ica_report_options *options,
                                       struct ica_buffer *out, struct ica_error *err)
 {
-    struct writer writer = {.result = result, .out = out, .err = err};
-    (void)options;
+    struct writer writer = {.result = result, .options = options, .out = out, .err = err};
     begin_list(&writer, "{\"classes\":[");
     for (size_t c = 0; c < result->clustering.n_clusters; c++) {
         if (!result->clustering.clusters[c].unclustered) { /* which come last */
@@ -125,14 +221,19 @@ static enum ica_status write_fiftyone(const struct ica_result *result,
         }
     }
     begin_list(&writer, "],\"labels\":{");
+    json_t *stems = find_stems(&writer);
     for (size_t i = 0; i < result->n_images; i++) {
+        element(&writer, key_of(&writer, stems, i));
+        text(&writer, ":");
+        writer.has_element = false;
         if (class_of(result, i) >= 0) {
-            element(&writer, stem(result->images[i].id));
-            text(&writer, ":");
-            writer.has_element = false;
             element(&writer, json_integer(class_of(result, i)));
+        } else {
+            text(&writer, "null");
+            writer.has_element = true;
         }
     }
+    json_decref(stems);
     text(&writer, "}}\n");
     return writer.status;
 }

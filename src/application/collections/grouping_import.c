@@ -9,66 +9,11 @@
 #include "base/text.h"
 #include "domain/clustering/index_sort.h"
 
-/* What a list may call an image: its path, with and without the suffix. */
-struct name {
-    const char *text; /* borrowed, not terminated */
-    size_t length;
-    size_t image;
-};
-
 struct ica_grouping_import {
     const struct ica_album *album;
-    struct name *names; /* sorted */
-    size_t n_names;
     char **groups; /* owned, per image: what tells its group from others; NULL: it is in none */
     char **texts;  /* owned, the same: what the group is called */
-    size_t n_found;
-    size_t n_unknown;
 };
-
-/* ---- Which image is meant ---------------------------------------------------------------------
- */
-
-static int compare_names(const void *a, const void *b)
-{
-    const struct name *left = a;
-    const struct name *right = b;
-    int order = memcmp(left->text, right->text, ica_size_min(left->length, right->length));
-    return order ? order : (left->length > right->length) - (left->length < right->length);
-}
-
-static void name_images(struct ica_grouping_import *self)
-{
-    for (size_t i = 0; i < self->album->images->n; i++) {
-        const char *path = self->album->images->items[i].path;
-        const char *slash = strrchr(path, '/');
-        const char *file = slash ? slash + 1 : path;
-        const char *dot = strrchr(file, '.');
-        self->names[self->n_names++] = (struct name){path, strlen(path), i};
-        if (dot && dot != file) {
-            self->names[self->n_names++] = (struct name){path, (size_t)(dot - path), i};
-        }
-    }
-    qsort(self->names, self->n_names, sizeof *self->names, compare_names);
-}
-
-/* The first of the names that are like `path`; NULL if none is. */
-static const struct name *find_name(const struct ica_grouping_import *self, const char *path)
-{
-    const struct name wanted = {.text = path, .length = strlen(path)};
-    size_t low = 0;
-    size_t high = self->n_names;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (compare_names(&self->names[middle], &wanted) < 0) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
-    return low < self->n_names && compare_names(&self->names[low], &wanted) == 0 ? &self->names[low]
-                                                                                 : NULL;
-}
 
 /* ---- Taking groups ----------------------------------------------------------------------------
  */
@@ -81,16 +26,14 @@ enum ica_status ica_grouping_import_open(struct ica_grouping_import **out,
     *out = self;
     if (self) {
         self->album = album;
-        self->names = ica_array_new(2 * n, sizeof *self->names);
         self->groups = ica_array_new(n, sizeof *self->groups);
         self->texts = ica_array_new(n, sizeof *self->texts);
     }
-    if (!self || !self->names || !self->groups || !self->texts) {
+    if (!self || !self->groups || !self->texts) {
         ica_grouping_import_close(self);
         *out = NULL;
         return ica_error_nomem(err, "the groups");
     }
-    name_images(self);
     return ICA_OK;
 }
 
@@ -105,34 +48,9 @@ static enum ica_status put(struct ica_grouping_import *self, size_t image, const
     return self->groups[image] && self->texts[image] ? ICA_OK : ica_error_nomem(err, "the groups");
 }
 
-enum ica_status ica_grouping_import_visit(void *import, const struct ica_listed_image *image,
-                                          struct ica_error *err)
+const char *ica_grouping_import_group_of(const struct ica_grouping_import *self, size_t image)
 {
-    struct ica_grouping_import *self = import;
-    char path[ICA_MAX_COLLECTION_PATH];
-    enum ica_status status = ICA_OK;
-    (void)snprintf(path, sizeof path, "%s", image->path);
-    const struct name *name = find_name(self, path);
-    for (char *c = path; *c && !name; c++) {
-        *c = *c == '\\' ? '/' : *c; /* of Windows */
-    }
-    for (const char *rest = path; rest && !name;) {
-        name = find_name(self, rest);
-        rest = strchr(rest, '/');
-        rest = rest ? rest + 1 : NULL;
-    }
-    self->n_found += name != NULL;
-    self->n_unknown += name == NULL;
-    if (!name || !*image->group) {
-        return ICA_OK;
-    }
-    /* a.jpg and a.png may both be "a" */
-    const struct name *end = self->names + self->n_names;
-    for (const struct name *same = name; same < end && compare_names(same, name) == 0 && !status;
-         same++) {
-        status = put(self, same->image, image->group, image->name, err);
-    }
-    return status;
+    return self->groups[image];
 }
 
 enum ica_status ica_grouping_import_put(struct ica_grouping_import *self, int64_t image,
@@ -157,16 +75,6 @@ enum ica_status ica_grouping_import_folders(struct ica_grouping_import *self, st
         free(folder);
     }
     return status;
-}
-
-size_t ica_grouping_import_n_found(const struct ica_grouping_import *self)
-{
-    return self->n_found;
-}
-
-size_t ica_grouping_import_n_unknown(const struct ica_grouping_import *self)
-{
-    return self->n_unknown;
 }
 
 /* ---- Keeping them -----------------------------------------------------------------------------
@@ -198,6 +106,8 @@ static void place_images(const struct ica_grouping_import *self, const size_t or
                 texts[out->n_texts++] =
                     (struct ica_group_text){.group = (*next_group)++, .text = self->texts[image]};
             }
+        } else if (is_in_one && strcmp(self->texts[image], self->texts[order[i - 1]]) != 0) {
+            texts[out->n_texts - 1].text = self->groups[image]; /* they describe images, not it */
         }
         places[image] = (struct ica_place){.image = self->album->images->numbers[image],
                                            .group = is_in_one ? *next_group - 1 : ICA_NO_CLUSTER,
@@ -252,7 +162,6 @@ void ica_grouping_import_close(struct ica_grouping_import *self)
         free(self->groups[i]);
         free(self->texts[i]);
     }
-    free(self->names);
     free(self->groups);
     free(self->texts);
     free(self);

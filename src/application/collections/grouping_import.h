@@ -4,7 +4,6 @@
 #define ICA_APPLICATION_COLLECTIONS_GROUPING_IMPORT_H
 
 #include "application/collections/collections.h"
-#include "ports/group_list.h"
 
 struct ica_grouping_import;
 
@@ -13,11 +12,8 @@ enum ica_status ica_grouping_import_open(struct ica_grouping_import **out,
                                          const struct ica_album *album,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* A visitor for the port, with the import as its context: put an image where the list has it. The
- * list may say a longer path than the collection, or leave its suffix out. What the collection does
- * not have is counted. ICA_ENOMEM. */
-enum ica_status ica_grouping_import_visit(void *import, const struct ica_listed_image *image,
-                                          struct ica_error *err) ICA_MUST_CHECK;
+/* What tells the group of the album's image at that index from others; NULL if it is in none. */
+const char *ica_grouping_import_group_of(const struct ica_grouping_import *self, size_t image);
 
 /* Put the image of that number into the group that `group` tells from others and that is called
  * `name`. ICA_ENOTFOUND, ICA_ENOMEM. */
@@ -28,10 +24,6 @@ enum ica_status ica_grouping_import_put(struct ica_grouping_import *self, int64_
 /* Put each image into the group of its folder. ICA_ENOMEM. */
 enum ica_status ica_grouping_import_folders(struct ica_grouping_import *self,
                                             struct ica_error *err) ICA_MUST_CHECK;
-
-/* How many images of a list the collection has, and does not have. */
-size_t ica_grouping_import_n_found(const struct ica_grouping_import *self);
-size_t ica_grouping_import_n_unknown(const struct ica_grouping_import *self);
 
 /* Keep it as a new grouping of that name. Fails like ica_grouping_put(). */
 enum ica_status ica_grouping_import_save(struct ica_grouping_import *self,

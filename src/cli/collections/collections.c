@@ -6,6 +6,7 @@
 #include "cli/collections/collection_verbs.h"
 #include "cli/commands.h"
 #include "cli/copies/confined_path.h"
+#include "cli/copies/portable_name.h"
 #include "cli/interrupt.h"
 
 typedef enum ica_status run_verb(const struct ica_collection_command *command,
@@ -169,6 +170,24 @@ enum ica_status ica_collection_find(const struct ica_collection_command *command
     return status;
 }
 
+/* The only image at that path in another letter case or Unicode form; else SIZE_MAX. */
+static size_t find_respelt(const struct ica_album *album, const char *path)
+{
+    char *wanted = ica_name_key(path);
+    size_t found = SIZE_MAX;
+    size_t n = 0;
+    for (size_t i = 0; wanted && i < album->images->n; i++) {
+        char *key = ica_name_key(album->images->items[i].path);
+        if (key && strcmp(key, wanted) == 0) {
+            found = i;
+            n++;
+        }
+        free(key);
+    }
+    free(wanted);
+    return n == 1 ? found : SIZE_MAX;
+}
+
 static size_t find_image(const struct ica_album *album, const char *path)
 {
     const char *folder = album->collection.folder;
@@ -181,7 +200,7 @@ static size_t find_image(const struct ica_album *album, const char *path)
             return i;
         }
     }
-    return SIZE_MAX;
+    return find_respelt(album, path);
 }
 
 size_t ica_collection_find_image(const struct ica_album *album, const char *path)

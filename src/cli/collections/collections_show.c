@@ -234,6 +234,7 @@ static enum ica_status write_result(const struct ica_collection_command *command
     if (!status) {
         status = ica_output_prepare(&output, command->reports, settings, err);
     }
+    output.folder = album->collection.folder;
     if (!status) {
         status = ica_collection_result_make(&made, command->tools.collections, album, &wish, err);
     }

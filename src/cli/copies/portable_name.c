@@ -80,3 +80,14 @@ char *ica_name_key(const char *name)
     utf8proc_ssize_t length = utf8proc_map((const utf8proc_uint8_t *)name, 0, &key, options);
     return length == UTF8PROC_ERROR_INVALIDUTF8 ? ica_text_copy(name) : (char *)key;
 }
+
+void ica_name_compose(char *name)
+{
+    utf8proc_uint8_t *composed = NULL;
+    utf8proc_ssize_t length = utf8proc_map((const utf8proc_uint8_t *)name, 0, &composed,
+                                           UTF8PROC_NULLTERM | UTF8PROC_STABLE | UTF8PROC_COMPOSE);
+    if (length >= 0 && (size_t)length <= strlen(name)) {
+        memcpy(name, composed, (size_t)length + 1);
+    }
+    free(composed);
+}

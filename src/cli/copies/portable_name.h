@@ -23,4 +23,7 @@ bool ica_is_device_name(const char *name);
  * case or in how characters are composed. Owned; NULL when memory is short. */
 char *ica_name_key(const char *name);
 
+/* Compose the accents of a name (NFC) in place, unless it is not UTF-8 or would get longer. */
+void ica_name_compose(char *name);
+
 #endif
