@@ -94,8 +94,9 @@ static void test_says_what_is_wrong(void **state)
 {
     (void)state;
     static const char *const bad[][2] = {
-        {"", "no table"},
-        {"one column\na.jpg\n", "no table"},
+        {"", "Expected a table"},
+        {"// exported\n[{\"path\": \"a.jpg\", \"label\": \"x\"}]", "Line 1: invalid JSON"},
+        {"one column\na.jpg\n", "Expected a table"},
         {"path,width\na.jpg,12\n", "None of its columns"},
         {"{\"dogs\":[]}", "no clusters, annotations or labels"},
         {"{\"id\":\"a.jpg\",\"cluster\":2}\n{\"id\":\n", "Line 2"},

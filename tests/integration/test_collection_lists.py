@@ -60,7 +60,7 @@ class CollectionLists(CollectionTest):
 
     def test_import_refused(self):
         for text, words in (("a.jpg,dogs\n", "None of its 1 images"), ("{}", "no clusters"),
-                            ("dogs", "no table"), ("path,label\nred-0.png,\n", "has a label")):
+                            ("dogs", "Expected a table"), ("path,label\nred-0.png,\n", "has a label")):
             with self.subTest(text):
                 done = self.run_command("import", "photos", self.write_list("bad.csv", text))
                 self.assertEqual(done.returncode, 2)

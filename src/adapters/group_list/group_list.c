@@ -10,10 +10,14 @@ static const char *skip_blanks(const char *text)
     return text + strspn(text, " \t\n");
 }
 
-/* A file's name may begin with a bracket. */
+/* A file name may begin with a bracket. JSON after a comment or a Markdown fence counts, so that
+ * it is reported as invalid JSON rather than read as a table. */
 static bool is_json(const char *text)
 {
     text = skip_blanks(text);
+    while (*text == '#' || strncmp(text, "//", 2) == 0 || strncmp(text, "```", 3) == 0) {
+        text = skip_blanks(text + strcspn(text, "\n"));
+    }
     return *(*text == '[' ? skip_blanks(text + 1) : text) == '{';
 }
 

@@ -161,7 +161,7 @@ static enum ica_status check_header(const struct line *header,
     if (header->rank == 0) {
         return ica_error_set(
             err, ICA_EINVALID,
-            "It is no table with a column of paths and one of groups, separated by "
+            "Expected a table with a column of paths and one of groups, separated by "
             "commas, semicolons, tabs or bars.");
     }
     if (header->rank == 3 || (header->rank == 1 && !is_chosen)) {
