@@ -13,8 +13,8 @@
 
 struct ica_backup_request {
     const char *folder; /* of the backup */
-    /* Backing up: replace the earlier backup there. Restoring: accept one that fails its checksum or
-     * lacks files. */
+    /* Backing up: replace the earlier backup there. Restoring: accept one that fails its checksum
+     * or lacks files. */
     bool force;
     const struct ica_monitor *monitor; /* may be NULL */
 };

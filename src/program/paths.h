@@ -6,8 +6,7 @@
 
 #include "base/error.h"
 
-#define ICA_MAX_PATH         4096
-
+#define ICA_MAX_PATH 4096
 
 /* "folder/name", or `folder` where `name` is "". ICA_EINVALID if that is too long. */
 enum ica_status ica_path_join(char path[ICA_MAX_PATH], const char *folder, const char *name,

@@ -17,7 +17,7 @@
 #include "base/file_io.h"
 #include "base/log.h"
 
-#define STAGE          "copying"
+#define STAGE            "copying"
 #define MAX_OPEN_FOLDERS 8
 #define WRITE_VERSION_AT 18
 
@@ -66,8 +66,10 @@ static enum ica_status check_different(const struct ica_store_folder *one, const
     struct stat b;
     bool is_same = fstat(one->fd, &a) == 0 && stat(other, &b) == 0 && a.st_dev == b.st_dev &&
                    a.st_ino == b.st_ino;
-    return is_same ? ica_error_set(err, ICA_EINVALID, "%.200s is the store itself, which has a "
-                                   ICA_STORE_DATABASE " already.", other)
+    return is_same ? ica_error_set(err, ICA_EINVALID,
+                                   "%.200s is the store itself, which has a " ICA_STORE_DATABASE
+                                   " already.",
+                                   other)
                    : ICA_OK;
 }
 
@@ -132,7 +134,8 @@ static enum ica_status copy_uploads(struct copy *copy, const struct ica_database
         status = ica_database_step(database, statement, &row, err);
         status = status || !row ? status : copy_upload(copy, statement, err);
         if (!status && !ica_monitor_step(copy->monitor, STAGE, copy->summary->n_files, 0)) {
-            status = ica_error_set(err, ICA_ECANCELLED, "Cancelled; run the command again to go on.");
+            status =
+                ica_error_set(err, ICA_ECANCELLED, "Cancelled; run the command again to go on.");
         }
     }
     (void)sqlite3_finalize(statement);
@@ -177,8 +180,8 @@ static enum ica_status take_stock(struct copy *copy, char *path, struct ica_erro
 /* Truncating, not removing, an earlier attempt keeps the folder marked as incomplete. */
 static enum ica_status begin_snapshot(const struct ica_store_folder *to, struct ica_error *err)
 {
-    int fd = openat(to->fd, ICA_STORE_INCOMPLETE, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC,
-                    0600);
+    int fd = openat(to->fd, ICA_STORE_INCOMPLETE,
+                    O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0600);
     if (fd < 0 || (mkdirat(to->fd, ICA_STORE_FILES, 0700) && errno != EEXIST)) {
         enum ica_status status = ica_error_set_errno(err, errno);
         (void)close(fd);
@@ -277,8 +280,10 @@ enum ica_status ica_sqlite_back_up(const struct ica_sqlite_store *store,
     summary->is_written = !status;
     close_copy(&copy);
     return status ? status
-                  : report_missing(summary, "The backup has everything else. Upload them again, or "
-                                            "take them from an earlier backup.", err);
+                  : report_missing(summary,
+                                   "The backup has everything else. Upload them again, or "
+                                   "take them from an earlier backup.",
+                                   err);
 }
 
 /* ---- Restoring ---- */
@@ -322,7 +327,8 @@ enum ica_status ica_sqlite_restore(const struct ica_sqlite_store *store,
     *summary = (struct ica_backup_summary){0};
     enum ica_status status = open_source(&copy, store, request->folder, "backup", err);
     status = status ? status : check_different(&copy.from, store->folder, err);
-    status = status ? status : ica_store_folder_open(&target, store->folder, ICA_STORE_REPLACE, err);
+    status =
+        status ? status : ica_store_folder_open(&target, store->folder, ICA_STORE_REPLACE, err);
     if (!status) {
         (void)snprintf(staging, sizeof staging, "%s/" ICA_STORE_STAGING, target.path);
         discard_staging(&target, staging);

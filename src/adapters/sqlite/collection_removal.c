@@ -42,9 +42,10 @@ static bool has_free_pages(const struct ica_database *database)
 {
     sqlite3_stmt *statement = NULL;
     bool row = false;
-    bool has = !ica_database_prepare(
-                   database, "SELECT 1 FROM pragma_freelist_count, pragma_auto_vacuum"
-                             " WHERE freelist_count > 0 AND auto_vacuum = 2", &statement, NULL) &&
+    bool has = !ica_database_prepare(database,
+                                     "SELECT 1 FROM pragma_freelist_count, pragma_auto_vacuum"
+                                     " WHERE freelist_count > 0 AND auto_vacuum = 2",
+                                     &statement, NULL) &&
                !ica_database_step(database, statement, &row, NULL) && row;
     (void)sqlite3_finalize(statement);
     return has;

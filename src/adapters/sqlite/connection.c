@@ -17,15 +17,15 @@
 #include "adapters/sqlite/schema.h"
 #include "base/buffer.h"
 
-#define MAX_NAME_BYTES ((size_t)16 << 10)
+#define MAX_NAME_BYTES  ((size_t)16 << 10)
 #define LOG_INDEX_BYTES ((size_t)64 << 10) /* its first part, and some to spare */
-#define EXCLUSIVE_VFS "unix-excl"
+#define EXCLUSIVE_VFS   "unix-excl"
 
 /* What is done with the schema of a database that was just opened. */
 typedef enum ica_status schema_step(const struct ica_database *database, struct ica_error *err);
 
-static enum ica_status open_as(struct ica_database *database, const char *name, int flags, const char *vfs,
-                               schema_step *begin, struct ica_error *err)
+static enum ica_status open_as(struct ica_database *database, const char *name, int flags,
+                               const char *vfs, schema_step *begin, struct ica_error *err)
 {
     ica_database_close(database);
     int code = sqlite3_open_v2(name, &database->handle, flags | SQLITE_OPEN_NOMUTEX, vfs);
@@ -51,8 +51,8 @@ static enum ica_status open_unchanging(struct ica_database *database, schema_ste
         status = ica_buffer_append_text(&name, "?immutable=1", err);
     }
     if (!status) {
-        status = open_as(database, ica_buffer_text(&name), SQLITE_OPEN_READONLY | SQLITE_OPEN_URI, NULL,
-                         begin, err);
+        status = open_as(database, ica_buffer_text(&name), SQLITE_OPEN_READONLY | SQLITE_OPEN_URI,
+                         NULL, begin, err);
     }
     ica_buffer_clear(&name);
     return status;
@@ -65,7 +65,8 @@ static enum ica_status open_on_full_disk(struct ica_database *database, int flag
                                  ? open_as(database, database->path, flags, NULL, begin, err)
                                  : ICA_EFULL;
     if (status == ICA_EFULL) { /* only a connection that may write gets the exclusive lock */
-        status = open_as(database, database->path, SQLITE_OPEN_READWRITE, EXCLUSIVE_VFS, begin, err);
+        status =
+            open_as(database, database->path, SQLITE_OPEN_READWRITE, EXCLUSIVE_VFS, begin, err);
     }
     if (status == ICA_EFULL && !ica_schema_recognise(database, NULL)) {
         database->is_read_only = true; /* there is no room to upgrade it */

@@ -35,7 +35,8 @@ bool ica_reserve_release(const char *path, size_t bytes)
 {
     off_t size = 0;
     int fd = open_reserve(path, 0, &size);
-    bool is_released = size > 0 && ftruncate(fd, size > (off_t)bytes ? size - (off_t)bytes : 0) == 0;
+    bool is_released =
+        size > 0 && ftruncate(fd, size > (off_t)bytes ? size - (off_t)bytes : 0) == 0;
     if (fd >= 0) {
         (void)close(fd);
     }

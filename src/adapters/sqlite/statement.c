@@ -5,14 +5,15 @@
 #include <errno.h>
 #include <string.h>
 
-/* A full disk is an I/O error to SQLite where the index of the log has to grow, or a quota is hit. */
+/* A full disk is an I/O error to SQLite where the index of the log has to grow, or a quota is hit.
+ */
 static int error_code(sqlite3 *handle)
 {
     int code = sqlite3_errcode(handle);
     int cause = sqlite3_system_errno(handle);
-    bool is_full = sqlite3_extended_errcode(handle) == SQLITE_IOERR_SHMSIZE ||
-                   ((code == SQLITE_IOERR || code == SQLITE_CANTOPEN) &&
-                    (cause == ENOSPC || cause == EDQUOT));
+    bool is_full =
+        sqlite3_extended_errcode(handle) == SQLITE_IOERR_SHMSIZE ||
+        ((code == SQLITE_IOERR || code == SQLITE_CANTOPEN) && (cause == ENOSPC || cause == EDQUOT));
     return is_full ? SQLITE_FULL : code;
 }
 

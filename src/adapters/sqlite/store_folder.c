@@ -112,7 +112,8 @@ enum ica_status ica_store_folder_seal(const struct ica_store_folder *folder, str
     return status ? status : sync_file(folder, ".", err);
 }
 
-enum ica_status ica_store_folder_verify(const struct ica_store_folder *folder, struct ica_error *err)
+enum ica_status ica_store_folder_verify(const struct ica_store_folder *folder,
+                                        struct ica_error *err)
 {
     char path[ICA_MAX_COLLECTION_PATH];
     char line[CHECKSUM_SIZE];
@@ -277,8 +278,10 @@ enum ica_status ica_store_folder_open(struct ica_store_folder *folder, const cha
     if (folder->fd < 0) {
         return ICA_OK; /* opening the database says why */
     }
-    enum ica_status status = lock_settled(folder, access == ICA_STORE_REPLACE ? LOCK_EX : LOCK_SH, err);
-    if (!status && access != ICA_STORE_REPLACE && !ica_store_folder_has(folder, ICA_STORE_DATABASE) &&
+    enum ica_status status =
+        lock_settled(folder, access == ICA_STORE_REPLACE ? LOCK_EX : LOCK_SH, err);
+    if (!status && access != ICA_STORE_REPLACE &&
+        !ica_store_folder_has(folder, ICA_STORE_DATABASE) &&
         ica_store_folder_has(folder, ICA_STORE_INCOMPLETE)) {
         return ica_error_set(err, ICA_ECORRUPT,
                              "%.200s is an incomplete backup: run `image-cluster-ai collections "

@@ -12,8 +12,9 @@
 #define ICA_STORE_LOG        ICA_STORE_DATABASE "-wal"
 #define ICA_STORE_LOG_INDEX  ICA_STORE_DATABASE "-shm"
 #define ICA_STORE_CHECKSUM   ICA_STORE_DATABASE ".sha256"     /* of a backup that nobody has used */
-#define ICA_STORE_INCOMPLETE ICA_STORE_DATABASE ".incomplete" /* until a backup has all its files */
-#define ICA_STORE_STAGING    ".restoring"
+#define ICA_STORE_INCOMPLETE ICA_STORE_DATABASE ".incomplete" /* until a backup has all its files  \
+                                                               */
+#define ICA_STORE_STAGING ".restoring"
 
 enum ica_store_access {
     ICA_STORE_INSPECT, /* shared; nothing is created, and a backup stays as it is */
@@ -30,7 +31,8 @@ struct ica_store_folder {
 
 /* Lock the folder, and finish a restore that was interrupted. Must be called before this process
  * opens the database, and be closed whatever is returned. ICA_EBUSY, ICA_ECORRUPT (an incomplete
- * backup, unless it is to be replaced), ICA_EINVALID (the path is too long), ICA_EDENIED, ICA_EIO. */
+ * backup, unless it is to be replaced), ICA_EINVALID (the path is too long), ICA_EDENIED, ICA_EIO.
+ */
 enum ica_status ica_store_folder_open(struct ica_store_folder *folder, const char *path,
                                       enum ica_store_access access,
                                       struct ica_error *err) ICA_MUST_CHECK;

@@ -305,7 +305,8 @@ static bool do_next(struct ica_jobs *jobs)
     (void)pthread_mutex_unlock(&jobs->mutex);
     enum ica_status status = run(&jobs->work, &summary, &error);
     if (status) {
-        ica_log(status == ICA_EFULL ? ICA_LOG_WARNING : ICA_LOG_INFO, AREA, "collection %s: %s", job.collection, error.text);
+        ica_log(status == ICA_EFULL ? ICA_LOG_WARNING : ICA_LOG_INFO, AREA, "collection %s: %s",
+                job.collection, error.text);
     }
     (void)pthread_mutex_lock(&jobs->mutex);
     jobs->work.job.id[0] = 0;

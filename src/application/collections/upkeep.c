@@ -8,7 +8,7 @@
 #include "base/memory.h"
 
 #define NEARLY_FULL_BYTES ((uint64_t)256 << 20)
-#define NS_PER_S INT64_C(1000000000)
+#define NS_PER_S          INT64_C(1000000000)
 
 /* ---- Files that nobody needs ------------------------------------------------------------------
  */
@@ -139,7 +139,8 @@ static void free_uploads(const struct ica_collections_config *config, const stru
         const struct upload *upload = &uploads->items[i];
         bool used = true;
         if (!config->store->ops->uses(config->store, upload->sha256, &used, NULL) && !used) {
-            (void)config->blobs->ops->remove(config->blobs, upload->sha256, upload->received_s, NULL);
+            (void)config->blobs->ops->remove(config->blobs, upload->sha256, upload->received_s,
+                                             NULL);
         }
     }
 }
