@@ -11,6 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/locked_files.h"
 #include "base/user_folder.h"
 
 #define CHUNK_BYTES (64 * 1024)
@@ -50,11 +51,15 @@ enum ica_status ica_error_set_errno(struct ica_error *err, int error_number)
 static enum ica_status open_regular(const char *path, int *fd, uint64_t *size,
                                     struct ica_error *err)
 {
+    struct stat facts;
+    if (stat(path, &facts) == 0 && ica_is_locked_file(&facts)) {
+        *fd = -1;
+        return ica_error_set(err, ICA_EINVALID, "It is a database that this program has open.");
+    }
     *fd = open(path, O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK);
     if (*fd < 0) {
         return ica_error_set_errno(err, errno);
     }
-    struct stat facts;
     if (fstat(*fd, &facts)) {
         return ica_error_set_errno(err, errno);
     }

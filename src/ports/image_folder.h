@@ -17,6 +17,7 @@ struct ica_folder_file {
     char *path; /* owned; relative to the folder */
     uint64_t size_bytes;
     int64_t mtime_ns; /* since the epoch */
+    int64_t ctime_ns; /* likewise; also changes when the file is renamed */
     bool named;       /* its name says that it is an image: a failure is to be told */
     struct ica_error
         *failure; /* owned; why it, or the folder that it is, cannot be read; or NULL */

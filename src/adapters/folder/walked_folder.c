@@ -29,6 +29,7 @@ static enum ica_status take_found(struct ica_folder_file *file, struct ica_found
         .path = ica_text_copy(found->path + prefix),
         .size_bytes = found->size_bytes,
         .mtime_ns = found->mtime_ns,
+        .ctime_ns = found->ctime_ns,
         .named = found->named,
         .failure = found->failure,
     };

@@ -14,6 +14,7 @@
 #include "adapters/sqlite/connection.h"
 #include "adapters/sqlite/reserve.h"
 #include "base/file_io.h"
+#include "base/locked_files.h"
 #include "base/text.h"
 
 struct connection {
@@ -27,6 +28,7 @@ struct collection_store {
     struct connection features;
     struct connection shelf; /* asked while features are visited */
     struct ica_miniature_shelf miniatures;
+    struct ica_locked_file locked;
 };
 
 static const struct ica_database *lock(struct connection *connection)
@@ -323,6 +325,7 @@ static void destroy(struct ica_collection_store *self)
     close_connection(&store->shelf);
     close_connection(&store->features);
     close_connection(&store->main);
+    ica_locked_file_remove(&store->locked);
     free(store->main.database.path);
     free(store);
 }
@@ -373,6 +376,7 @@ enum ica_status ica_sqlite_collection_store_open(struct ica_collection_store **o
     if (!store->main.database.is_read_only) {
         ica_reserve_fill(copy);
     }
+    ica_locked_file_add(&store->locked, copy);
     *out = &store->base;
     return ICA_OK;
 }

@@ -17,6 +17,7 @@
 #include <zlib.h>
 
 #include "adapters/sqlite/statement.h"
+#include "base/locked_files.h"
 #include "base/text.h"
 #include "domain/image/format.h"
 
@@ -72,6 +73,7 @@ struct feature_cache {
     struct ica_feature_cache base;
     struct ica_miniature_shelf shelf;
     struct ica_database database;
+    struct ica_locked_file locked;
     uint64_t max_bytes;
     pthread_mutex_t mutex; /* of all that follows */
     sqlite3_stmt *statements[N_QUESTIONS];
@@ -335,6 +337,7 @@ static void destroy(struct ica_feature_cache *self)
         remove_files(cache->database.path);
     }
     (void)pthread_mutex_destroy(&cache->mutex);
+    ica_locked_file_remove(&cache->locked);
     free(cache->database.path);
     free(cache);
 }
@@ -362,7 +365,7 @@ static enum ica_status open_database(struct feature_cache *cache, struct ica_err
 /* Only its user may see what is in his photos. */
 static void make_file(const char *path)
 {
-    int fd = open(path, O_CREAT | O_RDWR | O_CLOEXEC, 0600);
+    int fd = open(path, O_CREAT | O_EXCL | O_RDWR | O_CLOEXEC, 0600);
     if (fd >= 0) {
         (void)close(fd);
     }
@@ -401,6 +404,7 @@ enum ica_status ica_sqlite_feature_cache_open(struct ica_feature_cache **out, co
         destroy(&cache->base);
         return status;
     }
+    ica_locked_file_add(&cache->locked, path);
     *out = &cache->base;
     return ICA_OK;
 }

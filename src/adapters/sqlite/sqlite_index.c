@@ -12,11 +12,13 @@
 #include "adapters/sqlite/mending.h"
 #include "adapters/sqlite/statement.h"
 #include "base/file_io.h"
+#include "base/locked_files.h"
 #include "base/text.h"
 
 struct sqlite_index {
     struct ica_image_index base;
     struct ica_database database;
+    struct ica_locked_file locked;
     pthread_mutex_t mutex;
 };
 
@@ -500,6 +502,7 @@ static void destroy(struct ica_image_index *self)
     struct sqlite_index *index = (struct sqlite_index *)self;
     ica_database_close(&index->database);
     (void)pthread_mutex_destroy(&index->mutex);
+    ica_locked_file_remove(&index->locked);
     free(index->database.path);
     free(index);
 }
@@ -550,6 +553,7 @@ enum ica_status ica_sqlite_index_open(struct ica_image_index **out, const char *
         destroy(&index->base);
         return ica_error_set(err, status, "%s", reason.text);
     }
+    ica_locked_file_add(&index->locked, copy);
     index->base.path = copy;
     index->base.is_read_only = index->database.is_read_only;
     /* What every command begins with: damage that it would find is mended here. */

@@ -11,6 +11,7 @@
 #include <sys/stat.h>
 
 #include "base/file_io.h"
+#include "base/locked_files.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/image/format.h"
@@ -18,6 +19,7 @@
 #include "support/files/folder_entries.h"
 #include "support/files/inode_set.h"
 #include "support/files/path.h"
+#include "support/files/store_entry.h"
 #include "support/files/system_folder.h"
 
 #define NS_PER_S    INT64_C(1000000000)
@@ -58,6 +60,7 @@ static enum ica_status append(struct walk *walk, char *path, bool named, const s
     if (facts) {
         found.size_bytes = (uint64_t)facts->st_size;
         found.mtime_ns = nanoseconds(&facts->st_mtim);
+        found.ctime_ns = nanoseconds(&facts->st_ctim);
     }
     if (failure) {
         found.failure = malloc(sizeof *found.failure);
@@ -174,6 +177,16 @@ static bool is_excluded(struct walk *walk, const char *path, bool is_folder)
     return excluded;
 }
 
+/* Whether it belongs to a store, index or cache. Images by name are spared the look at open
+ * databases, unless they are links: reading refuses those files anyway. */
+static bool is_own_data(const char *path, bool linked, const struct stat *facts)
+{
+    bool may_be_locked =
+        S_ISREG(facts->st_mode) && (linked || facts->st_nlink > 1 || !ica_is_image_name(path));
+    return ica_is_store_entry(path) || (linked && ica_leads_into_store(path)) ||
+           (may_be_locked && ica_is_locked_file(facts));
+}
+
 /* The entry `name` of a folder, which is `path`. */
 static enum ica_status walk_entry(struct walk *walk, const char *path, const char *name)
 {
@@ -185,13 +198,20 @@ static enum ica_status walk_entry(struct walk *walk, const char *path, const cha
     if (is_hidden && !ica_is_system_folder(name)) {
         return ICA_OK;
     }
-    int failure = stat(path, &facts) ? errno : 0;
+    int failure = lstat(path, &facts) ? errno : 0;
+    bool linked = !failure && S_ISLNK(facts.st_mode);
+    if (linked && stat(path, &facts)) {
+        failure = errno;
+    }
     bool is_folder = !failure && S_ISDIR(facts.st_mode);
     if ((is_hidden && !is_folder) || is_excluded(walk, path, is_folder)) {
         return ICA_OK;
     }
     if (failure) {
         return append_failure(walk, ica_text_copy(path), failure);
+    }
+    if (is_own_data(path, linked, &facts)) {
+        return ICA_OK;
     }
     if (is_folder) {
         return walk_deeper(walk, path, name, &facts);

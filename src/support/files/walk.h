@@ -17,6 +17,7 @@ struct ica_found {
     struct ica_error *failure; /* owned; why it cannot be read, or NULL */
     uint64_t size_bytes;
     int64_t mtime_ns; /* since the epoch; a time that no clock shows counts as the farthest */
+    int64_t ctime_ns; /* likewise; also changes when the file is renamed */
 };
 
 /* Zero-initialised is empty. */
@@ -47,7 +48,8 @@ struct ica_walk_options {
  * first one.
  * Names that begin with a dot are left out unless they are given, and so are, with all in them,
  * folders of systems and devices (system_folder.h) and those marked with a .nomedia file. Entries
- * of a folder come in the order of their bytes. What is missing or cannot be read becomes an item
+ * of a folder come in the order of their bytes; those of stores (store_entry.h) and open databases
+ * are left out. What is missing or cannot be read becomes an item
  * with a failure. ICA_EINVALID (more than max_files), ICA_ECANCELLED (the monitor asks to stop),
  * ICA_ENOMEM. To be cleared whatever is returned. */
 enum ica_status ica_walk(const struct ica_walk_options *options, char *const paths[],
