@@ -5,6 +5,7 @@
 #include "adapters/gallery/gallery_search_report.h"
 #include "adapters/group_list/group_list.h"
 #include "adapters/json/json_search_report.h"
+#include "adapters/takeout/takeout_json.h"
 #include "adapters/xmp/xmp_sidecar.h"
 #include "ports/colour.h"
 #include "program/codecs/codecs.h"
@@ -53,6 +54,7 @@ int main(int argc, char *argv[])
                 .search_reports = search_reports,
                 .sidecar = &ica_xmp_sidecar,
                 .find_xmp = ica_codecs_find_xmp,
+                .takeout = ica_takeout_json_read,
                 .group_list = &ica_group_list,
                 .open_engine = ica_program_open_engine,
                 .open_search = ica_program_open_search,

@@ -2,6 +2,7 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "adapters/takeout/takeout_json.h"
 #include "adapters/xmp/xmp_sidecar.h"
 #include "capi/capi.h"
 #include "cli/cluster_run.h"
@@ -177,7 +178,8 @@ static enum ica_status complete(struct icai_run *run, struct ica_result *result,
                                 struct ica_error *err)
 {
     ica_feed_give_skipped(&run->feed, result);
-    return run->n_contents == 0 ? ica_sidecars_read(&ica_xmp_sidecar, run->feed.names, result, err)
+    const struct ica_fact_readers readers = {&ica_xmp_sidecar, ica_takeout_json_read};
+    return run->n_contents == 0 ? ica_sidecars_read(&readers, run->feed.names, result, err)
                                 : ICA_OK;
 }
 

@@ -59,7 +59,8 @@ enum ica_status ica_command_cluster(struct ica_program *program,
         status = run(&job, ica_output_has_hierarchy(&output), err);
     }
     if (!status && output.report) { /* the table has nothing of it */
-        status = ica_sidecars_read(program->sidecar, job.feed.names, &job.result, err);
+        const struct ica_fact_readers readers = {program->sidecar, program->takeout};
+        status = ica_sidecars_read(&readers, job.feed.names, &job.result, err);
     }
     if (!status) {
         status = ica_copies_inspect(&job.result, job.feed.names, false, err);

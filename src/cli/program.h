@@ -19,6 +19,7 @@
 #include "ports/report.h"
 #include "ports/search_report.h"
 #include "ports/sidecar.h"
+#include "ports/takeout.h"
 #include "ports/text_embedder.h"
 
 struct ica_program;
@@ -55,6 +56,7 @@ struct ica_program {
     char **argv;
     const struct ica_report *const *reports; /* NULL after the last */
     const struct ica_search_report *const *search_reports;
+    ica_takeout_read *takeout;
     const struct ica_sidecar *sidecar;
     /* Append the XMP packet of an image's file to the empty `packet`, if it has one. */
     void (*find_xmp)(const uint8_t *bytes, size_t size, struct ica_buffer *packet);

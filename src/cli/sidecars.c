@@ -1,52 +1,101 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* The images are taken folder by folder, so that each folder is listed once. */
 #include "cli/sidecars.h"
 
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #include "base/file_io.h"
 #include "base/memory.h"
-#include "cli/copies/companions.h"
+#include "support/files/folder_entries.h"
+#include "support/files/path.h"
 
-static bool is_sidecar(const char *path)
+struct photo {
+    const char *path;
+    size_t name; /* where it begins in the path */
+    struct ica_result_image *image;
+};
+
+static int by_folder(const void *a, const void *b)
 {
-    const char *dot = strrchr(path, '.');
-    return dot && strcasecmp(dot, ".xmp") == 0;
+    const struct photo *x = a;
+    const struct photo *y = b;
+    return x->name != y->name ? (x->name > y->name) - (x->name < y->name)
+                              : strncmp(x->path, y->path, x->name);
 }
 
-static void read_sidecar(const struct ica_sidecar *sidecar, const char *path,
-                         struct ica_result_image *image)
+static enum ica_status read_file(struct ica_image_folder *self, const char *name, size_t max_bytes,
+                                 struct ica_buffer *out, struct ica_error *err)
 {
-    struct ica_buffer content;
-    ica_buffer_init(&content, ICA_MAX_SIDECAR_BYTES);
-    if (!ica_file_read(path, &content, NULL)) {
-        sidecar->read(content.data, content.size, &image->info, &image->notes);
+    char *path = ica_path_below(self->path, name);
+    enum ica_status status = path ? ica_file_read(path, out, err) : ica_error_nomem(err, "a path");
+    (void)max_bytes;
+    free(path);
+    return status;
+}
+
+static enum ica_status read_listed(const struct ica_fact_readers *readers, const char *path,
+                                   const struct ica_folder_entries *entries,
+                                   const struct photo photos[], size_t n, struct ica_error *err)
+{
+    struct ica_image_folder folder = {.path = path, .read = read_file};
+    struct ica_folder_files files = {.items = ica_array_new(entries->n, sizeof *files.items)};
+    struct ica_fact_files index = {0};
+    if (!files.items) {
+        return ica_error_nomem(err, "the list of files");
     }
-    ica_buffer_clear(&content);
+    for (; files.n_items < entries->n; files.n_items++) {
+        files.items[files.n_items].path = entries->names[files.n_items];
+    }
+    enum ica_status status = ica_fact_files_index(&index, &files, err);
+    for (size_t i = 0; i < n && !status; i++) {
+        const char *name = photos[i].path + photos[i].name;
+        const struct ica_photo_files found = ica_fact_files_of(&index, name);
+        ica_outside_facts_read(readers, &folder, name, &found, &photos[i].image->info,
+                               &photos[i].image->notes);
+    }
+    ica_fact_files_clear(&index);
+    free(files.items);
+    return status;
 }
 
-enum ica_status ica_sidecars_read(const struct ica_sidecar *sidecar, const char *const names[],
+/* The photos are in one folder. One that cannot be listed has no sidecars. */
+static enum ica_status read_folder(const struct ica_fact_readers *readers,
+                                   const struct photo photos[], size_t n, struct ica_error *err)
+{
+    struct ica_folder_entries entries = {0};
+    char *path = photos->name ? strndup(photos->path, photos->name) : strndup(".", 1);
+    enum ica_status status = path ? ICA_OK : ica_error_nomem(err, "a path");
+    if (path && !ica_folder_entries_read(&entries, path, NULL, 0, NULL)) {
+        status = read_listed(readers, path, &entries, photos, n, err);
+    }
+    ica_folder_entries_clear(&entries);
+    free(path);
+    return status;
+}
+
+enum ica_status ica_sidecars_read(const struct ica_fact_readers *readers, const char *const names[],
                                   struct ica_result *result, struct ica_error *err)
 {
-    struct ica_companions companions = {0};
-    const char **paths = ica_array_new(result->n_images, sizeof *paths);
-    enum ica_status status = paths ? ICA_OK : ica_error_nomem(err, "the list of images");
-    for (size_t i = 0; i < result->n_images && !status; i++) {
-        paths[i] = names[result->images[i].source];
+    size_t n = result->n_images;
+    struct photo *photos = ica_array_new(n, sizeof *photos);
+    if (!photos) {
+        return ica_error_nomem(err, "the list of images");
     }
-    if (!status) {
-        status = ica_companions_find(&companions, paths, result->n_images, err);
+    for (size_t i = 0; i < n; i++) {
+        const char *path = names[result->images[i].source];
+        const char *slash = strrchr(path, '/');
+        photos[i] =
+            (struct photo){path, slash ? (size_t)(slash + 1 - path) : 0, &result->images[i]};
     }
-    for (size_t i = 0; i < result->n_images && !status; i++) {
-        struct ica_photo_set set = ica_companions_of(&companions, paths[i]);
-        for (size_t k = set.n - 1; k > 0; k--) { /* IMG.JPG.xmp, which comes first, counts more */
-            if (is_sidecar(set.paths[k])) {
-                read_sidecar(sidecar, set.paths[k], &result->images[i]);
-            }
+    qsort(photos, n, sizeof *photos, by_folder);
+    enum ica_status status = ICA_OK;
+    for (size_t first = 0, end = 0; first < n && !status; first = end) {
+        while (end < n && by_folder(&photos[first], &photos[end]) == 0) {
+            end++;
         }
+        status = read_folder(readers, photos + first, end - first, err);
     }
-    ica_companions_clear(&companions);
-    free(paths);
+    free(photos);
     return status;
 }

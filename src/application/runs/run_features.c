@@ -7,6 +7,7 @@
 
 #include "base/memory.h"
 #include "base/text.h"
+#include "domain/image/name_date.h"
 
 #define RETURN_EVERY 512 /* images */
 #define MAX_SHOWN_ID 200 /* bytes of a file's name in a message, so that the reason has room */
@@ -104,6 +105,7 @@ static void collect_image(struct ica_run_item *item, size_t row, struct ica_run_
     if (!is_thumbnail_wanted(item)) {
         ica_buffer_clear(&item->image.thumbnail);
     }
+    ica_photo_take_name_date(&item->image.info, item->image.id);
     result->images[row] = item->image;
     item->image = (struct ica_result_image){0};
 }

@@ -66,7 +66,8 @@ static void gather_entry(const struct ica_tiff_block *block, const struct ica_ti
                          struct findings *found)
 {
     for (size_t t = 0; t < N_TEXTS; t++) {
-        if (entry->tag == text_tags[t] && entry->type == ICA_TIFF_ASCII) {
+        if (entry->tag == text_tags[t] &&
+            (entry->type == ICA_TIFF_ASCII || entry->type == ICA_TIFF_UTF8)) {
             found->texts[t] =
                 (struct span){(const char *)block->bytes + entry->value, entry->count};
         }

@@ -54,6 +54,16 @@ static bool exists(const unsigned parts[N_PARTS])
            parts[MINUTE] < 60 && parts[SECOND] < 60;
 }
 
+/* Zero seconds since the epoch stand for no date. LibRaw writes them in the local time zone, as the
+ * date of the last change. */
+static bool is_epoch(const unsigned parts[N_PARTS], enum ica_date_kind kind)
+{
+    bool is_day = parts[YEAR] == 1970 && parts[MONTH] == 1 && parts[DAY] == 1;
+    bool is_eve = parts[YEAR] == 1969 && parts[MONTH] == 12 && parts[DAY] == 31;
+    return kind == ICA_DATE_CHANGED ? is_day || is_eve
+                                    : is_day && parts[HOUR] + parts[MINUTE] + parts[SECOND] == 0;
+}
+
 /* The time behind a date; false if what stands there is none. Blanks say that it is not known. */
 static bool take_time(struct cursor *cursor, unsigned parts[N_PARTS])
 {
@@ -109,7 +119,7 @@ void ica_photo_take_date(struct ica_image_info *info, enum ica_date_kind kind, c
         !take_number(&cursor, 2, &parts[DAY])) {
         return;
     }
-    if (!take_time(&cursor, parts) || !exists(parts)) {
+    if (!take_time(&cursor, parts) || !exists(parts) || is_epoch(parts, kind)) {
         return;
     }
     info->facts.date_kind = kind;

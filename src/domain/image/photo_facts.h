@@ -17,8 +17,9 @@
 /* What the date of an image (`taken_at`) is; a higher one counts more. */
 enum ica_date_kind {
     ICA_DATE_NONE,
-    ICA_DATE_CHANGED,   /* the file's last change by a program that knew of EXIF */
-    ICA_DATE_DIGITIZED, /* of a scan, for instance */
+    ICA_DATE_CHANGED,   /* the file's last change by a program that knew of EXIF; a date in its name
+                         */
+    ICA_DATE_DIGITIZED, /* of a scan, for instance; that of a photo service's export */
     ICA_DATE_TAKEN,
 };
 

@@ -49,7 +49,7 @@ uint32_t ica_tiff_block_entries(const struct ica_tiff_block *block, uint32_t off
 static size_t type_bytes(uint32_t type)
 {
     static const uint8_t bytes[] = {0, 1, 1, 2, 4, 8, 1, 1, 2, 4, 8, 4, 8, 4};
-    return type < sizeof bytes ? bytes[type] : 0;
+    return type < sizeof bytes ? bytes[type] : (size_t)(type == ICA_TIFF_UTF8);
 }
 
 bool ica_tiff_block_entry(const struct ica_tiff_block *block, uint32_t offset, uint32_t i,

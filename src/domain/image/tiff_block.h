@@ -28,6 +28,7 @@ struct ica_tiff_entry {
 #define ICA_TIFF_RATIONAL        5
 #define ICA_TIFF_UNDEFINED       7
 #define ICA_TIFF_SIGNED_RATIONAL 10
+#define ICA_TIFF_UTF8            129 /* Exif 3.0 */
 
 /* Read the header: the byte order and where the first directory is. The marks of Olympus' and
  * Panasonic's raw photos count as TIFF's. False if there is no such header. */

@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Dates in UTC, and their conversion to the time that the camera's clock showed. */
+#ifndef ICA_DOMAIN_IMAGE_LOCAL_TIME_H
+#define ICA_DOMAIN_IMAGE_LOCAL_TIME_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "domain/image/image.h"
+
+/* The date as seconds since the epoch, as if it were in UTC; false without a date. */
+bool ica_photo_clock_s(const struct ica_image_info *info, int64_t *out);
+
+/* Replace the date by a moment in UTC. Moments before 1900, after 2199 and 0 are ignored. */
+void ica_photo_set_moment(struct ica_image_info *info, enum ica_date_kind kind, int64_t moment_s);
+
+/* Convert a date in UTC to the time zone of an `earlier` date of the same photo. That zone is the
+ * earlier date's offset or, without one, the difference of the two if it is that of a zone. */
+void ica_photo_keep_local(struct ica_image_info *info, const struct ica_image_info *earlier);
+
+#endif
