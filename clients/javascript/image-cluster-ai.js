@@ -335,6 +335,18 @@ export class Collection {
   }
 
   /**
+   * Say where its folder is now on the server's machine, and update it from there.
+   * @param {string} folder
+   * @param {JobCall} [call]
+   * @returns {Promise<api.Job>}
+   */
+  async relocate(folder, call = {}) {
+    await this.#read("", { signal: call.signal });
+    await this.#read("", { method: "PATCH", headers: { "if-match": this.#revision }, body: { folder }, signal: call.signal });
+    return this.update(call);
+  }
+
+  /**
    * All pictures that pass the filters.
    * @param {api.ImagesQuery & Call} [filters]
    * @returns {Promise<api.CollectionImage[]>}

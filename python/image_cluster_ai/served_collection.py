@@ -80,17 +80,22 @@ class Collection:
         """Look at what is new in the folder."""
         self._finish(self._client.read("POST", f"{self._path}/update"))
 
+    def relocate(self, folder: str) -> None:
+        """Say where the folder is now on the server's machine, and update the collection from there."""
+        self._change("", {"folder": folder}, "PATCH")
+        self.update()
+
     def search(self, query: str, *, limit: int = 20) -> list[Hit]:
         """Images that fit words or are like one of the collection's own images, the best first."""
         number = self.images.get(query)
         wanted = {"text": query} if number is None else {"images": number}
         return [Hit(image["name"], image["score"]) for image in self._read("/search", limit=limit, **wanted)["images"]]
 
-    def _change(self, path: str, body: dict[str, Any] | None = None) -> None:
+    def _change(self, path: str, body: dict[str, Any] | None = None, method: str = "POST") -> None:
         with self._client.request("GET", self._path) as response:
             # A proxy that compresses an answer makes its ETag weak or adds a suffix; If-Match needs the original.
             revision = re.sub(r'^W/|-\w+(?="$)', "", response.headers["ETag"])
-        self._client.read("POST", self._path + path, body=body, headers={"If-Match": revision})
+        self._client.read(method, self._path + path, body=body, headers={"If-Match": revision})
 
     def _label(self, group: int | str) -> int:
         if isinstance(group, int):

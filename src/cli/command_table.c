@@ -56,6 +56,7 @@ static const char collections_text[] =
     "Usage: image-cluster-ai collections [list]\n"
     "       image-cluster-ai collections add [OPTION]... DIR\n"
     "       image-cluster-ai collections update [OPTION]... COLLECTION...\n"
+    "       image-cluster-ai collections relocate COLLECTION DIR\n"
     "       image-cluster-ai collections show [OPTION]... COLLECTION\n"
     "       image-cluster-ai collections duplicates [--rest | --move-rest DIR] COLLECTION\n"
     "       image-cluster-ai collections duplicates --move-back DIR COLLECTION\n"
@@ -77,7 +78,7 @@ static const char collections_text[] =
     "Keeps the photos of a folder in groups. What you decide - names, merges, moves - stays when\n"
     "photos are added, with another strategy and with a newer model. The folder is only read.\n"
     "COLLECTION is its name, its folder or its id, GROUP a name or a number of the table, IMAGE a\n"
-    "path within the folder.\n\n"
+    "path within the folder. `relocate` says where a collection's folder has moved to.\n\n"
     "`regroup` takes the options of grouping; with --name it makes another grouping beside the\n"
     "others. `import` makes one of a list - CSV, or JSON as this program, COCO or FiftyOne write\n"
     "it - or, without a list, of the folders. `show` takes the options of output. `duplicates`\n"
@@ -227,7 +228,8 @@ const struct ica_command_info ica_commands[ICA_COMMAND_COUNT] = {
                                  .arguments = "",
                                  .summary = "keep folders in groups, with your corrections",
                                  .takes_arguments = true,
-                                 .verbs = "list add update show duplicates labels search compare "
+                                 .verbs = "list add update relocate show duplicates labels search "
+                                          "compare "
                                           "sidecars rename merge move split share unshare transfer "
                                           "undo redo regroup remove backup",
                                  .text = collections_text},

@@ -26,6 +26,9 @@ char *ica_http_problem_text(const struct ica_http_problem *problem)
     if (json && problem->request_id) {
         (void)json_object_set_new(json, "request_id", json_string(problem->request_id));
     }
+    if (json && problem->taken) {
+        (void)json_object_set(json, "taken", problem->taken);
+    }
     char *document = json ? json_dumps(json, JSON_COMPACT) : NULL;
     json_decref(json);
     return document;

@@ -15,6 +15,7 @@ struct ica_http_problem {
     char field[ICA_MAX_HTTP_FIELD]; /* the form's field that is wrong; "" = none */
     const char *request_id; /* borrowed; under which the log says more; NULL = it does not */
     const char *allow;      /* methods, for status 405 */
+    struct json_t *taken;   /* borrowed; images that a failed upload has kept; NULL = none */
     struct ica_error error;
 };
 

@@ -55,7 +55,8 @@ bool ica_http_has_clear_size(const struct ica_http_request *request)
 void ica_http_refuse(struct ica_http_request *request, unsigned status, uint64_t limit,
                      const char *text)
 {
-    request->problem = (struct ica_http_problem){.status = status, .limit = limit};
+    request->problem = (struct ica_http_problem){
+        .status = status, .limit = limit, .taken = request->problem.taken};
     ica_error_set(&request->problem.error, ICA_EINVALID, "%s", text);
     ica_http_upload_close(request->upload);
     request->upload = NULL;

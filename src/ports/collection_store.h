@@ -32,6 +32,7 @@ struct ica_image_entry {
 /* Changes of one collection, made at a stroke. */
 struct ica_collection_change {
     const char *name; /* NULL: as it is */
+    const char *folder; /* likewise; ICA_EINVALID if another collection has it */
     /* A key's new role; NULL: none. A new owner replaces the old one, who keeps no role.
      * ICA_EINVALID: too many grants. A remote store takes the key by its `name`, which may be an
      * id. */
@@ -100,7 +101,9 @@ struct ica_collection_store_ops {
                               struct ica_error *err);
 
     /* What `model` has seen, by number; only of the `n` images `which`, ascending, unless that is
-     * NULL. Features of another length than the model has now are left out. */
+     * NULL. Features of another length than the model has now are left out. Without a
+     * model: the miniatures of the images `which`, whichever model has seen them, and no numbers.
+     */
     enum ica_status (*features)(struct ica_collection_store *self, const char *id,
                                 const struct ica_model *model, const int64_t which[], size_t n,
                                 ica_visit_features *visit, void *context, struct ica_error *err);

@@ -6,6 +6,7 @@
 #include "adapters/sqlite/collection_store.h"
 #include "adapters/sqlite/job_store.h"
 #include "adapters/system_clock/system_clock.h"
+#include "adapters/takeout/takeout_json.h"
 #include "adapters/xmp/xmp_sidecar.h"
 #include "base/log.h"
 #include "base/loopback.h"
@@ -51,6 +52,7 @@ static enum ica_status open_store(struct program *program, const struct ica_sett
         .grouping = ica_grouping_options_default(), /* the same whoever updates them */
         .max_file_bytes = (size_t)settings->max_file_size_bytes,
         .sidecar = &ica_xmp_sidecar,
+        .takeout = ica_takeout_json_read,
         .open_folder = open_folder,
         .inspect_copies = ica_copies_inspect,
         .context = (void *)(uintptr_t)settings, /* open_folder() does not change them */

@@ -2,7 +2,9 @@
 // Results that are kept: by the page, by the server that is killed, and for other windows.
 
 import assert from "node:assert/strict";
-import { basename, dirname } from "node:path";
+import { cpSync, mkdtempSync, renameSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, dirname, join } from "node:path";
 import { after, before, test } from "node:test";
 
 import { assertAccessible, assertFits, openPage, pageTest } from "./support/browser.mjs";
@@ -154,5 +156,25 @@ test("a folder of this computer is opened, its groups merged by dragging and tak
   assert.equal(foldersOf(files).size, KINDS, "a folder for each group, and the table");
   const originals = hashesOf(samples());
   assert.equal(files.filter(({ sha256 }) => originals.has(sha256)).length, samples().length);
+  await page.finish();
+});
+
+test("a folder that has moved is given its new place", async (context) => {
+  const top = mkdtempSync(join(tmpdir(), "ica-moved-"));
+  context.after(() => rmSync(top, { recursive: true }));
+  samples().slice(0, 3).forEach((file) => cpSync(file, join(top, "old", basename(file))));
+  const page = await openPage(url());
+  const client = new Client(page);
+  const path = page.locator("#folder-path");
+  await client.button("kept.ownFolder").click();
+  await path.fill(join(top, "old"));
+  await path.press("Enter");
+  await page.locator(".kept-names", { hasText: plural("wall.images", 3) }).waitFor();
+  renameSync(join(top, "old"), join(top, "new"));
+  await client.button("kept.update").click();
+  await client.button("kept.relocate").click();
+  await path.fill(join(top, "new"));
+  await path.press("Enter");
+  await page.locator(".kept-names", { hasText: `${plural("wall.images", 3)} · ${join(top, "new")}` }).waitFor();
   await page.finish();
 });

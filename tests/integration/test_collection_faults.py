@@ -193,6 +193,16 @@ class Disks(FaultTest):
                 self.assertEqual(server.request("GET", f"{shop}/images/{image}/original").body, content)
         self.assert_whole()
 
+    def test_read_only_in_format_6(self):
+        disk = self.mount("6m")
+        self.store.mkdir(exist_ok=True)
+        database = sqlite3.connect(self.store / "collections.db")
+        database.executescript((pathlib.Path(__file__).parents[1] / "data/collections/store-6.sql").read_text())
+        database.close()
+        subprocess.run(["mount", "-o", "remount,ro", disk], check=True)
+        self.assertIn("Anna's birthday", self.command("show", "photos"))
+        self.assertIn("written", self.run_command("redo", "photos").stderr)
+
     def test_read_only(self):
         disk = self.mount("6m")
         with self.serve(*NEVER) as server:

@@ -62,10 +62,10 @@ class Images(CollectionTest):
                     seen = {"If-None-Match": first.headers["ETag"]}
                     again = server.request("GET", f"{image}/images/1/{what}", None, seen)
                     self.assertEqual((first.status, again.status, again.body), (200, 304, b""))
-            self.write([("a.png", photo("blue", 0))])
+            self.write([("a.png", photo("red", 9))])
             self.command("update", "photos")
             other = server.request("GET", f"{image}/images/1/original", None, seen)
-            self.assertEqual((other.status, other.body), (200, photo("blue", 0)))
+            self.assertEqual((other.status, other.body), (200, photo("red", 9)))
 
 
 if __name__ == "__main__":

@@ -293,6 +293,10 @@ export default {
     options: "How to group",
     optionsWhy: "The photos are not sent or looked at again. Your names, merges and moves stay.",
     group: "Group anew",
+    relocate: "The folder has moved …",
+    relocateTitle: "Where is the folder now?",
+    relocateWhy: "Groups, names and corrections stay.",
+    noFolder: "The folder {folder} was not found. Connect its disk, or say where it is now.",
     forgetMenu: "Forget this collection …",
     forgetTitle: "Forget “{name}”?",
     forgetSent: {

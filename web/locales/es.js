@@ -299,6 +299,10 @@ export default {
     optionsWhy: "Las fotos no se envían ni se analizan otra vez. Tus nombres, uniones y cambios de "
       + "grupo se mantienen.",
     group: "Agrupar de nuevo",
+    relocate: "La carpeta se ha movido …",
+    relocateTitle: "¿Dónde está ahora la carpeta?",
+    relocateWhy: "Los grupos, los nombres y las correcciones se conservan.",
+    noFolder: "No se encontró la carpeta {folder}. Conecta su disco o indica dónde está ahora.",
     forgetMenu: "Olvidar esta colección …",
     forgetTitle: "¿Olvidar «{name}»?",
     forgetSent: {

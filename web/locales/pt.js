@@ -299,6 +299,10 @@ export default {
     optionsWhy: "As fotos não são enviadas nem analisadas de novo. Seus nomes, junções e mudanças de "
       + "grupo continuam.",
     group: "Agrupar de novo",
+    relocate: "A pasta mudou de lugar …",
+    relocateTitle: "Onde está a pasta agora?",
+    relocateWhy: "Os grupos, os nomes e as correções são mantidos.",
+    noFolder: "A pasta {folder} não foi encontrada. Conecte o disco ou informe onde ela está agora.",
     forgetMenu: "Esquecer esta coleção …",
     forgetTitle: "Esquecer “{name}”?",
     forgetSent: {

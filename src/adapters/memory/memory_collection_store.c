@@ -459,6 +459,9 @@ static void put_head(struct kept *kept, const struct ica_collection_change *chan
     if (change->n_decisions) {
         head->decisions_revision = head->revision;
     }
+    if (change->folder) {
+        (void)snprintf(head->folder, sizeof head->folder, "%s", change->folder);
+    }
     if (change->name) {
         (void)snprintf(head->name, sizeof head->name, "%s", change->name);
     }
@@ -521,6 +524,11 @@ static enum ica_status change(struct ica_collection_store *self, const char *id,
 {
     struct memory_store *store = lock(self);
     struct kept *kept = *find_collection(store, id);
+    for (struct kept *other = store->first; other && wanted->folder; other = other->next) {
+        if (other != kept && strcmp(other->head.folder, wanted->folder) == 0) {
+            return unlock(store, ica_error_set(err, ICA_EINVALID, "There is such a collection."));
+        }
+    }
     enum ica_status status = kept ? apply(kept, revision, wanted, err) : missing(id, err);
     if (now && kept) {
         *now = kept->head.revision;

@@ -112,8 +112,8 @@ enum ica_status ica_remote_change(struct ica_collection_store *self, const char 
     enum ica_status status =
         revision ? ICA_OK : self->ops->list(self, id, take_revision, &revision, err);
     (void)snprintf(path, sizeof path, "/v1/collections/%s", id);
-    if (!status && wanted->name) {
-        json_t *body = json_pack("{s:s}", "name", wanted->name);
+    if (!status && (wanted->name || wanted->folder)) {
+        json_t *body = json_pack("{s:s*, s:s*}", "name", wanted->name, "folder", wanted->folder);
         status = ica_remote_ask(self, "PATCH", path, body, revision, NULL, err);
         json_decref(body);
     } else if (!status && wanted->grant) {

@@ -122,7 +122,9 @@ static enum ica_status visit_image(void *context, sqlite3_stmt *row, struct ica_
         .notes = (const char *)sqlite3_column_text(row, 21),
         .colours = (uint32_t)sqlite3_column_int(row, 22),
         .sidecar = {.naming = (enum ica_sidecar_naming)sqlite3_column_int(row, 24)},
-        .is_seen = sqlite3_column_int(row, 25) != 0,
+        .ctime_ns = sqlite3_column_int64(row, 25),
+        .facts_stamp = sqlite3_column_int64(row, 26),
+        .is_seen = sqlite3_column_int(row, 27) != 0,
     };
     read_facts(row, &image.info.facts);
     (void)snprintf(image.sha256, sizeof image.sha256, "%s", text_at(row, 2));
@@ -136,7 +138,8 @@ static enum ica_status visit_image(void *context, sqlite3_stmt *row, struct ica_
 #define SELECT_IMAGES                                                                              \
     "SELECT number, path, sha256, size, mtime_ns, problem, is_gone, format, width, height,"        \
     "  orientation, taken_at, sharpness, tags, date_kind, utc_offset, camera, lens, latitude,"     \
-    "  longitude, rating, notes, colours, sidecar, sidecar_naming, seen_by IS NOT NULL"
+    "  longitude, rating, notes, colours, sidecar, sidecar_naming, ctime_ns, facts_stamp,"         \
+    "  seen_by IS NOT NULL"
 #define IN_COLLECTION " FROM images WHERE collection = ?1 ORDER BY number"
 
 enum ica_status ica_collection_read_images(const struct ica_database *database, const char *id,
@@ -209,6 +212,11 @@ static enum ica_status visit_features(struct features_visit *visit, sqlite3_stmt
     " LEFT JOIN miniatures ON miniatures.image = images.id"                                        \
     " WHERE collection = ?1 AND" OF_MODEL
 
+#define SELECT_MINIATURE                                                                           \
+    "SELECT number, images.id, NULL, NULL, looks.colours, miniatures.width, miniatures.height,"    \
+    "  miniatures.colours, sharpness FROM images CROSS JOIN looks ON looks.image = images.id"      \
+    " CROSS JOIN miniatures ON miniatures.image = images.id WHERE collection = ?1 AND number = ?7"
+
 /* All rows from the one that the statement is ready for. */
 static enum ica_status step_features(const struct ica_database *database, sqlite3_stmt *statement,
                                      struct features_visit *visit, struct ica_error *err)
@@ -231,13 +239,16 @@ enum ica_status ica_collection_read_features(const struct ica_database *database
                                              ica_visit_features *visit, void *context,
                                              struct ica_error *err)
 {
+    static const struct ica_model no_numbers = {0};
     struct features_visit rows = {
-        .model = model, .shelf = shelf, .visit = visit, .context = context};
+        .model = model ? model : &no_numbers, .shelf = shelf, .visit = visit, .context = context};
     sqlite3_stmt *statement = NULL;
-    enum ica_status status = ica_database_prepare(
-        database, which ? SELECT_FEATURES " AND number = ?7" : SELECT_FEATURES " ORDER BY number",
-        &statement, err);
-    rows.numbers = ica_array_new(model->dim + model->n_classes, sizeof *rows.numbers);
+    enum ica_status status = ica_database_prepare(database,
+                                                  !model  ? SELECT_MINIATURE
+                                                  : which ? SELECT_FEATURES " AND number = ?7"
+                                                          : SELECT_FEATURES " ORDER BY number",
+                                                  &statement, err);
+    rows.numbers = ica_array_new(rows.model->dim + rows.model->n_classes, sizeof *rows.numbers);
     if (!status && !rows.numbers) {
         status = ica_error_nomem(err, "what was seen in images");
     }

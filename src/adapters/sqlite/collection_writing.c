@@ -54,18 +54,18 @@ enum image_statement {
     "INSERT INTO images (collection, number, path, sha256, size, mtime_ns, problem, is_gone,"      \
     "  format, width, height, orientation, taken_at, date_kind, utc_offset, camera, lens,"         \
     "  latitude, longitude, rating, notes, sharpness, tags, colours, sidecar, sidecar_naming,"     \
-    "  seen_by, n_seen)"                                                                           \
+    "  ctime_ns, facts_stamp, seen_by, n_seen)"                                                    \
     " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15, ?16, ?17, ?18,"    \
-    "  ?19, ?20, ?21, ?22, ?23, ?24, ?25, ?26, ?27, ?28)"
+    "  ?19, ?20, ?21, ?22, ?23, ?24, ?25, ?26, ?27, ?28, ?29, ?30)"
 
 #define REPLACING_IMAGE                                                                            \
     " ON CONFLICT (collection, number) DO UPDATE SET path = ?3, sha256 = ?4, size = ?5,"           \
     "  mtime_ns = ?6, problem = ?7, is_gone = ?8, format = ?9, width = ?10, height = ?11,"         \
     "  orientation = ?12, taken_at = ?13, date_kind = ?14, utc_offset = ?15, camera = ?16,"        \
     "  lens = ?17, latitude = ?18, longitude = ?19, rating = ?20, notes = ?21, sharpness = ?22,"   \
-    "  tags = ?23, colours = ?24, sidecar = ?25, sidecar_naming = ?26, seen_by = iif(?29, "        \
-    "seen_by, ?27),"                                                                               \
-    "  n_seen = iif(?29, n_seen, ?28)"
+    "  tags = ?23, colours = ?24, sidecar = ?25, sidecar_naming = ?26, ctime_ns = ?27,"            \
+    "  facts_stamp = ?28, seen_by = iif(?31, seen_by, ?29),"                                       \
+    "  n_seen = iif(?31, n_seen, ?30)"
 
 /* The vector goes with an image that nobody has seen (any more), and takes nothing else along. */
 static const char *const image_statements[N_STATEMENTS] = {
@@ -144,6 +144,8 @@ static enum ica_status put_image(struct image_writer *writer, const struct ica_i
     bind_number(&binder, image->colours);
     bind_text(&binder, *image->sidecar.sha256 ? image->sidecar.sha256 : NULL);
     bind_number(&binder, image->sidecar.naming);
+    bind_number(&binder, image->ctime_ns);
+    bind_number(&binder, image->facts_stamp);
     bind_seen(&binder, writer, entry);
     enum ica_status status = ica_database_step(writer->database, statement, &has_row, err);
     *row = has_row ? sqlite3_column_int64(statement, 0) : 0;
@@ -459,11 +461,33 @@ static enum ica_status put_head(const struct ica_database *database, const char 
     return status;
 }
 
+static enum ica_status put_folder(const struct ica_database *database, const char *id,
+                                  const char *folder, struct ica_error *err)
+{
+    struct binder binder = {0};
+    enum ica_status status = ica_database_prepare(
+        database, "UPDATE collections SET folder = ?2 WHERE id = ?1", &binder.statement, err);
+    if (!status) {
+        bind_text(&binder, id);
+        bind_blob(&binder, folder, strlen(folder));
+        status = ica_database_execute(database, binder.statement, err);
+    }
+    if (status && sqlite3_errcode(database->handle) == SQLITE_CONSTRAINT) {
+        status =
+            ica_error_set(err, ICA_EINVALID, "There is a collection of %.200s already.", folder);
+    }
+    (void)sqlite3_finalize(binder.statement);
+    return status;
+}
+
 enum ica_status ica_collection_write(const struct ica_database *database, const char *id,
                                      int64_t revision, const struct ica_collection_change *change,
                                      int64_t *now, struct ica_error *err)
 {
     enum ica_status status = check_revision(database, id, revision, now, err);
+    if (!status && change->folder) {
+        status = put_folder(database, id, change->folder, err);
+    }
     if (!status && change->n_images > 0) {
         status = put_images(database, id, change, err);
     }

@@ -7,6 +7,7 @@
 #include "application/collections/collection_map.h"
 #include "application/collections/grouping_update.h"
 #include "application/collections/image_chunk.h"
+#include "application/collections/image_identity.h"
 #include "application/collections/image_work.h"
 #include "application/folders/folder_files.h"
 #include "base/memory.h"
@@ -23,13 +24,30 @@ struct update {
     struct ica_image_work work;
 };
 
+static enum ica_status open_folder(struct update *update, struct ica_error *err)
+{
+    const struct ica_collections_config *config = ica_collections_config(update->collections);
+    const struct ica_collection *collection = &update->album->collection;
+    struct ica_error failure = {0};
+    enum ica_status status =
+        config->open_folder(config->context, collection->folder, &update->folder, &failure);
+    if (status == ICA_ENOTFOUND) {
+        return ica_error_set(
+            err, status,
+            "%.300s If it has moved, run `image-cluster-ai collections relocate %s "
+            "DIR`, or PATCH the collection's \"folder\".",
+            failure.text, collection->id);
+    }
+    return status ? ica_error_set(err, status, "%s", failure.text) : ICA_OK;
+}
+
 static enum ica_status find_work(struct update *update, struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(update->collections);
     const struct ica_collection *collection = &update->album->collection;
     enum ica_status status = ICA_OK;
     if (*collection->folder) {
-        status = config->open_folder(config->context, collection->folder, &update->folder, err);
+        status = open_folder(update, err);
         if (!status) {
             status = ica_image_folder_list(update->folder, update->monitor, &update->files, err);
         }
@@ -52,50 +70,45 @@ static enum ica_status take_images(struct update *update, struct ica_error *err)
         .id = update->album->collection.id,
         .folder = update->folder,
         .monitor = update->monitor,
-        .lost = work->lost,
-        .n_lost = work->n_lost,
         .next_image = update->album->collection.next_image,
         .total = work->n_tasks,
     };
-    enum ica_status status = ICA_OK;
+    enum ica_status status = update->folder ? ica_image_identity_settle(&intake, update->images,
+                                                                        work, update->summary, err)
+                                            : ICA_OK;
     while (intake.done < work->n_tasks && !status) {
         size_t n = ica_size_min(ICA_IMAGE_CHUNK, work->n_tasks - intake.done);
         status = ica_image_chunk_take(&intake, work->tasks + intake.done, n, err);
     }
     update->summary->n_seen = intake.n_seen;
-    update->summary->n_moved = intake.n_moved;
     update->summary->n_failed = intake.n_failed;
     memcpy(update->summary->failure, intake.failure, sizeof intake.failure);
     return status;
 }
 
-/* Note which images are gone, with all that is known of them, and which are back. Readers have to
- * look again after that. */
+/* Note which images are gone, with all that is known of them. Readers have to look again after
+ * that. */
 static enum ica_status note_files(struct update *update, struct ica_error *err)
 {
     const struct ica_image_work *work = &update->work;
     struct ica_collection_store *store = ica_collections_config(update->collections)->store;
-    struct ica_image_entry *entries = ica_array_new(work->n_lost + work->n_found, sizeof *entries);
+    struct ica_image_entry *entries = ica_array_new(work->n_lost, sizeof *entries);
     struct ica_collection_change change = {.images = entries, .ends_quiet = true};
     if (!entries) {
         return ica_error_nomem(err, "the list of images");
     }
     size_t n_lost = 0;
     for (size_t i = 0; i < work->n_lost; i++) {
-        n_lost += work->lost[i] != NULL;
+        n_lost += ica_image_counts(work->lost[i]);
     }
     bool is_loss = !update->forgets_missing && work->n_there * 4 < n_lost + work->n_there;
     for (size_t i = 0; i < work->n_lost && !is_loss; i++) {
-        if (work->lost[i]) { /* else it was moved */
+        if (!work->lost[i]->is_gone) {
             entries[change.n_images].image = *work->lost[i];
             entries[change.n_images++].image.is_gone = true;
         }
     }
-    for (size_t i = 0; i < work->n_found; i++) {
-        entries[change.n_images].image = *work->found[i];
-        entries[change.n_images++].image.is_gone = false;
-    }
-    update->summary->n_gone = is_loss ? 0 : n_lost;
+    update->summary->n_gone += is_loss ? 0 : n_lost;
     update->summary->n_missing = is_loss ? n_lost : 0;
     /* Also of an update that was killed before it came to this point. */
     bool has_news = change.n_images > 0 || work->n_tasks > 0 || update->album->collection.has_news;

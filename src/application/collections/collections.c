@@ -222,12 +222,31 @@ enum ica_status ica_collections_create(struct ica_collections *self, const char 
     return store->ops->create(store, out, &grouping, err);
 }
 
-enum ica_status ica_collections_rename(struct ica_collections *self, const char *id,
-                                       int64_t revision, const char *name, struct ica_error *err)
+static enum ica_status find_new_folder(struct ica_collections *self, const char *id,
+                                       const char *path, char out[ICA_MAX_COLLECTION_PATH],
+                                       struct ica_error *err)
+{
+    struct ica_collection now = {0};
+    enum ica_status status = ica_collection_read(self->config.store, id, &now, err);
+    if (!status && (!*now.folder || !*path)) {
+        status = ica_error_set(err, ICA_EINVALID,
+                               *path ? "This collection holds uploaded images and has no folder."
+                                     : "The folder's path is empty.");
+    }
+    return status ? status : find_folder(self, path, out, err);
+}
+
+enum ica_status ica_collections_change(struct ica_collections *self, const char *id,
+                                       int64_t revision, const char *name, const char *path,
+                                       struct ica_error *err)
 {
     struct ica_collection_store *store = self->config.store;
-    const struct ica_collection_change change = {.name = name};
-    enum ica_status status = ica_collection_name_check(name, err);
+    char folder[ICA_MAX_COLLECTION_PATH];
+    const struct ica_collection_change change = {.name = name, .folder = path ? folder : NULL};
+    enum ica_status status = name ? ica_collection_name_check(name, err) : ICA_OK;
+    if (!status && path) {
+        status = find_new_folder(self, id, path, folder, err);
+    }
     return status ? status : store->ops->change(store, id, revision, &change, NULL, err);
 }
 

@@ -13,6 +13,7 @@
 #include "ports/blob_store.h"
 #include "ports/collection_store.h"
 #include "ports/image_folder.h"
+#include "ports/takeout.h"
 
 #define ICA_MAX_COLLECTION_IMAGES 1000000
 #define ICA_NEW_GROUP             (-2) /* id of a group that is to be founded */
@@ -25,6 +26,7 @@ struct ica_collections_config {
     struct ica_grouping_options grouping; /* what counts where a grouping says nothing else */
     size_t max_file_bytes;
     const struct ica_sidecar *sidecar; /* reads XMP files; NULL: none are */
+    ica_takeout_read *takeout;         /* likewise for JSON files beside photos */
     /* A folder to be read as the program's settings say. Fails with a message that names it. NULL:
      * the store is elsewhere, and with it the folders. */
     enum ica_status (*open_folder)(void *context, const char *path, struct ica_image_folder **out,
@@ -68,9 +70,12 @@ enum ica_status ica_collections_create(struct ica_collections *self, const char 
                                        struct ica_collection *out,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
-/* ICA_EINVALID, ICA_ENOTFOUND, ICA_ECONFLICT (it has not that `revision`; 0 = any). */
-enum ica_status ica_collections_rename(struct ica_collections *self, const char *id,
-                                       int64_t revision, const char *name,
+/* Change its name, the `path` of its folder, or both; NULL keeps one. The next update finds the
+ * images in the new folder. ICA_EINVALID (also: it has no folder, or another collection has that
+ * one), ICA_ENOTFOUND, ICA_ECONFLICT (it has not that `revision`; 0 = any), and what opening the
+ * folder fails with. */
+enum ica_status ica_collections_change(struct ica_collections *self, const char *id,
+                                       int64_t revision, const char *name, const char *path,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
 /* Forget a collection with everything in it; its folder is left alone. ICA_ENOTFOUND. */
@@ -85,8 +90,10 @@ struct ica_sent_file {
     struct ica_sent_sidecar sidecar; /* likewise there */
 };
 
-/* Add images to a collection, which the next update looks at; `numbers` gets theirs. ICA_EINVALID
- * (the collection is one of a folder, or full), ICA_ENOTFOUND, and what the store fails with. */
+/* Add images to a collection, which the next update looks at; `numbers` gets theirs. A file with
+ * the name and bytes of an image is that image; it only gains a sidecar that comes with it.
+ * ICA_EINVALID (the collection is one of a folder, or full), ICA_ENOTFOUND, and what the store
+ * fails with. */
 enum ica_status ica_collections_send(struct ica_collections *self, const char *id,
                                      const struct ica_sent_file files[], size_t n,
                                      int64_t numbers[], struct ica_error *err) ICA_MUST_CHECK;

@@ -5,18 +5,19 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/folders/outside_facts.h"
 #include "application/search/image_content.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "ports/codec.h"
 #include "ports/sidecar.h"
 
-#define PREVIEW_SIDE      320
 #define MAX_PREVIEW_BYTES ((size_t)256 << 10)
 #define MAX_TAGS_BYTES    256
 
 /* What is to be kept of one image. */
 struct slot {
+    const struct ica_image_task *task;
     struct ica_image_features features;
     struct ica_buffer preview;
     char problem[ICA_MAX_ERROR_TEXT];
@@ -76,20 +77,32 @@ static enum ica_status copy_features(struct slot *slot, const struct ica_image_f
     return ICA_OK;
 }
 
-/* Let the XMP file of an image say what is known of it, where it says something. One that cannot be
- * read says nothing. */
-static void read_sidecar(const struct ica_collections_config *config,
-                         struct ica_collection_image *image, char **notes)
+void ica_image_intake_read_facts(const struct ica_image_intake *intake,
+                                 const struct ica_image_task *task, struct ica_image_info *info,
+                                 char **notes)
 {
+    const struct ica_collections_config *config = ica_collections_config(intake->collections);
+    const struct ica_fact_readers readers = {config->sidecar, config->takeout};
+    const char *path = task->file ? task->file->path : task->known->path;
+    const char *sent = task->file ? "" : task->known->sidecar.sha256;
     struct ica_buffer content;
-    if (!*image->sidecar.sha256 || !config->sidecar) {
-        return;
-    }
+    ica_outside_facts_read(&readers, intake->folder, path, &task->beside, info, notes);
     ica_buffer_init(&content, ICA_MAX_SIDECAR_BYTES);
-    if (!config->blobs->ops->read(config->blobs, image->sidecar.sha256, &content, NULL)) {
-        config->sidecar->read(content.data, content.size, &image->info, notes);
+    if (*sent && config->sidecar &&
+        !config->blobs->ops->read(config->blobs, sent, &content, NULL)) {
+        ica_outside_facts_take_xmp(config->sidecar, &content, info, notes);
     }
     ica_buffer_clear(&content);
+}
+
+/* The entry has the file's own facts, the slot its own notes. */
+static void add_outside_facts(const struct chunk *chunk, struct ica_image_entry *entry,
+                              struct slot *slot)
+{
+    ica_image_intake_read_facts(chunk->intake, slot->task, &entry->image.info,
+                                &slot->features.notes);
+    entry->image.notes = slot->features.notes;
+    entry->image.facts_stamp = slot->task->facts_stamp;
 }
 
 static enum ica_status take_finding(void *context, const struct ica_run_finding *finding,
@@ -115,9 +128,7 @@ static enum ica_status take_finding(void *context, const struct ica_run_finding 
     }
     memcpy(entry->image.sha256, finding->features->sha256, sizeof entry->image.sha256);
     entry->image.info = finding->features->info;
-    read_sidecar(ica_collections_config(chunk->intake->collections), &entry->image,
-                 &slot->features.notes);
-    entry->image.notes = slot->features.notes;
+    add_outside_facts(chunk, entry, slot);
     entry->image.sharpness = finding->features->sharpness;
     entry->image.colours = ica_colour_shares_shown(&finding->features->colours);
     entry->image.is_seen = true;
@@ -175,63 +186,40 @@ static enum ica_status tag(struct chunk *chunk, struct ica_error *err)
 /* ---- Files on their way into the run ----------------------------------------------------------
  */
 
-/* A file of this content that is not where it was; NULL if there is none. */
-static const struct ica_collection_image *find_moved(struct ica_image_intake *intake,
-                                                     const char *sha256)
-{
-    while (intake->n_lost > 0 && !intake->lost[0]) { /* mostly they come in the same order */
-        intake->lost++;
-        intake->n_lost--;
-    }
-    for (size_t i = 0; i < intake->n_lost; i++) {
-        const struct ica_collection_image *image = intake->lost[i];
-        if (image && strcmp(image->sha256, sha256) == 0) {
-            intake->lost[i] = NULL;
-            return image;
-        }
-    }
-    return NULL;
-}
-
 /* The entry of an image as its file is now. */
-static struct ica_image_entry *add_entry(struct chunk *chunk, const struct ica_image_task *task,
-                                         const char *sha256)
+static struct ica_image_entry *add_entry(struct chunk *chunk, const struct ica_image_task *task)
 {
     struct ica_image_entry *entry = &chunk->entries[chunk->n];
-    const struct ica_collection_image *known = task->known;
-    ica_buffer_init(&chunk->slots[chunk->n++].preview, MAX_PREVIEW_BYTES);
-    if (!known && *sha256) {
-        known = find_moved(chunk->intake, sha256);
-        chunk->intake->n_moved += known != NULL;
-    }
-    entry->is_new = known == NULL;
-    entry->image = known ? *known
-                         : (struct ica_collection_image){
-                               .number = chunk->intake->next_image++,
-                               .info = {.format = "", .orientation = ICA_ORIENTATION_UPRIGHT},
-                               .tags = "",
-                           };
-    if (*sha256) {
-        (void)snprintf(entry->image.sha256, sizeof entry->image.sha256, "%s", sha256);
-    }
+    struct slot *slot = &chunk->slots[chunk->n++];
+    slot->task = task;
+    ica_buffer_init(&slot->preview, MAX_PREVIEW_BYTES);
+    entry->is_new = task->known == NULL;
+    entry->image = task->known ? *task->known
+                               : (struct ica_collection_image){
+                                     .number = chunk->intake->next_image++,
+                                     .info = {.format = "", .orientation = ICA_ORIENTATION_UPRIGHT},
+                                     .tags = "",
+                                 };
     entry->image.is_gone = false;
     if (task->file) {
         entry->image.path = task->file->path;
         entry->image.size_bytes = task->file->size_bytes;
         entry->image.mtime_ns = task->file->mtime_ns;
+        entry->image.ctime_ns = task->file->ctime_ns;
     }
     return entry;
 }
 
-/* Whether a file whose name promises nothing is no image. */
-static bool is_something_else(const struct chunk *chunk, const struct ica_folder_file *file)
+bool ica_image_intake_ignores(const struct ica_image_intake *intake,
+                              const struct ica_folder_file *file)
 {
+    const struct ica_engine *engine = ica_collections_config(intake->collections)->engine;
     struct ica_buffer head;
     ica_buffer_init(&head, ICA_CODEC_SNIFF_BYTES);
     bool other =
-        !ica_image_folder_read(chunk->intake->folder, file->path, ICA_CODEC_SNIFF_BYTES, &head,
-                               NULL) &&
-        ica_is_no_image(chunk->engine, (const uint8_t *)ica_buffer_text(&head), head.size, NULL);
+        !file->named && !file->failure &&
+        !ica_image_folder_read(intake->folder, file->path, ICA_CODEC_SNIFF_BYTES, &head, NULL) &&
+        ica_is_no_image(engine, (const uint8_t *)ica_buffer_text(&head), head.size, NULL);
     ica_buffer_clear(&head);
     return other;
 }
@@ -250,12 +238,31 @@ static enum ica_status read_content(const struct ica_image_intake *intake,
     return ica_image_folder_read(intake->folder, task->file->path, 0, content, err);
 }
 
-static void hash(const struct ica_buffer *content, char sha256[ICA_SHA256_TEXT_SIZE])
+/* Whether what is stored suffices. Facts that older sidecars have overridden are in the file alone.
+ */
+static bool needs_no_look(const struct ica_image_task *task)
 {
-    struct ica_sha256 state;
-    ica_sha256_init(&state);
-    ica_sha256_add(&state, content->data, content->size);
-    ica_sha256_text(&state, sha256);
+    const struct ica_collection_image *known = task->known;
+    if (!task->is_same || known->problem) {
+        return task->is_same;
+    }
+    return known->is_seen && (known->facts_stamp == task->facts_stamp || known->facts_stamp == 0);
+}
+
+static enum ica_status add_unchanged(struct chunk *chunk, const struct ica_image_task *task,
+                                     struct ica_error *err)
+{
+    struct slot *slot = &chunk->slots[chunk->n];
+    struct ica_image_entry *entry = add_entry(chunk, task);
+    if (entry->image.problem || entry->image.facts_stamp == task->facts_stamp) {
+        return ICA_OK;
+    }
+    slot->features.notes = entry->image.notes ? ica_text_copy(entry->image.notes) : NULL;
+    if (entry->image.notes && !slot->features.notes) {
+        return ica_error_nomem(err, "the notes of an image");
+    }
+    add_outside_facts(chunk, entry, slot);
+    return ICA_OK;
 }
 
 /* A file that cannot be had is tried again by the next update. */
@@ -264,10 +271,11 @@ static enum ica_status add_task(struct chunk *chunk, struct ica_run *run,
 {
     const struct ica_collections_config *config =
         ica_collections_config(chunk->intake->collections);
-    char sha256[ICA_SHA256_TEXT_SIZE] = "";
-    if (task->file && !task->file->named && !task->file->failure &&
-        is_something_else(chunk, task->file)) {
-        add_entry(chunk, task, "")->image.problem = "";
+    if (needs_no_look(task)) {
+        return add_unchanged(chunk, task, err);
+    }
+    if (task->file && ica_image_intake_ignores(chunk->intake, task->file)) {
+        add_entry(chunk, task)->image.problem = "";
         return ICA_OK;
     }
     struct ica_buffer content;
@@ -280,20 +288,12 @@ static enum ica_status add_task(struct chunk *chunk, struct ica_run *run,
         ica_buffer_clear(&content);
         return ICA_OK;
     }
-    bool may_be_known = task->known ? task->known->is_seen : chunk->intake->n_lost > 0;
-    if (may_be_known) { /* else the run finds it out */
-        hash(&content, sha256);
-    }
-    struct ica_image_entry *entry = add_entry(chunk, task, sha256);
-    bool is_same = *sha256 && entry->image.is_seen &&
-                   (!task->known || strcmp(task->known->sha256, sha256) == 0);
-    enum ica_status status = ICA_OK;
-    if (!is_same) { /* else it was only moved, or saved again as it was */
-        entry->image.is_seen = false;
-        entry->image.problem = NULL;
-        chunk->in_run[chunk->n_in_run++] = chunk->n - 1;
-        status = ica_run_add(run, entry->image.path, strlen(entry->image.path), &content, err);
-    }
+    struct ica_image_entry *entry = add_entry(chunk, task);
+    entry->image.is_seen = false;
+    entry->image.problem = NULL;
+    chunk->in_run[chunk->n_in_run++] = chunk->n - 1;
+    enum ica_status status =
+        ica_run_add(run, entry->image.path, strlen(entry->image.path), &content, err);
     ica_buffer_clear(&content);
     return status;
 }
@@ -309,7 +309,7 @@ static enum ica_status look(struct chunk *chunk, const struct ica_image_task tas
         .max_images = ICA_IMAGE_CHUNK,
         .miniature_pixels = ICA_MINIATURE_PIXELS,
         .thumbnails = ICA_THUMBNAILS_ALL,
-        .thumbnail_side = PREVIEW_SIDE,
+        .thumbnail_side = ICA_PREVIEW_SIDE,
     };
     struct ica_run *run = NULL;
     enum ica_status status = ica_run_open(&run, chunk->engine, &options, &monitor, err);

@@ -9,24 +9,30 @@
 /* So many are looked at again at most when the process is killed: a few seconds of work. */
 #define ICA_IMAGE_CHUNK 64
 
+#define ICA_PREVIEW_SIDE 320
+
 /* What all chunks of one update share. */
 struct ica_image_intake {
     struct ica_collections *collections;
     const char *id;
     struct ica_image_folder *folder; /* NULL: images were sent */
     const struct ica_monitor *monitor;
-    /* Images whose files are not there any more, by their content: a new file that has it is one of
-     * them that was moved. One that was found is NULL. */
-    const struct ica_collection_image **lost;
-    size_t n_lost;
     int64_t next_image;
     size_t done; /* images, of */
     size_t total;
-    size_t n_seen; /* by the model */
-    size_t n_moved;
+    size_t n_seen;                    /* by the model */
     size_t n_failed;                  /* that cannot be read */
     char failure[ICA_MAX_ERROR_TEXT]; /* the first of them, and why */
 };
+
+/* Whether a file whose name promises nothing is no image. */
+bool ica_image_intake_ignores(const struct ica_image_intake *intake,
+                              const struct ica_folder_file *file);
+
+/* Add what its name and sidecars say to the facts of a task's image. */
+void ica_image_intake_read_facts(const struct ica_image_intake *intake,
+                                 const struct ica_image_task *task, struct ica_image_info *info,
+                                 char **notes);
 
 /* Look at the images of up to ICA_IMAGE_CHUNK tasks and keep what is seen. An image that cannot be
  * read disturbs no other. ICA_ECANCELLED, ICA_EMODEL, ICA_ENOMEM, and what the store fails with. */

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "application/folders/folder_files.h"
+#include "application/folders/outside_facts.h"
 #include "base/memory.h"
 #include "domain/clustering/index_sort.h"
 
@@ -22,26 +23,48 @@ static int compare_paths(const void *context, size_t a, size_t b)
     return order ? order : items[a].is_gone - items[b].is_gone;
 }
 
-static void compare_file(struct ica_image_work *work, const struct ica_collection_image *image,
-                         const struct ica_folder_file *file)
+/* What one comparison works with. */
+struct comparison {
+    struct ica_image_work *work;
+    const struct ica_image_folder *folder;
+    struct ica_unread_folders unread;
+    struct ica_fact_files fact_files;
+};
+
+/* Add the task unless there is nothing to do. */
+static void add_task(struct ica_image_work *work, const struct ica_image_task *task)
 {
-    bool is_same = image->size_bytes == file->size_bytes && image->mtime_ns == file->mtime_ns;
-    work->n_there += !image->is_gone;
-    if (file->failure) {
-        return; /* what is known of it holds until it can be read again */
-    }
-    if (!is_same || !is_done(image)) {
-        work->tasks[work->n_tasks++] = (struct ica_image_task){.known = image, .file = file};
-    } else if (image->is_gone) {
-        work->found[work->n_found++] = image;
+    const struct ica_collection_image *image = task->known;
+    if (!task->is_same || !is_done(image) || image->is_gone ||
+        (task->file && image->ctime_ns != task->file->ctime_ns) ||
+        (!image->problem && image->facts_stamp != task->facts_stamp)) {
+        work->tasks[work->n_tasks++] = *task;
     }
 }
 
-static void compare_folder(struct ica_image_work *work, const struct ica_album_images *images,
-                           const size_t order[], const struct ica_image_folder *folder,
-                           const struct ica_folder_files *files,
-                           const struct ica_unread_folders *unread)
+/* `image` is the one known at the file's path, or NULL. */
+static void compare_file(struct comparison *comparison, const struct ica_collection_image *image,
+                         const struct ica_folder_file *file)
 {
+    struct ica_image_task task = {
+        .known = image,
+        .file = file,
+        .is_same = image && image->size_bytes == file->size_bytes &&
+                   image->mtime_ns == file->mtime_ns &&
+                   (image->ctime_ns == file->ctime_ns || image->ctime_ns == 0),
+        .beside = ica_fact_files_of(&comparison->fact_files, file->path),
+    };
+    task.facts_stamp = ica_outside_facts_stamp(file->path, &task.beside, "");
+    comparison->work->n_there += image && ica_image_counts(image);
+    if (!image || !file->failure) { /* what is known holds until the file can be read again */
+        add_task(comparison->work, &task);
+    }
+}
+
+static void compare_folder(struct comparison *comparison, const struct ica_album_images *images,
+                           const size_t order[], const struct ica_folder_files *files)
+{
+    struct ica_image_work *work = comparison->work;
     size_t next = 0;
     for (size_t i = 0; i < images->n; i++) {
         const struct ica_collection_image *image = &images->items[order[i]];
@@ -49,17 +72,42 @@ static void compare_folder(struct ica_image_work *work, const struct ica_album_i
         for (; next < files->n_items &&
                (difference = strcmp(files->items[next].path, image->path)) < 0;
              next++) {
-            work->tasks[work->n_tasks++] = (struct ica_image_task){.file = &files->items[next]};
+            compare_file(comparison, NULL, &files->items[next]);
         }
         if (next < files->n_items && difference == 0) {
-            compare_file(work, image, &files->items[next++]);
-        } else if (!image->is_gone && !ica_is_out_of_sight(unread, folder, image->path)) {
+            compare_file(comparison, image, &files->items[next++]);
+        } else if (image->is_gone ||
+                   !ica_is_out_of_sight(&comparison->unread, comparison->folder, image->path)) {
             work->lost[work->n_lost++] = image;
         }
     }
     for (; next < files->n_items; next++) {
-        work->tasks[work->n_tasks++] = (struct ica_image_task){.file = &files->items[next]};
+        compare_file(comparison, NULL, &files->items[next]);
     }
+}
+
+static enum ica_status find_in_folder(struct comparison *comparison,
+                                      const struct ica_album_images *images,
+                                      const struct ica_folder_files *files, struct ica_error *err)
+{
+    size_t *order = ica_array_new(images->n, sizeof *order);
+    if (!order) {
+        return ica_error_nomem(err, "the list of images");
+    }
+    ica_index_fill(order, images->n);
+    enum ica_status status = ica_index_sort(order, images->n, compare_paths, images->items)
+                                 ? ica_unread_folders_find(&comparison->unread, files, err)
+                                 : ica_error_nomem(err, "the list of images");
+    if (!status) {
+        status = ica_fact_files_index(&comparison->fact_files, files, err);
+    }
+    if (!status) {
+        compare_folder(comparison, images, order, files);
+    }
+    ica_fact_files_clear(&comparison->fact_files);
+    ica_unread_folders_clear(&comparison->unread);
+    free(order);
+    return status;
 }
 
 enum ica_status ica_image_work_find(struct ica_image_work *work,
@@ -67,40 +115,25 @@ enum ica_status ica_image_work_find(struct ica_image_work *work,
                                     const struct ica_image_folder *folder,
                                     const struct ica_folder_files *files, struct ica_error *err)
 {
-    struct ica_unread_folders unread = {0};
-    size_t *order = ica_array_new(images->n, sizeof *order);
+    struct comparison comparison = {.work = work, .folder = folder};
     work->tasks = ica_array_new(images->n + (files ? files->n_items : 0), sizeof *work->tasks);
     work->lost = ica_array_new(images->n, sizeof *work->lost);
-    work->found = ica_array_new(images->n, sizeof *work->found);
-    enum ica_status status = order && work->tasks && work->lost && work->found
-                                 ? ICA_OK
-                                 : ica_error_nomem(err, "the list of images");
-    for (size_t i = 0; i < images->n && !files && !status; i++) {
-        if (!is_done(&images->items[i])) {
-            work->tasks[work->n_tasks++] = (struct ica_image_task){.known = &images->items[i]};
-        }
+    if (!work->tasks || !work->lost) {
+        return ica_error_nomem(err, "the list of images");
     }
-    if (files && !status) {
-        status = ica_unread_folders_find(&unread, files, err);
+    for (size_t i = 0; i < images->n && !files; i++) {
+        const struct ica_collection_image *image = &images->items[i];
+        struct ica_image_task task = {.known = image, .is_same = true};
+        task.facts_stamp =
+            ica_outside_facts_stamp(image->path, &task.beside, image->sidecar.sha256);
+        add_task(work, &task);
     }
-    if (files && !status) {
-        ica_index_fill(order, images->n);
-        status = ica_index_sort(order, images->n, compare_paths, images->items)
-                     ? ICA_OK
-                     : ica_error_nomem(err, "the list of images");
-    }
-    if (files && !status) {
-        compare_folder(work, images, order, folder, files, &unread);
-    }
-    ica_unread_folders_clear(&unread);
-    free(order);
-    return status;
+    return files ? find_in_folder(&comparison, images, files, err) : ICA_OK;
 }
 
 void ica_image_work_clear(struct ica_image_work *work)
 {
     free(work->tasks);
     free(work->lost);
-    free(work->found);
     *work = (struct ica_image_work){0};
 }

@@ -16,6 +16,60 @@ struct sending {
     struct ica_image_entry *entries; /* owned while a change is made */
 };
 
+static bool is_image_of(const struct ica_collection_image *image, const struct ica_sent_file *file)
+{
+    return image->size_bytes == file->size_bytes && strcmp(image->sha256, file->sha256) == 0 &&
+           strcmp(image->path, file->name) == 0;
+}
+
+static struct ica_image_entry new_entry(const struct ica_sent_file *file, int64_t number)
+{
+    struct timespec now;
+    (void)clock_gettime(CLOCK_REALTIME, &now);
+    struct ica_image_entry entry = {
+        .is_new = true,
+        .image =
+            {
+                .number = number,
+                .path = file->name,
+                .size_bytes = file->size_bytes,
+                .mtime_ns = now.tv_sec * INT64_C(1000000000) + now.tv_nsec,
+                .info = {.format = "", .orientation = ICA_ORIENTATION_UPRIGHT},
+                .tags = "",
+                .sidecar = file->sidecar,
+            },
+    };
+    memcpy(entry.image.sha256, file->sha256, sizeof entry.image.sha256);
+    return entry;
+}
+
+/* Add the file to the change, unless that or the album has it as it is. Returns its number. */
+static int64_t add_file(struct sending *sending, const struct ica_album *album,
+                        const struct ica_sent_file *file, struct ica_collection_change *change)
+{
+    bool has_sidecar = *file->sidecar.sha256;
+    for (size_t i = 0; i < change->n_images; i++) {
+        struct ica_collection_image *image = &sending->entries[i].image;
+        if (is_image_of(image, file)) {
+            image->sidecar = has_sidecar ? file->sidecar : image->sidecar;
+            return image->number;
+        }
+    }
+    for (size_t i = 0; i < album->images->n; i++) {
+        const struct ica_collection_image *image = &album->images->items[i];
+        if (!is_image_of(image, file)) {
+            continue;
+        }
+        if (has_sidecar && strcmp(image->sidecar.sha256, file->sidecar.sha256) != 0) {
+            sending->entries[change->n_images].image = *image;
+            sending->entries[change->n_images++].image.sidecar = file->sidecar;
+        }
+        return image->number;
+    }
+    sending->entries[change->n_images++] = new_entry(file, change->next_image);
+    return change->next_image++;
+}
+
 static enum ica_status make_entries(struct ica_change_maker *base, const struct ica_album *album,
                                     struct ica_collection_change *change, struct ica_error *err)
 {
@@ -25,35 +79,20 @@ static enum ica_status make_entries(struct ica_change_maker *base, const struct 
                              "This collection is the folder %.200s: put the images there.",
                              album->collection.folder);
     }
-    if (album->images->n + sending->n > ICA_MAX_COLLECTION_IMAGES) {
-        return ica_error_set(err, ICA_EINVALID, "A collection has up to %d images.",
-                             ICA_MAX_COLLECTION_IMAGES);
-    }
     sending->entries = ica_array_new(sending->n, sizeof *sending->entries);
     if (!sending->entries) {
         return ica_error_nomem(err, "the images");
     }
-    struct timespec now;
-    (void)clock_gettime(CLOCK_REALTIME, &now);
-    for (size_t i = 0; i < sending->n; i++) {
-        struct ica_collection_image *image = &sending->entries[i].image;
-        sending->entries[i].is_new = true;
-        *image = (struct ica_collection_image){
-            .number = album->collection.next_image + (int64_t)i,
-            .path = sending->files[i].name,
-            .size_bytes = sending->files[i].size_bytes,
-            .mtime_ns = now.tv_sec * INT64_C(1000000000) + now.tv_nsec,
-            .info = {.format = "", .orientation = ICA_ORIENTATION_UPRIGHT},
-            .tags = "",
-            .sidecar = sending->files[i].sidecar,
-        };
-        memcpy(image->sha256, sending->files[i].sha256, sizeof image->sha256);
-        sending->numbers[i] = image->number;
-    }
     change->images = sending->entries;
-    change->n_images = sending->n;
-    change->next_image = album->collection.next_image + (int64_t)sending->n;
-    return ICA_OK;
+    change->next_image = album->collection.next_image;
+    for (size_t i = 0; i < sending->n; i++) {
+        sending->numbers[i] = add_file(sending, album, &sending->files[i], change);
+    }
+    size_t n_new = (size_t)(change->next_image - album->collection.next_image);
+    return album->images->n + n_new > ICA_MAX_COLLECTION_IMAGES
+               ? ica_error_set(err, ICA_EINVALID, "A collection has up to %d images.",
+                               ICA_MAX_COLLECTION_IMAGES)
+               : ICA_OK;
 }
 
 static void clear_entries(struct ica_change_maker *base)

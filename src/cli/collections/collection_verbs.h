@@ -83,6 +83,8 @@ enum ica_status ica_collections_add_verb(const struct ica_collection_command *co
                                          struct ica_error *err);
 enum ica_status ica_collections_update_verb(const struct ica_collection_command *command,
                                             struct ica_error *err);
+enum ica_status ica_collections_relocate_verb(const struct ica_collection_command *command,
+                                              struct ica_error *err);
 enum ica_status ica_collections_regroup_verb(const struct ica_collection_command *command,
                                              struct ica_error *err);
 enum ica_status ica_collections_remove_verb(const struct ica_collection_command *command,

@@ -31,6 +31,7 @@ static const struct verb verbs[] = {
     {"list", ica_collections_list_verb, 0, 0, 0, "nothing"},
     {"add", ica_collections_add_verb, MODELS, 1, 1, "a folder"},
     {"update", ica_collections_update_verb, MODELS, 1, SIZE_MAX, "collections"},
+    {"relocate", ica_collections_relocate_verb, MODELS, 2, 2, "a collection and its new folder"},
     {"show", ica_collections_show_verb, MODELS, 1, 1, "a collection"},
     {"duplicates", ica_collections_duplicates_verb, MODELS | HERE, 1, 1, "a collection"},
     {"search", ica_collections_search_verb, MODELS | HERE, 2, 2,

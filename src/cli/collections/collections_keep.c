@@ -180,19 +180,56 @@ static const char *name_of_folder(char *path)
     return slash && slash[1] ? slash + 1 : path;
 }
 
+struct wanted_name {
+    const char *name;
+    const char *folder; /* NULL: unknown */
+};
+
+/* A collection of the same folder is refused later, for that reason. */
+static enum ica_status refuse_taken_name(void *context, const struct ica_collection *collection,
+                                         struct ica_error *err)
+{
+    const struct wanted_name *wanted = context;
+    if (strcmp(collection->name, wanted->name) != 0 ||
+        (wanted->folder && strcmp(collection->folder, wanted->folder) == 0)) {
+        return ICA_OK;
+    }
+    return ica_error_set(err, ICA_EINVALID,
+                         "There is a collection \"%.100s\" already: choose another --name. If its "
+                         "folder has moved, run `image-cluster-ai collections relocate %s DIR`.",
+                         wanted->name, collection->id);
+}
+
+enum ica_status ica_collections_relocate_verb(const struct ica_collection_command *command,
+                                              struct ica_error *err)
+{
+    char id[ICA_COLLECTION_ID_SIZE];
+    enum ica_status status = ica_collection_find(command, command->arguments[0], id, err);
+    if (!status) {
+        status = ica_collections_change(command->tools.collections, id, 0, NULL,
+                                        command->arguments[1], err);
+    }
+    return status ? status : refresh_and_print(command, id, 0, err);
+}
+
 enum ica_status ica_collections_add_verb(const struct ica_collection_command *command,
                                          struct ica_error *err)
 {
     const struct ica_settings *settings = command->settings;
     char options[ICA_MAX_GROUPING_SETTINGS + 1];
+    struct ica_collection_store *store = ica_collections_config(command->tools.collections)->store;
     char *found = realpath(command->arguments[0], NULL);
     const char *name = *settings->name ? settings->name
                        : found         ? name_of_folder(found)
                                        : command->arguments[0];
     struct ica_collection collection;
     ica_grouping_settings_write(&settings->grouping, options);
-    enum ica_status status = ica_collections_create(
-        command->tools.collections, name, command->arguments[0], options, "", &collection, err);
+    struct wanted_name wanted = {name, found};
+    enum ica_status status = store->ops->list(store, NULL, refuse_taken_name, &wanted, err);
+    if (!status) {
+        status = ica_collections_create(command->tools.collections, name, command->arguments[0],
+                                        options, "", &collection, err);
+    }
     free(found);
     return status ? status : refresh_and_print(command, collection.id, 0, err);
 }

@@ -50,7 +50,10 @@ struct ica_collection_image {
     const char *path; /* bytes, relative to the folder; or the name that it was uploaded by */
     char sha256[ICA_SHA256_TEXT_SIZE]; /* of the file */
     uint64_t size_bytes;
-    int64_t mtime_ns;    /* since the epoch; of uploads, when they came */
+    int64_t mtime_ns; /* since the epoch; of uploads, when they came */
+    int64_t ctime_ns; /* likewise; tells files of one size and time apart; 0: unknown */
+    /* Of the name and sidecars that its facts were taken from; 0: they are the file's own. */
+    int64_t facts_stamp;
     const char *problem; /* why it cannot be read: a sentence, or "" for what is no image; NULL if
                             it can */
     bool is_seen;        /* its model has looked at it */

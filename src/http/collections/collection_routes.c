@@ -97,6 +97,19 @@ static enum MHD_Result reply_job(struct ica_http_request *request, const struct 
                                ica_http_job_json(request->service, job));
 }
 
+/* Otherwise the request is refused. */
+static bool may_open_folders(struct ica_http_request *request)
+{
+    bool may = request->caller.rights == ICA_RIGHTS_ADMIN;
+    if (!may) {
+        ica_http_refuse(
+            request, MHD_HTTP_FORBIDDEN, 0,
+            "This server makes no collections of its own folders for others: that takes "
+            "a key with the right admin, or `image-cluster-ai collections add` or `relocate`.");
+    }
+    return may;
+}
+
 enum MHD_Result ica_http_collection_create_reply(struct ica_http_request *request)
 {
     const struct ica_http_config *config = &request->service->config;
@@ -115,11 +128,7 @@ enum MHD_Result ica_http_collection_create_reply(struct ica_http_request *reques
     if (!ica_http_members_end(&members) || !ica_http_has_collections(request)) {
         return ica_http_reply_problem(request);
     }
-    if (*folder && request->caller.rights != ICA_RIGHTS_ADMIN) {
-        ica_http_refuse(
-            request, MHD_HTTP_FORBIDDEN, 0,
-            "This server makes no collections of its own folders for others: that takes "
-            "a key with the right admin, or `image-cluster-ai collections add`.");
+    if (*folder && !may_open_folders(request)) {
         return ica_http_reply_problem(request);
     }
     enum ica_status status = ica_collections_create(config->collections, name, folder, settings,
@@ -161,18 +170,28 @@ enum MHD_Result ica_http_collection_reply(struct ica_http_request *request)
 enum MHD_Result ica_http_collection_change_reply(struct ica_http_request *request)
 {
     char name[ICA_MAX_COLLECTION_NAME] = "";
+    char folder[ICA_MAX_COLLECTION_PATH] = "";
+    struct ica_job job;
     struct ica_error error = {0};
     struct ica_http_members members = ica_http_members_of(request);
-    ica_http_members_need(&members, "name");
-    (void)ica_http_member_text(&members, "name", name, sizeof name);
+    bool has_folder = ica_http_member_text(&members, "folder", folder, sizeof folder);
+    if (!has_folder) {
+        ica_http_members_need(&members, "name");
+    }
+    bool has_name = ica_http_member_text(&members, "name", name, sizeof name);
     struct ica_album *album = ica_http_members_end(&members) ? ica_http_find_album(request) : NULL;
-    if (!album || !ica_http_may_change(request, (uint64_t)album->collection.revision, true)) {
+    if (!album || (has_folder && !may_open_folders(request)) ||
+        !ica_http_may_change(request, (uint64_t)album->collection.revision, true)) {
         ica_album_release(album);
         return ica_http_reply_problem(request);
     }
-    enum ica_status status =
-        ica_collections_rename(request->service->config.collections, album->collection.id,
-                               album->collection.revision, name, &error);
+    enum ica_status status = ica_collections_change(
+        request->service->config.collections, album->collection.id, album->collection.revision,
+        has_name ? name : NULL, has_folder ? folder : NULL, &error);
+    if (!status && has_folder) {
+        status = ica_jobs_request(request->service->config.jobs, album->collection.id, false, &job,
+                                  &error);
+    }
     ica_album_release(album);
     return status ? ica_http_reply_collection_failure(request, &error)
                   : ica_http_collection_reply(request);

@@ -11,8 +11,11 @@
 void ica_http_image_batch_init(struct ica_http_image_batch *batch,
                                struct ica_collections *collections, const char *id)
 {
-    *batch = (struct ica_http_image_batch){
-        .collections = collections, .id = id, .images = json_array(), .errors = json_array()};
+    *batch = (struct ica_http_image_batch){.collections = collections,
+                                           .id = id,
+                                           .images = json_array(),
+                                           .taken = json_array(),
+                                           .errors = json_array()};
 }
 
 static void free_names(struct ica_http_image_batch *batch)
@@ -37,6 +40,9 @@ enum ica_status ica_http_image_batch_send(struct ica_http_image_batch *batch, st
     }
     for (size_t i = 0; i < batch->n && !status; i++) {
         (void)json_array_append_new(batch->images, json_integer(numbers[i]));
+        (void)json_array_append_new(
+            batch->taken,
+            json_pack("{s:I, s:s}", "id", (json_int_t)numbers[i], "name", batch->files[i].name));
     }
     free_names(batch);
     return status;
@@ -91,5 +97,6 @@ void ica_http_image_batch_clear(struct ica_http_image_batch *batch)
 {
     free_names(batch);
     json_decref(batch->images);
+    json_decref(batch->taken);
     json_decref(batch->errors);
 }

@@ -18,6 +18,7 @@ struct ica_http_image_batch {
     size_t n;
     double begun_s;
     json_t *images; /* the numbers of all images that were made */
+    json_t *taken;  /* the same with their names: [{"id": ..., "name": ...}] */
     json_t *errors; /* what was refused: [{"name": ..., "reason": ...}] */
 };
 

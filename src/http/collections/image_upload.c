@@ -270,6 +270,7 @@ enum MHD_Result ica_http_images_send_reply(struct ica_http_request *request)
                          &failure)) {
         ica_log(ICA_LOG_WARNING, "http", "%s", failure.text); /* the next start sees to them */
     }
+    request->problem.taken = request->images->batch.taken;
     return ica_http_reply_collection_failure(request, &error);
 }
 

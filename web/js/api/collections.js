@@ -133,6 +133,10 @@ export const createCollection = (wanted) => ask("v1/collections", { method: "POS
 export const renameCollection = (id, revision, name) =>
   ask(pathOf(id), { method: "PATCH", revision, body: { name } });
 
+/** Say where its folder is now. @type {(id: string, revision: Revision, folder: string) => Promise<Collection>} */
+export const relocateCollection = (id, revision, folder) =>
+  ask(pathOf(id), { method: "PATCH", revision, body: { folder } });
+
 /**
  * Its images, groups and decisions are gone then, but never the files of a folder.
  * @type {(id: string) => Promise<void>}

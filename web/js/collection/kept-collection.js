@@ -341,6 +341,14 @@ export class KeptCollection extends EventTarget {
     });
   }
 
+  /** Say where its folder is now. @param {string} folder */
+  relocate(folder) {
+    return this.#inTurn(async () => {
+      await api.relocateCollection(this.id, this.revision, folder);
+      await this.#read();
+    });
+  }
+
   /** Delete it on the server. */
   forget() {
     return this.#inTurn(async () => {

@@ -11,27 +11,28 @@ import { openSheet } from "../sheet.js";
 /** @typedef {import("../../collection/kept-collection.js").KeptCollection} KeptCollection */
 
 /**
- * Ask for a folder of the server's machine, and make a collection of it.
- * @returns {Promise<string|null>} its id; null: never mind
+ * Ask for a folder of the server's machine until `use` accepts one.
+ * @template T
+ * @param {{title: string, hint: string}} texts
+ * @param {(folder: string) => Promise<T>} use
+ * @returns {Promise<T|null>} what `use` gave; null: never mind
  */
-export function askFolder() {
+function askPath({ title, hint }, use) {
   const path = /** @type {HTMLInputElement} */ (element("input", { className: "input", type: "text",
     id: "folder-path", required: true, autocomplete: "off", spellcheck: false }));
   const problem = element("p", { className: "problem", role: "alert", hidden: true });
   const form = element("form", {}, element("div", { className: "field" },
     element("label", { htmlFor: path.id }, t("kept.folderPath")), path),
-  element("p", { className: "hint" }, t("kept.folderWhy")), problem,
+  element("p", { className: "hint" }, hint), problem,
   element("p", { className: "sheet-buttons" },
     button("button primary", t("kept.openFolder"), null, { type: "submit" })));
-  const dialog = openSheet(t("kept.ownFolder"), [form]);
-  /** @type {string|null} */
-  let id = null;
+  const dialog = openSheet(title, [form]);
+  /** @type {T|null} */
+  let result = null;
   form.addEventListener("submit", async (event) => {
     event.preventDefault();
-    const folder = path.value.trim();
-    const name = folder.split(/[/\\]/).filter(Boolean).at(-1) ?? folder;
     try {
-      ({ id } = await createCollection({ name: name.slice(0, MAX_NAME_LENGTH), folder }));
+      result = await use(path.value.trim());
       dialog.close();
     } catch (error) {
       const { message } = /** @type {Error} */ (error);
@@ -42,8 +43,29 @@ export function askFolder() {
   });
   path.focus();
   return new Promise((resolve) => {
-    dialog.addEventListener("close", () => resolve(id));
+    dialog.addEventListener("close", () => resolve(result));
   });
+}
+
+/**
+ * Ask for a folder of the server's machine, and make a collection of it.
+ * @returns {Promise<string|null>} its id; null: never mind
+ */
+export function askFolder() {
+  return askPath({ title: t("kept.ownFolder"), hint: t("kept.folderWhy") }, async (folder) => {
+    const name = folder.split(/[/\\]/).filter(Boolean).at(-1) ?? folder;
+    return (await createCollection({ name: name.slice(0, MAX_NAME_LENGTH), folder })).id;
+  });
+}
+
+/**
+ * Ask where the collection's folder is now, and give it that one.
+ * @param {KeptCollection} collection
+ * @returns {Promise<boolean|null>} true once it has a new one
+ */
+export function askNewFolder(collection) {
+  return askPath({ title: t("kept.relocateTitle"), hint: t("kept.relocateWhy") },
+    (folder) => collection.relocate(folder).then(() => true));
 }
 
 /**

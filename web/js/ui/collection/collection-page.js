@@ -8,7 +8,7 @@ import { plural, t } from "../../i18n.js";
 import { sidecarOf } from "../../images/companions.js";
 import { sortOut } from "../../images/files.js";
 import { keep, kept } from "../../insight/kept.js";
-import { askForget, askOptions } from "./collection-dialogs.js";
+import { askForget, askNewFolder, askOptions } from "./collection-dialogs.js";
 import { listenForFiles } from "../drop-area.js";
 import { button, element } from "../element.js";
 import { icon } from "../icons.js";
@@ -254,6 +254,7 @@ export class CollectionPage extends HTMLElement {
       item("kept.rename", () => this.#rename()),
       item("kept.options", () => this.#try((collection) => askOptions(collection))),
       ...(canFolder ? [item("kept.addFolder", () => this.#choose("folder"))] : []),
+      ...(folder !== null && role === "owner" ? [item("kept.relocate", () => this.#relocate())] : []),
       ...(role === "owner" ? [item("kept.forgetMenu", () => this.#forget())] : []),
     ];
   }
@@ -291,6 +292,12 @@ export class CollectionPage extends HTMLElement {
     const code = error instanceof ApiError ? error.code : "page";
     if (code === "page") {
       console.error(error);
+    }
+    if (code === "server" && error.message.includes("collections relocate")) { // the server's advice
+      this.#notices.show("no-folder", () => ({ tone: "bad", dismissable: true,
+        text: t("kept.noFolder", { folder: this.#collection?.folder ?? "" }),
+        actions: [{ label: t("kept.relocate"), run: () => this.#relocate() }] }));
+      return;
     }
     const isKnown = ["connection", "missing", "changed", "answer"].includes(code) || !error.message;
     const text = `${t(`error.title.${code}`)}. ${code === "changed" ? t("kept.changed")
@@ -342,6 +349,16 @@ export class CollectionPage extends HTMLElement {
 
   #update() {
     return this.#try(async (collection) => collection.follow(await api.updateCollection(collection.id)));
+  }
+
+  #relocate() {
+    return this.#try(async (collection) => {
+      if (await askNewFolder(collection)) {
+        this.#notices.remove("no-folder");
+        this.#write();
+        await this.#update();
+      }
+    });
   }
 
   #rename() {

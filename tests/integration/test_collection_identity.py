@@ -1,0 +1,243 @@
+# SPDX-License-Identifier: Apache-2.0
+"""An image is its picture: decisions follow it, whatever happens to its file or folder."""
+import contextlib
+import os
+import random
+import shutil
+import sqlite3
+
+import server as support
+from collection_server import CollectionTest
+from drawn_pictures import brighter, cropped, draw, encode, exif, shifted, turned
+
+NOON = "2020:01:02 12:00:00"
+
+
+class Watched(CollectionTest):
+    """A server with a collection of the folder."""
+
+    def watch(self, files):
+        self.write(files)
+        self.server = self.serve("--library-interval", "1000000")
+        self.server.__enter__()
+        self.addCleanup(self.server.__exit__, None, None, None)
+        self.collection = self.server.create("family", folder=str(self.photos))
+        self.server.wait()
+        return self.numbers()
+
+    def numbers(self):
+        return {name: number for number, name in self.server.names(self.collection).items()}
+
+    def update(self, **options):
+        self.server.send_json("POST", self.collection + "/update", options)
+        job = self.server.wait()[0]
+        self.assertEqual((job["state"], job["message"]), ("done", None))
+        return self.numbers()
+
+
+class Identity(Watched):
+    def test_renumbered_and_retagged_across_chunks(self):
+        before = self.watch((f"{n:02}.png", encode(draw(n))) for n in range(70))
+        for path in self.photos.iterdir():
+            path.unlink()
+        self.write((f"{69 - n:02}.png", encode(draw(n), "tag" * (n % 2))) for n in range(1, 70))
+        self.assertEqual(self.update(), {f"{69 - n:02}.png": before[f"{n:02}.png"] for n in range(1, 70)})
+
+    def test_swap_of_files_with_one_size_and_time(self):
+        self.write((f"{n}.png", encode(draw(n))) for n in range(2))
+        for path in self.photos.iterdir():
+            os.utime(path, (1e9, 1e9))
+        before = self.watch([])
+        for old, new in (("0.png", "x"), ("1.png", "0.png"), ("x", "1.png")):
+            (self.photos / old).rename(self.photos / new)
+        self.assertEqual(self.update(), {"0.png": before["1.png"], "1.png": before["0.png"]})
+
+    def test_edits_stay_and_other_pictures_are_new(self):
+        edits = {"bright": brighter, "cropped": cropped, "turned": turned}
+        others = {"other": lambda _: draw("else"), "shifted": shifted}
+        changes = {**edits, **others}
+        before = self.watch([*((f"{name}.png", encode(draw(name))) for name in changes),
+                             ("burst.png", encode(draw(1), exif_block=exif(NOON))),
+                             ("redated.png", encode(draw(2), exif_block=exif(NOON)))])
+        self.write((f"{name}.png", encode(change(draw(name)))) for name, change in changes.items())
+        self.write([("burst.png", encode(brighter(draw(1), 1), exif_block=exif(NOON[:-1] + "1"))),
+                    ("redated.png", encode(brighter(draw(2)), exif_block=exif("2011" + NOON[4:])))])
+        after = self.update()
+        self.assertEqual({name[:-4] for name in before if after[name] == before[name]}, {*edits, "redated"})
+        self.write([("back.png", encode(draw("other"), "found again"))])
+        self.assertEqual(self.update()["back.png"], before["other.png"])
+
+    def test_interrupted_update(self):
+        """The store fails after the new paths are written, and before any image is looked at."""
+        self.write((f"{n}.png", encode(draw(n))) for n in range(3))
+        self.command("add", self.photos)
+        self.command("split", "photos", "1.png")
+        self.write((f"{(n + 1) % 3}.png", encode(draw(n), "tag")) for n in range(3))
+        with contextlib.closing(sqlite3.connect(self.store / "collections.db", isolation_level=None)) as store:
+            store.execute("CREATE TRIGGER stop BEFORE INSERT ON vectors BEGIN SELECT RAISE(ABORT, 'stop'); END")
+            self.assertNotEqual(self.run_command("update", "photos").returncode, 0)
+            store.execute("DROP TRIGGER stop")
+            self.command("update", "photos")
+            self.assertEqual(store.execute("SELECT number, path, is_gone FROM images ORDER BY 1").fetchall(),
+                             [(1, b"1.png", 0), (2, b"2.png", 0), (3, b"0.png", 0)])
+
+    def test_folder_moved(self):
+        before = self.watch((f"{n}.png", encode(draw(n))) for n in range(3))
+        disk, nas = self.folder / "disk", self.folder / "nas"
+        self.photos.rename(disk)
+        self.assertIn("collections relocate", self.run_command("update", "family").stderr)
+        taken = self.run_command("add", disk, "--name", "family")
+        self.assertRegex(taken.stderr, "already.*--name")
+        self.assertNotEqual(self.run_command("relocate", "family", nas).returncode, 0)
+        self.command("relocate", "family", disk)
+        self.assertEqual(self.numbers(), before)
+        shutil.copytree(disk, nas, copy_function=shutil.copyfile)
+        self.command("relocate", "family", nas, "--server", f"http://127.0.0.1:{self.server.port}")
+        self.assertEqual(self.server.get(self.collection)["folder"], str(nas.resolve()))
+        self.assertEqual(self.numbers(), before)
+        for other, folder in ((self.server.create("uploads"), disk),
+                              (self.server.create("second", folder=str(disk)), nas)):
+            self.server.wait()
+            refused = self.server.send_json("PATCH", other, {"folder": str(folder)}, self.server.etag(other))
+            self.assertEqual(refused.status, 400, refused.body)
+
+    def test_only_admins_relocate(self):
+        self.command("add", self.photos)
+        with self.serve("--listen", "0.0.0.0", "--share-collections") as server:
+            collection = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
+            server.wait()
+            refused = server.send_json("PATCH", collection, {"folder": str(self.folder)}, server.etag(collection))
+            self.assertEqual(refused.status, 403, refused.body)
+
+    def test_format_6_gains_facts_and_keeps_decisions(self):
+        self.write((f"{n}.png", encode(draw(n))) for n in range(4))
+        self.command("add", self.photos)
+        self.command("split", "photos", "1.png", "2.png")
+        groups = self.command("show", "photos")
+        with contextlib.closing(sqlite3.connect(self.store / "collections.db")) as store:
+            store.executescript("ALTER TABLE images DROP ctime_ns; ALTER TABLE images DROP facts_stamp;"
+                                "DROP TABLE grants; PRAGMA user_version = 6")
+        self.write([("1.png.json", b'{"photoTakenTime": {"timestamp": "1500000000"}}')])
+        self.assertEqual(self.command("update", "photos"), groups)
+        self.assertIn("2017-07-14T02:40:00", self.command("show", "photos", "-f", "json"))
+
+    def test_store_in_the_folder(self):
+        self.store = self.photos / "store"
+        before = self.watch([("a.png", encode(draw(1)))])
+        self.server.send(self.server.create("uploads"), [("b.png", encode(draw(2)))])
+        self.server.wait()
+        self.command("backup", self.photos / "backup")
+        (self.photos / "uploads").symlink_to(next((self.store / "files").iterdir()))
+        (self.photos / "linked.png").symlink_to(self.store / "collections.db")
+        os.link(self.store / "collections.db-shm", self.photos / "hard.png")
+        self.assertEqual(self.update(), before)
+        self.assertTrue(is_locked(self.store / "collections.db-shm"))
+        self.assertTrue(is_locked(self.store / "collections.db"))
+
+    def test_index_and_cache_in_the_library(self):
+        self.write([("a.png", encode(draw(1)))])
+        index = self.photos / "index.db"
+        with self.serve("--library", str(self.photos), "--index", str(index),
+                        "--cache-dir", str(self.photos / "cache")) as server:
+            server.create("family", folder=str(self.photos))
+            server.wait()
+            self.assertTrue(is_locked(index))
+            self.assertTrue(is_locked(self.photos / "cache" / "images.db"))
+
+
+def is_locked(path):
+    """Whether another process holds a POSIX lock on the file."""
+    with open(path, "r+b") as file:
+        try:
+            os.lockf(file.fileno(), os.F_TLOCK, 0)
+        except OSError:
+            return True
+    return False
+
+
+class RandomOperations(Watched):
+    """The model: `files` maps each path to its picture's seed and brightness."""
+
+    def free_name(self):
+        names = (f"{folder}{n}.png" for folder in ("", "a/") for n in range(20))
+        return self.chance.choice([name for name in names if name not in self.files])
+
+    def put(self, name, seed, light):
+        self.files[name] = (seed, light)
+        self.write([(name, encode(brighter(draw(seed), light), str(self.chance.random())))])
+
+    def rename(self, name, target=None):
+        target = target or self.free_name()
+        (self.photos / target).parent.mkdir(exist_ok=True)
+        (self.photos / name).rename(self.photos / target)
+        self.files[target] = self.files.pop(name)
+        return target
+
+    def swap(self, name):
+        other = self.chance.choice(sorted(set(self.files) - {name}))
+        aside = self.rename(name)
+        self.rename(other, name)
+        self.rename(aside, other)
+
+    def retag(self, name):
+        self.put(name, *self.files[name])
+
+    def replace(self, name):
+        self.put(name, self.chance.random(), 0)
+
+    def delete(self, name):
+        (self.photos / name).unlink()
+        del self.files[name]
+
+    def copy(self, name):
+        target = self.free_name()
+        self.write([(target, (self.photos / name).read_bytes())])
+        self.files[target] = self.files[name]
+
+    def shuffle(self):
+        """A photo is edited in place or moved, but not both between two updates."""
+        for _ in range(6):
+            kinds = [self.rename, self.swap, self.retag, self.replace, self.copy]
+            kinds += [self.delete] * (len(self.files) > 8)
+            self.chance.choice(kinds)(self.chance.choice(sorted(self.files)))
+
+    def check(self, seeds):
+        """Each image keeps its picture. One with a decision is there as long as its only file is."""
+        numbers = self.update(forget_missing=True)
+        self.assertEqual(set(numbers), set(self.files))
+        for name, number in numbers.items():
+            self.assertEqual(seeds.setdefault(number, self.files[name][0]), self.files[name][0], name)
+        return numbers
+
+    def test_decisions_name_the_same_pictures(self):
+        self.files = {}
+        self.chance = random.Random(int(os.environ.get("ICA_TEST_SEED", "30")))
+        for n in range(12):
+            self.put(f"{n}.png", n, 0)
+        numbers = self.watch([])
+        seeds = {number: self.files[name][0] for name, number in numbers.items()}
+        chosen = self.chance.sample(sorted(seeds), 5)
+        group = self.server.decide(self.collection, kind="gather", into="new", images=chosen).json["group"]
+        for _ in range(8):
+            before = set(numbers.values())
+            self.shuffle()
+            numbers = self.check(seeds)
+            for seed, _ in set(self.files.values()):  # no image was dropped while a file was left for it
+                old = {number for number in before if seeds[number] == seed}
+                now = {number for number in numbers.values() if seeds[number] == seed}
+                self.assertEqual(len(old & now), min(len(old), len(now)), seed)
+            name = self.chance.choice(sorted(self.files))
+            self.put(name, self.files[name][0], (self.files[name][1] + 7) % 50)
+            if list(self.files.values()).count(self.files[name]) == 1:
+                self.assertEqual(self.check(seeds), numbers)
+            numbers = self.check(seeds)
+            there = set(chosen) & set(numbers.values())
+            if there:
+                self.assertLessEqual(there, set(self.server.get(f"{self.collection}/groups/{group}")["members"]))
+        self.command("duplicates", "family", "--move-rest", self.folder / "rest")
+        left = {self.files[str(path.relative_to(self.photos))][0] for path in self.photos.rglob("*.png")}
+        self.assertEqual(left, {seed for seed, _ in self.files.values()})
+
+
+if __name__ == "__main__":
+    support.main()

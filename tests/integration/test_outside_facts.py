@@ -1,0 +1,110 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Facts from names, sidecars and Takeout's JSON: the same in `cluster`, collections and uploads."""
+import json
+import subprocess
+
+import server as support
+from collection_server import CollectionTest
+from drawn_pictures import draw, encode, exif
+
+LONG = "a_very_long_name_that_google_takeout_cuts_short"
+NAMES = {
+    "IMG-20220121-WA0004.png": "2022-01-21T00:00:00",
+    "Screenshot_20240501-102231.png": "2024-05-01T10:22:31",
+    "WhatsApp Image 2023-08-31 at 15.41.14.png": "2023-08-31T15:41:14",
+    "Screenshot 2023-08-31 at 3.41.14\u202fPM.png": "2023-08-31T15:41:14",
+    "signal-2021-03-04-101112.png": "2021-03-04T10:11:12",
+    "IMG20190101123456.png": "2019-01-01T12:34:56",
+    "FB_IMG_1500000000123.png": "2017-07-14T02:40:00",
+    "000020190101.png": None,
+    "3fa20190101b.png": None,
+    "IMG_20230231.png": None,
+}
+TAKEOUT = {
+    "a.png": "a.png.json",
+    "b.png": "b.png.supplemental-metadata.json",
+    "b-edited.png": "b.png.supplemental-metadata.json",
+    "c(1).png": "c.png.supplemental-metadata(1).json",
+    "d (2).png": "d (2).png.suppl.json",
+    "e.png": "e.json",
+    f"{LONG}.png": f"{LONG[:46]}.json",
+}
+
+
+def takeout(title):
+    return json.dumps({"title": title, "description": "In the wood", "photoTakenTime": {"timestamp": "1500000000"},
+                       "geoData": {"latitude": 0, "longitude": 0},
+                       "geoDataExif": {"latitude": 46.5, "longitude": 6.6}}).encode()
+
+
+def xmp(date):
+    return ("<rdf:RDF xmlns:rdf='http://www.w3.org/1999/02/22-rdf-syntax-ns#'><rdf:Description "
+            f"xmlns:exif='http://ns.adobe.com/exif/1.0/' exif:DateTimeOriginal='{date}'/></rdf:RDF>").encode()
+
+
+def facts_of(report):
+    return {image["id"].rsplit("/", 1)[-1]: tuple(image.get(key) for key in ("taken_at", "latitude", "camera"))
+            for image in json.loads(report)["images"]}
+
+
+class OutsideFacts(CollectionTest):
+    def facts(self):
+        """What the collection knows after an update, which is what `cluster` says."""
+        self.command("update", "photos")
+        kept = facts_of(self.command("show", "photos", "-f", "json"))
+        report = subprocess.run([support.PROGRAM, "cluster", "-f", "json", self.photos, *support.SMALL_MODEL],
+                                capture_output=True, check=True).stdout
+        self.assertEqual(facts_of(report), kept)
+        return kept
+
+    def test_names_and_takeout(self):
+        stranger = f"{LONG[:46]}X.png"
+        names = [*NAMES, *TAKEOUT, "c.png", stranger, "IMG_20170714_044000.png"]
+        self.write((name, encode(draw(name))) for name in names)
+        self.write([("utf8.png", encode(draw(0), exif_block=exif("1970:01:01 00:00:00", "Kämera 1".encode(), 129)))])
+        self.command("add", self.photos)
+        self.write((file, takeout(name)) for name, file in TAKEOUT.items())
+        self.write([("IMG_20170714_044000.png.json", takeout("")), ("c.png.json", b'{"photoTakenTime": ')])
+        self.assertEqual(self.facts(), {
+            **{name: (date, None, None) for name, date in NAMES.items()},
+            **dict.fromkeys(TAKEOUT, ("2017-07-14T02:40:00", 46.5, None)),
+            **dict.fromkeys(("c.png", stranger), (None, None, None)),
+            "IMG_20170714_044000.png": ("2017-07-14T04:40:00", 46.5, None),
+            "utf8.png": (None, None, "Kämera 1")})
+
+    def test_sidecar_added_changed_and_removed(self):
+        self.write([("a.png", encode(draw(1), exif_block=exif("2021:06:12 22:30:00")))])
+        self.command("add", self.photos)
+        for date, expected in (("2001-02-03T04:05:06", "2001-02-03T04:05:06"),
+                               ("2002-02-03T04:05:06", "2002-02-03T04:05:06"),
+                               ("2021-06-13T05:30:00Z", "2021-06-12T22:30:00")):
+            self.write([("a.XMP", xmp(date))])
+            self.assertEqual(self.facts()["a.png"][0], expected)
+        self.write([("a.png.xmp", xmp("2003-02-03T04:05:06"))])
+        self.assertEqual(self.facts()["a.png"][0], "2003-02-03T04:05:06")
+        (self.photos / "a.png").rename(self.photos / "b.png")
+        self.assertEqual(self.facts()["b.png"][0], "2021-06-12T22:30:00")
+
+    def test_uploads(self):
+        """They have the dates of their names, are taken once, and a refusal lists what was taken."""
+        files = [(name, encode(draw(name))) for name in list(NAMES)[:3]]
+        keys = ("--keys", str(self.folder / "keys.json"))
+        key = subprocess.run([support.PROGRAM, "keys", "create", "shop", "--quota", "7", *keys],
+                             capture_output=True, text=True, check=True).stdout.strip()
+        with self.serve("--require-key", *keys) as server:
+            ask = server.request
+            server.request = lambda method, path, body=None, headers=None: ask(
+                method, path, body, {"Authorization": f"Bearer {key}", **(headers or {})})
+            shop = server.create("Shop")
+            self.assertEqual(server.send(shop, [files[0], files[1], files[0]]).json["images"], [1, 2, 1])
+            self.assertEqual(server.send(shop, [files[1], ("copy.png", files[1][1])]).json["images"], [2, 3])
+            refused = server.send(shop, files[::-1])
+            self.assertEqual(refused.status, 429, refused.body)
+            self.assertEqual(refused.json["taken"], [{"id": 4, "name": files[2][0]}, {"id": 2, "name": files[1][0]}])
+            server.wait()
+            self.assertEqual([image["taken_at"] for image in server.get(shop + "/images")["images"]],
+                             [NAMES[files[0][0]], NAMES[files[1][0]], None, NAMES[files[2][0]]])
+
+
+if __name__ == "__main__":
+    support.main()
