@@ -264,7 +264,8 @@ static void test_sent_images(void **state)
     assert_int_equal(
         ica_collections_create(f->collections, "Shop", "", "", "", &collection, &f->err), ICA_OK);
     for (size_t i = 0; i < 5; i++) {
-        files[i] = (struct ica_sent_file){.name = "a.jpg", .size_bytes = strlen(contents[i])};
+        files[i] = (struct ica_sent_file){.name = i == 2 ? "copy.jpg" : "a.jpg",
+                                          .size_bytes = strlen(contents[i])};
         assert_int_equal(f->config.blobs->ops->put(f->config.blobs, contents[i],
                                                    files[i].size_bytes, files[i].sha256, &f->err),
                          ICA_OK);
