@@ -183,7 +183,9 @@ export interface components {
         };
         NewName: {
             /** @description What it is called. */
-            name: string;
+            name?: string;
+            /** @description Where its folder is now, on the server's machine. Only for a collection of a folder. */
+            folder?: string;
         };
         NewGrouping: {
             /** @description What it is called. */
@@ -857,6 +859,13 @@ export interface components {
             request_id?: string;
             /** @description The limit that was hit: a number of bytes or of images. */
             limit?: number;
+            /** @description After a failed upload to a collection: the images that were kept. */
+            taken?: {
+                /** @description The image's number. */
+                id: number;
+                /** @description The name that it was sent with. */
+                name: string;
+            }[];
             /** @description The option that is wrong; a long name is cut. */
             field?: string;
         };

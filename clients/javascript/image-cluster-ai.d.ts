@@ -102,6 +102,13 @@ export class Collection {
      */
     update(call?: JobCall): Promise<api.Job>;
     /**
+     * Say where its folder is now on the server's machine, and update it from there.
+     * @param {string} folder
+     * @param {JobCall} [call]
+     * @returns {Promise<api.Job>}
+     */
+    relocate(folder: string, call?: JobCall): Promise<api.Job>;
+    /**
      * All pictures that pass the filters.
      * @param {api.ImagesQuery & Call} [filters]
      * @returns {Promise<api.CollectionImage[]>}

@@ -31,7 +31,7 @@ struct ica_image_entry {
 
 /* Changes of one collection, made at a stroke. */
 struct ica_collection_change {
-    const char *name; /* NULL: as it is */
+    const char *name;   /* NULL: as it is */
     const char *folder; /* likewise; ICA_EINVALID if another collection has it */
     /* A key's new role; NULL: none. A new owner replaces the old one, who keeps no role.
      * ICA_EINVALID: too many grants. A remote store takes the key by its `name`, which may be an

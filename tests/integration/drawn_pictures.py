@@ -28,6 +28,11 @@ def cropped(rows):
     return [row[8:44] for row in rows[3:39]]
 
 
+def halved(rows):
+    return [[(a[x] + a[x + 1] + b[x] + b[x + 1]) // 4 for x in range(0, SIDE, 2)]
+            for a, b in zip(rows[::2], rows[1::2], strict=True)]
+
+
 def turned(rows):
     return [list(row) for row in zip(*rows[::-1], strict=True)]
 

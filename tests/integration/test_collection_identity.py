@@ -5,10 +5,11 @@ import os
 import random
 import shutil
 import sqlite3
+from unittest import mock
 
 import server as support
 from collection_server import CollectionTest
-from drawn_pictures import brighter, cropped, draw, encode, exif, shifted, turned
+from drawn_pictures import brighter, cropped, draw, encode, exif, halved, shifted, turned
 
 NOON = "2020:01:02 12:00:00"
 
@@ -134,7 +135,9 @@ class Identity(Watched):
         self.assertTrue(is_locked(self.store / "collections.db-shm"))
         self.assertTrue(is_locked(self.store / "collections.db"))
 
+    @mock.patch.dict(os.environ)
     def test_index_and_cache_in_the_library(self):
+        os.environ.pop("ICA_NO_CACHE", None)
         self.write([("a.png", encode(draw(1)))])
         index = self.photos / "index.db"
         with self.serve("--library", str(self.photos), "--index", str(index),
@@ -234,8 +237,18 @@ class RandomOperations(Watched):
             there = set(chosen) & set(numbers.values())
             if there:
                 self.assertLessEqual(there, set(self.server.get(f"{self.collection}/groups/{group}")["members"]))
-        self.command("duplicates", "family", "--move-rest", self.folder / "rest")
-        left = {self.files[str(path.relative_to(self.photos))][0] for path in self.photos.rglob("*.png")}
+        self.check_move_rest()
+
+    def check_move_rest(self):
+        """Every picture stays at its full size, also where the file to keep was replaced since the update."""
+        self.write((f"0-small-{n}.png", encode(halved(draw(seed)))) for n, (seed, _) in enumerate(self.files.values()))
+        for name in sorted(self.files)[:4]:
+            self.copy(name)
+        self.update()
+        self.shuffle()
+        self.run_command("duplicates", "family", "--move-rest", self.folder / "rest")
+        self.assertTrue(any((self.folder / "rest").rglob("*.png")))
+        left = {seed for name, (seed, _) in self.files.items() if (self.photos / name).exists()}
         self.assertEqual(left, {seed for seed, _ in self.files.values()})
 
 

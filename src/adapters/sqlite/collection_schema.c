@@ -166,7 +166,7 @@ static const char *const upgrades[] = {
     /* Read again what may have a date in UTC or of 1970, or a camera in Exif 3.0. */
     "UPDATE images SET facts_stamp = 1 WHERE sidecar IS NOT NULL"
     "  OR substr(taken_at, 1, 10) IN ('1969:12:31', '1970:01:01')"
-    "  OR (camera = '' AND utc_offset != '' AND taken_at >= '2023');"
+    "  OR (camera = '' AND date_kind = 3 AND taken_at >= '2023');"
     "CREATE TABLE grants ("
     "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"
     "  key TEXT NOT NULL,"
