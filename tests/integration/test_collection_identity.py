@@ -68,6 +68,13 @@ class Identity(Watched):
         self.write([("back.png", encode(draw("other"), "found again"))])
         self.assertEqual(self.update()["back.png"], before["other.png"])
 
+    def test_edit_that_looks_like_a_deleted_version(self):
+        before = self.watch([("a.png", encode(draw(1))), ("b.png", encode(brighter(draw(1))))])
+        (self.photos / "b.png").unlink()
+        self.update()
+        self.write([("a.png", encode(brighter(draw(1)), "edited"))])
+        self.assertEqual(self.update(), {"a.png": before["a.png"]})
+
     def test_interrupted_update(self):
         """The store fails after the new paths are written, and before any image is looked at."""
         self.write((f"{n}.png", encode(draw(n))) for n in range(3))

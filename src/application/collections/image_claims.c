@@ -173,10 +173,13 @@ static const struct stored *stored_at(const struct comparison *comparison,
     return index == SIZE_MAX ? NULL : &comparison->stored[index];
 }
 
-static bool has_exact_claim(const struct probe *probe, const struct ica_collection_image *image)
+/* Whether the file has the picture of `image`, or exactly that of another which was there until
+ * now. */
+static bool is_explained(const struct probe *probe, const struct ica_collection_image *image)
 {
     for (size_t i = 0; i < probe->claims.n; i++) {
-        if (probe->claims.items[i].distance <= 0 || probe->claims.items[i].image == image) {
+        const struct ica_claim *made = &probe->claims.items[i];
+        if (made->image == image || (made->distance <= 0 && !made->image->is_gone)) {
             return true;
         }
     }
@@ -195,7 +198,7 @@ static void examine(void *context, size_t i)
         is_read = decode(comparison, probe, 0);
         (void)(is_read && claim_pictures(comparison, probe));
     }
-    if (before && !has_exact_claim(probe, before->image) &&
+    if (before && !is_explained(probe, before->image) &&
         (!is_read || !before->miniature.width || is_edit(before, &probe->decoded))) {
         claim(probe, ICA_CLAIM_PATH, 0, before->image);
     }

@@ -77,11 +77,18 @@ static size_t common_end(const struct ica_claim *claim)
 
 #define ORDER(a, b) (((a) > (b)) - ((a) < (b)))
 
+/* Short of the same bytes, an image that was there until now comes before one that had gone. */
+static int rank(const struct ica_claim *claim)
+{
+    bool comes_last = claim->image->is_gone && claim->kind != ICA_CLAIM_BYTES;
+    return (int)claim->kind + (comes_last ? ICA_CLAIM_PATH : 0);
+}
+
 static int by_strength(const void *a, const void *b)
 {
     const struct ica_claim *x = a;
     const struct ica_claim *y = b;
-    int order = ORDER(x->kind, y->kind);
+    int order = ORDER(rank(x), rank(y));
     order = order ? order : ORDER(x->distance, y->distance);
     order = order ? order : ORDER(x->image->is_gone, y->image->is_gone);
     order = order ? order : ORDER(common_end(y), common_end(x));
