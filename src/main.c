@@ -65,6 +65,7 @@ int main(int argc, char *argv[])
                 .open_models = ica_program_open_models,
                 .open_concepts = ica_program_open_concepts,
                 .open_keys = ica_program_open_keys,
+                .rotate_remote_key = ica_program_rotate_remote_key,
                 .examine = ica_program_examine,
                 .serve = ica_program_serve,
                 .close = close_program,

@@ -208,6 +208,15 @@ export class Client {
   }
 
   /**
+   * Give a key a new secret: the client's own, or any for an admin. The old secret ends at once.
+   * @param {string} key its name or id
+   * @returns {Promise<api.RotatedKey>}
+   */
+  rotateKey(key) {
+    return this.#read("/v1/keys/rotate", { method: "POST", body: { key } });
+  }
+
+  /**
    * The collections that the server keeps, the oldest first.
    * @param {Call} [call]
    * @returns {Promise<Collection[]>}

@@ -182,6 +182,10 @@ class Client:
         found = self.read("GET", path, query={name: os.fspath(query), "limit": limit})["results"]
         return [Hit(one["image_id"], one["score"]) for one in found]
 
+    def rotate_key(self, key: str) -> str:
+        """A new secret for the key of that name or id: the client's own, or any for an admin. The old secret ends at once."""
+        return str(self.read("POST", "/v1/keys/rotate", body={"key": key})["secret"])
+
     def open_collection(self, name: str, *, folder: str | None = None, **settings: Option) -> Collection:
         """The collection of that name. If there is none it is made: of a folder of the server's machine, or for images that
         are added. Settings are options of grouping."""

@@ -176,7 +176,7 @@ static const char concepts_text[] =
 static const char keys_text[] =
     "Usage: image-cluster-ai keys create [OPTION]... NAME\n"
     "       image-cluster-ai keys list\n"
-    "       image-cluster-ai keys rotate NAME|ID\n"
+    "       image-cluster-ai keys rotate [--server URL] NAME|ID\n"
     "       image-cluster-ai keys revoke NAME|ID\n\n"
     "Makes keys for those who may use a server that others can reach. As soon as there is one, "
     "the\n"

@@ -120,6 +120,24 @@ static enum ica_status rotate(struct ica_key_store *store, const struct ica_sett
     return status ? status : print_secret(settings, key.name, secret, err);
 }
 
+static enum ica_status rotate_remote(const struct ica_program *program,
+                                     const struct ica_settings *settings, struct ica_error *err)
+{
+    char secret[ICA_KEY_SECRET_SIZE];
+    enum ica_status status = program->rotate_remote_key(settings, settings->paths[1], secret, err);
+    return status ? status : print_secret(settings, settings->paths[1], secret, err);
+}
+
+/* A server in the environment or the config file is meant for other commands, and is no mistake. */
+static bool has_server_flag(const struct ica_program *program)
+{
+    bool found = false;
+    for (int i = 1; i < program->argc && !found; i++) {
+        found = strncmp(program->argv[i], "--server", strlen("--server")) == 0;
+    }
+    return found;
+}
+
 enum ica_status ica_command_keys(struct ica_program *program, const struct ica_settings *settings,
                                  struct ica_error *err)
 {
@@ -132,6 +150,13 @@ enum ica_status ica_command_keys(struct ica_program *program, const struct ica_s
     if (!is_list && !is_create && !is_revoke && !is_rotate) {
         return ica_error_set(err, ICA_EINVALID,
                              "keys takes create NAME, list, rotate NAME|ID or revoke NAME|ID.");
+    }
+    if (*settings->server && is_rotate) {
+        return rotate_remote(program, settings, err);
+    }
+    if (*settings->server && has_server_flag(program)) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "keys %s works on the server's machine, not with --server.", verb);
     }
     enum ica_status status = program->open_keys(program, settings, &store, err);
     if (status) {

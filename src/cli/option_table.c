@@ -136,11 +136,11 @@ const struct ica_option ica_options[] = {
      .commands = COLLECTIONS | SERVE | DOCTOR, .group = "Collections", .argument = "DIR",
      .help = "where collections are kept, if not with the user's data"},
     {.name = "server", .type = ICA_OPTION_TEXT, INTO(server),
-     .commands = COLLECTIONS, .group = "Collections", .argument = "URL",
+     .commands = COLLECTIONS | KEYS, .group = "Collections", .argument = "URL",
      .help = "work on the collections of a running server, such as http://nas:8001, instead of those "
-             "here; folders are its own then"},
+             "here; folders are its own then. Also for `keys rotate`"},
     {.name = "key-file", .type = ICA_OPTION_TEXT, INTO(key_file),
-     .commands = COLLECTIONS, .group = "Collections", .argument = "FILE",
+     .commands = COLLECTIONS | KEYS, .group = "Collections", .argument = "FILE",
      .help = "read the key that the server asks for from FILE; without, it is what the variable "
              "ICA_KEY holds"},
     {.name = "rest", .type = ICA_OPTION_FLAG, INTO(rest), .commands = COLLECTIONS,

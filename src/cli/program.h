@@ -3,6 +3,7 @@
 #ifndef ICA_CLI_PROGRAM_H
 #define ICA_CLI_PROGRAM_H
 
+#include "application/access/new_key.h"
 #include "application/collections/jobs.h"
 #include "application/models/model_tools.h"
 #include "application/runs/cluster_images.h"
@@ -98,6 +99,10 @@ struct ica_program {
 
     enum ica_status (*open_keys)(struct ica_program *self, const struct ica_settings *settings,
                                  struct ica_key_store **out, struct ica_error *err);
+
+    /* Have the server of the settings rotate the key of that name or id. */
+    enum ica_status (*rotate_remote_key)(const struct ica_settings *settings, const char *key,
+                                         char secret[ICA_KEY_SECRET_SIZE], struct ica_error *err);
 
     /* Look at all parts of the installation; what one of them lacks hinders no other check. */
     void (*examine)(struct ica_program *self, const struct ica_settings *settings,

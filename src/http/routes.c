@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "http/access/key_routes.h"
 #include "http/access/same_origin.h"
 #include "http/access/session_routes.h"
 #include "http/cluster_routes.h"
@@ -37,6 +38,8 @@ const struct ica_http_route ica_http_api_routes[] = {
      .is_open = true, .json = ICA_HTTP_JSON_NEEDED, .max_json_bytes = 4096},
     {"DELETE", "/v1/session", .reply = ica_http_session_end_reply, .is_private = true,
      .is_open = true},
+    {"POST", "/v1/keys/rotate", .reply = ica_http_key_rotate_reply, .is_private = true,
+     .needs = ICA_RIGHTS_READ, .json = ICA_HTTP_JSON_NEEDED, .max_json_bytes = 4096},
     {"GET", "/v1/models", .reply = ica_http_models_reply},
     {"GET", "/v1/models/{name}", .reply = ica_http_model_reply},
     {"POST", "/v1/models/{name}/use", .reply = ica_http_model_use_reply, .is_private = true,

@@ -11,7 +11,6 @@
 #include "base/log.h"
 #include "base/loopback.h"
 #include "cli/copies/copy_inspection.h"
-#include "cli/secret.h"
 #include "program/program.h"
 
 /* The folder of a collection is read with all that is below it. */
@@ -84,15 +83,7 @@ enum ica_status ica_program_open_jobs(struct program *program, const struct ica_
 static enum ica_status open_remote(struct program *program, const struct ica_settings *settings,
                                    const struct ica_engine *engine, struct ica_error *err)
 {
-    const struct ica_secret_source source = {
-        .option = "--key-file", .file = settings->key_file, .variable = "ICA_KEY"};
-    struct ica_buffer key;
-    enum ica_status status = ica_secret_read(&source, &key, err);
-    if (!status) {
-        status =
-            ica_api_client_open(&program->remote, settings->server, ica_buffer_text(&key), err);
-    }
-    ica_secret_clear(&key);
+    enum ica_status status = ica_program_open_api_client(settings, &program->remote, err);
     if (!status) {
         status = ica_remote_collection_store_open(&program->collection_store, program->remote, err);
     }

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The keys of those who may use the server. */
 #include "adapters/key_file/key_file.h"
+#include "adapters/remote_collections/remote_keys.h"
+#include "cli/secret.h"
 #include "program/program.h"
 
 enum ica_status ica_program_open_keys(struct ica_program *self, const struct ica_settings *settings,
@@ -13,5 +15,30 @@ enum ica_status ica_program_open_keys(struct ica_program *self, const struct ica
         status = ica_key_file_open(&program->keys, path, err);
     }
     *out = program->keys;
+    return status;
+}
+
+enum ica_status ica_program_open_api_client(const struct ica_settings *settings,
+                                            struct ica_api_client **out, struct ica_error *err)
+{
+    const struct ica_secret_source source = {
+        .option = "--key-file", .file = settings->key_file, .variable = "ICA_KEY"};
+    struct ica_buffer key;
+    enum ica_status status = ica_secret_read(&source, &key, err);
+    if (!status) {
+        status = ica_api_client_open(out, settings->server, ica_buffer_text(&key), err);
+    }
+    ica_secret_clear(&key);
+    return status;
+}
+
+enum ica_status ica_program_rotate_remote_key(const struct ica_settings *settings, const char *key,
+                                              char secret[ICA_KEY_SECRET_SIZE],
+                                              struct ica_error *err)
+{
+    struct ica_api_client *client = NULL;
+    enum ica_status status = ica_program_open_api_client(settings, &client, err);
+    status = status ? status : ica_remote_rotate_key(client, key, secret, ICA_KEY_SECRET_SIZE, err);
+    ica_api_client_close(client);
     return status;
 }

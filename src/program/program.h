@@ -94,6 +94,12 @@ enum ica_status ica_program_open_concepts(struct ica_program *self,
                                           struct ica_concept_store **out, struct ica_error *err);
 enum ica_status ica_program_open_keys(struct ica_program *self, const struct ica_settings *settings,
                                       struct ica_key_store **out, struct ica_error *err);
+enum ica_status ica_program_rotate_remote_key(const struct ica_settings *settings, const char *key,
+                                              char secret[ICA_KEY_SECRET_SIZE],
+                                              struct ica_error *err);
+/* A client of --server, with the key of --key-file or ICA_KEY; the caller's. */
+enum ica_status ica_program_open_api_client(const struct ica_settings *settings,
+                                            struct ica_api_client **out, struct ica_error *err);
 void ica_program_examine(struct ica_program *self, const struct ica_settings *settings,
                          struct ica_checkup *checkup);
 enum ica_status ica_program_serve(struct ica_program *self, const struct ica_settings *settings,

@@ -136,6 +136,7 @@ test("a collection behind limits and a compressing proxy is filled, changed and 
   await shop.share("Anna", "read");
   assert.deepEqual(names((await shop.access()).shared_with), ["Anna"]);
   await shop.undo();
+  assert.match((await new Client(limited.api).rotateKey("Anna")).secret, /^ica_/);
 });
 
 test("the server's library is searched", async () => {

@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Keys that are rotated, and collections that are shared or transferred."""
 import json
+import os
 import re
 import signal
+import subprocess
 
 import server as support
 import test_access
@@ -115,6 +117,20 @@ class Sharing(CollectionTest):
         self.local("unshare", "Shop", revoked)
         self.assertRegex(self.local("list"), r"Shop .* anna ")
         self.assertEqual(self.server.get(self.shop + "/access")["shared_with"], [])
+
+    def test_a_key_rotates_itself_on_a_server(self):
+        def keys(*arguments):
+            return subprocess.run([support.PROGRAM, "keys", *arguments, "--server", f"http://127.0.0.1:{self.server.port}"],
+                                  capture_output=True, text=True, check=False, env={**os.environ, "ICA_KEY": self.anna})
+        cookie = self.log_in(self.anna)
+        self.assertEqual(self.server.status("POST", "/v1/keys/rotate", {"key": "anna"}, Cookie=cookie), 403)
+        self.assertIn("right admin", keys("rotate", "ben").stderr)
+        self.assertIn("not with --server", keys("revoke", "ben").stderr)
+        stream = self.listen(self.shop, self.anna)
+        rotated = keys("rotate", "anna").stdout.strip()
+        self.assertEqual([self.using(key).status("GET", self.shop) for key in (self.anna, rotated)], [401, 200])
+        self.assert_ends(stream)
+        self.assertNotIn(rotated, self.server.read_log())
 
     def test_a_secret_ends_with_its_log_ins_and_streams(self):
         self.share("ben", "read")

@@ -118,6 +118,7 @@ class Served(unittest.TestCase):
                 shop.split("0", "4")
                 shop.share("Ben", "read")
                 self.assertEqual([(one["name"], one["role"]) for one in shop.access["shared_with"]], [("Ben", "read")])
+                self.assertRegex(client.Client(f"http://127.0.0.1:{server.port}").rotate_key("Ben"), "^ica_")
 
     def test_a_folder_of_the_server_becomes_a_collection(self):
         folder = self.ica.open_collection("Folder", folder=support.SAMPLES)

@@ -19,8 +19,9 @@ struct usage {
 struct ica_http_keyring {
     struct ica_key_store *store;
     struct ica_clock *clock;
-    pthread_mutex_t mutex; /* of all that follows */
-    uint64_t version;      /* of the store, when it was read */
+    pthread_mutex_t refreshing; /* of the version; held while the store is read */
+    uint64_t version;           /* of the store, when it was read */
+    pthread_mutex_t mutex;      /* of all that follows */
     struct ica_access_keys keys;
     struct usage *usage; /* one for each key */
 };
@@ -51,7 +52,7 @@ static void replace(struct ica_http_keyring *keyring, struct ica_access_keys *ke
     keyring->usage = usage;
 }
 
-enum ica_status ica_http_keyring_refresh(struct ica_http_keyring *keyring, struct ica_error *err)
+static enum ica_status refresh(struct ica_http_keyring *keyring, struct ica_error *err)
 {
     struct ica_key_store *store = keyring->store;
     struct ica_access_keys keys = {0};
@@ -75,6 +76,14 @@ enum ica_status ica_http_keyring_refresh(struct ica_http_keyring *keyring, struc
     return ICA_OK;
 }
 
+enum ica_status ica_http_keyring_refresh(struct ica_http_keyring *keyring, struct ica_error *err)
+{
+    (void)pthread_mutex_lock(&keyring->refreshing);
+    enum ica_status status = refresh(keyring, err);
+    (void)pthread_mutex_unlock(&keyring->refreshing);
+    return status;
+}
+
 enum ica_status ica_http_keyring_open(struct ica_http_keyring **out, struct ica_key_store *store,
                                       struct ica_clock *clock, struct ica_error *err)
 {
@@ -84,6 +93,7 @@ enum ica_status ica_http_keyring_open(struct ica_http_keyring **out, struct ica_
     }
     keyring->store = store;
     keyring->clock = clock;
+    (void)pthread_mutex_init(&keyring->refreshing, NULL);
     (void)pthread_mutex_init(&keyring->mutex, NULL);
     return ica_http_keyring_refresh(keyring, err);
 }
@@ -181,6 +191,7 @@ void ica_http_keyring_close(struct ica_http_keyring *keyring)
     if (keyring) {
         ica_access_keys_clear(&keyring->keys);
         free(keyring->usage);
+        (void)pthread_mutex_destroy(&keyring->refreshing);
         (void)pthread_mutex_destroy(&keyring->mutex);
         free(keyring);
     }
