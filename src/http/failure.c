@@ -11,14 +11,10 @@ static bool is_for_client(enum ica_status status)
            status == ICA_EBUSY || status == ICA_EQUOTA || status == ICA_ENOMEM;
 }
 
-/* Administrators name folders of the server themselves, and need to know what is wrong with them.
- */
 static void refuse_with_reason(struct ica_http_request *request, const struct ica_error *error)
 {
     char text[ICA_MAX_ERROR_TEXT];
-    bool is_admin = request->caller.rights == ICA_RIGHTS_ADMIN;
-    if (ica_http_hide_paths(request->service, is_admin ? ICA_HTTP_HIDE_STORE : ICA_HTTP_HIDE_ALL,
-                            error->text, text)) {
+    if (ica_http_hide_paths_from(request, error->text, text)) {
         ica_log(ICA_LOG_ERROR, "http", "%s %s: %s", request->method, request->path, error->text);
     }
     ica_http_refuse(request, (unsigned)ica_status_http(error->status), 0, text);

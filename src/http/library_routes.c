@@ -13,6 +13,7 @@
 #include "http/model_routes.h"
 #include "http/request/body_members.h"
 #include "http/request/parameters.h"
+#include "http/server_paths.h"
 
 #define MAX_ANSWER_BYTES ((size_t)256 << 20)
 
@@ -37,6 +38,8 @@ static json_t *text_or_null(const char *text)
 static enum MHD_Result reply_status(struct ica_http_request *request,
                                     const struct ica_library_status *status, const char *state)
 {
+    char error[ICA_MAX_ERROR_TEXT];
+    (void)ica_http_hide_paths_from(request, status->error, error);
     return ica_http_reply_value(
         request, json_pack("{s:o, s:s, s:o, s:I, s:I, s:I, s:I, s:I, s:o, s:o}",         //
                            "folder", text_or_null(status->folder),                       //
@@ -48,7 +51,7 @@ static enum MHD_Result reply_status(struct ica_http_request *request,
                            "done", (json_int_t)status->done,                             //
                            "total", (json_int_t)status->total,                           //
                            "next_model", model_or_null(status->has_next, &status->next), //
-                           "error", text_or_null(status->error)));
+                           "error", text_or_null(error)));
 }
 
 enum MHD_Result ica_http_library_reply(struct ica_http_request *request)

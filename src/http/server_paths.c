@@ -29,6 +29,11 @@ static size_t match_path(const struct ica_http_service *service, enum ica_http_h
                     strncmp(text, API_PREFIX, strlen(API_PREFIX)) == 0)) {
         return 0;
     }
+    /* A path may have spaces: it ends with the word of its last slash before a reason. */
+    const char *reason = strstr(text + length, ": ");
+    const char *slash = memrchr(text + length, '/',
+                                reason ? (size_t)(reason - text) - length : strlen(text + length));
+    length = slash ? (size_t)(slash - text) : length;
     length += strcspn(text + length, " \"");
     while (strchr(".,:;)", text[length - 1])) {
         length--;
@@ -55,4 +60,12 @@ bool ica_http_hide_paths(const struct ica_http_service *service, enum ica_http_h
     }
     out[used] = 0;
     return found;
+}
+
+bool ica_http_hide_paths_from(const struct ica_http_request *request, const char *text,
+                              char out[ICA_MAX_ERROR_TEXT])
+{
+    bool is_admin = request->caller.rights == ICA_RIGHTS_ADMIN;
+    return ica_http_hide_paths(request->service, is_admin ? ICA_HTTP_HIDE_STORE : ICA_HTTP_HIDE_ALL,
+                               text, out);
 }

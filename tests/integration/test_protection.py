@@ -5,6 +5,7 @@ import os
 import re
 import shutil
 import subprocess
+import time
 
 import server as support
 import test_access
@@ -80,6 +81,20 @@ class Protection(CollectionTest):
             server.send_json("POST", shop + "/update", {})
             answers = [missing.json, server.wait(shop), server.get(shop + "/images?problem=true")]
             self.assertNotIn("secret", json.dumps(answers))
+
+    def test_the_path_of_the_library_is_for_admins(self):
+        library = self.folder / "secret place" / "of secret things" / "library"
+        library.mkdir(parents=True)
+        key = self.keys("create", "anna")
+        with self.guard("--require-key", "--library", str(library), "--index", str(self.folder / "index.db")) as server:
+            server.key = key
+            library.rmdir()
+            server.request("POST", "/v1/library/update")
+            end = time.monotonic() + test_access.PATIENCE_S
+            while not (error := server.get("/v1/library")["error"]):
+                self.assertLess(time.monotonic(), end)
+                time.sleep(0.02)
+            self.assertNotIn("secret", error)
 
     def test_not_modified_gives_no_false_length(self):
         with self.guard() as server:
