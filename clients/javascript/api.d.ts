@@ -119,6 +119,18 @@ export interface components {
             /** @description The keys that it is shared with. Only its owner and admins see other keys than their own. */
             shared_with: components["schemas"]["KeyRole"][];
         };
+        KeyChoice: {
+            /** @description The name or id of a key. */
+            key: string;
+        };
+        RotatedKey: {
+            /** @description The key's id, which stays. */
+            id: string;
+            /** @description Its name. */
+            name: string;
+            /** @description What to send as `Authorization: Bearer` from now on. */
+            secret: string;
+        };
         NewRole: {
             /** @description The name or id of a key. */
             key: string;
@@ -1341,6 +1353,8 @@ export type Collection = components['schemas']['Collection'];
 export type Role = components['schemas']['Role'];
 export type KeyRole = components['schemas']['KeyRole'];
 export type Access = components['schemas']['Access'];
+export type KeyChoice = components['schemas']['KeyChoice'];
+export type RotatedKey = components['schemas']['RotatedKey'];
 export type NewRole = components['schemas']['NewRole'];
 export type Collections = components['schemas']['Collections'];
 export type WholeCollection = components['schemas']['WholeCollection'];

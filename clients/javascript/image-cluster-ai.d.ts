@@ -57,6 +57,12 @@ export class Client {
      */
     similar(image: string, { signal, ...query }?: Omit<api.SimilarQuery, "image_id"> & Call): Promise<api.Found>;
     /**
+     * Give a key a new secret: the client's own, or any for an admin. The old secret ends at once.
+     * @param {string} key its name or id
+     * @returns {Promise<api.RotatedKey>}
+     */
+    rotateKey(key: string): Promise<api.RotatedKey>;
+    /**
      * The collections that the server keeps, the oldest first.
      * @param {Call} [call]
      * @returns {Promise<Collection[]>}

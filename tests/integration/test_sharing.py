@@ -51,7 +51,10 @@ class Sharing(CollectionTest):
 
     def assert_ends(self, stream):
         """Before a second sign of life."""
-        self.assertIn(b"", [stream.readline() for _ in range(3)])
+        signs = 0
+        while line := stream.readline():
+            signs += line.startswith(b":")
+            self.assertLess(signs, 2, "the stream stays open")
 
     def log_in(self, key):
         return self.using(None).send_json("POST", "/v1/session", {"key": key}).headers["Set-Cookie"].split(";")[0]

@@ -7,9 +7,8 @@
 #define OBJECT_BYTES    224
 #define LIST_BYTES      128
 #define MEMBER_BYTES    80
-#define ELEMENT_BYTES   48 /* a number, and its slot in a list that grows by doubling */
-#define STRING_BYTES    48
-#define CHARACTER_BYTES 3 /* the string, and the parser's buffer that grows by doubling */
+#define VALUE_BYTES     48 /* a number with its slot in a list, or the head of a string */
+#define CHARACTER_BYTES 3  /* the string, and the parser's buffer that grows by doubling */
 
 static size_t cost_of(uint8_t c)
 {
@@ -17,13 +16,12 @@ static size_t cost_of(uint8_t c)
     case '{':
         return OBJECT_BYTES;
     case '[':
-        return LIST_BYTES + ELEMENT_BYTES;
+        return LIST_BYTES + VALUE_BYTES;
     case ':':
         return MEMBER_BYTES;
     case ',':
-        return ELEMENT_BYTES;
     case '"':
-        return STRING_BYTES;
+        return VALUE_BYTES;
     default:
         return 0;
     }
