@@ -9,7 +9,16 @@ from unittest import mock
 
 import server as support
 from collection_server import CollectionTest
-from drawn_pictures import brighter, cropped, draw, encode, exif, halved, shifted, turned
+from drawn_pictures import (
+    brighter,
+    cropped,
+    draw,
+    encode,
+    exif,
+    halved,
+    shifted,
+    turned,
+)
 
 NOON = "2020:01:02 12:00:00"
 

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Facts from names, sidecars and Takeout's JSON: the same in `cluster`, collections and uploads."""
 import json
+import pathlib
+import re
 import subprocess
 
 import server as support
@@ -84,6 +86,12 @@ class OutsideFacts(CollectionTest):
         self.assertEqual(self.facts()["a.png"][0], "2003-02-03T04:05:06")
         (self.photos / "a.png").rename(self.photos / "b.png")
         self.assertEqual(self.facts()["b.png"][0], "2021-06-12T22:30:00")
+
+    def test_raw_photo_without_a_date(self):
+        raw = (pathlib.Path(__file__).parents[1] / "data/images/sensor.dng").read_bytes()
+        self.write([("a.dng", re.sub(rb"\d{4}:\d\d:\d\d \d\d:\d\d:\d\d", bytes(19), raw))])
+        self.command("add", self.photos)
+        self.assertIsNone(self.facts()["a.dng"][0])
 
     def test_uploads(self):
         """They have the dates of their names, are taken once, and a refusal lists what was taken."""
