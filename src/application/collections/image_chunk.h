@@ -25,7 +25,7 @@ struct ica_image_intake {
     char failure[ICA_MAX_ERROR_TEXT]; /* the first of them, and why */
 };
 
-/* Whether a file whose name promises nothing is no image. */
+/* Whether a file without an image suffix turned out not to be an image. */
 bool ica_image_intake_ignores(const struct ica_image_intake *intake,
                               const struct ica_folder_file *file);
 

@@ -7,7 +7,7 @@
 
 #include "cli/settings.h"
 
-#define EXAMPLE_MODEL "siglip-base-patch16-224" /* that reads words */
+#define EXAMPLE_MODEL "siglip-base-patch16-224" /* supports text search */
 
 struct choice {
     const struct ica_model_catalogue *catalogue;

@@ -105,9 +105,8 @@ static bool parse(struct ica_http_request *request, const struct ica_buffer *tex
         return refuse_memory(request);
     }
     if (!request->json) {
-        ica_error_set(&error, ICA_EINVALID,
-                      "The body is no JSON that can be used: line %d, column %d: %s.", place.line,
-                      place.column, place.text);
+        ica_error_set(&error, ICA_EINVALID, "Invalid JSON in the body: line %d, column %d: %s.",
+                      place.line, place.column, place.text);
     } else if (!json_is_object(request->json)) {
         ica_error_set(&error, ICA_EINVALID, "The body must be a JSON object.");
     }

@@ -23,8 +23,8 @@ struct ica_http_request;
 void ica_http_json_begin(struct ica_http_request *request);
 
 /* Take the body, waiting for it, and make `request->json` of it. False if the request is refused:
- * 413 (too many bytes or values), 503 (other bodies take the memory), or 400 for what is no JSON
- * object, names a member twice or is nested too deeply, with the place. In the request's thread. */
+ * 413 (too many bytes or values), 503 (other bodies take the memory), or 400 with the position if
+ * it is not a JSON object, repeats a member or is nested too deeply. In the request's thread. */
 bool ica_http_json_read(struct ica_http_request *request);
 
 /* Free `request->json` and its share of the memory for bodies. In the request's thread. */
