@@ -49,6 +49,15 @@ class CollectionFiles(CollectionTest):
             self.assertEqual(self.run_command("show", "photos", "--copy-to", inside).returncode, 2)
             self.assertFalse(inside.exists())
 
+    def test_numbered_takeout_json_goes_with_its_own_photo(self):
+        self.write((name, photo("red", n)) for n, name in enumerate(["a.png", "a(1).png", "a(2).png"]))
+        self.write([("a.png.json", b"0"), ("a.png(1).json", b"1"), ("a.png.supplemental-metadata(2).json", b"2"),
+                    ("a.png(12).json", b"12")])
+        self.command("add", self.photos)
+        self.command("show", "photos", "--copy-to", self.folder / "out")
+        self.assertEqual({path.name: path.read_bytes() for path in self.folder.glob("out/*/*.json")},
+                         {"a.png.json": b"0", "a(1).json": b"1", "a(2).json": b"2"})
+
 
 if __name__ == "__main__":
     support.main()

@@ -268,6 +268,33 @@ static void add_apple_original(const struct ica_companions *companions, struct i
     }
 }
 
+/* Takeout's IMG.JPG(1).json or IMG.JPG.supplemental-metadata(1).json of IMG(1).JPG. Its copy is
+ * called IMG(1).json, so that it follows the photo's name like the other files of the set. */
+static void add_numbered_json(const struct ica_companions *companions, struct ica_photo_set *set)
+{
+    const char *name = name_of(set->name);
+    const char *end = set->name + set->stem;
+    const char *counter = memrchr(name, '(', (size_t)(end - name));
+    char prefix[PATH_MAX];
+    if (!counter || end[-1] != ')' || *end != '.' ||
+        snprintf(prefix, sizeof prefix, "%.*s%s", (int)(counter - set->name), set->name, end) >=
+            PATH_MAX) {
+        return;
+    }
+    size_t length = strlen(prefix);
+    size_t n_counter = (size_t)(end - counter);
+    for (size_t i = find_first(companions, prefix);
+         i < companions->n && strncmp(companions->items[i].path, prefix, length) == 0; i++) {
+        const char *rest = companions->items[i].path + length;
+        const char *found = strchr(rest, '(');
+        if (found && (found == rest || *rest == '.') && !strchr(rest, '/') &&
+            strncmp(found, counter, n_counter) == 0 &&
+            strcasecmp(found + n_counter, ".json") == 0) {
+            add_to_set(set, companions->items[i].path, found + n_counter);
+        }
+    }
+}
+
 struct ica_photo_set ica_related_files_of(const struct ica_companions *companions, const char *path)
 {
     struct ica_photo_set set = {.name = path, .stem = stem_of(path)};
@@ -276,6 +303,7 @@ struct ica_photo_set ica_related_files_of(const struct ica_companions *companion
     add_with_stem(companions, &set, '_');
     add_with_stem(companions, &set, 0);
     add_apple_original(companions, &set);
+    add_numbered_json(companions, &set);
     return set;
 }
 
