@@ -46,7 +46,8 @@ static bool is_pinned(const struct ica_model_package *package)
     return true;
 }
 
-/* What is not complete can be pulled by a known preset, and its addresses are safe. */
+/* What is not complete can be pulled by a known preset or as a checkpoint, and its addresses are
+ * safe. */
 static void test_own_promises_can_be_kept(void **state)
 {
     (void)state;
@@ -62,9 +63,9 @@ static void test_own_promises_can_be_kept(void **state)
         }
         n_promises++;
         const struct ica_model_preset *preset = ica_model_preset_find(entry->package.preset);
-        assert_non_null(preset);
+        assert_true(preset || (entry->package.architecture[0] && !entry->package.preset[0]));
         assert_true(ica_model_package_is_pullable(&entry->package));
-        assert_true(!entry->package.text_graph[0] || preset->context > 0);
+        assert_true(!entry->package.text_graph[0] || (preset && preset->context > 0));
         for (size_t k = 0; k < entry->package.n_files; k++) {
             assert_memory_equal(entry->package.files[k].url, "https://", 8);
         }

@@ -302,7 +302,7 @@ static void test_reading_can_be_cancelled(void **state)
     (void)state;
     struct fixture f;
     struct ica_description out[3] = {0};
-    struct test_countdown countdown = {.stage = ICA_STAGE_DESCRIBING, .left = 0};
+    struct test_countdown countdown = {.stage = ICA_STAGE_PHRASES, .left = 0};
     const struct ica_monitor monitor = {.step = test_count_down, .context = &countdown};
     set_up(&f, NULL);
     assert_int_equal(ica_describer_describe(f.describer, &f.request, &monitor, out, NULL),
