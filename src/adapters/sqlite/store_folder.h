@@ -12,9 +12,8 @@
 #define ICA_STORE_LOG        ICA_STORE_DATABASE "-wal"
 #define ICA_STORE_LOG_INDEX  ICA_STORE_DATABASE "-shm"
 #define ICA_STORE_CHECKSUM   ICA_STORE_DATABASE ".sha256"     /* of a backup that nobody has used */
-#define ICA_STORE_INCOMPLETE ICA_STORE_DATABASE ".incomplete" /* until a backup has all its files  \
-                                                               */
-#define ICA_STORE_STAGING ".restoring"
+#define ICA_STORE_INCOMPLETE ICA_STORE_DATABASE ".incomplete" /* while files are copied */
+#define ICA_STORE_STAGING    ".restoring"
 
 enum ica_store_access {
     ICA_STORE_INSPECT, /* shared; nothing is created, and a backup stays as it is */
