@@ -48,7 +48,10 @@ uint64_t ica_model_package_graph_bytes(const struct ica_model_package *package, 
     if (!file || file->memory_bytes) {
         return file ? file->memory_bytes : 0;
     }
-    bool is_main = strcmp(graph, package->graph) == 0 || strcmp(graph, package->int8_graph) == 0;
+    bool is_main = strcmp(graph, package->graph) == 0;
+    if (!is_main && strcmp(graph, package->int8_graph) == 0) { /* its weights are not named */
+        return ica_model_package_graph_bytes(package, package->graph);
+    }
     return file->size_bytes + (is_main && weights && weights != file ? weights->size_bytes : 0);
 }
 
