@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "domain/best_copy.h"
 
-#include <ctype.h>
 #include <string.h>
 #include <strings.h>
 
@@ -108,7 +107,7 @@ static bool is_named_as_copy(const char *name)
 {
     static const char *const words[] = {"copy", "copia", "copie", "c\xC3\xB3pia", "kopie", "kopia"};
     const char *bracket = strrchr(name, '(');
-    bool is_copy = bracket && isdigit((unsigned char)bracket[1]);
+    bool is_copy = bracket && bracket[1] >= '0' && bracket[1] <= '9';
     for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
         is_copy |= strcasestr(name, words[i]) != NULL;
     }

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "domain/copy_worth.h"
 
-#include <ctype.h>
 #include <string.h>
 #include <strings.h>
 
@@ -70,7 +69,7 @@ bool ica_copy_is_edit(const struct ica_result_image *image)
     static const char *const words[] = {"edit",      "bearbeitet", "modifi", "bewerkt", "redigera",
                                         "edytowane", "effects",    "crop",   "retouch"};
     const char *name = name_of(image);
-    if (strncasecmp(name, "IMG_E", 5) == 0 && isdigit((unsigned char)name[5])) {
+    if (strncasecmp(name, "IMG_E", 5) == 0 && name[5] >= '0' && name[5] <= '9') {
         return true;
     }
     for (const char *at = name; (at = strpbrk(at, "-_ (.~")) != NULL;) {
