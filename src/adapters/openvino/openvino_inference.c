@@ -15,9 +15,12 @@
 #include "adapters/openvino/openvino_error.h"
 #include "adapters/openvino/openvino_graph.h"
 #include "adapters/openvino/openvino_network.h"
+#include "adapters/openvino/stream_check.h"
+#include "base/log.h"
 #include "base/memory.h"
 
 #define MAX_PROPERTIES 7
+#define MAX_LOADS      3 /* with several streams */
 
 struct openvino_inference {
     struct ica_inference base;
@@ -189,34 +192,50 @@ static enum ica_status compile(struct openvino_inference *engine,
     return status;
 }
 
+/* Leaves `*out` NULL, without an error, if the streams of the compiled graph disagree. */
+static enum ica_status load(struct openvino_inference *engine,
+                            const struct ica_network_config *config, const char *device,
+                            size_t n_runs, struct ica_network **out, struct ica_error *err)
+{
+    ov_compiled_model_t *compiled = NULL;
+    struct ica_graph_cache cache = ica_graph_cache_open(config);
+    enum ica_status status = compile(engine, config, device, &cache, &compiled, err);
+    if (!status &&
+        cache.is_sealed_anew) { /* what comes from the cache holds its weights once, not twice */
+        ov_compiled_model_free(compiled);
+        ica_memory_return();
+        status = compile(engine, config, device, &cache, &compiled, err);
+    }
+    if (!status && strcmp(device, "CPU") == 0 &&
+        !ica_openvino_streams_agree(compiled, config->n_streams)) {
+        ica_log(ICA_LOG_INFO, "openvino", "the streams of %s disagree: loading it again",
+                config->graph_path);
+        ov_compiled_model_free(compiled);
+    } else if (!status) {
+        status = ica_openvino_network_open(out, compiled, n_runs, cache.folder, err);
+    }
+    ica_graph_cache_close(&cache);
+    return status;
+}
+
 static enum ica_status open_network(struct ica_inference *self,
                                     const struct ica_network_config *config,
                                     struct ica_network **out, struct ica_error *err)
 {
-    struct openvino_inference *engine = (struct openvino_inference *)self;
     char device[sizeof((struct ica_device *)0)->name];
-    ov_compiled_model_t *compiled = NULL;
+    struct ica_network_config chosen = choose_form(config);
     *out = NULL;
     enum ica_status status = check_file(config->graph_path, err);
     if (!status) {
         status = find_device(self, config->device, device, err);
     }
-    if (status) {
-        return status;
+    for (int i = 0; !status && !*out; i++) {
+        if (i == MAX_LOADS) {
+            chosen.n_streams = 1; /* with all threads: slower, but there is no race */
+        }
+        status =
+            load((struct openvino_inference *)self, &chosen, device, config->n_streams, out, err);
     }
-    const struct ica_network_config chosen = choose_form(config);
-    struct ica_graph_cache cache = ica_graph_cache_open(&chosen);
-    status = compile(engine, &chosen, device, &cache, &compiled, err);
-    if (!status &&
-        cache.is_sealed_anew) { /* what comes from the cache holds its weights once, not twice */
-        ov_compiled_model_free(compiled);
-        ica_memory_return();
-        status = compile(engine, &chosen, device, &cache, &compiled, err);
-    }
-    if (!status) {
-        status = ica_openvino_network_open(out, compiled, config->n_streams, cache.folder, err);
-    }
-    ica_graph_cache_close(&cache);
     return status;
 }
 
