@@ -120,7 +120,7 @@ export interface components {
             shared_with: components["schemas"]["KeyRole"][];
         };
         KeyChoice: {
-            /** @description The name or id of a key. */
+            /** @description The name or id of a key: up to 63 bytes. */
             key: string;
         };
         RotatedKey: {
@@ -132,7 +132,7 @@ export interface components {
             secret: string;
         };
         NewRole: {
-            /** @description The name or id of a key. */
+            /** @description The name or id of a key: up to 63 bytes. */
             key: string;
             role: components["schemas"]["Role"];
         };
