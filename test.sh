@@ -28,7 +28,7 @@ run_ctest() {
 }
 
 main() {
-    local presets=() filter=() setup=(test all) debug_targets=(all benchmarks) results=()
+    local presets=() filter=() builds_release=false setup=(test all) debug_targets=(all benchmarks) results=()
     local preset targets report status
     case ${1:-} in
         "" | -*)
@@ -39,7 +39,7 @@ main() {
             shift
             ;;
         all)
-            presets=("${all_presets[@]}")
+            presets=("${all_presets[@]}") builds_release=true
             shift
             ;;
         *)
@@ -53,6 +53,9 @@ main() {
             ;;
     esac
     "$root/tools/setup.sh" "${setup[@]}"
+    if $builds_release; then # what ./run.sh builds: -O3 finds warnings that the others do not
+        build_preset release || die "the release build failed; the messages above say why."
+    fi
     # One preset at a time: a test marked RUN_SERIAL must have the machine to itself.
     for preset in "${presets[@]}"; do
         report=$root/build/$preset.junit.xml targets=(all) status=0

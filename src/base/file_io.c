@@ -103,7 +103,7 @@ static void close_if_open(int fd)
 enum ica_status ica_file_read(const char *path, struct ica_buffer *out, struct ica_error *err)
 {
     int fd;
-    uint64_t size;
+    uint64_t size = 0;
     enum ica_status status = open_regular(path, &fd, &size, err);
     if (!status && size > out->max_bytes - out->size) {
         status = ica_error_set(err, ICA_ETOOLARGE,
@@ -151,7 +151,7 @@ enum ica_status ica_file_hash(const char *path, char text[ICA_SHA256_TEXT_SIZE],
                               struct ica_error *err)
 {
     int fd;
-    uint64_t size;
+    uint64_t size = 0;
     struct ica_sha256 hash;
     ica_sha256_init(&hash);
     enum ica_status status = open_regular(path, &fd, &size, err);

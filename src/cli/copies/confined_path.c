@@ -32,7 +32,9 @@ static void compose(char out[ICA_NAME_SIZE], const char *stem, const char *numbe
 {
     size_t room = ICA_NAME_SIZE - 1 - reserve - strlen(number) - strlen(extension);
     size_t length = strlen(stem) <= room ? strlen(stem) : ica_text_cut(stem, room);
-    (void)!snprintf(out, ICA_NAME_SIZE, "%.*s%s%s", (int)length, stem, number, extension);
+    char *end = mempcpy(out, stem, length);
+    end = mempcpy(end, number, strlen(number));
+    memcpy(end, extension, strlen(extension) + 1);
 }
 
 /* One part of a path, of `length` bytes; "" if nothing is left of it. */
