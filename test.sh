@@ -53,7 +53,7 @@ main() {
             ;;
     esac
     "$root/tools/setup.sh" "${setup[@]}"
-    if $builds_release; then # what ./run.sh builds: -O3 finds warnings that the others do not
+    if $builds_release; then # what ./run.sh builds
         build_preset release || die "the release build failed; the messages above say why."
     fi
     # One preset at a time: a test marked RUN_SERIAL must have the machine to itself.
