@@ -290,7 +290,7 @@ static enum ica_status decode_text(const struct fixture *fixture, const char *te
     return decode(fixture, (const uint8_t *)text, strlen(text), decoded, err);
 }
 
-/* libxml2 takes 10 MB of an attribute unless it is told otherwise. */
+/* By default, libxml2 limits an attribute to 10 MB. */
 static void test_drawings_with_large_pictures(void **state)
 {
     static const char head[] = "<svg xmlns='http://www.w3.org/2000/svg' width='48' height='32'>"
