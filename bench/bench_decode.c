@@ -12,8 +12,8 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "adapters/lcms/lcms_colour.h"
-#include "adapters/local_decoder/local_decoder.h"
+#include "adapters/decoding/lcms/lcms_colour.h"
+#include "adapters/decoding/local_decoder/local_decoder.h"
 #include "base/text.h"
 #include "program/codecs/codecs.h"
 

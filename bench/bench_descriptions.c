@@ -16,7 +16,7 @@
 #include <strings.h>
 #include <time.h>
 
-#include "adapters/concepts/concepts_describer.h"
+#include "adapters/describers/concepts/concepts_describer.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "support/npy.h"

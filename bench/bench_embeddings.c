@@ -13,12 +13,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/bmp/bmp_codec.h"
-#include "adapters/jpeg/jpeg_codec.h"
-#include "adapters/lcms/lcms_colour.h"
-#include "adapters/local_decoder/local_decoder.h"
-#include "adapters/manifest/manifest_catalogue.h"
-#include "adapters/openvino/openvino_inference.h"
+#include "adapters/codecs/bmp/bmp_codec.h"
+#include "adapters/codecs/jpeg/jpeg_codec.h"
+#include "adapters/decoding/lcms/lcms_colour.h"
+#include "adapters/decoding/local_decoder/local_decoder.h"
+#include "adapters/inference/openvino/openvino_inference.h"
+#include "adapters/model_formats/manifest/manifest_catalogue.h"
 #include "application/models/network_embedder.h"
 #include "base/buffer.h"
 #include "base/memory.h"

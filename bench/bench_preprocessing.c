@@ -11,12 +11,12 @@
 #include <stdlib.h>
 #include <time.h>
 
-#include "adapters/heif/heif_codec.h"
-#include "adapters/jpeg/jpeg_codec.h"
-#include "adapters/lcms/lcms_colour.h"
-#include "adapters/local_decoder/local_decoder.h"
-#include "adapters/png/png_codec.h"
-#include "adapters/webp/webp_codec.h"
+#include "adapters/codecs/heif/heif_codec.h"
+#include "adapters/codecs/jpeg/jpeg_codec.h"
+#include "adapters/codecs/png/png_codec.h"
+#include "adapters/codecs/webp/webp_codec.h"
+#include "adapters/decoding/lcms/lcms_colour.h"
+#include "adapters/decoding/local_decoder/local_decoder.h"
 #include "base/buffer.h"
 #include "base/choice.h"
 #include "base/file_io.h"

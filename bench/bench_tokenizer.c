@@ -7,7 +7,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "adapters/tokenizer_json/tokenizer_json.h"
+#include "adapters/model_formats/tokenizer_json/tokenizer_json.h"
 
 #define CONTEXT  77
 #define MAX_LINE 4096

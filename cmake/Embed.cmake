@@ -1,5 +1,5 @@
 # ica_embed(TARGET ARRAY FOLDER): compile all files below a folder into TARGET as `ARRAY[]` (see
-# src/http/embedded.h), each with a compressed twin where that is smaller, so that the program needs
+# src/http/routes/embedded.h), each with a compressed twin where that is smaller, so that the program needs
 # no files beside it for its pages.
 find_program(ICA_GZIP gzip REQUIRED)
 

@@ -4,7 +4,7 @@ set(rows "")
 set(index 0)
 set(packed ${OUT}.gz)
 
-file(WRITE ${OUT} "/* Made by cmake/EmbedScript.cmake. */\n#include \"http/embedded.h\"\n\n"
+file(WRITE ${OUT} "/* Made by cmake/EmbedScript.cmake. */\n#include \"http/routes/embedded.h\"\n\n"
      "#pragma GCC diagnostic ignored \"-Woverlength-strings\"\n\n")
 
 # Add `static const unsigned char NAME[]` with the content of `path`, as a string.

@@ -2,11 +2,11 @@
 /* Start and end of the program; program/ connects its parts. */
 #include <malloc.h>
 
-#include "adapters/gallery/gallery_search_report.h"
-#include "adapters/group_list/group_list.h"
-#include "adapters/json/json_search_report.h"
-#include "adapters/takeout/takeout_json.h"
-#include "adapters/xmp/xmp_sidecar.h"
+#include "adapters/metadata/group_list/group_list.h"
+#include "adapters/metadata/takeout/takeout_json.h"
+#include "adapters/metadata/xmp/xmp_sidecar.h"
+#include "adapters/reports/gallery/gallery_search_report.h"
+#include "adapters/reports/json/json_search_report.h"
 #include "ports/colour.h"
 #include "program/codecs/codecs.h"
 #include "program/program.h"

@@ -194,7 +194,7 @@ def learn(program: str, classifier: Matrix, classes: list[Class], photos: list[P
 
 
 def write(path: pathlib.Path, names: list[str], weights: Matrix, biases: Matrix, line: dict[str, Any], learnt_by: str) -> None:
-    """The table that src/adapters/concepts/weight_table.h reads."""
+    """The table that src/adapters/describers/concepts/weight_table.h reads."""
     name = line["model"].split("@")[0]
     text = [f"# Learnt by {learnt_by}; SOURCES.md has their makers and licences.",
             f"model\t{name}\t{line['weights_sha256']}\t{weights.shape[1]}"]

@@ -6,7 +6,7 @@ usage: make_text_vectors.py CHECKPOINT_FOLDER
 
 The folder holds config.json, tokenizer.json and model.safetensors. The script needs torch,
 transformers and numpy, and writes data/concepts/text-vectors-HASH.i8. The format is described in
-src/adapters/vector_files/precomputed_vectors.c.
+src/adapters/stores/vector_files/precomputed_vectors.c.
 """
 import hashlib
 import importlib

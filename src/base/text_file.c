@@ -10,8 +10,7 @@
 #define MARK_SIZE (sizeof MARK - 1)
 #define COMMENT   '#'
 
-/* ---- Bytes to text ----------------------------------------------------------------------------
- */
+/* ---- Bytes to text --------------------------------------------------------------------------- */
 
 enum encoding { BYTES, UTF16_LE, UTF16_BE };
 
@@ -107,8 +106,7 @@ enum ica_status ica_text_file_read(const char *path, struct ica_buffer *out, str
     return status ? status : ica_text_decode(out, err);
 }
 
-/* ---- Lines and values -------------------------------------------------------------------------
- */
+/* ---- Lines and values ------------------------------------------------------------------------ */
 
 /* As editors and web pages leave them: also the no-break space, and a byte order mark where two
  * files were joined. */

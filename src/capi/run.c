@@ -2,8 +2,8 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "adapters/takeout/takeout_json.h"
-#include "adapters/xmp/xmp_sidecar.h"
+#include "adapters/metadata/takeout/takeout_json.h"
+#include "adapters/metadata/xmp/xmp_sidecar.h"
 #include "capi/capi.h"
 #include "cli/cluster_run.h"
 #include "cli/feed.h"

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "adapters/threads/thread_executor.h"
+#include "adapters/system/threads/thread_executor.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "capi/capi.h"
@@ -89,8 +89,7 @@ int icai_cluster_vectors(const float vectors[], size_t n, size_t dim, const char
     return ica_capi_finish(status, &reason, err);
 }
 
-/* ---- Neighbours -------------------------------------------------------------------------------
- */
+/* ---- Neighbours ------------------------------------------------------------------------------ */
 
 struct search {
     struct ica_cosine_distance rows;

@@ -174,8 +174,7 @@ enum ica_status ica_complete(char *const words[], size_t n, struct ica_buffer *o
                : ICA_OK;
 }
 
-/* ---- Scripts ----------------------------------------------------------------------------------
- */
+/* ---- Scripts --------------------------------------------------------------------------------- */
 
 static const char bash[] =
     "# Completion of image-cluster-ai for bash.\n"

@@ -16,8 +16,7 @@
 static const uint8_t n_data[N_VERSIONS] = {19, 34, 55, 80, MAX_DATA};
 static const uint8_t n_correction[N_VERSIONS] = {7, 10, 15, 20, MAX_CORRECTION};
 
-/* ---- Codewords --------------------------------------------------------------------------------
- */
+/* ---- Codewords ------------------------------------------------------------------------------- */
 
 struct codewords {
     uint8_t bytes[MAX_DATA + MAX_CORRECTION];
@@ -83,8 +82,7 @@ static void encode(const char *text, size_t length, size_t version, struct codew
     correct(words->bytes, n, words->bytes + n, n_correction[version]);
 }
 
-/* ---- Modules ----------------------------------------------------------------------------------
- */
+/* ---- Modules --------------------------------------------------------------------------------- */
 
 static bool is_in(size_t row, size_t column, size_t top, size_t left, size_t side)
 {

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Helper: decodes one image after another in a sandbox; see adapters/sandboxed_decoder/. */
+/* Helper: decodes one image after another in a sandbox; see adapters/decoding/sandboxed_decoder/.
+ */
 #include <malloc.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "adapters/lcms/lcms_colour.h"
-#include "adapters/local_decoder/local_decoder.h"
-#include "adapters/sandboxed_decoder/decode_messages.h"
+#include "adapters/decoding/lcms/lcms_colour.h"
+#include "adapters/decoding/local_decoder/local_decoder.h"
+#include "adapters/decoding/sandboxed_decoder/decode_messages.h"
 #include "base/helper.h"
 #include "helpers/limits.h"
 #include "program/codecs/codecs.h"

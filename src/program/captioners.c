@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/captioning/network_captioner.h"
-#include "adapters/manifest/manifest_catalogue.h"
-#include "adapters/tokenizer_json/tokenizer_json.h"
+#include "adapters/describers/captioning/network_captioner.h"
+#include "adapters/model_formats/manifest/manifest_catalogue.h"
+#include "adapters/model_formats/tokenizer_json/tokenizer_json.h"
 #include "base/log.h"
 #include "program/program.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What decodes images: this process, or others in a sandbox. */
-#include "adapters/lcms/lcms_colour.h"
-#include "adapters/local_decoder/local_decoder.h"
-#include "adapters/sandboxed_decoder/sandboxed_decoder.h"
+#include "adapters/decoding/lcms/lcms_colour.h"
+#include "adapters/decoding/local_decoder/local_decoder.h"
+#include "adapters/decoding/sandboxed_decoder/sandboxed_decoder.h"
 #include "base/log.h"
 #include "program/codecs/codecs.h"
 #include "program/program.h"

@@ -2,13 +2,13 @@
 /* Whoever can say what a group shows. */
 #include <string.h>
 
-#include "adapters/concept_file/concept_file.h"
-#include "adapters/concepts/class_names.h"
-#include "adapters/concepts/concepts_describer.h"
-#include "adapters/jpeg/jpeg_encoder.h"
-#include "adapters/openai/openai_describer.h"
-#include "adapters/system_clock/system_clock.h"
-#include "adapters/vector_files/vector_files.h"
+#include "adapters/codecs/jpeg/jpeg_encoder.h"
+#include "adapters/describers/concepts/class_names.h"
+#include "adapters/describers/concepts/concepts_describer.h"
+#include "adapters/describers/openai/openai_describer.h"
+#include "adapters/stores/concept_file/concept_file.h"
+#include "adapters/stores/vector_files/vector_files.h"
+#include "adapters/system/system_clock/system_clock.h"
 #include "application/describing/caption_describer.h"
 #include "application/describing/zero_shot_describer.h"
 #include "base/text_file.h"

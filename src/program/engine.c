@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The engine of the use cases: every port with the adapter that serves it. */
-#include "adapters/description_memory/description_memory.h"
-#include "adapters/jpeg/jpeg_encoder.h"
-#include "adapters/manifest/manifest_catalogue.h"
-#include "adapters/system_clock/system_clock.h"
-#include "adapters/threads/thread_executor.h"
+#include "adapters/codecs/jpeg/jpeg_encoder.h"
+#include "adapters/model_formats/manifest/manifest_catalogue.h"
+#include "adapters/stores/description_memory/description_memory.h"
+#include "adapters/system/system_clock/system_clock.h"
+#include "adapters/system/threads/thread_executor.h"
 #include "ports/colour.h"
 #include "program/program.h"
 

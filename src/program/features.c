@@ -2,7 +2,7 @@
 /* What was found out about images, kept for the next run. */
 #include <sys/stat.h>
 
-#include "adapters/sqlite/feature_cache.h"
+#include "adapters/stores/sqlite/feature_cache.h"
 #include "base/log.h"
 #include "base/own_file.h"
 #include "base/sha256.h"

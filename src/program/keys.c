@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The keys of those who may use the server. */
-#include "adapters/key_file/key_file.h"
-#include "adapters/remote_collections/remote_keys.h"
+#include "adapters/network/remote_collections/remote_keys.h"
+#include "adapters/stores/key_file/key_file.h"
 #include "cli/secret.h"
 #include "program/program.h"
 

@@ -3,15 +3,15 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "adapters/captioning/network_captioner.h"
-#include "adapters/checkpoint/checkpoint_converter.h"
-#include "adapters/concepts/weight_table.h"
-#include "adapters/download/curl_downloader.h"
-#include "adapters/manifest/file_model_store.h"
-#include "adapters/manifest/manifest_catalogue.h"
-#include "adapters/onnx/onnx_graph_files.h"
-#include "adapters/system_clock/system_clock.h"
-#include "adapters/tokenizer_json/tokenizer_json.h"
+#include "adapters/describers/captioning/network_captioner.h"
+#include "adapters/describers/concepts/weight_table.h"
+#include "adapters/model_formats/checkpoint/checkpoint_converter.h"
+#include "adapters/model_formats/manifest/file_model_store.h"
+#include "adapters/model_formats/manifest/manifest_catalogue.h"
+#include "adapters/model_formats/onnx/onnx_graph_files.h"
+#include "adapters/model_formats/tokenizer_json/tokenizer_json.h"
+#include "adapters/network/download/curl_downloader.h"
+#include "adapters/system/system_clock/system_clock.h"
 #include "program/engines/engines.h"
 #include "program/program.h"
 

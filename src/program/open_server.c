@@ -3,9 +3,9 @@
 #include <signal.h>
 #include <unistd.h>
 
-#include "adapters/fetch/curl_fetcher.h"
-#include "adapters/json/json_report.h"
-#include "adapters/json/json_search_report.h"
+#include "adapters/network/fetch/curl_fetcher.h"
+#include "adapters/reports/json/json_report.h"
+#include "adapters/reports/json/json_search_report.h"
 #include "program/program.h"
 
 struct ica_http_config ica_program_server_config(const struct program *program,

@@ -4,14 +4,14 @@
 #ifndef ICA_PROGRAM_PROGRAM_H
 #define ICA_PROGRAM_PROGRAM_H
 
-#include "adapters/remote_collections/api_client.h"
-#include "adapters/sqlite/store_folder.h"
+#include "adapters/network/remote_collections/api_client.h"
+#include "adapters/stores/sqlite/store_folder.h"
 #include "application/models/model_change.h"
 #include "application/models/model_set.h"
 #include "application/search/library.h"
 #include "cli/program.h"
 #include "domain/description/words/phrases.h"
-#include "http/server.h"
+#include "http/server/server.h"
 #include "ports/captioner.h"
 #include "ports/download.h"
 #include "ports/fetcher.h"
@@ -62,8 +62,7 @@ struct program {
     struct ica_http_server *server;
 };
 
-/* ---- For the command line; see cli/program.h --------------------------------------------------
- */
+/* ---- For the command line; see cli/program.h ------------------------------------------------- */
 
 enum ica_status ica_program_open_engine(struct ica_program *self,
                                         const struct ica_settings *settings, struct ica_engine *out,
@@ -108,8 +107,7 @@ enum ica_status ica_program_serve(struct ica_program *self, const struct ica_set
 /* Release what ica_program_open_engine() has opened, in reverse order; nothing if nothing was. */
 void ica_program_close_engine(struct program *program);
 
-/* ---- Parts of the engine, in the order in which they are opened -------------------------------
- */
+/* ---- Parts of the engine, in the order in which they are opened ------------------------------ */
 
 /* All engines as one; opened by whoever needs it first. */
 enum ica_status ica_program_open_inference(struct program *program, struct ica_error *err);

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The index of embedded images, what searches it, and what keeps a folder in it. */
-#include "adapters/folder/walked_folder.h"
-#include "adapters/jpeg/jpeg_encoder.h"
-#include "adapters/sqlite/sqlite_index.h"
-#include "adapters/system_clock/system_clock.h"
-#include "adapters/threads/thread_executor.h"
+#include "adapters/codecs/jpeg/jpeg_encoder.h"
+#include "adapters/stores/sqlite/sqlite_index.h"
+#include "adapters/system/folder/walked_folder.h"
+#include "adapters/system/system_clock/system_clock.h"
+#include "adapters/system/threads/thread_executor.h"
 #include "cli/folders.h"
 #include "program/program.h"
 

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "adapters/system_clock/system_clock.h"
+#include "adapters/system/system_clock/system_clock.h"
 #include "base/log.h"
 #include "cli/phone.h"
 #include "program/program.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "adapters/otlp/otlp_tracer.h"
+#include "adapters/network/otlp/otlp_tracer.h"
 #include "base/log.h"
 #include "base/text.h"
 #include "program/program.h"

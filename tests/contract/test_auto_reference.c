@@ -10,7 +10,7 @@
 
 #include <jansson.h>
 
-#include "adapters/concepts/weight_table.h"
+#include "adapters/describers/concepts/weight_table.h"
 #include "domain/clustering/clustering.h"
 #include "domain/description/concepts/everyday_classes.h"
 #include "domain/probabilities.h"

@@ -9,7 +9,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "adapters/blob_folder/blob_folder.h"
+#include "adapters/stores/blob_folder/blob_folder.h"
 
 /* Of "abc". */
 #define HASH "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"

@@ -13,9 +13,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "adapters/captioning/network_captioner.h"
-#include "adapters/manifest/manifest_catalogue.h"
-#include "adapters/openvino/openvino_inference.h"
+#include "adapters/describers/captioning/network_captioner.h"
+#include "adapters/inference/openvino/openvino_inference.h"
+#include "adapters/model_formats/manifest/manifest_catalogue.h"
 #include "base/sha256.h"
 #include "domain/caption/vocabulary.h"
 #include "domain/stages.h"

@@ -8,7 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "adapters/manifest/manifest_catalogue.h"
+#include "adapters/model_formats/manifest/manifest_catalogue.h"
 #include "domain/model_preset.h"
 
 static void test_own_manifests_are_right(void **state)

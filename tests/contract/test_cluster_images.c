@@ -7,12 +7,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/memory/memory_decoder.h"
-#include "adapters/memory/memory_embedder.h"
-#include "adapters/memory/serial_executor.h"
-#include "adapters/system_clock/system_clock.h"
-#include "adapters/threads/thread_executor.h"
+#include "adapters/system/system_clock/system_clock.h"
+#include "adapters/system/threads/thread_executor.h"
 #include "application/runs/cluster_images.h"
+#include "support/memory_decoder.h"
+#include "support/memory_embedder.h"
+#include "support/serial_executor.h"
 
 #define SIDE 8
 

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the collection store port promises, by each adapter. */
+/* The contract of the collection store port. */
 #include "support/cmocka_all.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/memory/memory_collection_store.h"
-#include "adapters/sqlite/collection_store.h"
+#include "adapters/stores/sqlite/collection_store.h"
 #include "support/test_threads.h"
 
 #define ID    "0123456789abcdef"
@@ -20,26 +19,21 @@ static const struct ica_model model = {
 
 struct fixture {
     char folder[64];
-    char path[80]; /* "" = the store is in memory */
+    char path[80];
     struct ica_collection_store *store;
     struct ica_error err;
 };
 
 static void open_store(struct fixture *f)
 {
-    enum ica_status status = *f->path
-                                 ? ica_sqlite_collection_store_open(&f->store, f->path, &f->err)
-                                 : ica_memory_collection_store_open(&f->store, &f->err);
-    assert_int_equal(status, ICA_OK);
+    assert_int_equal(ica_sqlite_collection_store_open(&f->store, f->path, &f->err), ICA_OK);
 }
 
 /* Where an adapter keeps what it has, what follows is read from there. */
 static void open_again(struct fixture *f)
 {
-    if (*f->path) {
-        ica_collection_store_destroy(f->store);
-        open_store(f);
-    }
+    ica_collection_store_destroy(f->store);
+    open_store(f);
 }
 
 static const struct ica_grouping first_grouping = {
@@ -53,29 +47,17 @@ static enum ica_status create(struct fixture *f, const char *id, const char *fol
     return f->store->ops->create(f->store, &collection, &first_grouping, &f->err);
 }
 
-static int set_up(void **state, bool in_memory)
+static int set_up(void **state)
 {
     struct fixture *f = calloc(1, sizeof *f);
     assert_non_null(f);
     (void)snprintf(f->folder, sizeof f->folder, "/tmp/ica-store-XXXXXX");
     assert_non_null(mkdtemp(f->folder));
-    if (!in_memory) {
-        (void)snprintf(f->path, sizeof f->path, "%s/store.db", f->folder);
-    }
+    (void)snprintf(f->path, sizeof f->path, "%s/store.db", f->folder);
     open_store(f);
     assert_int_equal(create(f, ID, ""), ICA_OK);
     *state = f;
     return 0;
-}
-
-static int set_up_sqlite(void **state)
-{
-    return set_up(state, false);
-}
-
-static int set_up_memory(void **state)
-{
-    return set_up(state, true);
 }
 
 static int tear_down(void **state)
@@ -111,8 +93,7 @@ static struct ica_collection head(struct fixture *f, const char *id)
     return found;
 }
 
-/* ---- Visitors that write down what they see ---------------------------------------------------
- */
+/* ---- Visitors that write down what they see -------------------------------------------------- */
 
 struct notes {
     char text[2000];
@@ -141,7 +122,7 @@ static enum ica_status note_image(void *context, const struct ica_collection_ima
 {
     (void)err;
     return note(context, "%lld %s %s%s%s;", (long long)image->number, image->path,
-                image->problem ? image->problem : "good", image->is_seen ? " seen" : "",
+                image->problem ? image->problem : "good", image->is_embedded ? " seen" : "",
                 image->is_gone ? " gone" : "");
 }
 
@@ -167,9 +148,9 @@ static enum ica_status note_grouping(void *context, const struct ica_grouping *g
     (void)err;
     (void)note(context, "%lld %s %s%s", (long long)grouping->id, grouping->name, grouping->settings,
                grouping->is_due ? " due" : "");
-    for (size_t i = 0; i < grouping->n_places; i++) {
-        (void)note(context, " %lld>%lld.%u", (long long)grouping->places[i].image,
-                   (long long)grouping->places[i].group, grouping->places[i].position);
+    for (size_t i = 0; i < grouping->n_assignments; i++) {
+        (void)note(context, " %lld>%lld.%u", (long long)grouping->assignments[i].image,
+                   (long long)grouping->assignments[i].group, grouping->assignments[i].position);
     }
     for (size_t i = 0; i < grouping->n_texts; i++) {
         (void)note(context, " %lld=%s", (long long)grouping->texts[i].group,
@@ -248,8 +229,7 @@ static void assert_preview(struct fixture *f, int64_t image, const char *expecte
     ica_buffer_clear(&jpeg);
 }
 
-/* ---- Images -----------------------------------------------------------------------------------
- */
+/* ---- Images ---------------------------------------------------------------------------------- */
 
 static struct ica_image_entry entry(int64_t number, const char *path)
 {
@@ -275,7 +255,7 @@ static void put_images(struct fixture *f)
     struct ica_image_entry entries[] = {entry(1, "a\xe9"), entry(2, "b"), entry(3, "c")};
     for (size_t i = 0; i < 2; i++) {
         entries[i + 1].features = &features[i];
-        entries[i + 1].image.is_seen = true;
+        entries[i + 1].image.is_embedded = true;
     }
     entries[2].preview = &preview;
     change(f, &(struct ica_collection_change){
@@ -312,7 +292,7 @@ static void test_images_are_replaced(void **state)
     put_images(f);
     struct ica_image_entry entries[] = {entry(2, "moved"), entry(3, "c"), entry(1, "a")};
     entries[0].is_new = entries[1].is_new = entries[2].is_new = false;
-    entries[0].image.is_seen = true; /* what was seen stays */
+    entries[0].image.is_embedded = true; /* what was seen stays */
     entries[1].image.problem = "cut";
     entries[2].image.is_gone = true;
     change(f, &(struct ica_collection_change){.images = entries, .n_images = 3});
@@ -365,8 +345,7 @@ static void test_facts(void **state)
                                          "Sea\nAnna\n 0.25 dog, outdoors 402 5c 1");
 }
 
-/* ---- Collections, groupings, decisions --------------------------------------------------------
- */
+/* ---- Collections, groupings, decisions ------------------------------------------------------- */
 
 static void test_collections(void **state)
 {
@@ -395,21 +374,21 @@ static void test_collections(void **state)
 static void test_groupings(void **state)
 {
     struct fixture *f = *state;
-    const struct ica_place places[] = {{1, 5, 0}, {2, ICA_NO_CLUSTER, 1}};
+    const struct ica_assignment assignments[] = {{1, 5, 0}, {2, ICA_NO_CLUSTER, 1}};
     const struct ica_group_text texts[] = {{5, "dogs", 0.5}};
     struct ica_grouping grouping = {.id = 2,
                                     .name = "fine",
                                     .settings = "clusters=9",
                                     .reason = "why",
-                                    .places = places,
-                                    .n_places = 2,
+                                    .assignments = assignments,
+                                    .n_assignments = 2,
                                     .texts = texts,
                                     .n_texts = 1};
     change(f, &(struct ica_collection_change){.grouping = &grouping, .next_group = 6});
     open_again(f);
     assert_groupings(f, "1  strategy=auto due;2 fine clusters=9 1>5.0 2>-1.1 5=dogs;");
     assert_int_equal(head(f, ID).next_group, 6);
-    grouping.n_places = 1;
+    grouping.n_assignments = 1;
     grouping.n_texts = 0;
     change(f, &(struct ica_collection_change){.grouping = &grouping, .next_group = 3});
     assert_int_equal(head(f, ID).next_group, 6); /* no number is used twice */
@@ -449,8 +428,7 @@ static void test_decisions(void **state)
     assert_decisions(f, "1 name Anna;2 gather  undone past 2 3;3 name Anna;");
 }
 
-/* ---- Changes as a whole -----------------------------------------------------------------------
- */
+/* ---- Changes as a whole ---------------------------------------------------------------------- */
 
 static void test_all_or_nothing(void **state)
 {
@@ -534,8 +512,7 @@ static void test_uses(void **state)
     assert_true(used);
 }
 
-/* ---- Several at once --------------------------------------------------------------------------
- */
+/* ---- Several at once ------------------------------------------------------------------------- */
 
 #define N_WRITERS 4
 #define N_IMAGES  12 /* of each */
@@ -600,21 +577,17 @@ static void test_grants(void **state)
     grant(f, "a", ICA_ROLE_WRITE);
 }
 
-#define BY_EACH(test)                                                                              \
-    {"sqlite: " #test, test, set_up_sqlite, tear_down, NULL},                                      \
-    {                                                                                              \
-        "memory: " #test, test, set_up_memory, tear_down, NULL                                     \
-    }
+#define STORE_TEST(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        BY_EACH(test_images),    BY_EACH(test_images_are_replaced),
-        BY_EACH(test_facts),     BY_EACH(test_collections),
-        BY_EACH(test_groupings), BY_EACH(test_map),
-        BY_EACH(test_decisions), BY_EACH(test_all_or_nothing),
-        BY_EACH(test_revisions), BY_EACH(test_uses),
-        BY_EACH(test_writers),   BY_EACH(test_grants),
+        STORE_TEST(test_images),    STORE_TEST(test_images_are_replaced),
+        STORE_TEST(test_facts),     STORE_TEST(test_collections),
+        STORE_TEST(test_groupings), STORE_TEST(test_map),
+        STORE_TEST(test_decisions), STORE_TEST(test_all_or_nothing),
+        STORE_TEST(test_revisions), STORE_TEST(test_uses),
+        STORE_TEST(test_writers),   STORE_TEST(test_grants),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -10,16 +10,16 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "adapters/blob_folder/blob_folder.h"
-#include "adapters/folder/walked_folder.h"
-#include "adapters/jpeg/jpeg_encoder.h"
-#include "adapters/memory/memory_decoder.h"
-#include "adapters/memory/memory_embedder.h"
-#include "adapters/memory/serial_executor.h"
-#include "adapters/sqlite/collection_store.h"
-#include "adapters/system_clock/system_clock.h"
+#include "adapters/codecs/jpeg/jpeg_encoder.h"
+#include "adapters/stores/blob_folder/blob_folder.h"
+#include "adapters/stores/sqlite/collection_store.h"
+#include "adapters/system/folder/walked_folder.h"
+#include "adapters/system/system_clock/system_clock.h"
 #include "application/collections/collection_update.h"
 #include "application/collections/upkeep.h"
+#include "support/memory_decoder.h"
+#include "support/memory_embedder.h"
+#include "support/serial_executor.h"
 
 #define SIDE     8
 #define MAX_FILE 1024
@@ -120,19 +120,19 @@ static void update(struct fixture *f, const char *id)
     }
 }
 
-static struct ica_album *look(struct fixture *f, const char *id)
+static struct ica_snapshot *look(struct fixture *f, const char *id)
 {
-    struct ica_album *album;
-    assert_int_equal(ica_collections_album(f->collections, id, &album, &f->err), ICA_OK);
-    return album;
+    struct ica_snapshot *snapshot;
+    assert_int_equal(ica_collections_snapshot(f->collections, id, &snapshot, &f->err), ICA_OK);
+    return snapshot;
 }
 
 /* The group of the image at that path in the first grouping. */
-static int64_t group_of(const struct ica_album *album, const char *path)
+static int64_t group_of(const struct ica_snapshot *snapshot, const char *path)
 {
-    for (size_t i = 0; i < album->images->n; i++) {
-        if (strcmp(album->images->items[i].path, path) == 0) {
-            return album->groups[0].groups[i];
+    for (size_t i = 0; i < snapshot->images->n; i++) {
+        if (strcmp(snapshot->images->items[i].path, path) == 0) {
+            return snapshot->groups[0].groups[i];
         }
     }
     fail_msg("there is no %s", path);
@@ -161,13 +161,13 @@ static void test_folder(void **state)
     struct ica_collection collection = make_folder_collection(f);
     assert_int_equal(f->summary.n_seen, 4);
     assert_int_equal(f->summary.n_failed, 1);
-    struct ica_album *album = look(f, collection.id);
-    assert_int_equal(album->images->n, 5); /* the note is no image */
-    assert_int_equal(album->groups[0].n_groups, 2);
-    assert_int_equal(group_of(album, "r1.jpg"), group_of(album, "r2.jpg"));
-    assert_int_not_equal(group_of(album, "r1.jpg"), group_of(album, "b1.jpg"));
-    assert_int_equal(group_of(album, "bad.jpg"), ICA_NO_CLUSTER);
-    ica_album_release(album);
+    struct ica_snapshot *snapshot = look(f, collection.id);
+    assert_int_equal(snapshot->images->n, 5); /* the note is no image */
+    assert_int_equal(snapshot->groups[0].n_groups, 2);
+    assert_int_equal(group_of(snapshot, "r1.jpg"), group_of(snapshot, "r2.jpg"));
+    assert_int_not_equal(group_of(snapshot, "r1.jpg"), group_of(snapshot, "b1.jpg"));
+    assert_int_equal(group_of(snapshot, "bad.jpg"), ICA_NO_CLUSTER);
+    ica_snapshot_release(snapshot);
     /* Nothing is looked at twice. */
     update(f, collection.id);
     assert_int_equal(f->summary.n_seen, 0);
@@ -181,7 +181,7 @@ static void test_growth_moves_and_losses(void **state)
 {
     struct fixture *f = *state;
     struct ica_collection collection = make_folder_collection(f);
-    struct ica_album *before = look(f, collection.id);
+    struct ica_snapshot *before = look(f, collection.id);
     char from[200];
     char to[200];
     write_photo(f, "r3.jpg", "rgb 245 1 0");
@@ -196,28 +196,28 @@ static void test_growth_moves_and_losses(void **state)
     assert_int_equal(f->summary.n_seen, 3);
     assert_int_equal(f->summary.n_moved, 1);
     assert_int_equal(f->summary.n_gone, 1);
-    struct ica_album *after = look(f, collection.id);
+    struct ica_snapshot *after = look(f, collection.id);
     assert_int_equal(group_of(after, "red.jpg"), group_of(before, "r1.jpg"));
     assert_int_equal(group_of(after, "r3.jpg"), group_of(before, "r1.jpg"));
     assert_int_equal(group_of(after, "b1.jpg"), group_of(before, "b1.jpg"));
     assert_int_equal(group_of(after, "g1.jpg"), group_of(after, "g2.jpg"));
     assert_true(group_of(after, "g1.jpg") >= before->collection.next_group);
-    ica_album_release(before);
-    ica_album_release(after);
+    ica_snapshot_release(before);
+    ica_snapshot_release(after);
 }
 
 static void test_decisions_survive(void **state)
 {
     struct fixture *f = *state;
     struct ica_collection collection = make_folder_collection(f);
-    struct ica_album *album = look(f, collection.id);
-    int64_t red = group_of(album, "r1.jpg");
-    int64_t blue = group_of(album, "b1.jpg");
-    int64_t revision = album->collection.revision;
+    struct ica_snapshot *snapshot = look(f, collection.id);
+    int64_t red = group_of(snapshot, "r1.jpg");
+    int64_t blue = group_of(snapshot, "b1.jpg");
+    int64_t revision = snapshot->collection.revision;
     const struct ica_edit name = {.kind = ICA_DECISION_NAME, .group = red, .text = "Anna"};
     const struct ica_edit merge = {
         .kind = ICA_DECISION_GATHER, .group = red, .groups = &blue, .n_groups = 1};
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     assert_int_equal(
         ica_collections_edit(f->collections, collection.id, revision, &name, NULL, &f->err),
         ICA_OK);
@@ -229,10 +229,11 @@ static void test_decisions_survive(void **state)
                      ICA_OK);
     close_collections(f);
     open_collections(f);
-    album = look(f, collection.id);
-    assert_int_equal(album->groups[0].n_groups, 1);
-    assert_string_equal(ica_album_group_name(album, 0, &album->groups[0].items[0]), "Anna");
-    ica_album_release(album);
+    snapshot = look(f, collection.id);
+    assert_int_equal(snapshot->groups[0].n_groups, 1);
+    assert_string_equal(ica_snapshot_group_name(snapshot, 0, &snapshot->groups[0].items[0]),
+                        "Anna");
+    ica_snapshot_release(snapshot);
     assert_int_equal(ica_collections_undo(f->collections, collection.id, 0, &f->err), ICA_OK);
     /* Another strategy: the name stays. */
     int64_t grouping = 1;
@@ -240,16 +241,16 @@ static void test_decisions_survive(void **state)
                                                   "strategy=kmeans&clusters=2", &f->err),
                      ICA_OK);
     update(f, collection.id);
-    album = look(f, collection.id);
-    assert_int_equal(album->groups[0].n_groups, 2);
+    snapshot = look(f, collection.id);
+    assert_int_equal(snapshot->groups[0].n_groups, 2);
     const struct ica_decided_group *anna =
-        ica_decided_groups_find(&album->groups[0], group_of(album, "r2.jpg"));
+        ica_decided_groups_find(&snapshot->groups[0], group_of(snapshot, "r2.jpg"));
     assert_string_equal(anna->name, "Anna");
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     assert_int_equal(ica_collections_redo(f->collections, collection.id, 0, &f->err), ICA_OK);
-    album = look(f, collection.id);
-    assert_int_equal(album->groups[0].n_groups, 1);
-    ica_album_release(album);
+    snapshot = look(f, collection.id);
+    assert_int_equal(snapshot->groups[0].n_groups, 1);
+    ica_snapshot_release(snapshot);
     assert_int_equal(ica_collections_redo(f->collections, collection.id, 0, &f->err), ICA_EINVALID);
 }
 
@@ -274,13 +275,13 @@ static void test_sent_images(void **state)
                      ICA_OK);
     update(f, collection.id);
     assert_int_equal(f->summary.n_seen, 5);
-    struct ica_album *album = look(f, collection.id);
-    assert_int_equal(album->images->n, 5);
-    assert_int_equal(album->images->numbers[2], sent[2]);
-    assert_int_equal(album->groups[0].n_groups, 2);
-    ica_album_release(album);
+    struct ica_snapshot *snapshot = look(f, collection.id);
+    assert_int_equal(snapshot->images->n, 5);
+    assert_int_equal(snapshot->images->numbers[2], sent[2]);
+    assert_int_equal(snapshot->groups[0].n_groups, 2);
+    ica_snapshot_release(snapshot);
     assert_int_equal(ica_collections_remove(f->collections, collection.id, &f->err), ICA_OK);
-    assert_int_equal(ica_collections_album(f->collections, collection.id, &album, &f->err),
+    assert_int_equal(ica_collections_snapshot(f->collections, collection.id, &snapshot, &f->err),
                      ICA_ENOTFOUND);
 }
 
@@ -322,9 +323,9 @@ static void test_news_of_the_killed(void **state)
 {
     struct fixture *f = *state;
     struct ica_collection collection = make_folder_collection(f);
-    struct ica_album *album = look(f, collection.id);
+    struct ica_snapshot *snapshot = look(f, collection.id);
     struct ica_image_entry late = {
-        .image = {.number = album->collection.next_image,
+        .image = {.number = snapshot->collection.next_image,
                   .path = "late.jpg",
                   .problem = "bad",
                   .size_bytes = 7,
@@ -341,18 +342,18 @@ static void test_news_of_the_killed(void **state)
         (int64_t)facts.st_mtim.tv_sec * INT64_C(1000000000) + facts.st_mtim.tv_nsec;
     const struct ica_collection_change quiet = {.images = &late,
                                                 .n_images = 1,
-                                                .next_image = album->collection.next_image + 1,
+                                                .next_image = snapshot->collection.next_image + 1,
                                                 .is_quiet = true};
     assert_int_equal(
         f->config.store->ops->change(f->config.store, collection.id, 0, &quiet, NULL, &f->err),
         ICA_OK);
-    size_t before = album->images->n;
-    ica_album_release(album);
+    size_t before = snapshot->images->n;
+    ica_snapshot_release(snapshot);
     update(f, collection.id);
     assert_int_equal(f->summary.n_seen, 0);
-    album = look(f, collection.id);
-    assert_int_equal(album->images->n, before + 1);
-    ica_album_release(album);
+    snapshot = look(f, collection.id);
+    assert_int_equal(snapshot->images->n, before + 1);
+    ica_snapshot_release(snapshot);
 }
 
 int main(void)

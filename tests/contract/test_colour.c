@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/jpeg/jpeg_codec.h"
-#include "adapters/lcms/lcms_colour.h"
+#include "adapters/codecs/jpeg/jpeg_codec.h"
+#include "adapters/decoding/lcms/lcms_colour.h"
 #include "support/test_picture.h"
 
 #define N_THREADS  4

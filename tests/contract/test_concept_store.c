@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "adapters/concept_file/concept_file.h"
+#include "adapters/stores/concept_file/concept_file.h"
 #include "support/cmocka_all.h"
 
 #define DIM 4

@@ -12,9 +12,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "adapters/manifest/manifest_catalogue.h"
-#include "adapters/openvino/openvino_error.h"
-#include "adapters/openvino/openvino_inference.h"
+#include "adapters/inference/openvino/openvino_error.h"
+#include "adapters/inference/openvino/openvino_inference.h"
+#include "adapters/model_formats/manifest/manifest_catalogue.h"
 #include "application/models/network_embedder.h"
 #include "application/models/smoke_test.h"
 #include "base/file_io.h"

@@ -7,13 +7,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/bmp/bmp_codec.h"
-#include "adapters/jpeg/jpeg_codec.h"
-#include "adapters/lcms/lcms_colour.h"
-#include "adapters/local_decoder/local_decoder.h"
-#include "adapters/png/png_codec.h"
-#include "adapters/sandboxed_decoder/sandboxed_decoder.h"
-#include "adapters/webp/webp_codec.h"
+#include "adapters/codecs/bmp/bmp_codec.h"
+#include "adapters/codecs/jpeg/jpeg_codec.h"
+#include "adapters/codecs/png/png_codec.h"
+#include "adapters/codecs/webp/webp_codec.h"
+#include "adapters/decoding/lcms/lcms_colour.h"
+#include "adapters/decoding/local_decoder/local_decoder.h"
+#include "adapters/decoding/sandboxed_decoder/sandboxed_decoder.h"
 #include "domain/image/format.h"
 #include "program/codecs/codecs.h"
 #include "support/test_picture.h"

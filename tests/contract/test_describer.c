@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/concepts/concepts_describer.h"
+#include "adapters/describers/concepts/concepts_describer.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "support/cmocka_all.h"

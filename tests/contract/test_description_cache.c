@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "adapters/description_memory/description_memory.h"
+#include "adapters/stores/description_memory/description_memory.h"
 #include "support/cmocka_all.h"
 
 #define N   6

@@ -12,7 +12,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "adapters/download/curl_downloader.h"
+#include "adapters/network/download/curl_downloader.h"
 #include "base/buffer.h"
 #include "base/file_io.h"
 #include "base/sha256.h"

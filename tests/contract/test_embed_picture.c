@@ -5,10 +5,10 @@
 #include <math.h>
 #include <string.h>
 
-#include "adapters/memory/memory_embedder.h"
 #include "domain/image/long_picture.h"
 #include "domain/probabilities.h"
 #include "support/cmocka_all.h"
+#include "support/memory_embedder.h"
 
 #define SIDE      8
 #define N_CLASSES 3

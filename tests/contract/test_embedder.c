@@ -9,10 +9,10 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "adapters/manifest/manifest_catalogue.h"
-#include "adapters/memory/memory_embedder.h"
-#include "adapters/openvino/openvino_inference.h"
+#include "adapters/inference/openvino/openvino_inference.h"
+#include "adapters/model_formats/manifest/manifest_catalogue.h"
 #include "application/models/network_embedder.h"
+#include "support/memory_embedder.h"
 
 #define N_IMAGES  5
 #define N_CALLERS 6

@@ -4,8 +4,8 @@
 
 #include <string.h>
 
-#include "adapters/jpeg/jpeg_codec.h"
-#include "adapters/jpeg/jpeg_encoder.h"
+#include "adapters/codecs/jpeg/jpeg_codec.h"
+#include "adapters/codecs/jpeg/jpeg_encoder.h"
 #include "support/test_picture.h"
 
 #define MAX_BYTES ((size_t)1 << 20)

@@ -7,8 +7,8 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "adapters/memory/serial_executor.h"
-#include "adapters/threads/thread_executor.h"
+#include "adapters/system/threads/thread_executor.h"
+#include "support/serial_executor.h"
 
 #define MAX_QUEUED 4
 #define N_TASKS    1000

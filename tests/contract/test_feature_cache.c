@@ -9,7 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "adapters/sqlite/feature_cache.h"
+#include "adapters/stores/sqlite/feature_cache.h"
 #include "support/cmocka_all.h"
 
 #define N_NUMBERS 500

@@ -15,8 +15,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "adapters/fetch/curl_fetcher.h"
-#include "adapters/fetch/host_list.h"
+#include "adapters/network/fetch/curl_fetcher.h"
+#include "adapters/network/fetch/host_list.h"
 #include "support/test_http_server.h"
 
 #define PICTURE  "a picture"

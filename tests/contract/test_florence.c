@@ -10,12 +10,12 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#include "adapters/captioning/network_captioner.h"
-#include "adapters/manifest/file_model_store.h"
-#include "adapters/manifest/manifest_catalogue.h"
-#include "adapters/onnx/onnx_graph_files.h"
-#include "adapters/openvino/openvino_inference.h"
-#include "adapters/tokenizer_json/tokenizer_json.h"
+#include "adapters/describers/captioning/network_captioner.h"
+#include "adapters/inference/openvino/openvino_inference.h"
+#include "adapters/model_formats/manifest/file_model_store.h"
+#include "adapters/model_formats/manifest/manifest_catalogue.h"
+#include "adapters/model_formats/onnx/onnx_graph_files.h"
+#include "adapters/model_formats/tokenizer_json/tokenizer_json.h"
 #include "application/models/add_folder.h"
 #include "domain/stages.h"
 #include "support/test_captions.h"

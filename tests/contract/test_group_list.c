@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "adapters/group_list/group_list.h"
+#include "adapters/metadata/group_list/group_list.h"
 #include "base/text_file.h"
 #include "support/test_random.h"
 

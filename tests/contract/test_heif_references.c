@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/heif/heif_references.h"
+#include "adapters/codecs/heif/heif_references.h"
 #include "support/test_picture.h"
 #include "support/test_random.h"
 

@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "adapters/download/curl_downloader.h"
+#include "adapters/network/download/curl_downloader.h"
 #include "base/file_io.h"
 #include "support/test_http_server.h"
 

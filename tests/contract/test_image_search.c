@@ -9,17 +9,17 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "adapters/memory/memory_decoder.h"
-#include "adapters/memory/memory_embedder.h"
-#include "adapters/sqlite/sqlite_index.h"
-#include "adapters/system_clock/system_clock.h"
-#include "adapters/threads/thread_executor.h"
+#include "adapters/stores/sqlite/sqlite_index.h"
+#include "adapters/system/system_clock/system_clock.h"
+#include "adapters/system/threads/thread_executor.h"
 #include "application/search/index_generation.h"
 #include "application/search/index_update.h"
 #include "application/search/library.h"
 #include "base/text.h"
 #include "domain/stages.h"
 #include "support/cmocka_all.h"
+#include "support/memory_decoder.h"
+#include "support/memory_embedder.h"
 
 #define SIDE      8
 #define MAX_FILES 400

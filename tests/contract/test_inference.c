@@ -62,8 +62,7 @@ static enum ica_status open_graph(struct fixture *fixture, const char *path, con
     return ica_inference_open(fixture->engine, &config, out, &fixture->err);
 }
 
-/* ---- A product with a matrix ------------------------------------------------------------------
- */
+/* ---- A product with a matrix ----------------------------------------------------------------- */
 
 /* Rows of numbers, and memory for what the graph "no-image" makes of them. */
 struct product {
@@ -96,8 +95,7 @@ static void check(const struct product *product)
     }
 }
 
-/* ---- Tests ------------------------------------------------------------------------------------
- */
+/* ---- Tests ----------------------------------------------------------------------------------- */
 
 static void test_devices_have_names(void **state)
 {

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "adapters/key_file/key_file.h"
+#include "adapters/stores/key_file/key_file.h"
 #include "application/access/new_key.h"
 #include "base/file_io.h"
 #include "support/cmocka_all.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The KV cache that the captioning models share. */
-#include "adapters/captioning/kv_cache.h"
+#include "adapters/describers/captioning/kv_cache.h"
 
 #include <string.h>
 

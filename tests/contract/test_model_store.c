@@ -13,8 +13,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "adapters/manifest/file_model_store.h"
-#include "adapters/manifest/manifest_catalogue.h"
+#include "adapters/model_formats/manifest/file_model_store.h"
+#include "adapters/model_formats/manifest/manifest_catalogue.h"
 #include "base/file_io.h"
 
 /* A store in a new folder, and a file to put in. */

@@ -11,10 +11,10 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "adapters/jpeg/jpeg_codec.h"
-#include "adapters/jpeg/jpeg_encoder.h"
-#include "adapters/openai/openai_describer.h"
-#include "adapters/system_clock/system_clock.h"
+#include "adapters/codecs/jpeg/jpeg_codec.h"
+#include "adapters/codecs/jpeg/jpeg_encoder.h"
+#include "adapters/describers/openai/openai_describer.h"
+#include "adapters/system/system_clock/system_clock.h"
 #include "base/text.h"
 #include "domain/stages.h"
 #include "support/curl/retry.h"

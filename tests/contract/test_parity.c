@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/manifest/manifest_catalogue.h"
+#include "adapters/model_formats/manifest/manifest_catalogue.h"
 #include "application/models/network_embedder.h"
 #include "domain/vectors/dot.h"
 #include "program/engines/engines.h"

@@ -7,8 +7,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "adapters/concepts/class_names.h"
-#include "adapters/vector_files/vector_files.h"
+#include "adapters/describers/concepts/class_names.h"
+#include "adapters/stores/vector_files/vector_files.h"
 #include "application/describing/phrase_vectors.h"
 #include "base/file_io.h"
 #include "domain/vectors/dot.h"

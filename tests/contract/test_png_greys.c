@@ -5,7 +5,7 @@
 #include <spng.h>
 #include <stdlib.h>
 
-#include "adapters/png/png_codec.h"
+#include "adapters/codecs/png/png_codec.h"
 
 #define WIDTH     61 /* no whole number of bytes in any depth below 8 */
 #define HEIGHT    9

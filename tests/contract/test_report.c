@@ -7,10 +7,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "adapters/csv/csv_report.h"
-#include "adapters/gallery/gallery_report.h"
-#include "adapters/json/dataset_reports.h"
-#include "adapters/json/json_report.h"
+#include "adapters/reports/csv/csv_report.h"
+#include "adapters/reports/gallery/gallery_report.h"
+#include "adapters/reports/json/dataset_reports.h"
+#include "adapters/reports/json/json_report.h"
 #include "base/text.h"
 #include "support/sample_result.h"
 

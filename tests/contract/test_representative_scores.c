@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/memory/memory_embedder.h"
 #include "support/cmocka_all.h"
+#include "support/memory_embedder.h"
 
 #define SIDE 16
 #define N    6

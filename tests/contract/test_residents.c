@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "adapters/system_clock/system_clock.h"
+#include "adapters/system/system_clock/system_clock.h"
 #include "application/models/residents.h"
 
 #define MIB         ((uint64_t)1 << 20)

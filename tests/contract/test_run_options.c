@@ -7,10 +7,10 @@
 #include <stdatomic.h>
 #include <string.h>
 
-#include "adapters/memory/memory_embedder.h"
-#include "adapters/system_clock/system_clock.h"
-#include "adapters/threads/thread_executor.h"
+#include "adapters/system/system_clock/system_clock.h"
+#include "adapters/system/threads/thread_executor.h"
 #include "application/runs/cluster_images.h"
+#include "support/memory_embedder.h"
 
 #define SIDE       8
 #define N_WORKERS  2

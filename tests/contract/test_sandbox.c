@@ -17,7 +17,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "adapters/sandboxed_decoder/decode_worker.h"
+#include "adapters/decoding/sandboxed_decoder/decode_worker.h"
 #include "support/sandbox/sandbox.h"
 #include "support/test_picture.h"
 #include "support/test_rounds.h"

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/xmp/xmp_sidecar.h"
+#include "adapters/metadata/xmp/xmp_sidecar.h"
 #include "base/file_io.h"
 #include "domain/image/photo_notes.h"
 #include "domain/image/sidecar_name.h"

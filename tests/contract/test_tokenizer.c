@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/tokenizer_json/tokenizer_json.h"
+#include "adapters/model_formats/tokenizer_json/tokenizer_json.h"
 #include "base/buffer.h"
 #include "base/file_io.h"
 #include "support/cmocka_all.h"

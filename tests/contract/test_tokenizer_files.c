@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Files of tokenizers as anyone may have written them: what is not known is refused with a sentence
  * that names the file and the member, and nothing takes for ever. */
-#include "adapters/tokenizer_json/tokenizer_json.h"
+#include "adapters/model_formats/tokenizer_json/tokenizer_json.h"
 
 #include <stdbool.h>
 #include <stdio.h>

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "adapters/vector_files/vector_files.h"
+#include "adapters/stores/vector_files/vector_files.h"
 
 #define N   3
 #define DIM 2

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The learnt tables: the shipped ones fit the classes, and what is wrong in one is named. */
-#include "adapters/concepts/weight_table.h"
+#include "adapters/describers/concepts/weight_table.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "adapters/concepts/table.h"
+#include "adapters/describers/concepts/table.h"
 #include "support/cmocka_all.h"
 #include "support/test_random.h"
 

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The tables of words: the shipped ones are complete, and what is wrong in one is named. */
-#include "adapters/concepts/wording_table.h"
+#include "adapters/describers/concepts/wording_table.h"
 
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "adapters/concepts/concept_tables.h"
+#include "adapters/describers/concepts/concept_tables.h"
 #include "support/cmocka_all.h"
 
 #define CONCEPTS ICA_DATA_DIR "/concepts"

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/system_clock/system_clock.h"
+#include "adapters/system/system_clock/system_clock.h"
 #include "application/describing/zero_shot_describer.h"
 #include "domain/stages.h"
 #include "support/test_monitor.h"

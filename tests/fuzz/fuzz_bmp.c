@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Fuzz target: BMP files. One that is decoded gives a picture of the size in its header, or, where
  * the end is missing, its upper or lower part. */
-#include "adapters/bmp/bmp_codec.h"
+#include "adapters/codecs/bmp/bmp_codec.h"
 #include "fuzz.h"
 
 #define MAX_PIXELS (1u << 12) /* larger pictures take time and nothing else */

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/openai/chat_request.h"
+#include "adapters/describers/openai/chat_request.h"
 #include "base/text.h"
 #include "domain/caption/caption_text.h"
 

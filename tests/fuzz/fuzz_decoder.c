@@ -2,8 +2,8 @@
 /* Fuzz target: the decoder with every codec that works in this process. tests/data/images is a good
  * first corpus. Checks that a success gives whole pictures and a failure gives a reason and none.
  */
-#include "adapters/lcms/lcms_colour.h"
-#include "adapters/local_decoder/local_decoder.h"
+#include "adapters/decoding/lcms/lcms_colour.h"
+#include "adapters/decoding/local_decoder/local_decoder.h"
 #include "domain/image/long_picture.h"
 #include "fuzz.h"
 #include "program/codecs/codecs.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Fuzz target: lists of groups, tables and JSON, that others have written. Each image of one has a
  * path, and a list that is refused says what it lacks. */
-#include "adapters/group_list/group_list.h"
+#include "adapters/metadata/group_list/group_list.h"
 #include "base/text_file.h"
 #include "fuzz.h"
 

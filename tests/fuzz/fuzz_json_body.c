@@ -9,7 +9,7 @@
 #include "fuzz.h"
 #include "http/collections/settings_member.h"
 #include "http/request/json_body.h"
-#include "http/routes.h"
+#include "http/routes/routes.h"
 
 #define MAX_TEXT_BYTES 16
 #define MAX_SIZES      4

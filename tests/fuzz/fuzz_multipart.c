@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "fuzz.h"
-#include "http/multipart.h"
+#include "http/uploads/multipart.h"
 
 struct trace {
     bool in_part;

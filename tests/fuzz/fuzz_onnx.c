@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/onnx/onnx_cut.h"
-#include "adapters/onnx/onnx_scan.h"
+#include "adapters/model_formats/onnx/onnx_cut.h"
+#include "adapters/model_formats/onnx/onnx_scan.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

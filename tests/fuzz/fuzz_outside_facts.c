@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/takeout/takeout_json.h"
+#include "adapters/metadata/takeout/takeout_json.h"
 #include "application/folders/outside_facts.h"
 
 #define MAX_NAME 255

@@ -4,7 +4,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-#include "adapters/svg/svg_codec.h"
+#include "adapters/codecs/svg/svg_codec.h"
 #include "domain/image/raw_photo.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

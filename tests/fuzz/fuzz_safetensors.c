@@ -5,7 +5,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-#include "adapters/checkpoint/safetensors.h"
+#include "adapters/model_formats/checkpoint/safetensors.h"
 
 #define DATA_BYTES 4096
 

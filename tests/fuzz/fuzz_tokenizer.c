@@ -3,7 +3,7 @@
  * are, a tokenizer that opens gives no more ids than were asked for. */
 #include <string.h>
 
-#include "adapters/tokenizer_json/tokenizer_json.h"
+#include "adapters/model_formats/tokenizer_json/tokenizer_json.h"
 #include "fuzz.h"
 
 #define MAX_IDS 24

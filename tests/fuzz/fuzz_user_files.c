@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Fuzz target: the JSON files among a user's data, which people edit and disks damage: keys, and
  * own concepts. What is read of them is complete and within its limits. */
-#include "adapters/concept_file/concept_file.h"
-#include "adapters/key_file/key_file.h"
+#include "adapters/stores/concept_file/concept_file.h"
+#include "adapters/stores/key_file/key_file.h"
 #include "fuzz.h"
 
 static void read_keys(const char *path)

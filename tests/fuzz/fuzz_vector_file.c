@@ -3,7 +3,7 @@
  * rest cuts it: what is read of it is what was written, or nothing. */
 #include <string.h>
 
-#include "adapters/vector_files/vector_files.h"
+#include "adapters/stores/vector_files/vector_files.h"
 #include "fuzz.h"
 
 #define N          3

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/xmp/xmp_sidecar.h"
+#include "adapters/metadata/xmp/xmp_sidecar.h"
 
 #define MAX_BYTES ((size_t)1 << 21)
 

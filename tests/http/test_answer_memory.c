@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "http/answer_memory.h"
+#include "http/idempotency/answer_memory.h"
 
 static double time_s;
 

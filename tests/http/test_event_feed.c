@@ -9,8 +9,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "http/event_feed.h"
-#include "http/routes.h"
+#include "http/events/event_feed.h"
+#include "http/routes/routes.h"
 #include "support/http/served.h"
 
 #define DONE    "{\"done\":1}"

@@ -9,16 +9,16 @@
 #include <string.h>
 #include <time.h>
 
-#include "adapters/memory/memory_decoder.h"
-#include "adapters/memory/memory_embedder.h"
-#include "adapters/memory/serial_executor.h"
-#include "adapters/system_clock/system_clock.h"
+#include "adapters/system/system_clock/system_clock.h"
 #include "http/capacity/memory_budget.h"
-#include "http/capacity/places.h"
-#include "http/event_stream.h"
+#include "http/capacity/semaphore.h"
+#include "http/events/event_stream.h"
 #include "http/metrics/metrics.h"
-#include "http/routes.h"
-#include "http/upkeep.h"
+#include "http/routes/routes.h"
+#include "http/server/upkeep.h"
+#include "support/memory_decoder.h"
+#include "support/memory_embedder.h"
+#include "support/serial_executor.h"
 
 #define SIDE         8
 #define MAX_TEXT     ((size_t)1 << 20)
@@ -100,7 +100,7 @@ static int set_up(void **state)
     assert_int_equal(ica_memory_embedder_open(&f->service.engine.embedder, SIDE, NULL), ICA_OK);
     assert_int_equal(ica_serial_executor_open(&f->service.engine.executor, NULL), ICA_OK);
     assert_int_equal(ica_http_upkeep_open(&f->service.upkeep, NULL), ICA_OK);
-    assert_int_equal(ica_http_places_open(&f->service.places, 1, NULL), ICA_OK);
+    assert_int_equal(ica_http_semaphore_open(&f->service.semaphore, 1, NULL), ICA_OK);
     assert_int_equal(ica_http_memory_budget_open(&f->service.budget, 1 << 20, NULL), ICA_OK);
     assert_int_equal(ica_http_metrics_open(&f->service.metrics, no_routes, NULL), ICA_OK);
     assert_int_equal(sem_init(&f->news, 0, 0), 0);
@@ -116,7 +116,7 @@ static int tear_down(void **state)
     (void)sem_destroy(&f->news);
     ica_http_metrics_close(f->service.metrics);
     ica_http_memory_budget_close(f->service.budget);
-    ica_http_places_close(f->service.places);
+    ica_http_semaphore_close(f->service.semaphore);
     ica_http_upkeep_close(f->service.upkeep);
     ica_executor_destroy(f->service.engine.executor);
     ica_embedder_destroy(f->service.engine.embedder);

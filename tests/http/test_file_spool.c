@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Files that a request keeps on disk. */
-#include "http/file_spool.h"
+#include "http/uploads/file_spool.h"
 
 #include <signal.h>
 #include <stdlib.h>

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "http/header_value.h"
+#include "http/uploads/header_value.h"
 
 static void test_what_a_list_accepts(void **state)
 {

@@ -7,13 +7,13 @@
 #include <stdatomic.h>
 #include <time.h>
 
-#include "http/capacity/places.h"
+#include "http/capacity/semaphore.h"
 #include "http/capacity/thread_pool.h"
 
 #define N_WAITERS 5
 
 struct waiter {
-    struct ica_http_places *places;
+    struct ica_http_semaphore *semaphore;
     atomic_bool gives_up;
     atomic_bool was_asked; /* so it is in line */
     atomic_int state;      /* 0, or when it got its place: 1, 2, ...; -1 = it gave up */
@@ -31,10 +31,10 @@ static bool goes_on(void *context)
 static void *wait_for_place(void *context)
 {
     struct waiter *waiter = context;
-    bool taken = ica_http_places_take(waiter->places, goes_on, waiter);
+    bool taken = ica_http_semaphore_acquire(waiter->semaphore, goes_on, waiter);
     atomic_store(&waiter->state, taken ? atomic_fetch_add(&n_served, 1) + 1 : -1);
     if (taken) {
-        ica_http_places_give_back(waiter->places);
+        ica_http_semaphore_release(waiter->semaphore);
     }
     return NULL;
 }
@@ -48,14 +48,14 @@ static void pause_ms(long ms)
 static void test_places_are_given_in_the_order_of_asking(void **state)
 {
     (void)state;
-    struct ica_http_places *places;
+    struct ica_http_semaphore *semaphore;
     struct waiter self = {0};
     struct waiter waiters[N_WAITERS] = {0};
     pthread_t threads[N_WAITERS];
-    assert_int_equal(ica_http_places_open(&places, 1, NULL), ICA_OK);
-    assert_true(ica_http_places_take(places, goes_on, &self));
+    assert_int_equal(ica_http_semaphore_open(&semaphore, 1, NULL), ICA_OK);
+    assert_true(ica_http_semaphore_acquire(semaphore, goes_on, &self));
     for (int i = 0; i < N_WAITERS; i++) {
-        waiters[i].places = places;
+        waiters[i].semaphore = semaphore;
         assert_int_equal(pthread_create(&threads[i], NULL, wait_for_place, &waiters[i]), 0);
         while (!atomic_load(&waiters[i].was_asked)) {
             pause_ms(1);
@@ -65,7 +65,7 @@ static void test_places_are_given_in_the_order_of_asking(void **state)
     while (atomic_load(&waiters[2].state) == 0) {
         pause_ms(1);
     }
-    ica_http_places_give_back(places);
+    ica_http_semaphore_release(semaphore);
     for (int i = 0; i < N_WAITERS; i++) {
         (void)pthread_join(threads[i], NULL);
     }
@@ -73,7 +73,7 @@ static void test_places_are_given_in_the_order_of_asking(void **state)
     for (int i = 0; i < N_WAITERS; i++) {
         assert_int_equal(atomic_load(&waiters[i].state), wanted[i]);
     }
-    ica_http_places_close(places);
+    ica_http_semaphore_close(semaphore);
 }
 
 struct work {

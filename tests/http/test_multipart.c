@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "http/multipart.h"
+#include "http/uploads/multipart.h"
 
 #define CONTENT_TYPE  "multipart/form-data; boundary=XyZ"
 #define LONG_BOUNDARY "01234567890123456789012345678901234567890123456789012345678901234567890"

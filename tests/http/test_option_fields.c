@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "http/option_fields.h"
+#include "http/uploads/option_fields.h"
 
 static const struct ica_describer_ops describer_ops = {.name = "concepts"};
 static struct ica_describer describer = {.ops = &describer_ops};

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "http/progress.h"
+#include "http/events/progress.h"
 
 #define BEGAN_S 100.0
 

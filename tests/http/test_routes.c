@@ -13,13 +13,13 @@
 #include <unistd.h>
 
 #include "base/text.h"
-#include "http/embedded.h"
-#include "http/json_reply.h"
+#include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
 #include "http/request/pages.h"
 #include "http/request/parameters.h"
 #include "http/request/validators.h"
-#include "http/routes.h"
+#include "http/routes/embedded.h"
+#include "http/routes/routes.h"
 #include "support/http/served.h"
 
 #define JSON      "Content-Type: application/json\r\n"
@@ -28,8 +28,7 @@
 #define MAKING_MS 200
 #define KEY       "Idempotency-Key: \"a-1\"\r\n"
 
-/* ---- The addresses ----------------------------------------------------------------------------
- */
+/* ---- The addresses --------------------------------------------------------------------------- */
 
 /* A thing that can be read and changed. */
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
@@ -194,8 +193,7 @@ static int close_server(void **state)
     return 0;
 }
 
-/* ---- What they do -----------------------------------------------------------------------------
- */
+/* ---- What they do ---------------------------------------------------------------------------- */
 
 static char reply[SERVED_MAX_REPLY];
 
@@ -445,8 +443,7 @@ static void test_a_request_that_is_sent_again_too_soon(void **state)
     expect(state, "POST", "/v1/things", KEY, "", 202, "{\"made\":2}");
 }
 
-/* ---- The API's own addresses ------------------------------------------------------------------
- */
+/* ---- The API's own addresses ----------------------------------------------------------------- */
 
 static json_t *read_document(void)
 {

@@ -4,9 +4,9 @@
  *     embed_texts STORE MODEL f32|int8 TEXT... */
 #include <jansson.h>
 
-#include "adapters/manifest/manifest_catalogue.h"
-#include "adapters/system_clock/system_clock.h"
-#include "adapters/tokenizer_json/tokenizer_json.h"
+#include "adapters/model_formats/manifest/manifest_catalogue.h"
+#include "adapters/model_formats/tokenizer_json/tokenizer_json.h"
+#include "adapters/system/system_clock/system_clock.h"
 #include "application/models/model_set.h"
 #include "program/engines/engines.h"
 

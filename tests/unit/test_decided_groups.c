@@ -14,16 +14,18 @@ static const int64_t numbers[N] = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10};
 static struct ica_decided_groups apply(const char *groups, const struct ica_decision *decisions,
                                        size_t n_decisions)
 {
-    struct ica_place places[N];
+    struct ica_assignment assignments[N];
     struct ica_decided_groups out;
     size_t n = strlen(groups);
     for (size_t i = 0; i < n; i++) {
-        places[i] = (struct ica_place){.image = numbers[i],
-                                       .group = groups[i] == '-' ? ICA_NO_CLUSTER : groups[i] - 'a',
-                                       .position = (uint32_t)i};
+        assignments[i] =
+            (struct ica_assignment){.image = numbers[i],
+                                    .group = groups[i] == '-' ? ICA_NO_CLUSTER : groups[i] - 'a',
+                                    .position = (uint32_t)i};
     }
     assert_int_equal(
-        ica_decided_groups_make(&out, numbers, n, places, n, decisions, n_decisions, NULL), ICA_OK);
+        ica_decided_groups_make(&out, numbers, n, assignments, n, decisions, n_decisions, NULL),
+        ICA_OK);
     return out;
 }
 

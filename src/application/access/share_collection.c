@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "application/collections/album.h"
+#include "application/collections/snapshot.h"
 
 /* Fill in the id of the key that the grant names. */
 static enum ica_status resolve(const struct ica_collection *collection,

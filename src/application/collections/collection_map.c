@@ -9,11 +9,11 @@
 
 /* The rows of the vectors that have a place on the map, then those that have none. */
 struct mapping {
-    const struct ica_album *album;
+    const struct ica_snapshot *snapshot;
     const struct ica_vector_table *table;
-    struct ica_map_place *places; /* owned, per image of the album; image 0 = none */
+    struct ica_map_place *places; /* owned, per image of the snapshot; image 0 = none */
     float *rows;                  /* owned */
-    size_t *images;               /* owned, per row: index in the album */
+    size_t *images;               /* owned, per row: index in the snapshot */
     struct ica_point *points;     /* owned, per row */
     size_t n_known;
 };
@@ -22,7 +22,7 @@ static enum ica_status take_place(void *context, const struct ica_map_place *pla
                                   struct ica_error *err)
 {
     struct mapping *mapping = context;
-    size_t image = ica_album_find_image(mapping->album, place->image);
+    size_t image = ica_snapshot_find_image(mapping->snapshot, place->image);
     (void)err;
     if (image != SIZE_MAX) {
         mapping->places[image] = *place;
@@ -60,7 +60,7 @@ static enum ica_status place_new(struct mapping *mapping, const struct ica_engin
     for (size_t i = 0; i < table->n && !status; i++) {
         size_t image = mapping->images[i];
         mapping->places[image] =
-            (struct ica_map_place){.image = mapping->album->images->numbers[image],
+            (struct ica_map_place){.image = mapping->snapshot->images->numbers[image],
                                    .x = mapping->points[i].x,
                                    .y = mapping->points[i].y};
     }
@@ -71,21 +71,21 @@ static enum ica_status keep(const struct mapping *mapping, struct ica_collection
                             struct ica_error *err)
 {
     size_t n = 0;
-    for (size_t i = 0; i < mapping->album->images->n; i++) {
+    for (size_t i = 0; i < mapping->snapshot->images->n; i++) {
         if (mapping->places[i].image) {
             mapping->places[n++] = mapping->places[i];
         }
     }
     const struct ica_collection_change change = {.map = mapping->places, .n_map = n};
-    return store->ops->change(store, mapping->album->collection.id, 0, &change, NULL, err);
+    return store->ops->change(store, mapping->snapshot->collection.id, 0, &change, NULL, err);
 }
 
 /* Whether an image that was looked at has no place yet. */
 static bool lacks_places(const struct mapping *mapping)
 {
-    const struct ica_album_images *images = mapping->album->images;
+    const struct ica_snapshot_images *images = mapping->snapshot->images;
     size_t i = 0;
-    while (i < images->n && (mapping->places[i].image || !images->items[i].is_seen)) {
+    while (i < images->n && (mapping->places[i].image || !images->items[i].is_embedded)) {
         i++;
     }
     return i < images->n;
@@ -117,18 +117,18 @@ enum ica_status ica_collection_map_update(struct ica_collections *collections, c
                                           const struct ica_monitor *monitor, struct ica_error *err)
 {
     struct ica_collection_store *store = ica_collections_config(collections)->store;
-    struct ica_album *album;
+    struct ica_snapshot *snapshot;
     struct ica_vector_table *table = NULL;
-    enum ica_status status = ica_collections_album(collections, id, &album, err);
+    enum ica_status status = ica_collections_snapshot(collections, id, &snapshot, err);
     if (status) {
         return status;
     }
-    struct mapping mapping = {.album = album,
-                              .places = ica_array_new(album->images->n, sizeof *mapping.places)};
+    struct mapping mapping = {.snapshot = snapshot,
+                              .places = ica_array_new(snapshot->images->n, sizeof *mapping.places)};
     status = mapping.places ? store->ops->map(store, id, take_place, &mapping, err)
                             : ica_error_nomem(err, "the map");
     if (!status && lacks_places(&mapping)) { /* else nobody needs the vectors */
-        status = ica_collections_vectors(collections, album, &table, err);
+        status = ica_collections_vectors(collections, snapshot, &table, err);
         mapping.table = table;
         status = status ? status : fill(&mapping, collections, monitor, err);
     }
@@ -137,6 +137,6 @@ enum ica_status ica_collection_map_update(struct ica_collections *collections, c
     free(mapping.images);
     free(mapping.points);
     ica_vector_table_release(table);
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     return status;
 }

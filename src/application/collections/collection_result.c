@@ -19,18 +19,18 @@ struct shown {
     size_t n;
 };
 
-static enum ica_status find_shown(struct shown *shown, const struct ica_album *album,
+static enum ica_status find_shown(struct shown *shown, const struct ica_snapshot *snapshot,
                                   size_t grouping, struct ica_error *err)
 {
-    const struct ica_decided_groups *groups = &album->groups[grouping];
-    int32_t *label_of = ica_array_new(album->images->n, sizeof *label_of);
-    shown->numbers = ica_array_new(album->images->n, sizeof *shown->numbers);
-    shown->labels = ica_array_new(album->images->n, sizeof *shown->labels);
+    const struct ica_decided_groups *groups = &snapshot->groups[grouping];
+    int32_t *label_of = ica_array_new(snapshot->images->n, sizeof *label_of);
+    shown->numbers = ica_array_new(snapshot->images->n, sizeof *shown->numbers);
+    shown->labels = ica_array_new(snapshot->images->n, sizeof *shown->labels);
     if (!label_of || !shown->numbers || !shown->labels) {
         free(label_of);
         return ica_error_nomem(err, "the groups");
     }
-    for (size_t i = 0; i < album->images->n; i++) {
+    for (size_t i = 0; i < snapshot->images->n; i++) {
         label_of[i] = ICA_NOISE;
     }
     for (size_t g = 0; g < groups->n_groups; g++) {
@@ -38,10 +38,10 @@ static enum ica_status find_shown(struct shown *shown, const struct ica_album *a
             label_of[groups->items[g].members[m]] = (int32_t)g;
         }
     }
-    for (size_t i = 0; i < album->images->n; i++) {
+    for (size_t i = 0; i < snapshot->images->n; i++) {
         bool is_hidden = label_of[i] != ICA_NOISE && groups->items[label_of[i]].is_hidden;
-        if (album->images->items[i].is_seen && !is_hidden) {
-            shown->numbers[shown->n] = album->images->numbers[i];
+        if (snapshot->images->items[i].is_embedded && !is_hidden) {
+            shown->numbers[shown->n] = snapshot->images->numbers[i];
             shown->labels[shown->n++] = label_of[i];
         }
     }
@@ -67,10 +67,9 @@ static void match_run(struct shown *shown, const struct ica_collection_run *run)
     shown->n = n;
 }
 
-/* ---- Names, previews and duplicates as users decided ------------------------------------------
- */
+/* ---- Names, previews and duplicates as users decided ----------------------------------------- */
 
-static void name_clusters(struct ica_collection_result *out, const struct ica_album *album,
+static void name_clusters(struct ica_collection_result *out, const struct ica_snapshot *snapshot,
                           size_t grouping, const struct shown *shown)
 {
     const struct ica_clustering *clustering = &out->result.clustering;
@@ -80,8 +79,8 @@ static void name_clusters(struct ica_collection_result *out, const struct ica_al
         if (label == ICA_NOISE) {
             continue;
         }
-        const struct ica_decided_group *group = &album->groups[grouping].items[label];
-        const char *name = ica_album_group_name(album, grouping, group);
+        const struct ica_decided_group *group = &snapshot->groups[grouping].items[label];
+        const char *name = ica_snapshot_group_name(snapshot, grouping, group);
         struct ica_description *description = &out->result.descriptions[c];
         out->groups[c] = group->id;
         if (*name) {
@@ -93,11 +92,11 @@ static void name_clusters(struct ica_collection_result *out, const struct ica_al
 
 static enum ica_status add_previews(struct ica_collection_result *out,
                                     struct ica_collection_store *store,
-                                    const struct ica_album *album, struct ica_error *err)
+                                    const struct ica_snapshot *snapshot, struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < out->result.n_images && !status; i++) {
-        status = store->ops->preview(store, album->collection.id, out->images[i]->number,
+        status = store->ops->preview(store, snapshot->collection.id, out->images[i]->number,
                                      &out->result.images[i].thumbnail, err);
     }
     return status;
@@ -142,9 +141,9 @@ static void drop_singles(struct ica_clustering *clustering)
     found->n_sets = n;
 }
 
-static void apply_distinct(struct ica_collection_result *out, const struct ica_album *album)
+static void apply_distinct(struct ica_collection_result *out, const struct ica_snapshot *snapshot)
 {
-    const struct ica_album_decisions *decisions = album->decisions;
+    const struct ica_snapshot_decisions *decisions = snapshot->decisions;
     for (size_t d = 0; d < decisions->n; d++) {
         const struct ica_decision *decision = &decisions->items[d];
         bool counts = decision->kind == ICA_DECISION_DISTINCT && !decision->is_undone;
@@ -156,15 +155,15 @@ static void apply_distinct(struct ica_collection_result *out, const struct ica_a
 }
 
 /* Mark the copies of set `s` that a user has chosen; `numbers` has room for all members. */
-static bool mark_chosen(struct ica_collection_result *out, const struct ica_album *album, size_t s,
-                        int64_t numbers[])
+static bool mark_chosen(struct ica_collection_result *out, const struct ica_snapshot *snapshot,
+                        size_t s, int64_t numbers[])
 {
     const struct ica_duplicate_set *set = &out->result.clustering.near_duplicates.sets[s];
     for (size_t m = 0; m < set->n_members; m++) {
         numbers[m] = out->images[set->members[m]]->number;
     }
     const struct ica_decision *choice = ica_decision_on_copies(
-        album->decisions->items, album->decisions->n, numbers, set->n_members);
+        snapshot->decisions->items, snapshot->decisions->n, numbers, set->n_members);
     for (size_t m = 0; m < set->n_members && choice; m++) {
         out->result.images[set->members[m]].copy.is_chosen = ica_decision_names(choice, numbers[m]);
     }
@@ -172,7 +171,7 @@ static bool mark_chosen(struct ica_collection_result *out, const struct ica_albu
 }
 
 static enum ica_status choose_copies(struct ica_collection_result *out,
-                                     const struct ica_album *album, struct ica_error *err)
+                                     const struct ica_snapshot *snapshot, struct ica_error *err)
 {
     const struct ica_near_duplicates *found = &out->result.clustering.near_duplicates;
     int64_t *numbers = ica_array_new(out->result.n_images, sizeof *numbers);
@@ -181,7 +180,7 @@ static enum ica_status choose_copies(struct ica_collection_result *out,
     out->fates = ica_array_new(out->result.n_images, sizeof *out->fates);
     bool has_room = numbers && fates && out->is_decided && out->fates;
     for (size_t s = 0; s < found->n_sets && has_room; s++) {
-        out->is_decided[s] = mark_chosen(out, album, s, numbers);
+        out->is_decided[s] = mark_chosen(out, snapshot, s, numbers);
         ica_copy_fates(&out->result, s, true, fates);
         for (size_t m = 0; m < found->sets[s].n_members; m++) {
             out->fates[found->sets[s].members[m]] = fates[m];
@@ -192,16 +191,15 @@ static enum ica_status choose_copies(struct ica_collection_result *out,
     return has_room ? ICA_OK : ica_error_nomem(err, "near-duplicates");
 }
 
-/* ---- All of it --------------------------------------------------------------------------------
- */
+/* ---- All of it ------------------------------------------------------------------------------- */
 
 /* Whether the groups are those that the strategy found: no user has moved an image. */
-static bool is_as_found(const struct ica_album *album, size_t grouping)
+static bool is_as_found(const struct ica_snapshot *snapshot, size_t grouping)
 {
-    for (size_t i = 0; i < album->decisions->n; i++) {
-        const struct ica_decision *decision = &album->decisions->items[i];
+    for (size_t i = 0; i < snapshot->decisions->n; i++) {
+        const struct ica_decision *decision = &snapshot->decisions->items[i];
         if (decision->kind == ICA_DECISION_GATHER && !decision->is_undone &&
-            album->groups[grouping].holds[i]) {
+            snapshot->groups[grouping].holds[i]) {
             return false;
         }
     }
@@ -209,12 +207,12 @@ static bool is_as_found(const struct ica_album *album, size_t grouping)
 }
 
 static enum ica_status make(struct ica_collection_result *out, struct ica_collections *collections,
-                            const struct ica_album *album, const struct ica_result_wish *wish,
+                            const struct ica_snapshot *snapshot, const struct ica_result_wish *wish,
                             struct ica_collection_run *run, const struct shown *shown,
                             struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(collections);
-    const char *settings = album->groupings->items[wish->grouping].settings;
+    const char *settings = snapshot->groupings->items[wish->grouping].settings;
     struct ica_grouping_options options;
     enum ica_status status = ica_grouping_settings_read(settings, &config->grouping, &options, err);
     if (!status && run->n == 0) {
@@ -226,9 +224,9 @@ static enum ica_status make(struct ica_collection_result *out, struct ica_collec
         options.clustering.duplicate_threshold = 0;
     }
     if (!status) {
-        status =
-            ica_run_finish_groups(run->run, shown->labels, album->groups[wish->grouping].n_groups,
-                                  &options, &out->result, err);
+        status = ica_run_finish_groups(run->run, shown->labels,
+                                       snapshot->groups[wish->grouping].n_groups, &options,
+                                       &out->result, err);
     }
     if (status) {
         return status;
@@ -239,35 +237,35 @@ static enum ica_status make(struct ica_collection_result *out, struct ica_collec
     if (!out->groups) {
         return ica_error_nomem(err, "the groups");
     }
-    name_clusters(out, album, wish->grouping, shown);
-    if (is_as_found(album, wish->grouping)) {
+    name_clusters(out, snapshot, wish->grouping, shown);
+    if (is_as_found(snapshot, wish->grouping)) {
         (void)snprintf(out->result.reason, sizeof out->result.reason, "%s",
-                       album->groupings->items[wish->grouping].reason);
+                       snapshot->groupings->items[wish->grouping].reason);
     } else {
         ica_reason_write_corrected(&out->result.clustering, options.language, out->result.reason);
     }
-    apply_distinct(out, album);
-    status = ica_copies_check(config, &album->collection, out->images, &out->result, err);
-    status = status ? status : choose_copies(out, album, err);
-    return !status && wish->previews ? add_previews(out, config->store, album, err) : status;
+    apply_distinct(out, snapshot);
+    status = ica_copies_check(config, &snapshot->collection, out->images, &out->result, err);
+    status = status ? status : choose_copies(out, snapshot, err);
+    return !status && wish->previews ? add_previews(out, config->store, snapshot, err) : status;
 }
 
 enum ica_status ica_collection_result_make(struct ica_collection_result *out,
                                            struct ica_collections *collections,
-                                           const struct ica_album *album,
+                                           const struct ica_snapshot *snapshot,
                                            const struct ica_result_wish *wish,
                                            struct ica_error *err)
 {
     struct ica_collection_run run = {0};
     struct shown shown = {0};
-    enum ica_status status = find_shown(&shown, album, wish->grouping, err);
+    enum ica_status status = find_shown(&shown, snapshot, wish->grouping, err);
     if (!status) {
-        status = ica_collection_run_open(&run, collections, album, shown.numbers, shown.n,
+        status = ica_collection_run_open(&run, collections, snapshot, shown.numbers, shown.n,
                                          wish->monitor, err);
     }
     if (!status) {
         match_run(&shown, &run);
-        status = make(out, collections, album, wish, &run, &shown, err);
+        status = make(out, collections, snapshot, wish, &run, &shown, err);
     }
     ica_collection_run_close(&run);
     shown_clear(&shown);

@@ -10,7 +10,7 @@
 struct ica_collection_result {
     struct ica_result result;
     const struct ica_collection_image **images; /* owned; of each image of the result, borrowed from
-                                                   the album */
+                                                   the snapshot */
     int64_t *groups;  /* owned; the id of each cluster, or ICA_NO_CLUSTER for what is in none */
     bool *is_decided; /* owned; per set of near-duplicates: a user has chosen which copies stay */
     struct ica_copy_fate *fates; /* owned; per image of such a set, by the files as they are now */
@@ -21,14 +21,14 @@ struct ica_collection_result {
  * distinct are none. With `previews` each image has its thumbnail. ICA_ENOTFOUND (no image can be
  * read), ICA_ECANCELLED, ICA_ENOMEM, and what the store fails with. */
 struct ica_result_wish {
-    size_t grouping; /* index in the album */
+    size_t grouping; /* index in the snapshot */
     bool finds_duplicates;
     bool previews;
     const struct ica_monitor *monitor;
 };
 enum ica_status ica_collection_result_make(struct ica_collection_result *out,
                                            struct ica_collections *collections,
-                                           const struct ica_album *album,
+                                           const struct ica_snapshot *snapshot,
                                            const struct ica_result_wish *wish,
                                            struct ica_error *err) ICA_MUST_CHECK;
 

@@ -11,11 +11,11 @@ static enum ica_status add(void *context, int64_t number, const struct ica_image
                            struct ica_error *err)
 {
     struct ica_collection_run *run = context;
-    size_t index = ica_album_find_image(run->album, number);
+    size_t index = ica_snapshot_find_image(run->snapshot, number);
     if (index == SIZE_MAX) {
         return ICA_OK; /* it came or went meanwhile */
     }
-    const struct ica_collection_image *image = &run->album->images->items[index];
+    const struct ica_collection_image *image = &run->snapshot->images->items[index];
     struct ica_image_features features = *seen;
     features.info = image->info;
     features.file_bytes = image->size_bytes;
@@ -35,15 +35,15 @@ static enum ica_status add(void *context, int64_t number, const struct ica_image
 
 enum ica_status ica_collection_run_open(struct ica_collection_run *run,
                                         struct ica_collections *collections,
-                                        const struct ica_album *album, const int64_t which[],
+                                        const struct ica_snapshot *snapshot, const int64_t which[],
                                         size_t n, const struct ica_monitor *monitor,
                                         struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(collections);
     struct ica_collection_store *store = config->store;
-    *run = (struct ica_collection_run){.album = album};
+    *run = (struct ica_collection_run){.snapshot = snapshot};
     enum ica_status status =
-        ica_original_files_open(&run->files, collections, &album->collection, err);
+        ica_original_files_open(&run->files, collections, &snapshot->collection, err);
     const struct ica_run_options options = {
         .max_images = ICA_MAX_IMAGES,
         .miniature_pixels = ICA_MINIATURE_PIXELS,
@@ -53,8 +53,8 @@ enum ica_status ica_collection_run_open(struct ica_collection_run *run,
         status = ica_run_open(&run->run, config->engine, &options, monitor, err);
     }
     if (!status) {
-        status = store->ops->features(store, album->collection.id, &config->engine->embedder->model,
-                                      which, n, add, run, err);
+        status = store->ops->features(store, snapshot->collection.id,
+                                      &config->engine->embedder->model, which, n, add, run, err);
     }
     run->files.images = run->images;
     return status;

@@ -8,19 +8,19 @@
 
 struct ica_collection_run {
     struct ica_run *run;
-    const struct ica_album *album;
+    const struct ica_snapshot *snapshot;
     struct ica_original_files files;            /* for describers that look at pictures */
     const struct ica_collection_image **images; /* owned: of each row of the result */
     size_t n;
     size_t capacity;
 };
 
-/* Open a run and put all images of the album into it, or only the `n` that `which` names,
+/* Open a run and put all images of the snapshot into it, or only the `n` that `which` names,
  * ascending. Both are borrowed. To be closed whatever is returned. ICA_ENOMEM, and what the store
  * fails with. */
 enum ica_status ica_collection_run_open(struct ica_collection_run *run,
                                         struct ica_collections *collections,
-                                        const struct ica_album *album, const int64_t which[],
+                                        const struct ica_snapshot *snapshot, const int64_t which[],
                                         size_t n, const struct ica_monitor *monitor,
                                         struct ica_error *err) ICA_MUST_CHECK;
 

@@ -39,17 +39,17 @@ static enum ica_status read_words(const struct ica_engine *engine, const char *w
 
 /* The mean of the images' vectors. */
 static enum ica_status add_images(const struct ica_vector_table *table,
-                                  const struct ica_album *album,
+                                  const struct ica_snapshot *snapshot,
                                   const struct ica_collection_query *query, float *out,
                                   struct ica_error *err)
 {
     for (size_t i = 0; i < query->n_images; i++) {
-        size_t image = ica_album_find_image(album, query->images[i]);
+        size_t image = ica_snapshot_find_image(snapshot, query->images[i]);
         const float *row = image == SIZE_MAX ? NULL : ica_vector_table_find(table, image);
-        if (!row && image != SIZE_MAX && album->images->items[image].problem) {
+        if (!row && image != SIZE_MAX && snapshot->images->items[image].problem) {
             return ica_error_set(err, ICA_ENOTFOUND, "%.200s: %.250s",
-                                 album->images->items[image].path,
-                                 album->images->items[image].problem);
+                                 snapshot->images->items[image].path,
+                                 snapshot->images->items[image].problem);
         }
         if (!row) {
             return ica_error_set(err, ICA_ENOTFOUND, "There is no image %lld that was looked at.",
@@ -136,7 +136,7 @@ static size_t choose_hits(const struct search *search, const struct ica_collecti
 }
 
 enum ica_status ica_collection_search(struct ica_collections *collections,
-                                      const struct ica_album *album,
+                                      const struct ica_snapshot *snapshot,
                                       const struct ica_collection_query *query,
                                       struct ica_collection_hit hits[], size_t *n,
                                       struct ica_error *err)
@@ -144,7 +144,7 @@ enum ica_status ica_collection_search(struct ica_collections *collections,
     const struct ica_engine *engine = ica_collections_config(collections)->engine;
     struct ica_vector_table *table;
     *n = 0;
-    enum ica_status status = ica_collections_vectors(collections, album, &table, err);
+    enum ica_status status = ica_collections_vectors(collections, snapshot, &table, err);
     if (status) {
         return status;
     }
@@ -156,7 +156,7 @@ enum ica_status ica_collection_search(struct ica_collections *collections,
     } else {
         status = query->words    ? read_words(engine, query->words, wanted, err)
                  : query->vector ? take_vector(table, query, wanted, err)
-                                 : add_images(table, album, query, wanted, err);
+                                 : add_images(table, snapshot, query, wanted, err);
     }
     if (!status) {
         ica_parallel_run(&engine->executor->parallel, (table->n + BLOCK - 1) / BLOCK, compare_block,

@@ -18,7 +18,7 @@ struct ica_collection_query {
 };
 
 struct ica_collection_hit {
-    size_t image; /* index in the album */
+    size_t image; /* index in the snapshot */
     double score; /* cosine, -1 to 1 */
 };
 
@@ -26,7 +26,7 @@ struct ica_collection_hit {
  * number. ICA_EINVALID (no words, the model reads none, a vector of another length), ICA_ENOTFOUND
  * (there is no such image), ICA_EMODEL, ICA_ENOMEM, and what the store fails with. */
 enum ica_status ica_collection_search(struct ica_collections *collections,
-                                      const struct ica_album *album,
+                                      const struct ica_snapshot *snapshot,
                                       const struct ica_collection_query *query,
                                       struct ica_collection_hit hits[], size_t *n,
                                       struct ica_error *err) ICA_MUST_CHECK;

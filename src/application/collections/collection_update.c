@@ -14,20 +14,20 @@
 
 struct update {
     struct ica_collections *collections;
-    struct ica_album *album;
+    struct ica_snapshot *snapshot;
     bool forgets_missing;
     const struct ica_monitor *monitor;
     struct ica_collection_summary *summary;
     struct ica_image_folder *folder; /* NULL: images were sent */
     struct ica_folder_files files;
-    struct ica_album_images *images; /* all of them */
+    struct ica_snapshot_images *images; /* all of them */
     struct ica_image_work work;
 };
 
 static enum ica_status open_folder(struct update *update, struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(update->collections);
-    const struct ica_collection *collection = &update->album->collection;
+    const struct ica_collection *collection = &update->snapshot->collection;
     struct ica_error failure = {0};
     enum ica_status status =
         config->open_folder(config->context, collection->folder, &update->folder, &failure);
@@ -44,7 +44,7 @@ static enum ica_status open_folder(struct update *update, struct ica_error *err)
 static enum ica_status find_work(struct update *update, struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(update->collections);
-    const struct ica_collection *collection = &update->album->collection;
+    const struct ica_collection *collection = &update->snapshot->collection;
     enum ica_status status = ICA_OK;
     if (*collection->folder) {
         status = open_folder(update, err);
@@ -53,8 +53,8 @@ static enum ica_status find_work(struct update *update, struct ica_error *err)
         }
     }
     if (!status) {
-        status = ica_album_images_load(&update->images, config->store, collection->id,
-                                       &config->engine->embedder->model, true, err);
+        status = ica_snapshot_images_load(&update->images, config->store, collection->id,
+                                          &config->engine->embedder->model, true, err);
     }
     return status ? status
                   : ica_image_work_find(&update->work, update->images, update->folder,
@@ -67,10 +67,10 @@ static enum ica_status take_images(struct update *update, struct ica_error *err)
     struct ica_image_work *work = &update->work;
     struct ica_image_intake intake = {
         .collections = update->collections,
-        .id = update->album->collection.id,
+        .id = update->snapshot->collection.id,
         .folder = update->folder,
         .monitor = update->monitor,
-        .next_image = update->album->collection.next_image,
+        .next_image = update->snapshot->collection.next_image,
         .total = work->n_tasks,
     };
     enum ica_status status = update->folder ? ica_image_identity_settle(&intake, update->images,
@@ -111,9 +111,10 @@ static enum ica_status note_files(struct update *update, struct ica_error *err)
     update->summary->n_gone += is_loss ? 0 : n_lost;
     update->summary->n_missing = is_loss ? n_lost : 0;
     /* Also of an update that was killed before it came to this point. */
-    bool has_news = change.n_images > 0 || work->n_tasks > 0 || update->album->collection.has_news;
+    bool has_news =
+        change.n_images > 0 || work->n_tasks > 0 || update->snapshot->collection.has_news;
     enum ica_status status =
-        has_news ? store->ops->change(store, update->album->collection.id, 0, &change, NULL, err)
+        has_news ? store->ops->change(store, update->snapshot->collection.id, 0, &change, NULL, err)
                  : ICA_OK;
     free(entries);
     return status;
@@ -122,10 +123,10 @@ static enum ica_status note_files(struct update *update, struct ica_error *err)
 static void update_clear(struct update *update)
 {
     ica_image_work_clear(&update->work);
-    ica_album_images_release(update->images);
+    ica_snapshot_images_release(update->images);
     ica_folder_files_clear(&update->files);
     ica_image_folder_destroy(update->folder);
-    ica_album_release(update->album);
+    ica_snapshot_release(update->snapshot);
 }
 
 enum ica_status ica_collection_update(struct ica_collections *collections, const char *id,
@@ -137,7 +138,7 @@ enum ica_status ica_collection_update(struct ica_collections *collections, const
                             .monitor = monitor,
                             .summary = summary};
     *summary = (struct ica_collection_summary){0};
-    enum ica_status status = ica_collections_album(collections, id, &update.album, err);
+    enum ica_status status = ica_collections_snapshot(collections, id, &update.snapshot, err);
     if (status) {
         return status;
     }
@@ -148,9 +149,9 @@ enum ica_status ica_collection_update(struct ica_collections *collections, const
     if (!status) {
         status = note_files(&update, err);
     }
-    for (size_t i = 0; i < update.album->groupings->n && !status; i++) {
-        status = ica_grouping_update(collections, id, update.album->groupings->items[i].id, monitor,
-                                     err);
+    for (size_t i = 0; i < update.snapshot->groupings->n && !status; i++) {
+        status = ica_grouping_update(collections, id, update.snapshot->groupings->items[i].id,
+                                     monitor, err);
     }
     if (!status) {
         status = ica_collection_map_update(collections, id, monitor, err);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The last album of each collection is kept, so that only what has changed is read again. */
+/* The last snapshot of each collection is kept, so that only what has changed is read again. */
 #include "application/collections/collections.h"
 
 #include <pthread.h>
@@ -13,14 +13,14 @@
 #include "base/random_id.h"
 #include "base/text.h"
 
-#define MAX_ALBUMS 16 /* that are kept */
+#define MAX_SNAPSHOTS 16 /* that are kept */
 
 struct ica_collections {
     struct ica_collections_config config;
     struct ica_engine engine;
-    pthread_mutex_t mutex;                /* of what follows */
-    struct ica_vector_table *vectors;     /* that were asked for last */
-    struct ica_album *albums[MAX_ALBUMS]; /* the one that was used last comes first */
+    pthread_mutex_t mutex;                         /* of what follows */
+    struct ica_vector_table *vectors;              /* that were asked for last */
+    struct ica_snapshot *snapshots[MAX_SNAPSHOTS]; /* the one that was used last comes first */
 };
 
 enum ica_status ica_collections_open(struct ica_collections **out,
@@ -48,53 +48,54 @@ void ica_collections_close(struct ica_collections *self)
     if (!self) {
         return;
     }
-    for (size_t i = 0; i < MAX_ALBUMS; i++) {
-        ica_album_release(self->albums[i]);
+    for (size_t i = 0; i < MAX_SNAPSHOTS; i++) {
+        ica_snapshot_release(self->snapshots[i]);
     }
     ica_vector_table_release(self->vectors);
     (void)pthread_mutex_destroy(&self->mutex);
     free(self);
 }
 
-/* ---- Albums -----------------------------------------------------------------------------------
- */
+/* ---- Snapshots ------------------------------------------------------------------------------- */
 
-/* The last album of the collection, kept for the caller; NULL if there is none. */
-static struct ica_album *find_album(struct ica_collections *self, const char *id)
+/* The last snapshot of the collection, kept for the caller; NULL if there is none. */
+static struct ica_snapshot *find_snapshot(struct ica_collections *self, const char *id)
 {
-    struct ica_album *found = NULL;
+    struct ica_snapshot *found = NULL;
     (void)pthread_mutex_lock(&self->mutex);
-    for (size_t i = 0; i < MAX_ALBUMS && self->albums[i] && !found; i++) {
-        if (strcmp(self->albums[i]->collection.id, id) == 0) {
-            found = ica_album_keep(self->albums[i]);
+    for (size_t i = 0; i < MAX_SNAPSHOTS && self->snapshots[i] && !found; i++) {
+        if (strcmp(self->snapshots[i]->collection.id, id) == 0) {
+            found = ica_snapshot_keep(self->snapshots[i]);
         }
     }
     (void)pthread_mutex_unlock(&self->mutex);
     return found;
 }
 
-/* Put an album first, in the place of an older one of the same collection or of the last one. NULL
- * only takes that of the collection out. */
-static void remember_album(struct ica_collections *self, const char *id, struct ica_album *album)
+/* Put a snapshot first, in the place of an older one of the same collection or of the last one.
+ * NULL only takes that of the collection out. */
+static void remember_snapshot(struct ica_collections *self, const char *id,
+                              struct ica_snapshot *snapshot)
 {
-    struct ica_album *next = album ? ica_album_keep(album) : NULL;
+    struct ica_snapshot *next = snapshot ? ica_snapshot_keep(snapshot) : NULL;
     (void)pthread_mutex_lock(&self->mutex);
     size_t i = 0;
-    while (i < MAX_ALBUMS && self->albums[i] && strcmp(self->albums[i]->collection.id, id) != 0) {
+    while (i < MAX_SNAPSHOTS && self->snapshots[i] &&
+           strcmp(self->snapshots[i]->collection.id, id) != 0) {
         i++;
     }
-    i = ica_size_min(i, MAX_ALBUMS - 1);
-    struct ica_album *dropped = self->albums[i];
+    i = ica_size_min(i, MAX_SNAPSHOTS - 1);
+    struct ica_snapshot *dropped = self->snapshots[i];
     if (next) {
-        memmove(self->albums + 1, self->albums, i * sizeof(struct ica_album *));
-        self->albums[0] = next;
+        memmove(self->snapshots + 1, self->snapshots, i * sizeof(struct ica_snapshot *));
+        self->snapshots[0] = next;
     } else {
-        memmove(self->albums + i, self->albums + i + 1,
-                (MAX_ALBUMS - 1 - i) * sizeof(struct ica_album *));
-        self->albums[MAX_ALBUMS - 1] = NULL;
+        memmove(self->snapshots + i, self->snapshots + i + 1,
+                (MAX_SNAPSHOTS - 1 - i) * sizeof(struct ica_snapshot *));
+        self->snapshots[MAX_SNAPSHOTS - 1] = NULL;
     }
     (void)pthread_mutex_unlock(&self->mutex);
-    ica_album_release(dropped);
+    ica_snapshot_release(dropped);
 }
 
 /* Whether nothing has changed between the two, not even quietly. */
@@ -104,11 +105,11 @@ static bool is_same(const struct ica_collection *a, const struct ica_collection 
            a->has_news == b->has_news;
 }
 
-enum ica_status ica_collections_album(struct ica_collections *self, const char *id,
-                                      struct ica_album **out, struct ica_error *err)
+enum ica_status ica_collections_snapshot(struct ica_collections *self, const char *id,
+                                         struct ica_snapshot **out, struct ica_error *err)
 {
     struct ica_collection_store *store = self->config.store;
-    struct ica_album *older = find_album(self, id);
+    struct ica_snapshot *older = find_snapshot(self, id);
     struct ica_collection now = {0};
     enum ica_status status = older ? ica_collection_read(store, id, &now, err) : ICA_OK;
     *out = NULL;
@@ -117,31 +118,31 @@ enum ica_status ica_collections_album(struct ica_collections *self, const char *
         return ICA_OK;
     }
     if (!status) {
-        status = ica_album_load(out, store, id, older, err);
+        status = ica_snapshot_load(out, store, id, older, err);
     }
-    ica_album_release(older);
+    ica_snapshot_release(older);
     if (!status) {
-        remember_album(self, id, *out);
+        remember_snapshot(self, id, *out);
     }
     return status;
 }
 
-/* ---- Vectors ----------------------------------------------------------------------------------
- */
+/* ---- Vectors --------------------------------------------------------------------------------- */
 
-/* Whether they are those of the album's images. */
-static bool are_of(const struct ica_vector_table *table, const struct ica_album *album)
+/* Whether they are those of the snapshot's images. */
+static bool are_of(const struct ica_vector_table *table, const struct ica_snapshot *snapshot)
 {
-    return table && strcmp(table->collection, album->collection.id) == 0 &&
-           table->revision == album->images->revision;
+    return table && strcmp(table->collection, snapshot->collection.id) == 0 &&
+           table->revision == snapshot->images->revision;
 }
 
-enum ica_status ica_collections_vectors(struct ica_collections *self, const struct ica_album *album,
+enum ica_status ica_collections_vectors(struct ica_collections *self,
+                                        const struct ica_snapshot *snapshot,
                                         struct ica_vector_table **out, struct ica_error *err)
 {
     *out = NULL;
     (void)pthread_mutex_lock(&self->mutex);
-    if (are_of(self->vectors, album)) {
+    if (are_of(self->vectors, snapshot)) {
         *out = self->vectors;
         atomic_fetch_add(&self->vectors->n_users, 1);
     }
@@ -149,8 +150,8 @@ enum ica_status ica_collections_vectors(struct ica_collections *self, const stru
     if (*out) {
         return ICA_OK;
     }
-    enum ica_status status =
-        ica_vector_table_load(out, self->config.store, album, &self->engine.embedder->model, err);
+    enum ica_status status = ica_vector_table_load(out, self->config.store, snapshot,
+                                                   &self->engine.embedder->model, err);
     if (status) {
         return status;
     }
@@ -163,8 +164,7 @@ enum ica_status ica_collections_vectors(struct ica_collections *self, const stru
     return ICA_OK;
 }
 
-/* ---- Collections ------------------------------------------------------------------------------
- */
+/* ---- Collections ----------------------------------------------------------------------------- */
 
 enum ica_status ica_collection_name_check(const char *name, struct ica_error *err)
 {
@@ -256,7 +256,7 @@ enum ica_status ica_collections_remove(struct ica_collections *self, const char 
     struct ica_collection_store *store = self->config.store;
     enum ica_status status = store->ops->remove(store, id, err);
     if (!status) {
-        remember_album(self, id, NULL);
+        remember_snapshot(self, id, NULL);
     }
     return status;
 }

@@ -7,7 +7,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "application/collections/album.h"
+#include "application/collections/snapshot.h"
 #include "application/collections/vector_table.h"
 #include "application/runs/cluster_images.h"
 #include "ports/blob_store.h"
@@ -51,12 +51,14 @@ const struct ica_collections_config *ica_collections_config(const struct ica_col
 enum ica_status ica_collection_name_check(const char *name, struct ica_error *err) ICA_MUST_CHECK;
 
 /* The collection as it is now; to be released. ICA_ENOTFOUND, and what the store fails with. */
-enum ica_status ica_collections_album(struct ica_collections *self, const char *id,
-                                      struct ica_album **out, struct ica_error *err) ICA_MUST_CHECK;
+enum ica_status ica_collections_snapshot(struct ica_collections *self, const char *id,
+                                         struct ica_snapshot **out,
+                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* The vectors of the album's images by the engine's model; to be released. Those that were asked
+/* The vectors of the snapshot's images by the engine's model; to be released. Those that were asked
  * for last are kept for the next time. Fails like ica_vector_table_load(). */
-enum ica_status ica_collections_vectors(struct ica_collections *self, const struct ica_album *album,
+enum ica_status ica_collections_vectors(struct ica_collections *self,
+                                        const struct ica_snapshot *snapshot,
                                         struct ica_vector_table **out,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
@@ -111,8 +113,7 @@ enum ica_status ica_collections_remove_grouping(struct ica_collections *self, co
                                                 int64_t revision, int64_t grouping,
                                                 struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Decisions --------------------------------------------------------------------------------
- */
+/* ---- Decisions ------------------------------------------------------------------------------- */
 
 /* What a user wants. Images are numbers in any order. */
 struct ica_edit {
@@ -141,7 +142,7 @@ enum ica_status ica_collections_undo(struct ica_collections *self, const char *i
 enum ica_status ica_collections_redo(struct ica_collections *self, const char *id, int64_t revision,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* `self` may be NULL. Albums may be kept longer. */
+/* `self` may be NULL. Snapshots may be kept longer. */
 void ica_collections_close(struct ica_collections *self);
 
 #endif

@@ -87,20 +87,20 @@ static int by_path(const void *path, const void *file)
     return strcmp(path, ((const struct ica_folder_file *)file)->path);
 }
 
-bool ica_album_matches_folder(const struct ica_collections_config *config,
-                              const struct ica_album *album)
+bool ica_snapshot_matches_folder(const struct ica_collections_config *config,
+                                 const struct ica_snapshot *snapshot)
 {
     struct ica_image_folder *folder = NULL;
     struct ica_folder_files files = {0};
     struct ica_error error = {0};
-    if (!*album->collection.folder) {
+    if (!*snapshot->collection.folder) {
         return true;
     }
     bool matches =
-        !config->open_folder(config->context, album->collection.folder, &folder, &error) &&
+        !config->open_folder(config->context, snapshot->collection.folder, &folder, &error) &&
         !ica_image_folder_list(folder, NULL, &files, &error);
-    for (size_t i = 0; i < album->images->n && matches; i++) {
-        const struct ica_collection_image *image = &album->images->items[i];
+    for (size_t i = 0; i < snapshot->images->n && matches; i++) {
+        const struct ica_collection_image *image = &snapshot->images->items[i];
         const struct ica_folder_file *file =
             files.n_items == 0
                 ? NULL

@@ -12,8 +12,8 @@ enum ica_status ica_copies_check(const struct ica_collections_config *config,
                                  const struct ica_collection_image *const images[],
                                  struct ica_result *result, struct ica_error *err) ICA_MUST_CHECK;
 
-/* Whether the file of every image has the size and time that the album knows. Reads no image. */
-bool ica_album_matches_folder(const struct ica_collections_config *config,
-                              const struct ica_album *album);
+/* Whether the file of every image has the size and time that the snapshot knows. Reads no image. */
+bool ica_snapshot_matches_folder(const struct ica_collections_config *config,
+                                 const struct ica_snapshot *snapshot);
 
 #endif

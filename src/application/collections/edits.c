@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Decisions about a collection, made, undone and redone. */
-#include "application/collections/album_change.h"
+#include "application/collections/snapshot_change.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -9,8 +9,7 @@
 #include "base/memory.h"
 #include "base/text.h"
 
-/* ---- Decisions --------------------------------------------------------------------------------
- */
+/* ---- Decisions ------------------------------------------------------------------------------- */
 
 struct edit_maker {
     struct ica_change_maker base;
@@ -31,29 +30,29 @@ static enum ica_status find_group(const struct ica_decided_groups *groups, int64
 }
 
 /* Copy the numbers of the group's images to `out`. */
-static size_t copy_members(const struct ica_album *album, const struct ica_decided_group *group,
-                           int64_t out[])
+static size_t copy_members(const struct ica_snapshot *snapshot,
+                           const struct ica_decided_group *group, int64_t out[])
 {
     for (size_t i = 0; i < group->n_members; i++) {
-        out[i] = album->images->numbers[group->members[i]];
+        out[i] = snapshot->images->numbers[group->members[i]];
     }
     return group->n_members;
 }
 
 /* The images that are named, and those of the groups, each once and ascending. */
-static enum ica_status collect_images(struct edit_maker *maker, const struct ica_album *album,
+static enum ica_status collect_images(struct edit_maker *maker, const struct ica_snapshot *snapshot,
                                       const struct ica_decided_groups *groups,
                                       struct ica_error *err)
 {
     const struct ica_edit *edit = maker->edit;
     const struct ica_decided_group *group;
-    maker->images = ica_array_new(edit->n_images + album->images->n, sizeof *maker->images);
+    maker->images = ica_array_new(edit->n_images + snapshot->images->n, sizeof *maker->images);
     if (!maker->images) {
         return ica_error_nomem(err, "a decision");
     }
     size_t n = 0;
     for (size_t i = 0; i < edit->n_images; i++) {
-        if (ica_album_find_image(album, edit->images[i]) == SIZE_MAX) {
+        if (ica_snapshot_find_image(snapshot, edit->images[i]) == SIZE_MAX) {
             return ica_error_set(err, ICA_ENOTFOUND, "There is no image %lld.",
                                  (long long)edit->images[i]);
         }
@@ -68,7 +67,7 @@ static enum ica_status collect_images(struct edit_maker *maker, const struct ica
         for (size_t k = 0; k < i; k++) {
             is_repeated |= edit->groups[k] == edit->groups[i];
         }
-        n += is_repeated ? 0 : copy_members(album, group, maker->images + n);
+        n += is_repeated ? 0 : copy_members(snapshot, group, maker->images + n);
     }
     qsort(maker->images, n, sizeof *maker->images, ica_number_compare);
     maker->n_images = 0;
@@ -81,7 +80,8 @@ static enum ica_status collect_images(struct edit_maker *maker, const struct ica
 }
 
 /* Some images of the group, to tell it by. */
-static enum ica_status choose_witnesses(struct edit_maker *maker, const struct ica_album *album,
+static enum ica_status choose_witnesses(struct edit_maker *maker,
+                                        const struct ica_snapshot *snapshot,
                                         const struct ica_decided_group *group,
                                         struct ica_error *err)
 {
@@ -89,7 +89,7 @@ static enum ica_status choose_witnesses(struct edit_maker *maker, const struct i
     if (!maker->witnesses) {
         return ica_error_nomem(err, "a decision");
     }
-    size_t n = copy_members(album, group, maker->witnesses);
+    size_t n = copy_members(snapshot, group, maker->witnesses);
     qsort(maker->witnesses, n, sizeof *maker->witnesses, ica_number_compare);
     maker->decision.group_size = n;
     maker->decision.n_witnesses = ica_witnesses_choose(maker->witnesses, n, maker->chosen);
@@ -130,14 +130,15 @@ static enum ica_status check_edit(const struct edit_maker *maker, struct ica_err
     return ICA_OK;
 }
 
-static enum ica_status make_decision(struct ica_change_maker *base, const struct ica_album *album,
+static enum ica_status make_decision(struct ica_change_maker *base,
+                                     const struct ica_snapshot *snapshot,
                                      struct ica_collection_change *change, struct ica_error *err)
 {
     struct edit_maker *maker = (struct edit_maker *)base;
     const struct ica_edit *edit = maker->edit;
-    const struct ica_album_decisions *decisions = album->decisions;
+    const struct ica_snapshot_decisions *decisions = snapshot->decisions;
     const struct ica_decided_group *group = NULL;
-    size_t grouping = ica_album_find_grouping(album, edit->grouping);
+    size_t grouping = ica_snapshot_find_grouping(snapshot, edit->grouping);
     if (grouping == SIZE_MAX) {
         return ica_error_set(err, ICA_ENOTFOUND, "There is no grouping %lld.",
                              (long long)edit->grouping);
@@ -150,28 +151,28 @@ static enum ica_status make_decision(struct ica_change_maker *base, const struct
         .number = decisions->n ? decisions->items[decisions->n - 1].number + 1 : 1,
         .kind = edit->kind,
         .decided_s = (int64_t)time(NULL),
-        .group = is_new      ? album->collection.next_group
+        .group = is_new      ? snapshot->collection.next_group
                  : has_group ? edit->group
                              : ICA_NO_CLUSTER,
-        .last_image = album->images->n ? album->images->numbers[album->images->n - 1] : 0,
+        .last_image = snapshot->images->n ? snapshot->images->numbers[snapshot->images->n - 1] : 0,
         .text = edit->text ? edit->text : "",
     };
-    enum ica_status status = collect_images(maker, album, &album->groups[grouping], err);
+    enum ica_status status = collect_images(maker, snapshot, &snapshot->groups[grouping], err);
     if (!status) {
         status = check_edit(maker, err);
     }
     if (!status && has_group) {
-        status = find_group(&album->groups[grouping], edit->group, &group, err);
+        status = find_group(&snapshot->groups[grouping], edit->group, &group, err);
     }
     if (!status && group) {
-        status = choose_witnesses(maker, album, group, err);
+        status = choose_witnesses(maker, snapshot, group, err);
     }
     maker->decision.images = maker->images;
     maker->decision.n_images = maker->n_images;
     change->decisions = &maker->decision;
     change->n_decisions = 1;
     change->closes_undone = true;
-    change->next_group = is_new ? album->collection.next_group + 1 : 0;
+    change->next_group = is_new ? snapshot->collection.next_group + 1 : 0;
     return status;
 }
 
@@ -190,15 +191,14 @@ enum ica_status ica_collections_edit(struct ica_collections *self, const char *i
 {
     struct edit_maker maker = {.base = {.make = make_decision, .clear = clear_decision},
                                .edit = edit};
-    enum ica_status status = ica_album_change(self, id, revision, &maker.base, err);
+    enum ica_status status = ica_snapshot_change(self, id, revision, &maker.base, err);
     if (group) {
         *group = maker.decision.group;
     }
     return status;
 }
 
-/* ---- Undo -------------------------------------------------------------------------------------
- */
+/* ---- Undo ------------------------------------------------------------------------------------ */
 
 struct undoing {
     struct ica_change_maker base;
@@ -206,11 +206,12 @@ struct undoing {
     struct ica_decision decision;
 };
 
-static enum ica_status make_undoing(struct ica_change_maker *base, const struct ica_album *album,
+static enum ica_status make_undoing(struct ica_change_maker *base,
+                                    const struct ica_snapshot *snapshot,
                                     struct ica_collection_change *change, struct ica_error *err)
 {
     struct undoing *undoing = (struct undoing *)base;
-    const struct ica_album_decisions *decisions = album->decisions;
+    const struct ica_snapshot_decisions *decisions = snapshot->decisions;
     size_t found = decisions->n;
     for (size_t i = 0; i < decisions->n; i++) {
         const struct ica_decision *decision = &decisions->items[i];
@@ -234,12 +235,12 @@ enum ica_status ica_collections_undo(struct ica_collections *self, const char *i
                                      struct ica_error *err)
 {
     struct undoing undoing = {.base.make = make_undoing};
-    return ica_album_change(self, id, revision, &undoing.base, err);
+    return ica_snapshot_change(self, id, revision, &undoing.base, err);
 }
 
 enum ica_status ica_collections_redo(struct ica_collections *self, const char *id, int64_t revision,
                                      struct ica_error *err)
 {
     struct undoing undoing = {.base.make = make_undoing, .redoes = true};
-    return ica_album_change(self, id, revision, &undoing.base, err);
+    return ica_snapshot_change(self, id, revision, &undoing.base, err);
 }

@@ -24,10 +24,10 @@ static int compare_folders(const void *context, size_t a, size_t b)
 }
 
 /* Number the folders by their names. */
-static enum ica_status label(struct ica_folder_labels *out, const struct ica_album *album,
+static enum ica_status label(struct ica_folder_labels *out, const struct ica_snapshot *snapshot,
                              struct ica_error *err)
 {
-    const struct ica_album_images *images = album->images;
+    const struct ica_snapshot_images *images = snapshot->images;
     size_t *order = ica_array_new(images->n, sizeof *order);
     out->labels = ica_array_new(images->n, sizeof *out->labels);
     out->names = ica_array_new(images->n, sizeof *out->names);
@@ -53,12 +53,12 @@ static enum ica_status label(struct ica_folder_labels *out, const struct ica_alb
 /* Look for doubtful labels among the images that a model has seen. */
 static enum ica_status find_doubts(struct ica_folder_labels *out,
                                    struct ica_collections *collections,
-                                   const struct ica_album *album, size_t grouping,
+                                   const struct ica_snapshot *snapshot, size_t grouping,
                                    const struct ica_monitor *monitor, struct ica_error *err)
 {
     const struct ica_engine *engine = ica_collections_config(collections)->engine;
     struct ica_vector_table *table;
-    enum ica_status status = ica_collections_vectors(collections, album, &table, err);
+    enum ica_status status = ica_collections_vectors(collections, snapshot, &table, err);
     if (status) {
         return status;
     }
@@ -69,7 +69,7 @@ static enum ica_status find_doubts(struct ica_folder_labels *out,
     }
     for (size_t i = 0; i < table->n && !status; i++) {
         labels[i] = out->labels[table->images[i]];
-        groups[i] = album->groups[grouping].groups[table->images[i]];
+        groups[i] = snapshot->groups[grouping].groups[table->images[i]];
     }
     if (!status && table->n > 0) {
         const struct ica_features features = {
@@ -89,15 +89,15 @@ static enum ica_status find_doubts(struct ica_folder_labels *out,
 
 enum ica_status ica_folder_labels_find(struct ica_folder_labels *out,
                                        struct ica_collections *collections,
-                                       const struct ica_album *album, size_t grouping,
+                                       const struct ica_snapshot *snapshot, size_t grouping,
                                        const struct ica_monitor *monitor, struct ica_error *err)
 {
-    enum ica_status status = label(out, album, err);
+    enum ica_status status = label(out, snapshot, err);
     if (!status) {
-        status = ica_agreement_find(album->groups[grouping].groups, out->labels, album->images->n,
-                                    &out->agreement, err);
+        status = ica_agreement_find(snapshot->groups[grouping].groups, out->labels,
+                                    snapshot->images->n, &out->agreement, err);
     }
-    return status ? status : find_doubts(out, collections, album, grouping, monitor, err);
+    return status ? status : find_doubts(out, collections, snapshot, grouping, monitor, err);
 }
 
 void ica_folder_labels_clear(struct ica_folder_labels *labels)

@@ -12,17 +12,17 @@
 struct ica_folder_labels {
     size_t n_names;
     char **names;    /* owned: of the labels, "shoes" or "shop/shoes" */
-    int64_t *labels; /* owned, per image of the album: index of its name, or -1 */
+    int64_t *labels; /* owned, per image of the snapshot: index of its name, or -1 */
     struct ica_agreement agreement;
-    struct ica_label_doubts doubts; /* images are indices in the album */
+    struct ica_label_doubts doubts; /* images are indices in the snapshot */
 };
 
 /* Label each image by the folder that it is in, directly, and compare that with a grouping of the
- * album. `*out` is to be cleared whatever is returned. ICA_ECANCELLED, ICA_ENOMEM, and what the
+ * snapshot. `*out` is to be cleared whatever is returned. ICA_ECANCELLED, ICA_ENOMEM, and what the
  * store fails with. */
 enum ica_status ica_folder_labels_find(struct ica_folder_labels *out,
                                        struct ica_collections *collections,
-                                       const struct ica_album *album, size_t grouping,
+                                       const struct ica_snapshot *snapshot, size_t grouping,
                                        const struct ica_monitor *monitor,
                                        struct ica_error *err) ICA_MUST_CHECK;
 

@@ -9,23 +9,22 @@
 #include "base/memory.h"
 #include "domain/clustering/growth/growth.h"
 
-/* ---- What is compared -------------------------------------------------------------------------
- */
+/* ---- What is compared ------------------------------------------------------------------------ */
 
 /* All images that the model has seen: those that have a place first, then the new ones. */
 struct growing {
-    const struct ica_album *album;
+    const struct ica_snapshot *snapshot;
     const struct ica_grouping *grouping;
     const struct ica_decided_groups *groups;
     const struct ica_model *model;
-    size_t *rows; /* owned, per image of the album */
+    size_t *rows; /* owned, per image of the snapshot */
     size_t n_known;
     size_t n;
     int64_t *numbers; /* owned, per row */
     int64_t *clusters;
     float *embeddings;
     float *probabilities;
-    bool *is_seen;
+    bool *is_embedded;
     int64_t *homes; /* owned, per id of a group so far: the one that it is a part of now */
 };
 
@@ -36,7 +35,7 @@ static void growing_clear(struct growing *growing)
     free(growing->clusters);
     free(growing->embeddings);
     free(growing->probabilities);
-    free(growing->is_seen);
+    free(growing->is_embedded);
     free(growing->homes);
 }
 
@@ -45,7 +44,7 @@ static void growing_clear(struct growing *growing)
  * `now` in another. */
 static int64_t part_of(struct growing *growing, int64_t found, int64_t now)
 {
-    if (found < 0 || found >= growing->album->collection.next_group || now == ICA_NO_CLUSTER) {
+    if (found < 0 || found >= growing->snapshot->collection.next_group || now == ICA_NO_CLUSTER) {
         return now;
     }
     if (growing->homes[found] == ICA_NO_CLUSTER) {
@@ -56,14 +55,15 @@ static int64_t part_of(struct growing *growing, int64_t found, int64_t now)
 
 static int64_t home_of(const struct growing *growing, int64_t part)
 {
-    return part >= 0 && part < growing->album->collection.next_group ? growing->homes[part] : part;
+    return part >= 0 && part < growing->snapshot->collection.next_group ? growing->homes[part]
+                                                                        : part;
 }
 
 /* Let the known rows stand for the parts of their groups. */
 static enum ica_status find_parts(struct growing *growing, struct ica_error *err)
 {
     const struct ica_grouping *grouping = growing->grouping;
-    size_t n_ids = (size_t)growing->album->collection.next_group;
+    size_t n_ids = (size_t)growing->snapshot->collection.next_group;
     growing->homes = ica_array_new(n_ids, sizeof *growing->homes);
     if (!growing->homes) {
         return ica_error_nomem(err, "the groups");
@@ -75,11 +75,11 @@ static enum ica_status find_parts(struct growing *growing, struct ica_error *err
         int64_t id = growing->groups->items[g].id;
         (void)part_of(growing, id, id); /* it is its own home */
     }
-    for (size_t p = 0; p < grouping->n_places; p++) {
-        size_t image = ica_album_find_image(growing->album, grouping->places[p].image);
+    for (size_t p = 0; p < grouping->n_assignments; p++) {
+        size_t image = ica_snapshot_find_image(growing->snapshot, grouping->assignments[p].image);
         if (image != SIZE_MAX) {
             int64_t *cluster = &growing->clusters[growing->rows[image]];
-            *cluster = part_of(growing, grouping->places[p].group, *cluster);
+            *cluster = part_of(growing, grouping->assignments[p].group, *cluster);
         }
     }
     return ICA_OK;
@@ -88,28 +88,29 @@ static enum ica_status find_parts(struct growing *growing, struct ica_error *err
 /* Give each image a row. */
 static enum ica_status growing_init(struct growing *growing, struct ica_error *err)
 {
-    const struct ica_album_images *images = growing->album->images;
+    const struct ica_snapshot_images *images = growing->snapshot->images;
     const struct ica_grouping *grouping = growing->grouping;
     size_t next = 0;
     growing->rows = ica_array_new(images->n, sizeof *growing->rows);
     growing->numbers = ica_array_new(images->n, sizeof *growing->numbers);
     growing->clusters = ica_array_new(images->n, sizeof *growing->clusters);
-    growing->is_seen = ica_array_new(images->n, sizeof *growing->is_seen);
+    growing->is_embedded = ica_array_new(images->n, sizeof *growing->is_embedded);
     growing->embeddings =
         ica_array_new(images->n * growing->model->dim, sizeof *growing->embeddings);
     growing->probabilities =
         ica_array_new(images->n * growing->model->n_classes, sizeof *growing->probabilities);
-    if (!growing->rows || !growing->numbers || !growing->clusters || !growing->is_seen ||
+    if (!growing->rows || !growing->numbers || !growing->clusters || !growing->is_embedded ||
         !growing->embeddings || !growing->probabilities) {
         return ica_error_nomem(err, "the images that are compared");
     }
     size_t n_new = 0;
     for (size_t i = 0; i < images->n; i++) {
-        while (next < grouping->n_places && grouping->places[next].image < images->numbers[i]) {
+        while (next < grouping->n_assignments &&
+               grouping->assignments[next].image < images->numbers[i]) {
             next++;
         }
-        bool is_known =
-            next < grouping->n_places && grouping->places[next].image == images->numbers[i];
+        bool is_known = next < grouping->n_assignments &&
+                        grouping->assignments[next].image == images->numbers[i];
         growing->rows[i] = is_known ? growing->n_known++ : SIZE_MAX - n_new++;
     }
     for (size_t i = 0; i < images->n; i++) {
@@ -128,14 +129,14 @@ static enum ica_status take_features(void *context, int64_t number,
     struct growing *growing = context;
     size_t dim = growing->model->dim;
     size_t n_classes = growing->model->n_classes;
-    size_t image = ica_album_find_image(growing->album, number);
+    size_t image = ica_snapshot_find_image(growing->snapshot, number);
     (void)err;
     if (image != SIZE_MAX) {
         size_t row = growing->rows[image];
         memcpy(growing->embeddings + row * dim, seen->numbers, dim * sizeof(float));
         memcpy(growing->probabilities + row * n_classes, seen->numbers + dim,
                n_classes * sizeof(float));
-        growing->is_seen[row] = true;
+        growing->is_embedded[row] = true;
     }
     return ICA_OK;
 }
@@ -148,7 +149,7 @@ static void drop_unseen(struct growing *growing)
     size_t n = 0;
     size_t n_known = 0;
     for (size_t row = 0; row < growing->n; row++) {
-        if (!growing->is_seen[row]) {
+        if (!growing->is_embedded[row]) {
             continue;
         }
         n_known += row < growing->n_known;
@@ -166,36 +167,36 @@ static void drop_unseen(struct growing *growing)
     growing->n_known = n_known;
 }
 
-/* ---- What comes of it -------------------------------------------------------------------------
- */
+/* ---- What comes of it ------------------------------------------------------------------------ */
 
-/* The old places, but for images that were in no group and are in one now, and those of new ones.
- * Who came later stands behind the others. */
-static struct ica_place *make_places(const struct growing *growing, const struct ica_growth *growth,
-                                     size_t *n)
+/* The old assignments, but for images that were in no group and are in one now, and those of new
+ * ones. Who came later stands behind the others. */
+static struct ica_assignment *make_places(const struct growing *growing,
+                                          const struct ica_growth *growth, size_t *n)
 {
     const struct ica_grouping *grouping = growing->grouping;
-    struct ica_place *places = ica_array_new(grouping->n_places + growing->n, sizeof *places);
-    if (!places) {
+    struct ica_assignment *assignments =
+        ica_array_new(grouping->n_assignments + growing->n, sizeof *assignments);
+    if (!assignments) {
         return NULL;
     }
-    if (grouping->n_places) {
-        memcpy(places, grouping->places, grouping->n_places * sizeof *places);
+    if (grouping->n_assignments) {
+        memcpy(assignments, grouping->assignments, grouping->n_assignments * sizeof *assignments);
     }
-    *n = grouping->n_places;
+    *n = grouping->n_assignments;
     for (size_t row = 0; row < growing->n; row++) {
-        struct ica_place place = {.image = growing->numbers[row],
-                                  .group = home_of(growing, growth->clusters[row]),
-                                  .position = UINT32_MAX};
+        struct ica_assignment place = {.image = growing->numbers[row],
+                                       .group = home_of(growing, growth->clusters[row]),
+                                       .position = UINT32_MAX};
         if (row >= growing->n_known) {
-            places[(*n)++] = place;
+            assignments[(*n)++] = place;
         } else if (growth->changes[row] != ICA_GROWTH_KEPT) {
-            *(struct ica_place *)bsearch(&place, places, grouping->n_places, sizeof *places,
-                                         ica_place_compare) = place;
+            *(struct ica_assignment *)bsearch(&place, assignments, grouping->n_assignments,
+                                              sizeof *assignments, ica_assignment_compare) = place;
         }
     }
-    qsort(places, *n, sizeof *places, ica_place_compare);
-    return places;
+    qsort(assignments, *n, sizeof *assignments, ica_assignment_compare);
+    return assignments;
 }
 
 /* Put the images of new groups into a run of their own, with their groups as labels. */
@@ -207,7 +208,7 @@ static enum ica_status describe_born(struct ica_collections *collections,
     const struct ica_collections_config *config = ica_collections_config(collections);
     struct ica_grouping_options options;
     struct ica_collection_run run = {0};
-    struct ica_place *born = ica_array_new(growing->n, sizeof *born);
+    struct ica_assignment *born = ica_array_new(growing->n, sizeof *born);
     int64_t *which = ica_array_new(growing->n, sizeof *which);
     int32_t *labels = ica_array_new(growing->n, sizeof *labels);
     size_t n = 0;
@@ -215,12 +216,12 @@ static enum ica_status describe_born(struct ica_collections *collections,
         born && which && labels ? ICA_OK : ica_error_nomem(err, "the new groups");
     for (size_t row = 0; row < growing->n && !status; row++) {
         if (growth->clusters[row] >= first) {
-            born[n++] = (struct ica_place){.image = growing->numbers[row],
-                                           .group = growth->clusters[row] - first};
+            born[n++] = (struct ica_assignment){.image = growing->numbers[row],
+                                                .group = growth->clusters[row] - first};
         }
     }
     if (!status) {
-        qsort(born, n, sizeof *born, ica_place_compare);
+        qsort(born, n, sizeof *born, ica_assignment_compare);
         for (size_t i = 0; i < n; i++) {
             which[i] = born[i].image;
             labels[i] = (int32_t)born[i].group;
@@ -229,7 +230,7 @@ static enum ica_status describe_born(struct ica_collections *collections,
                                             &options, err);
     }
     if (!status) {
-        status = ica_collection_run_open(&run, collections, growing->album, which, n, NULL, err);
+        status = ica_collection_run_open(&run, collections, growing->snapshot, which, n, NULL, err);
     }
     if (!status && run.n == n) {
         options.clustering.duplicate_threshold = 0;
@@ -276,30 +277,29 @@ static enum ica_status keep(struct ica_collections *collections, const struct gr
     struct ica_result born = {0};
     enum ica_status status =
         growth->n_born ? describe_born(collections, growing, growth, first, &born, err) : ICA_OK;
-    struct ica_place *places = make_places(growing, growth, &out.n_places);
+    struct ica_assignment *assignments = make_places(growing, growth, &out.n_assignments);
     struct ica_group_text *texts = make_texts(growing->grouping, &born, first, &out.n_texts);
-    if (!status && (!places || !texts)) {
+    if (!status && (!assignments || !texts)) {
         status = ica_error_nomem(err, "a grouping");
     }
     if (!status) {
-        out.places = places;
+        out.assignments = assignments;
         out.texts = texts;
-        status = ica_grouping_put(collections, growing->album, &out, growth->next_id, err);
+        status = ica_grouping_put(collections, growing->snapshot, &out, growth->next_id, err);
     }
     ica_result_clear(&born);
-    free(places);
+    free(assignments);
     free(texts);
     return status;
 }
 
-/* ---- All of it --------------------------------------------------------------------------------
- */
+/* ---- All of it ------------------------------------------------------------------------------- */
 
 static enum ica_status grow(struct ica_collections *collections, const struct growing *growing,
                             const struct ica_monitor *monitor, struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(collections);
-    int64_t first = growing->album->collection.next_group;
+    int64_t first = growing->snapshot->collection.next_group;
     const struct ica_growth_input input = {
         .features =
             {
@@ -326,20 +326,20 @@ static enum ica_status grow(struct ica_collections *collections, const struct gr
 }
 
 enum ica_status ica_grouping_grow(struct ica_collections *collections,
-                                  const struct ica_album *album, size_t grouping,
+                                  const struct ica_snapshot *snapshot, size_t grouping,
                                   const struct ica_monitor *monitor, struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(collections);
     struct ica_collection_store *store = config->store;
     struct growing growing = {
-        .album = album,
-        .grouping = &album->groupings->items[grouping],
-        .groups = &album->groups[grouping],
+        .snapshot = snapshot,
+        .grouping = &snapshot->groupings->items[grouping],
+        .groups = &snapshot->groups[grouping],
         .model = &config->engine->embedder->model,
     };
     enum ica_status status = growing_init(&growing, err);
     if (!status && growing.n_known < growing.n) {
-        status = store->ops->features(store, album->collection.id, growing.model, NULL, 0,
+        status = store->ops->features(store, snapshot->collection.id, growing.model, NULL, 0,
                                       take_features, &growing, err);
         drop_unseen(&growing);
     }
@@ -350,12 +350,13 @@ enum ica_status ica_grouping_grow(struct ica_collections *collections,
     return status;
 }
 
-enum ica_status ica_grouping_put(struct ica_collections *collections, const struct ica_album *album,
+enum ica_status ica_grouping_put(struct ica_collections *collections,
+                                 const struct ica_snapshot *snapshot,
                                  const struct ica_grouping *grouping, int64_t next_group,
                                  struct ica_error *err)
 {
     struct ica_collection_store *store = ica_collections_config(collections)->store;
-    const struct ica_collection *seen = &album->collection;
+    const struct ica_collection *seen = &snapshot->collection;
     const struct ica_collection_change change = {.grouping = grouping, .next_group = next_group};
     enum ica_status status = ICA_ECONFLICT;
     while (status == ICA_ECONFLICT) {

@@ -5,16 +5,17 @@
 
 #include "application/collections/collections.h"
 
-/* Let the grouping of that index in the album take in the images that have no place in it; nothing
- * is written if there are none. Fails like ica_grouping_put() too. */
+/* Let the grouping of that index in the snapshot take in the images that have no place in it;
+ * nothing is written if there are none. Fails like ica_grouping_put() too. */
 enum ica_status ica_grouping_grow(struct ica_collections *collections,
-                                  const struct ica_album *album, size_t grouping,
+                                  const struct ica_snapshot *snapshot, size_t grouping,
                                   const struct ica_monitor *monitor,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* Keep a grouping that was made of the album. Users may have decided something meanwhile, but no
+/* Keep a grouping that was made of the snapshot. Users may have decided something meanwhile, but no
  * new groups: ICA_ECONFLICT if they have, or if the groupings have changed. */
-enum ica_status ica_grouping_put(struct ica_collections *collections, const struct ica_album *album,
+enum ica_status ica_grouping_put(struct ica_collections *collections,
+                                 const struct ica_snapshot *snapshot,
                                  const struct ica_grouping *grouping, int64_t next_group,
                                  struct ica_error *err) ICA_MUST_CHECK;
 

@@ -10,22 +10,21 @@
 #include "domain/clustering/index_sort.h"
 
 struct ica_grouping_import {
-    const struct ica_album *album;
+    const struct ica_snapshot *snapshot;
     char **groups; /* owned, per image: what tells its group from others; NULL: it is in none */
     char **texts;  /* owned, the same: what the group is called */
 };
 
-/* ---- Taking groups ----------------------------------------------------------------------------
- */
+/* ---- Taking groups --------------------------------------------------------------------------- */
 
 enum ica_status ica_grouping_import_open(struct ica_grouping_import **out,
-                                         const struct ica_album *album, struct ica_error *err)
+                                         const struct ica_snapshot *snapshot, struct ica_error *err)
 {
-    size_t n = album->images->n;
+    size_t n = snapshot->images->n;
     struct ica_grouping_import *self = calloc(1, sizeof *self);
     *out = self;
     if (self) {
-        self->album = album;
+        self->snapshot = snapshot;
         self->groups = ica_array_new(n, sizeof *self->groups);
         self->texts = ica_array_new(n, sizeof *self->texts);
     }
@@ -56,7 +55,7 @@ const char *ica_grouping_import_group_of(const struct ica_grouping_import *self,
 enum ica_status ica_grouping_import_put(struct ica_grouping_import *self, int64_t image,
                                         const char *group, const char *name, struct ica_error *err)
 {
-    size_t index = ica_album_find_image(self->album, image);
+    size_t index = ica_snapshot_find_image(self->snapshot, image);
     return index == SIZE_MAX ? ica_error_set(err, ICA_ENOTFOUND,
                                              "The collection has no image %lld.", (long long)image)
                              : put(self, index, group, name, err);
@@ -65,8 +64,8 @@ enum ica_status ica_grouping_import_put(struct ica_grouping_import *self, int64_
 enum ica_status ica_grouping_import_folders(struct ica_grouping_import *self, struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < self->album->images->n && !status; i++) {
-        const char *path = self->album->images->items[i].path;
+    for (size_t i = 0; i < self->snapshot->images->n && !status; i++) {
+        const char *path = self->snapshot->images->items[i].path;
         const char *slash = strrchr(path, '/');
         char *folder = slash ? strndup(path, (size_t)(slash - path)) : NULL;
         if (slash) {
@@ -77,8 +76,7 @@ enum ica_status ica_grouping_import_folders(struct ica_grouping_import *self, st
     return status;
 }
 
-/* ---- Keeping them -----------------------------------------------------------------------------
- */
+/* ---- Keeping them ---------------------------------------------------------------------------- */
 
 /* Images in no group come last. */
 static int compare_groups(const void *context, size_t a, size_t b)
@@ -89,14 +87,15 @@ static int compare_groups(const void *context, size_t a, size_t b)
     return left && right ? strcmp(left, right) : (right != NULL) - (left != NULL);
 }
 
-/* Number the groups from `*next_group` on and fill the places, by image, and the texts, by group.
+/* Number the groups from `*next_group` on and fill the assignments, by image, and the texts, by
+ * group.
  */
 static void place_images(const struct ica_grouping_import *self, const size_t order[],
-                         struct ica_place places[], struct ica_group_text texts[],
+                         struct ica_assignment assignments[], struct ica_group_text texts[],
                          struct ica_grouping *out, int64_t *next_group)
 {
     uint32_t position = 0;
-    for (size_t i = 0; i < self->album->images->n; i++) {
+    for (size_t i = 0; i < self->snapshot->images->n; i++) {
         size_t image = order[i];
         bool is_in_one = self->groups[image] != NULL;
         position++;
@@ -109,12 +108,13 @@ static void place_images(const struct ica_grouping_import *self, const size_t or
         } else if (is_in_one && strcmp(self->texts[image], self->texts[order[i - 1]]) != 0) {
             texts[out->n_texts - 1].text = self->groups[image]; /* they describe images, not it */
         }
-        places[image] = (struct ica_place){.image = self->album->images->numbers[image],
-                                           .group = is_in_one ? *next_group - 1 : ICA_NO_CLUSTER,
-                                           .position = position};
+        assignments[image] =
+            (struct ica_assignment){.image = self->snapshot->images->numbers[image],
+                                    .group = is_in_one ? *next_group - 1 : ICA_NO_CLUSTER,
+                                    .position = position};
     }
-    out->n_places = self->album->images->n;
-    out->places = places;
+    out->n_assignments = self->snapshot->images->n;
+    out->assignments = assignments;
     out->texts = texts;
 }
 
@@ -122,33 +122,33 @@ enum ica_status ica_grouping_import_save(struct ica_grouping_import *self,
                                          struct ica_collections *collections, const char *name,
                                          int64_t *grouping, struct ica_error *err)
 {
-    const struct ica_album *album = self->album;
-    size_t n = album->images->n;
-    size_t n_groupings = album->groupings->n;
-    int64_t next_group = album->collection.next_group;
+    const struct ica_snapshot *snapshot = self->snapshot;
+    size_t n = snapshot->images->n;
+    size_t n_groupings = snapshot->groupings->n;
+    int64_t next_group = snapshot->collection.next_group;
     struct ica_grouping made = {
-        .id = n_groupings > 0 ? album->groupings->items[n_groupings - 1].id + 1 : 1,
+        .id = n_groupings > 0 ? snapshot->groupings->items[n_groupings - 1].id + 1 : 1,
         .name = name,
         .settings = "",
         .reason = "These groups were brought along."};
     size_t *order = ica_array_new(n, sizeof *order);
-    struct ica_place *places = ica_array_new(n, sizeof *places);
+    struct ica_assignment *assignments = ica_array_new(n, sizeof *assignments);
     struct ica_group_text *texts = ica_array_new(n, sizeof *texts);
     enum ica_status status = ica_collection_name_check(name, err);
-    if (!status && order && places && texts) {
+    if (!status && order && assignments && texts) {
         ica_index_fill(order, n);
     }
     if (!status &&
-        (!order || !places || !texts || !ica_index_sort(order, n, compare_groups, self))) {
+        (!order || !assignments || !texts || !ica_index_sort(order, n, compare_groups, self))) {
         status = ica_error_nomem(err, "the groups");
     }
     if (!status) {
-        place_images(self, order, places, texts, &made, &next_group);
-        status = ica_grouping_put(collections, album, &made, next_group, err);
+        place_images(self, order, assignments, texts, &made, &next_group);
+        status = ica_grouping_put(collections, snapshot, &made, next_group, err);
     }
     *grouping = made.id;
     free(order);
-    free(places);
+    free(assignments);
     free(texts);
     return status;
 }
@@ -158,7 +158,7 @@ void ica_grouping_import_close(struct ica_grouping_import *self)
     if (!self) {
         return;
     }
-    for (size_t i = 0; i < self->album->images->n && self->groups && self->texts; i++) {
+    for (size_t i = 0; i < self->snapshot->images->n && self->groups && self->texts; i++) {
         free(self->groups[i]);
         free(self->texts[i]);
     }

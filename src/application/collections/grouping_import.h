@@ -9,10 +9,10 @@ struct ica_grouping_import;
 
 /* Of a collection as it is now, which must outlive it. No image is in a group yet. ICA_ENOMEM. */
 enum ica_status ica_grouping_import_open(struct ica_grouping_import **out,
-                                         const struct ica_album *album,
+                                         const struct ica_snapshot *snapshot,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* What tells the group of the album's image at that index from others; NULL if it is in none. */
+/* What tells the group of the snapshot's image at that index from others; NULL if it is in none. */
 const char *ica_grouping_import_group_of(const struct ica_grouping_import *self, size_t image);
 
 /* Put the image of that number into the group that `group` tells from others and that is called

@@ -11,22 +11,22 @@
 
 struct update {
     struct ica_collections *collections;
-    struct ica_album *album;
-    size_t grouping; /* index in the album */
+    struct ica_snapshot *snapshot;
+    size_t grouping; /* index in the snapshot */
     const struct ica_monitor *monitor;
     struct ica_grouping out;
     int64_t next_group;
-    struct ica_place *places;     /* owned */
-    struct ica_group_text *texts; /* owned */
+    struct ica_assignment *assignments; /* owned */
+    struct ica_group_text *texts;       /* owned */
 };
 
 /* Ids of groups are compared with those of this grouping, or, if it has none yet, of the first one
  * that has: what was decided about groups there holds here too. */
 static const struct ica_grouping *find_older(const struct update *update)
 {
-    const struct ica_album_groupings *groupings = update->album->groupings;
+    const struct ica_snapshot_groupings *groupings = update->snapshot->groupings;
     const struct ica_grouping *older = &groupings->items[update->grouping];
-    for (size_t i = 0; i < groupings->n && older->n_places == 0; i++) {
+    for (size_t i = 0; i < groupings->n && older->n_assignments == 0; i++) {
         older = &groupings->items[i];
     }
     return older;
@@ -40,11 +40,11 @@ static void find_old_groups(const struct update *update, const struct ica_collec
     size_t next = 0;
     for (size_t i = 0; i < run->n; i++) {
         int64_t number = run->images[i]->number;
-        while (next < older->n_places && older->places[next].image < number) {
+        while (next < older->n_assignments && older->assignments[next].image < number) {
             next++;
         }
-        bool is_known = next < older->n_places && older->places[next].image == number;
-        groups[i] = is_known ? older->places[next].group : ICA_NO_CLUSTER;
+        bool is_known = next < older->n_assignments && older->assignments[next].image == number;
+        groups[i] = is_known ? older->assignments[next].group : ICA_NO_CLUSTER;
     }
 }
 
@@ -57,10 +57,10 @@ static void take_result(struct update *update, const struct ica_collection_run *
         const struct ica_cluster *cluster = &result->clustering.clusters[c];
         int64_t id = cluster->unclustered ? ICA_NO_CLUSTER : ids[c];
         for (size_t m = 0; m < cluster->n_members; m++) {
-            update->places[out->n_places++] =
-                (struct ica_place){.image = run->images[cluster->members[m]]->number,
-                                   .group = id,
-                                   .position = (uint32_t)m};
+            update->assignments[out->n_assignments++] =
+                (struct ica_assignment){.image = run->images[cluster->members[m]]->number,
+                                        .group = id,
+                                        .position = (uint32_t)m};
         }
         if (id != ICA_NO_CLUSTER) {
             update->texts[out->n_texts++] =
@@ -69,9 +69,10 @@ static void take_result(struct update *update, const struct ica_collection_run *
                                         .score = result->descriptions[c].score};
         }
     }
-    qsort(update->places, out->n_places, sizeof *update->places, ica_place_compare);
+    qsort(update->assignments, out->n_assignments, sizeof *update->assignments,
+          ica_assignment_compare);
     qsort(update->texts, out->n_texts, sizeof *update->texts, ica_group_text_compare);
-    out->places = update->places;
+    out->assignments = update->assignments;
     out->texts = update->texts;
 }
 
@@ -110,10 +111,10 @@ static enum ica_status regroup(struct update *update, struct ica_error *err)
         ica_grouping_settings_read(update->out.settings, &config->grouping, &options, err);
     options.clustering.duplicate_threshold = 0; /* they do not depend on the grouping */
     if (!status) {
-        status = ica_collection_run_open(&run, update->collections, update->album, NULL, 0,
+        status = ica_collection_run_open(&run, update->collections, update->snapshot, NULL, 0,
                                          update->monitor, err);
     }
-    update->out.n_places = 0;
+    update->out.n_assignments = 0;
     update->out.n_texts = 0;
     update->out.is_due = false;
     if (!status && run.n > 0) {
@@ -122,9 +123,9 @@ static enum ica_status regroup(struct update *update, struct ica_error *err)
     if (!status && run.n > 0) {
         size_t n_clusters = result.clustering.n_clusters;
         ids = ica_array_new(n_clusters, sizeof *ids);
-        update->places = ica_array_new(run.n, sizeof *update->places);
+        update->assignments = ica_array_new(run.n, sizeof *update->assignments);
         update->texts = ica_array_new(n_clusters, sizeof *update->texts);
-        status = ids && update->places && update->texts
+        status = ids && update->assignments && update->texts
                      ? name_groups(update, &run, &result, ids, err)
                      : ica_error_nomem(err, "a grouping");
     }
@@ -133,7 +134,7 @@ static enum ica_status regroup(struct update *update, struct ica_error *err)
         update->out.reason = result.reason;
     }
     if (!status) {
-        status = ica_grouping_put(update->collections, update->album, &update->out,
+        status = ica_grouping_put(update->collections, update->snapshot, &update->out,
                                   update->next_group, err);
     }
     free(ids);
@@ -151,23 +152,23 @@ enum ica_status ica_grouping_update(struct ica_collections *collections, const c
     enum ica_status status = ICA_ECONFLICT;
     for (int i = 0; i < MAX_ATTEMPTS && status == ICA_ECONFLICT; i++) {
         struct update update = {.collections = collections, .monitor = monitor};
-        status = ica_collections_album(collections, id, &update.album, err);
+        status = ica_collections_snapshot(collections, id, &update.snapshot, err);
         if (status) {
             return status;
         }
-        update.grouping = ica_album_find_grouping(update.album, grouping);
+        update.grouping = ica_snapshot_find_grouping(update.snapshot, grouping);
         if (update.grouping == SIZE_MAX) {
-            ica_album_release(update.album);
+            ica_snapshot_release(update.snapshot);
             return ICA_OK; /* it was removed meanwhile */
         }
-        update.out = update.album->groupings->items[update.grouping];
-        update.next_group = update.album->collection.next_group;
-        status = update.out.is_due
-                     ? regroup(&update, err)
-                     : ica_grouping_grow(collections, update.album, update.grouping, monitor, err);
-        free(update.places);
+        update.out = update.snapshot->groupings->items[update.grouping];
+        update.next_group = update.snapshot->collection.next_group;
+        status = update.out.is_due ? regroup(&update, err)
+                                   : ica_grouping_grow(collections, update.snapshot,
+                                                       update.grouping, monitor, err);
+        free(update.assignments);
         free(update.texts);
-        ica_album_release(update.album);
+        ica_snapshot_release(update.snapshot);
     }
     return status;
 }

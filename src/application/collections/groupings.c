@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The groupings of a collection. */
-#include "application/collections/album_change.h"
+#include "application/collections/snapshot_change.h"
 
 #include <string.h>
 
@@ -14,18 +14,20 @@ struct grouping_maker {
     int64_t id; /* 0 = a new one */
 };
 
-static enum ica_status make_grouping(struct ica_change_maker *base, const struct ica_album *album,
+static enum ica_status make_grouping(struct ica_change_maker *base,
+                                     const struct ica_snapshot *snapshot,
                                      struct ica_collection_change *change, struct ica_error *err)
 {
     struct grouping_maker *maker = (struct grouping_maker *)base;
-    size_t at = maker->id ? ica_album_find_grouping(album, maker->id) : SIZE_MAX;
-    int64_t last = album->groupings->n ? album->groupings->items[album->groupings->n - 1].id : 0;
+    size_t at = maker->id ? ica_snapshot_find_grouping(snapshot, maker->id) : SIZE_MAX;
+    int64_t last =
+        snapshot->groupings->n ? snapshot->groupings->items[snapshot->groupings->n - 1].id : 0;
     if (maker->id && at == SIZE_MAX) {
         return ica_error_set(err, ICA_ENOTFOUND, "There is no grouping %lld.",
                              (long long)maker->id);
     }
     maker->grouping =
-        maker->id ? album->groupings->items[at]
+        maker->id ? snapshot->groupings->items[at]
                   : (struct ica_grouping){
                         .id = last + 1, .name = "", .settings = "", .reason = "", .is_due = true};
     if (maker->name) {
@@ -52,7 +54,7 @@ enum ica_status ica_collections_put_grouping(struct ica_collections *self, const
                                             &options, err);
     }
     if (!status) {
-        status = ica_album_change(self, id, revision, &maker.base, err);
+        status = ica_snapshot_change(self, id, revision, &maker.base, err);
     }
     *grouping = maker.grouping.id;
     return status;
@@ -63,15 +65,17 @@ struct removal {
     int64_t grouping;
 };
 
-static enum ica_status make_removal(struct ica_change_maker *base, const struct ica_album *album,
+static enum ica_status make_removal(struct ica_change_maker *base,
+                                    const struct ica_snapshot *snapshot,
                                     struct ica_collection_change *change, struct ica_error *err)
 {
     const struct removal *removal = (const struct removal *)base;
-    if (ica_album_find_grouping(album, removal->grouping) == SIZE_MAX || removal->grouping == 0) {
+    if (ica_snapshot_find_grouping(snapshot, removal->grouping) == SIZE_MAX ||
+        removal->grouping == 0) {
         return ica_error_set(err, ICA_ENOTFOUND, "There is no grouping %lld.",
                              (long long)removal->grouping);
     }
-    if (album->groupings->n == 1) {
+    if (snapshot->groupings->n == 1) {
         return ica_error_set(err, ICA_EINVALID, "A collection keeps one grouping at least.");
     }
     change->removed_grouping = removal->grouping;
@@ -83,5 +87,5 @@ enum ica_status ica_collections_remove_grouping(struct ica_collections *self, co
                                                 struct ica_error *err)
 {
     struct removal removal = {.base.make = make_removal, .grouping = grouping};
-    return ica_album_change(self, id, revision, &removal.base, err);
+    return ica_snapshot_change(self, id, revision, &removal.base, err);
 }

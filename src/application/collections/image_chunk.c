@@ -50,8 +50,7 @@ static void note_failure(struct ica_image_intake *intake, const char *path, cons
     }
 }
 
-/* ---- What a run has seen ----------------------------------------------------------------------
- */
+/* ---- What a run has seen --------------------------------------------------------------------- */
 
 /* Whether it is not the image's fault. */
 static bool ends_all(enum ica_status status)
@@ -131,7 +130,7 @@ static enum ica_status take_finding(void *context, const struct ica_run_finding 
     add_outside_facts(chunk, entry, slot);
     entry->image.sharpness = finding->features->sharpness;
     entry->image.colours = ica_colour_shares_shown(&finding->features->colours);
-    entry->image.is_seen = true;
+    entry->image.is_embedded = true;
     entry->features = &slot->features;
     entry->preview = slot->preview.size ? &slot->preview : NULL;
     chunk->intake->n_seen++;
@@ -183,8 +182,7 @@ static enum ica_status tag(struct chunk *chunk, struct ica_error *err)
     return status;
 }
 
-/* ---- Files on their way into the run ----------------------------------------------------------
- */
+/* ---- Files on their way into the run --------------------------------------------------------- */
 
 /* The entry of an image as its file is now. */
 static struct ica_image_entry *add_entry(struct chunk *chunk, const struct ica_image_task *task)
@@ -246,7 +244,8 @@ static bool needs_no_look(const struct ica_image_task *task)
     if (!task->is_same || known->problem) {
         return task->is_same;
     }
-    return known->is_seen && (known->facts_stamp == task->facts_stamp || known->facts_stamp == 0);
+    return known->is_embedded &&
+           (known->facts_stamp == task->facts_stamp || known->facts_stamp == 0);
 }
 
 static enum ica_status add_unchanged(struct chunk *chunk, const struct ica_image_task *task,
@@ -289,7 +288,7 @@ static enum ica_status add_task(struct chunk *chunk, struct ica_run *run,
         return ICA_OK;
     }
     struct ica_image_entry *entry = add_entry(chunk, task);
-    entry->image.is_seen = false;
+    entry->image.is_embedded = false;
     entry->image.problem = NULL;
     chunk->in_run[chunk->n_in_run++] = chunk->n - 1;
     enum ica_status status =
@@ -298,8 +297,7 @@ static enum ica_status add_task(struct chunk *chunk, struct ica_run *run,
     return status;
 }
 
-/* ---- All of it --------------------------------------------------------------------------------
- */
+/* ---- All of it ------------------------------------------------------------------------------- */
 
 static enum ica_status look(struct chunk *chunk, const struct ica_image_task tasks[], size_t n,
                             struct ica_error *err)

@@ -22,7 +22,7 @@ struct image_state {
 
 struct matching {
     const struct ica_image_intake *intake;
-    const struct ica_album_images *images;
+    const struct ica_snapshot_images *images;
     struct ica_image_work *work;
     struct task_state *of_tasks;
     struct image_state *of_images;
@@ -307,7 +307,7 @@ static enum ica_status match(struct matching *matching, struct ica_collection_su
 }
 
 enum ica_status ica_image_identity_settle(const struct ica_image_intake *intake,
-                                          const struct ica_album_images *images,
+                                          const struct ica_snapshot_images *images,
                                           struct ica_image_work *work,
                                           struct ica_collection_summary *summary,
                                           struct ica_error *err)

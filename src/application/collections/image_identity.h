@@ -13,7 +13,7 @@
  * `images` are all of the collection. Adds to the summary's n_moved and n_gone. ICA_ECANCELLED,
  * ICA_ENOMEM, and what the store fails with. */
 enum ica_status ica_image_identity_settle(const struct ica_image_intake *intake,
-                                          const struct ica_album_images *images,
+                                          const struct ica_snapshot_images *images,
                                           struct ica_image_work *work,
                                           struct ica_collection_summary *summary,
                                           struct ica_error *err) ICA_MUST_CHECK;

@@ -12,7 +12,7 @@
 
 static bool is_done(const struct ica_collection_image *image)
 {
-    return image->is_seen || image->problem;
+    return image->is_embedded || image->problem;
 }
 
 /* Those whose files are there come before one that is gone and was called the same. */
@@ -61,7 +61,7 @@ static void compare_file(struct comparison *comparison, const struct ica_collect
     }
 }
 
-static void compare_folder(struct comparison *comparison, const struct ica_album_images *images,
+static void compare_folder(struct comparison *comparison, const struct ica_snapshot_images *images,
                            const size_t order[], const struct ica_folder_files *files)
 {
     struct ica_image_work *work = comparison->work;
@@ -87,7 +87,7 @@ static void compare_folder(struct comparison *comparison, const struct ica_album
 }
 
 static enum ica_status find_in_folder(struct comparison *comparison,
-                                      const struct ica_album_images *images,
+                                      const struct ica_snapshot_images *images,
                                       const struct ica_folder_files *files, struct ica_error *err)
 {
     size_t *order = ica_array_new(images->n, sizeof *order);
@@ -111,7 +111,7 @@ static enum ica_status find_in_folder(struct comparison *comparison,
 }
 
 enum ica_status ica_image_work_find(struct ica_image_work *work,
-                                    const struct ica_album_images *images,
+                                    const struct ica_snapshot_images *images,
                                     const struct ica_image_folder *folder,
                                     const struct ica_folder_files *files, struct ica_error *err)
 {

@@ -4,7 +4,7 @@
 #ifndef ICA_APPLICATION_COLLECTIONS_IMAGE_WORK_H
 #define ICA_APPLICATION_COLLECTIONS_IMAGE_WORK_H
 
-#include "application/collections/album.h"
+#include "application/collections/snapshot.h"
 #include "application/folders/fact_files.h"
 #include "ports/image_folder.h"
 
@@ -35,7 +35,7 @@ static inline bool ica_image_counts(const struct ica_collection_image *image)
 /* Compare all `images` of a collection with the `files` of its `folder`, by their paths; NULL for
  * both: images were sent. To be cleared whatever is returned. ICA_ENOMEM. */
 enum ica_status ica_image_work_find(struct ica_image_work *work,
-                                    const struct ica_album_images *images,
+                                    const struct ica_snapshot_images *images,
                                     const struct ica_image_folder *folder,
                                     const struct ica_folder_files *files,
                                     struct ica_error *err) ICA_MUST_CHECK;

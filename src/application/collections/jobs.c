@@ -121,8 +121,7 @@ static enum ica_status run(struct work *work, struct ica_collection_summary *sum
     return status ? ica_error_set(err, status, "%s", error.text) : ICA_OK;
 }
 
-/* ---- For a user who waits ---------------------------------------------------------------------
- */
+/* ---- For a user who waits -------------------------------------------------------------------- */
 
 static enum ica_status take_job(void *context, const struct ica_job *job, struct ica_error *err)
 {
@@ -174,8 +173,7 @@ enum ica_status ica_jobs_run_now(const struct ica_jobs_config *config, const cha
                : status;
 }
 
-/* ---- The thread -------------------------------------------------------------------------------
- */
+/* ---- The thread ------------------------------------------------------------------------------ */
 
 struct ica_jobs {
     struct ica_jobs_config config;

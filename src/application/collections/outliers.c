@@ -136,7 +136,7 @@ static int compare(const void *a, const void *b)
                                        : (left->row > right->row) - (left->row < right->row);
 }
 
-static enum ica_status choose(const struct fit *fit, const struct ica_album *album,
+static enum ica_status choose(const struct fit *fit, const struct ica_snapshot *snapshot,
                               const struct ica_outlier_query *query, struct ica_outlier out[],
                               size_t *n, struct ica_error *err)
 {
@@ -146,7 +146,7 @@ static enum ica_status choose(const struct fit *fit, const struct ica_album *alb
         return ica_error_nomem(err, "the outliers");
     }
     for (size_t row = 0; row < fit->table->n; row++) {
-        if (is_wanted(fit, query, row, album->images->numbers[fit->table->images[row]])) {
+        if (is_wanted(fit, query, row, snapshot->images->numbers[fit->table->images[row]])) {
             candidates[n_candidates++] = (struct candidate){row, fit->scores[row]};
         }
     }
@@ -162,21 +162,21 @@ static enum ica_status choose(const struct fit *fit, const struct ica_album *alb
 }
 
 enum ica_status ica_outliers_find(struct ica_collections *collections,
-                                  const struct ica_album *album,
+                                  const struct ica_snapshot *snapshot,
                                   const struct ica_outlier_query *query, struct ica_outlier out[],
                                   size_t *n, struct ica_error *err)
 {
     struct ica_vector_table *table;
     *n = 0;
-    enum ica_status status = ica_collections_vectors(collections, album, &table, err);
-    if (status || table->n == 0 || album->groups[query->grouping].n_groups == 0) {
+    enum ica_status status = ica_collections_vectors(collections, snapshot, &table, err);
+    if (status || table->n == 0 || snapshot->groups[query->grouping].n_groups == 0) {
         ica_vector_table_release(table);
         return status;
     }
-    struct fit fit = {.table = table, .groups = &album->groups[query->grouping]};
+    struct fit fit = {.table = table, .groups = &snapshot->groups[query->grouping]};
     status = fit_init(&fit, err);
     if (!status) {
-        status = choose(&fit, album, query, out, n, err);
+        status = choose(&fit, snapshot, query, out, n, err);
     }
     fit_clear(&fit);
     ica_vector_table_release(table);

@@ -7,7 +7,7 @@
 #include "application/collections/collections.h"
 
 struct ica_outlier {
-    size_t image;    /* index in the album */
+    size_t image;    /* index in the snapshot */
     double score;    /* [0, 1]: how far it falls behind the most typical image of its group; 1 for
                         one that is in none */
     int64_t nearest; /* of the other groups that are shown; ICA_NO_CLUSTER if there is none */
@@ -15,7 +15,7 @@ struct ica_outlier {
 
 /* What is asked for: the images that fit their groups least, or certain ones. */
 struct ica_outlier_query {
-    size_t grouping;       /* index in the album */
+    size_t grouping;       /* index in the snapshot */
     double threshold;      /* the least score */
     const int64_t *images; /* numbers; NULL: any that are in a group that is shown */
     size_t n_images;
@@ -26,7 +26,7 @@ struct ica_outlier_query {
  * of equal ones that of the lower number. Images that no model has seen are left out. ICA_ENOMEM,
  * and what the store fails with. */
 enum ica_status ica_outliers_find(struct ica_collections *collections,
-                                  const struct ica_album *album,
+                                  const struct ica_snapshot *snapshot,
                                   const struct ica_outlier_query *query, struct ica_outlier out[],
                                   size_t *n, struct ica_error *err) ICA_MUST_CHECK;
 

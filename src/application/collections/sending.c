@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Files that are sent to a collection. */
-#include "application/collections/album_change.h"
+#include "application/collections/snapshot_change.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -43,8 +43,8 @@ static struct ica_image_entry new_entry(const struct ica_sent_file *file, int64_
     return entry;
 }
 
-/* Add the file to the change, unless that or the album has it as it is. Returns its number. */
-static int64_t add_file(struct sending *sending, const struct ica_album *album,
+/* Add the file to the change, unless that or the snapshot has it as it is. Returns its number. */
+static int64_t add_file(struct sending *sending, const struct ica_snapshot *snapshot,
                         const struct ica_sent_file *file, struct ica_collection_change *change)
 {
     bool has_sidecar = *file->sidecar.sha256;
@@ -55,8 +55,8 @@ static int64_t add_file(struct sending *sending, const struct ica_album *album,
             return image->number;
         }
     }
-    for (size_t i = 0; i < album->images->n; i++) {
-        const struct ica_collection_image *image = &album->images->items[i];
+    for (size_t i = 0; i < snapshot->images->n; i++) {
+        const struct ica_collection_image *image = &snapshot->images->items[i];
         if (!is_image_of(image, file)) {
             continue;
         }
@@ -70,26 +70,27 @@ static int64_t add_file(struct sending *sending, const struct ica_album *album,
     return change->next_image++;
 }
 
-static enum ica_status make_entries(struct ica_change_maker *base, const struct ica_album *album,
+static enum ica_status make_entries(struct ica_change_maker *base,
+                                    const struct ica_snapshot *snapshot,
                                     struct ica_collection_change *change, struct ica_error *err)
 {
     struct sending *sending = (struct sending *)base;
-    if (*album->collection.folder) {
+    if (*snapshot->collection.folder) {
         return ica_error_set(err, ICA_EINVALID,
                              "This collection is the folder %.200s: put the images there.",
-                             album->collection.folder);
+                             snapshot->collection.folder);
     }
     sending->entries = ica_array_new(sending->n, sizeof *sending->entries);
     if (!sending->entries) {
         return ica_error_nomem(err, "the images");
     }
     change->images = sending->entries;
-    change->next_image = album->collection.next_image;
+    change->next_image = snapshot->collection.next_image;
     for (size_t i = 0; i < sending->n; i++) {
-        sending->numbers[i] = add_file(sending, album, &sending->files[i], change);
+        sending->numbers[i] = add_file(sending, snapshot, &sending->files[i], change);
     }
-    size_t n_new = (size_t)(change->next_image - album->collection.next_image);
-    return album->images->n + n_new > ICA_MAX_COLLECTION_IMAGES
+    size_t n_new = (size_t)(change->next_image - snapshot->collection.next_image);
+    return snapshot->images->n + n_new > ICA_MAX_COLLECTION_IMAGES
                ? ica_error_set(err, ICA_EINVALID, "A collection has up to %d images.",
                                ICA_MAX_COLLECTION_IMAGES)
                : ICA_OK;
@@ -112,5 +113,5 @@ enum ica_status ica_collections_send(struct ica_collections *self, const char *i
         .n = n,
         .numbers = numbers,
     };
-    return ica_album_change(self, id, 0, &sending.base, err);
+    return ica_snapshot_change(self, id, 0, &sending.base, err);
 }

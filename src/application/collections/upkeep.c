@@ -10,8 +10,7 @@
 #define NEARLY_FULL_BYTES ((uint64_t)256 << 20)
 #define NS_PER_S          INT64_C(1000000000)
 
-/* ---- Files that nobody needs ------------------------------------------------------------------
- */
+/* ---- Files that nobody needs ----------------------------------------------------------------- */
 
 struct sweep {
     const struct ica_collections_config *config;
@@ -51,8 +50,7 @@ enum ica_status ica_upkeep_sweep(struct ica_collections *collections, int64_t un
     return config->blobs->ops->list(config->blobs, sweep_file, &sweep, err);
 }
 
-/* ---- Images that nobody has looked at ---------------------------------------------------------
- */
+/* ---- Images that nobody has looked at -------------------------------------------------------- */
 
 struct ids {
     char (*items)[ICA_COLLECTION_ID_SIZE];
@@ -81,7 +79,7 @@ static enum ica_status find_unseen(void *context, const struct ica_collection_im
 {
     bool *found = context;
     (void)err;
-    *found = !image->is_seen && !image->problem;
+    *found = !image->is_embedded && !image->problem;
     return *found ? ICA_ECANCELLED : ICA_OK;
 }
 

@@ -9,7 +9,7 @@
 
 struct loading {
     struct ica_vector_table *table;
-    const struct ica_album *album;
+    const struct ica_snapshot *snapshot;
 };
 
 static enum ica_status add_vector(void *context, int64_t number, const float *vector,
@@ -17,7 +17,7 @@ static enum ica_status add_vector(void *context, int64_t number, const float *ve
 {
     const struct loading *loading = context;
     struct ica_vector_table *table = loading->table;
-    size_t image = ica_album_find_image(loading->album, number);
+    size_t image = ica_snapshot_find_image(loading->snapshot, number);
     (void)err;
     if (image != SIZE_MAX) { /* else it came or went meanwhile */
         (void)ica_unit_length(vector, table->dim, table->rows + table->n * table->dim);
@@ -28,23 +28,23 @@ static enum ica_status add_vector(void *context, int64_t number, const float *ve
 
 enum ica_status ica_vector_table_load(struct ica_vector_table **out,
                                       struct ica_collection_store *store,
-                                      const struct ica_album *album, const struct ica_model *model,
-                                      struct ica_error *err)
+                                      const struct ica_snapshot *snapshot,
+                                      const struct ica_model *model, struct ica_error *err)
 {
     struct ica_vector_table *table = *out = calloc(1, sizeof *table);
     if (!table) {
         return ica_error_nomem(err, "the vectors");
     }
     table->n_users = 1;
-    table->revision = album->images->revision;
+    table->revision = snapshot->images->revision;
     table->dim = model->dim;
-    memcpy(table->collection, album->collection.id, sizeof table->collection);
-    table->images = ica_array_new(album->images->n, sizeof *table->images);
-    table->rows = ica_array_new(album->images->n * model->dim, sizeof *table->rows);
-    struct loading loading = {.table = table, .album = album};
+    memcpy(table->collection, snapshot->collection.id, sizeof table->collection);
+    table->images = ica_array_new(snapshot->images->n, sizeof *table->images);
+    table->rows = ica_array_new(snapshot->images->n * model->dim, sizeof *table->rows);
+    struct loading loading = {.table = table, .snapshot = snapshot};
     enum ica_status status =
         table->images && table->rows
-            ? store->ops->vectors(store, album->collection.id, model, add_vector, &loading, err)
+            ? store->ops->vectors(store, snapshot->collection.id, model, add_vector, &loading, err)
             : ica_error_nomem(err, "the vectors");
     if (status) {
         ica_vector_table_release(table);

@@ -42,8 +42,7 @@ bool ica_model_change_offers(const struct ica_catalogue_entry *entry)
            (entry->installed || (is_known && ica_model_package_is_pullable(package)));
 }
 
-/* ---- The thread -------------------------------------------------------------------------------
- */
+/* ---- The thread ------------------------------------------------------------------------------ */
 
 static void begin_file(void *context, const struct ica_model_file *file)
 {
@@ -104,8 +103,7 @@ static void *bring(void *context)
     return NULL;
 }
 
-/* ---- For everybody ----------------------------------------------------------------------------
- */
+/* ---- For everybody --------------------------------------------------------------------------- */
 
 enum ica_status ica_model_change_open(struct ica_model_change **out,
                                       const struct ica_model_change_config *config,

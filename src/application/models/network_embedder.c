@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Every image is a run of its own: see adapters/openvino/openvino_inference.c. */
+/* Every image is a run of its own: see adapters/inference/openvino/openvino_inference.c. */
 #include "application/models/network_embedder.h"
 
 #include <math.h>

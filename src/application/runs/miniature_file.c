@@ -7,7 +7,7 @@
 
 #include "base/temporary_file.h"
 
-static bool read_samples(const struct ica_miniature_shelf *self, uint64_t place, uint8_t *samples,
+static bool read_samples(const struct ica_miniature_source *self, uint64_t place, uint8_t *samples,
                          size_t size)
 {
     const struct ica_miniature_file *file = (const struct ica_miniature_file *)self;

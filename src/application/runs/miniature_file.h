@@ -10,7 +10,7 @@
 
 /* Starts all zero. */
 struct ica_miniature_file {
-    struct ica_miniature_shelf base;
+    struct ica_miniature_source base;
     int fd; /* 0 = not open */
     atomic_ullong size;
 };

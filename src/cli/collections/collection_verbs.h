@@ -31,26 +31,26 @@ enum ica_status ica_collection_demand_here(const struct ica_collection_command *
 /* ICA_EINVALID: the folder `target`, which files are to be put into, is or lies in the collection's
  * folder or the store. "" passes. */
 enum ica_status ica_collection_check_target(const struct ica_collection_command *command,
-                                            const struct ica_album *album, const char *target,
+                                            const struct ica_snapshot *snapshot, const char *target,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
-/* The album of the collection that the first argument names; to be released. */
+/* The snapshot of the collection that the first argument names; to be released. */
 enum ica_status ica_collection_look(const struct ica_collection_command *command,
-                                    struct ica_album **album, size_t *grouping,
+                                    struct ica_snapshot **snapshot, size_t *grouping,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
 /* The index of the image at that path, within the collection's folder or else as the shell knows
  * it; SIZE_MAX if there is none. */
-size_t ica_collection_find_image(const struct ica_album *album, const char *path);
+size_t ica_collection_find_image(const struct ica_snapshot *snapshot, const char *path);
 
 /* What a group is called in a table; never "". */
-const char *ica_collection_group_title(const struct ica_album *album, size_t grouping,
+const char *ica_collection_group_title(const struct ica_snapshot *snapshot, size_t grouping,
                                        const struct ica_decided_group *group);
 
-/* Print the groups of an album as a table; with an older album of it (or NULL) only those that have
- * changed since. */
-enum ica_status ica_collection_print_groups(const struct ica_album *album, size_t grouping,
-                                            const struct ica_album *before,
+/* Print the groups of a snapshot as a table; with an older snapshot of it (or NULL) only those that
+ * have changed since. */
+enum ica_status ica_collection_print_groups(const struct ica_snapshot *snapshot, size_t grouping,
+                                            const struct ica_snapshot *before,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
 /* The same of the collection `id` as it is now; of its first grouping if there is no such one. Also
@@ -74,8 +74,7 @@ enum ica_status ica_collection_load_keys(const struct ica_collection_command *co
 const char *ica_collection_key_name(const struct ica_access_keys *keys, const char *id,
                                     const char *remote_name);
 
-/* ---- Verbs ------------------------------------------------------------------------------------
- */
+/* ---- Verbs ----------------------------------------------------------------------------------- */
 
 enum ica_status ica_collections_list_verb(const struct ica_collection_command *command,
                                           struct ica_error *err);

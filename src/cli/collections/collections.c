@@ -110,10 +110,10 @@ enum ica_status ica_collection_demand_here(const struct ica_collection_command *
 }
 
 enum ica_status ica_collection_check_target(const struct ica_collection_command *command,
-                                            const struct ica_album *album, const char *target,
+                                            const struct ica_snapshot *snapshot, const char *target,
                                             struct ica_error *err)
 {
-    if (*target && ica_path_is_within(target, album->collection.folder)) {
+    if (*target && ica_path_is_within(target, snapshot->collection.folder)) {
         return ica_error_set(err, ICA_EINVALID,
                              "%.300s is in the collection's folder, where the files would be found "
                              "again: name a folder outside it.",
@@ -126,8 +126,7 @@ enum ica_status ica_collection_check_target(const struct ica_collection_command 
                : ICA_OK;
 }
 
-/* ---- Which collection -------------------------------------------------------------------------
- */
+/* ---- Which collection ------------------------------------------------------------------------ */
 
 struct search {
     const char *name;
@@ -172,13 +171,13 @@ enum ica_status ica_collection_find(const struct ica_collection_command *command
 }
 
 /* The only image at that path in another letter case or Unicode form; else SIZE_MAX. */
-static size_t find_respelt(const struct ica_album *album, const char *path)
+static size_t find_respelt(const struct ica_snapshot *snapshot, const char *path)
 {
     char *wanted = ica_name_key(path);
     size_t found = SIZE_MAX;
     size_t n = 0;
-    for (size_t i = 0; wanted && i < album->images->n; i++) {
-        char *key = ica_name_key(album->images->items[i].path);
+    for (size_t i = 0; wanted && i < snapshot->images->n; i++) {
+        char *key = ica_name_key(snapshot->images->items[i].path);
         if (key && strcmp(key, wanted) == 0) {
             found = i;
             n++;
@@ -189,48 +188,48 @@ static size_t find_respelt(const struct ica_album *album, const char *path)
     return n == 1 ? found : SIZE_MAX;
 }
 
-static size_t find_image(const struct ica_album *album, const char *path)
+static size_t find_image(const struct ica_snapshot *snapshot, const char *path)
 {
-    const char *folder = album->collection.folder;
+    const char *folder = snapshot->collection.folder;
     size_t length = strlen(folder);
     if (length > 0 && strncmp(path, folder, length) == 0 && path[length] == '/') {
         path += length + 1;
     }
-    for (size_t i = 0; i < album->images->n; i++) {
-        if (strcmp(album->images->items[i].path, path) == 0) {
+    for (size_t i = 0; i < snapshot->images->n; i++) {
+        if (strcmp(snapshot->images->items[i].path, path) == 0) {
             return i;
         }
     }
-    return find_respelt(album, path);
+    return find_respelt(snapshot, path);
 }
 
-size_t ica_collection_find_image(const struct ica_album *album, const char *path)
+size_t ica_collection_find_image(const struct ica_snapshot *snapshot, const char *path)
 {
-    size_t found = find_image(album, path);
+    size_t found = find_image(snapshot, path);
     char *real = found == SIZE_MAX ? realpath(path, NULL) : NULL;
     if (real) {
-        found = find_image(album, real);
+        found = find_image(snapshot, real);
     }
     free(real);
     return found;
 }
 
 enum ica_status ica_collection_look(const struct ica_collection_command *command,
-                                    struct ica_album **album, size_t *grouping,
+                                    struct ica_snapshot **snapshot, size_t *grouping,
                                     struct ica_error *err)
 {
     char id[ICA_COLLECTION_ID_SIZE];
     int64_t wanted = (int64_t)command->settings->grouping_id;
     enum ica_status status = ica_collection_find(command, command->arguments[0], id, err);
     if (!status) {
-        status = ica_collections_album(command->tools.collections, id, album, err);
+        status = ica_collections_snapshot(command->tools.collections, id, snapshot, err);
     }
     if (status) {
         return status;
     }
-    *grouping = ica_album_find_grouping(*album, wanted);
+    *grouping = ica_snapshot_find_grouping(*snapshot, wanted);
     if (*grouping == SIZE_MAX) {
-        ica_album_release(*album);
+        ica_snapshot_release(*snapshot);
         return ica_error_set(err, ICA_ENOTFOUND, "There is no grouping %lld.", (long long)wanted);
     }
     return ICA_OK;

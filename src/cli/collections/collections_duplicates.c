@@ -94,11 +94,12 @@ static enum ica_status append_rest(struct ica_buffer *out, const struct ica_coll
 }
 
 static enum ica_status print(const struct ica_collection_result *made,
-                             const struct ica_album *album, bool only_rest, struct ica_error *err)
+                             const struct ica_snapshot *snapshot, bool only_rest,
+                             struct ica_error *err)
 {
     struct ica_buffer text;
     ica_buffer_init(&text, MAX_TEXT_BYTES);
-    enum ica_status status = only_rest ? append_rest(&text, made, *album->collection.folder, err)
+    enum ica_status status = only_rest ? append_rest(&text, made, *snapshot->collection.folder, err)
                                        : append_sets(&text, made, err);
     if (!status) {
         status = only_rest ? ica_console_print_data(&text, err) : ica_console_print(&text, err);
@@ -130,16 +131,17 @@ static void name_held_back(const struct ica_collection_result *made, size_t s)
 /* ---- The verb ---- */
 
 static enum ica_status judge(const struct ica_collection_command *command,
-                             const struct ica_album *album, size_t grouping, struct ica_error *err)
+                             const struct ica_snapshot *snapshot, size_t grouping,
+                             struct ica_error *err)
 {
     const struct ica_settings *settings = command->settings;
     struct ica_collection_result made = {0};
     struct ica_progress progress;
-    ica_progress_init(&progress, command->tools.clock, album->images->n, settings->quiet);
+    ica_progress_init(&progress, command->tools.clock, snapshot->images->n, settings->quiet);
     const struct ica_result_wish wish = {
         .grouping = grouping, .finds_duplicates = true, .monitor = &progress.monitor};
     enum ica_status status =
-        ica_collection_result_make(&made, command->tools.collections, album, &wish, err);
+        ica_collection_result_make(&made, command->tools.collections, snapshot, &wish, err);
     ica_progress_erase(&progress);
     bool has_table = !settings->rest && !*settings->move_rest;
     for (size_t s = 0; s < made.result.clustering.near_duplicates.n_sets && !status && !has_table;
@@ -148,43 +150,43 @@ static enum ica_status judge(const struct ica_collection_command *command,
     }
     if (!status) {
         status = *settings->move_rest
-                     ? ica_copies_move_out(command, album, &made, settings->move_rest, err)
-                     : print(&made, album, settings->rest, err);
+                     ? ica_copies_move_out(command, snapshot, &made, settings->move_rest, err)
+                     : print(&made, snapshot, settings->rest, err);
     }
     ica_collection_result_clear(&made);
     return status;
 }
 
 static enum ica_status check_options(const struct ica_collection_command *command,
-                                     const struct ica_album *album, struct ica_error *err)
+                                     const struct ica_snapshot *snapshot, struct ica_error *err)
 {
     const struct ica_settings *settings = command->settings;
     if (*settings->move_back && (*settings->move_rest || settings->rest)) {
         return ica_error_set(err, ICA_EINVALID,
                              "--move-back cannot be combined with --rest or --move-rest.");
     }
-    if ((*settings->move_rest || *settings->move_back) && !*album->collection.folder) {
+    if ((*settings->move_rest || *settings->move_back) && !*snapshot->collection.folder) {
         return ica_error_set(err, ICA_EINVALID,
                              "The images were sent and lie in no folder: none can be moved.");
     }
-    return ica_collection_check_target(command, album, settings->move_rest, err);
+    return ica_collection_check_target(command, snapshot, settings->move_rest, err);
 }
 
 enum ica_status ica_collections_duplicates_verb(const struct ica_collection_command *command,
                                                 struct ica_error *err)
 {
     const char *source = command->settings->move_back;
-    struct ica_album *album;
+    struct ica_snapshot *snapshot;
     size_t grouping;
-    enum ica_status status = ica_collection_look(command, &album, &grouping, err);
+    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }
-    status = check_options(command, album, err);
+    status = check_options(command, snapshot, err);
     if (!status) {
-        status = *source ? ica_copies_move_back(command, album, source, err)
-                         : judge(command, album, grouping, err);
+        status = *source ? ica_copies_move_back(command, snapshot, source, err)
+                         : judge(command, snapshot, grouping, err);
     }
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     return status;
 }

@@ -7,14 +7,13 @@
 #include "base/text.h"
 #include "cli/collections/collection_verbs.h"
 
-/* ---- What the arguments name ------------------------------------------------------------------
- */
+/* ---- What the arguments name ----------------------------------------------------------------- */
 
 /* A group by its number, or by a name that only it has. */
-static enum ica_status find_group(const struct ica_album *album, size_t grouping, const char *name,
-                                  int64_t *id, struct ica_error *err)
+static enum ica_status find_group(const struct ica_snapshot *snapshot, size_t grouping,
+                                  const char *name, int64_t *id, struct ica_error *err)
 {
-    const struct ica_decided_groups *groups = &album->groups[grouping];
+    const struct ica_decided_groups *groups = &snapshot->groups[grouping];
     uint64_t number;
     size_t n = 0;
     if (ica_text_parse_uint(name, 0, INT64_MAX, &number) &&
@@ -23,7 +22,7 @@ static enum ica_status find_group(const struct ica_album *album, size_t grouping
         return ICA_OK;
     }
     for (size_t g = 0; g < groups->n_groups; g++) {
-        if (strcmp(ica_album_group_name(album, grouping, &groups->items[g]), name) == 0) {
+        if (strcmp(ica_snapshot_group_name(snapshot, grouping, &groups->items[g]), name) == 0) {
             *id = groups->items[g].id;
             n++;
         }
@@ -36,85 +35,86 @@ static enum ica_status find_group(const struct ica_album *album, size_t grouping
 }
 
 /* The images at those paths. */
-static enum ica_status find_images(const struct ica_album *album, char *const paths[], size_t n,
-                                   int64_t out[], struct ica_error *err)
+static enum ica_status find_images(const struct ica_snapshot *snapshot, char *const paths[],
+                                   size_t n, int64_t out[], struct ica_error *err)
 {
     for (size_t i = 0; i < n; i++) {
-        size_t found = ica_collection_find_image(album, paths[i]);
+        size_t found = ica_collection_find_image(snapshot, paths[i]);
         if (found == SIZE_MAX) {
             return ica_error_set(err, ICA_ENOTFOUND,
                                  "There is no image %.200s in the collection: give its path within "
                                  "the folder.",
                                  paths[i]);
         }
-        out[i] = album->images->numbers[found];
+        out[i] = snapshot->images->numbers[found];
     }
     return ICA_OK;
 }
 
-/* ---- Decisions --------------------------------------------------------------------------------
- */
+/* ---- Decisions ------------------------------------------------------------------------------- */
 
-/* Make an edit of the album and print the groups that it has changed. */
+/* Make an edit of the snapshot and print the groups that it has changed. */
 static enum ica_status apply(const struct ica_collection_command *command,
-                             const struct ica_album *album, size_t grouping, struct ica_edit *edit,
-                             struct ica_error *err)
+                             const struct ica_snapshot *snapshot, size_t grouping,
+                             struct ica_edit *edit, struct ica_error *err)
 {
-    struct ica_album *now = NULL;
-    edit->grouping = album->groupings->items[grouping].id;
-    enum ica_status status = ica_collections_edit(command->tools.collections, album->collection.id,
-                                                  album->collection.revision, edit, NULL, err);
+    struct ica_snapshot *now = NULL;
+    edit->grouping = snapshot->groupings->items[grouping].id;
+    enum ica_status status =
+        ica_collections_edit(command->tools.collections, snapshot->collection.id,
+                             snapshot->collection.revision, edit, NULL, err);
     if (!status) {
-        status = ica_collections_album(command->tools.collections, album->collection.id, &now, err);
+        status = ica_collections_snapshot(command->tools.collections, snapshot->collection.id, &now,
+                                          err);
     }
     if (!status) {
-        status = ica_collection_print_groups(now, grouping, album, err);
+        status = ica_collection_print_groups(now, grouping, snapshot, err);
     }
-    ica_album_release(now);
+    ica_snapshot_release(now);
     return status;
 }
 
 enum ica_status ica_collections_rename_verb(const struct ica_collection_command *command,
                                             struct ica_error *err)
 {
-    struct ica_album *album;
+    struct ica_snapshot *snapshot;
     size_t grouping;
     struct ica_edit edit = {.kind = ICA_DECISION_NAME, .text = command->arguments[2]};
-    enum ica_status status = ica_collection_look(command, &album, &grouping, err);
+    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }
-    status = find_group(album, grouping, command->arguments[1], &edit.group, err);
+    status = find_group(snapshot, grouping, command->arguments[1], &edit.group, err);
     if (!status) {
-        status = apply(command, album, grouping, &edit, err);
+        status = apply(command, snapshot, grouping, &edit, err);
     }
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     return status;
 }
 
 enum ica_status ica_collections_merge_verb(const struct ica_collection_command *command,
                                            struct ica_error *err)
 {
-    struct ica_album *album;
+    struct ica_snapshot *snapshot;
     size_t grouping;
     size_t n = command->n_arguments - 1;
     int64_t *groups = ica_array_new(n, sizeof *groups);
-    enum ica_status status = groups ? ica_collection_look(command, &album, &grouping, err)
+    enum ica_status status = groups ? ica_collection_look(command, &snapshot, &grouping, err)
                                     : ica_error_nomem(err, "the groups");
     if (status) {
         free(groups);
         return status;
     }
     for (size_t i = 0; i < n && !status; i++) {
-        status = find_group(album, grouping, command->arguments[1 + i], &groups[i], err);
+        status = find_group(snapshot, grouping, command->arguments[1 + i], &groups[i], err);
     }
     if (!status) {
         struct ica_edit edit = {
             .kind = ICA_DECISION_GATHER, .group = groups[0], .groups = groups, .n_groups = n};
-        status = apply(command, album, grouping, &edit, err);
+        status = apply(command, snapshot, grouping, &edit, err);
     }
     free(groups);
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     return status;
 }
 
@@ -123,11 +123,11 @@ enum ica_status ica_collections_merge_verb(const struct ica_collection_command *
 static enum ica_status gather(const struct ica_collection_command *command, size_t first,
                               struct ica_error *err)
 {
-    struct ica_album *album;
+    struct ica_snapshot *snapshot;
     size_t grouping;
     size_t n = command->n_arguments - first;
     int64_t *images = ica_array_new(n, sizeof *images);
-    enum ica_status status = images ? ica_collection_look(command, &album, &grouping, err)
+    enum ica_status status = images ? ica_collection_look(command, &snapshot, &grouping, err)
                                     : ica_error_nomem(err, "the images");
     if (status) {
         free(images);
@@ -136,16 +136,16 @@ static enum ica_status gather(const struct ica_collection_command *command, size
     struct ica_edit edit = {
         .kind = ICA_DECISION_GATHER, .group = ICA_NEW_GROUP, .images = images, .n_images = n};
     if (first > 1) {
-        status = find_group(album, grouping, command->arguments[1], &edit.group, err);
+        status = find_group(snapshot, grouping, command->arguments[1], &edit.group, err);
     }
     if (!status) {
-        status = find_images(album, command->arguments + first, n, images, err);
+        status = find_images(snapshot, command->arguments + first, n, images, err);
     }
     if (!status) {
-        status = apply(command, album, grouping, &edit, err);
+        status = apply(command, snapshot, grouping, &edit, err);
     }
     free(images);
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     return status;
 }
 
@@ -161,31 +161,30 @@ enum ica_status ica_collections_split_verb(const struct ica_collection_command *
     return gather(command, 1, err);
 }
 
-/* ---- Undo -------------------------------------------------------------------------------------
- */
+/* ---- Undo ------------------------------------------------------------------------------------ */
 
 static enum ica_status turn_back(const struct ica_collection_command *command, bool redoes,
                                  struct ica_error *err)
 {
     struct ica_collections *collections = command->tools.collections;
-    struct ica_album *album;
-    struct ica_album *now = NULL;
+    struct ica_snapshot *snapshot;
+    struct ica_snapshot *now = NULL;
     size_t grouping;
-    enum ica_status status = ica_collection_look(command, &album, &grouping, err);
+    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }
-    const char *id = album->collection.id;
+    const char *id = snapshot->collection.id;
     status = redoes ? ica_collections_redo(collections, id, 0, err)
                     : ica_collections_undo(collections, id, 0, err);
     if (!status) {
-        status = ica_collections_album(collections, id, &now, err);
+        status = ica_collections_snapshot(collections, id, &now, err);
     }
     if (!status) {
-        status = ica_collection_print_groups(now, grouping, album, err);
+        status = ica_collection_print_groups(now, grouping, snapshot, err);
     }
-    ica_album_release(now);
-    ica_album_release(album);
+    ica_snapshot_release(now);
+    ica_snapshot_release(snapshot);
     return status;
 }
 

@@ -42,7 +42,7 @@ static enum ica_status check_spelling(struct listing *listing, const char *group
 static enum ica_status put_images(struct listing *listing, const struct ica_named_images *found,
                                   const char *group, const char *name, struct ica_error *err)
 {
-    const struct ica_album_images *images = listing->names.album->images;
+    const struct ica_snapshot_images *images = listing->names.snapshot->images;
     enum ica_status status = check_spelling(listing, group, err);
     listing->n_labelled++;
     for (size_t i = 0; i < found->n && !status; i++) {
@@ -110,15 +110,15 @@ static enum ica_status sum_up(const struct listing *listing, struct ica_error *e
 }
 
 static enum ica_status read_list(const struct ica_collection_command *command, const char *path,
-                                 const struct ica_album *album, struct ica_grouping_import *import,
-                                 struct ica_error *err)
+                                 const struct ica_snapshot *snapshot,
+                                 struct ica_grouping_import *import, struct ica_error *err)
 {
     struct ica_buffer text;
     struct listing listing = {.import = import};
     const struct ica_list_reading reading = {command->settings->path_column,
                                              command->settings->label_column, visit, &listing};
     ica_buffer_init(&text, MAX_LIST_BYTES);
-    enum ica_status status = ica_image_names_init(&listing.names, album, err);
+    enum ica_status status = ica_image_names_init(&listing.names, snapshot, err);
     status = status ? status : ica_text_file_read(path, &text, err);
     status = status ? status : command->group_list->read(&text, &reading, err);
     status = status ? status : sum_up(&listing, err);
@@ -144,10 +144,10 @@ enum ica_status ica_collections_import_verb(const struct ica_collection_command 
     const char *list = command->n_arguments > 1 ? command->arguments[1] : NULL;
     char name[ICA_MAX_COLLECTION_NAME] = "folders";
     struct ica_grouping_import *import = NULL;
-    struct ica_album *album;
+    struct ica_snapshot *snapshot;
     size_t grouping;
     int64_t made;
-    enum ica_status status = ica_collection_look(command, &album, &grouping, err);
+    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }
@@ -156,9 +156,9 @@ enum ica_status ica_collections_import_verb(const struct ica_collection_command 
     } else if (list) {
         name_after(list, name);
     }
-    status = ica_grouping_import_open(&import, album, err);
+    status = ica_grouping_import_open(&import, snapshot, err);
     if (!status) {
-        status = list ? read_list(command, list, album, import, err)
+        status = list ? read_list(command, list, snapshot, import, err)
                       : ica_grouping_import_folders(import, err);
     }
     if (!status) {
@@ -166,8 +166,8 @@ enum ica_status ica_collections_import_verb(const struct ica_collection_command 
     }
     ica_grouping_import_close(import);
     if (!status) {
-        status = ica_collection_print_now(command, album->collection.id, made, err);
+        status = ica_collection_print_now(command, snapshot->collection.id, made, err);
     }
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     return status;
 }

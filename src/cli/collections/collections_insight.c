@@ -33,17 +33,16 @@ static enum ica_status append_line(struct ica_buffer *out, double number, const 
     return status ? status : ica_buffer_append_text(out, "\n", err);
 }
 
-/* ---- search -----------------------------------------------------------------------------------
- */
+/* ---- search ---------------------------------------------------------------------------------- */
 
 /* What is looked for: an image of the collection by its path, if there is one, else words. */
-static struct ica_collection_query make_query(const struct ica_album *album, const char *wanted,
-                                              int64_t *image)
+static struct ica_collection_query make_query(const struct ica_snapshot *snapshot,
+                                              const char *wanted, int64_t *image)
 {
     struct ica_collection_query query = {.words = wanted, .threshold = -1};
-    size_t found = ica_collection_find_image(album, wanted);
+    size_t found = ica_collection_find_image(snapshot, wanted);
     if (found != SIZE_MAX) {
-        *image = album->images->numbers[found];
+        *image = snapshot->images->numbers[found];
         query.words = NULL;
         query.images = image;
         query.n_images = 1;
@@ -54,36 +53,36 @@ static struct ica_collection_query make_query(const struct ica_album *album, con
 enum ica_status ica_collections_search_verb(const struct ica_collection_command *command,
                                             struct ica_error *err)
 {
-    struct ica_album *album;
+    struct ica_snapshot *snapshot;
     size_t grouping;
     int64_t image;
     size_t n = 0;
     struct ica_buffer text;
-    enum ica_status status = ica_collection_look(command, &album, &grouping, err);
+    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }
-    struct ica_collection_query query = make_query(album, command->arguments[1], &image);
+    struct ica_collection_query query = make_query(snapshot, command->arguments[1], &image);
     query.limit = (size_t)command->settings->limit;
     query.threshold = command->settings->threshold;
     struct ica_collection_hit *hits = ica_array_new(query.limit, sizeof *hits);
-    status = hits ? ica_collection_search(command->tools.collections, album, &query, hits, &n, err)
-                  : ica_error_nomem(err, "the images that were found");
+    status =
+        hits ? ica_collection_search(command->tools.collections, snapshot, &query, hits, &n, err)
+             : ica_error_nomem(err, "the images that were found");
     ica_buffer_init(&text, MAX_TEXT_BYTES);
     for (size_t i = 0; i < n && !status; i++) {
         status =
-            append_line(&text, hits[i].score, album->images->items[hits[i].image].path, "", err);
+            append_line(&text, hits[i].score, snapshot->images->items[hits[i].image].path, "", err);
     }
     status = print(&text, status, err);
     free(hits);
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     return status;
 }
 
-/* ---- labels -----------------------------------------------------------------------------------
- */
+/* ---- labels ---------------------------------------------------------------------------------- */
 
-static enum ica_status append_labels(struct ica_buffer *out, const struct ica_album *album,
+static enum ica_status append_labels(struct ica_buffer *out, const struct ica_snapshot *snapshot,
                                      const struct ica_folder_labels *labels, size_t limit,
                                      struct ica_error *err)
 {
@@ -103,8 +102,8 @@ static enum ica_status append_labels(struct ica_buffer *out, const struct ica_al
         const struct ica_label_doubt *doubt = &labels->doubts.items[i];
         char rest[ICA_MAX_COLLECTION_PATH];
         (void)snprintf(rest, sizeof rest, "  looks like %s", labels->names[doubt->likely]);
-        status =
-            append_line(out, doubt->certainty, album->images->items[doubt->image].path, rest, err);
+        status = append_line(out, doubt->certainty, snapshot->images->items[doubt->image].path,
+                             rest, err);
     }
     return status;
 }
@@ -112,30 +111,29 @@ static enum ica_status append_labels(struct ica_buffer *out, const struct ica_al
 enum ica_status ica_collections_labels_verb(const struct ica_collection_command *command,
                                             struct ica_error *err)
 {
-    struct ica_album *album;
+    struct ica_snapshot *snapshot;
     size_t grouping;
     struct ica_folder_labels labels = {0};
     struct ica_buffer text;
-    enum ica_status status = ica_collection_look(command, &album, &grouping, err);
+    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }
     ica_buffer_init(&text, MAX_TEXT_BYTES);
     status =
-        ica_folder_labels_find(&labels, command->tools.collections, album, grouping, NULL, err);
+        ica_folder_labels_find(&labels, command->tools.collections, snapshot, grouping, NULL, err);
     if (!status) {
-        status = append_labels(&text, album, &labels, (size_t)command->settings->limit, err);
+        status = append_labels(&text, snapshot, &labels, (size_t)command->settings->limit, err);
     }
     status = print(&text, status, err);
     ica_folder_labels_clear(&labels);
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     return status;
 }
 
-/* ---- compare ----------------------------------------------------------------------------------
- */
+/* ---- compare --------------------------------------------------------------------------------- */
 
-static enum ica_status append_match(struct ica_buffer *out, const struct ica_album *album,
+static enum ica_status append_match(struct ica_buffer *out, const struct ica_snapshot *snapshot,
                                     const size_t groupings[2], const struct ica_group_match *match,
                                     struct ica_error *err)
 {
@@ -143,9 +141,9 @@ static enum ica_status append_match(struct ica_buffer *out, const struct ica_alb
     enum ica_status status = ica_buffer_printf(out, err, "%7zu  ", match->n_shared);
     for (size_t i = 0; i < 2 && !status; i++) {
         const struct ica_decided_group *group =
-            ids[i] < 0 ? NULL : ica_decided_groups_find(&album->groups[groupings[i]], ids[i]);
+            ids[i] < 0 ? NULL : ica_decided_groups_find(&snapshot->groups[groupings[i]], ids[i]);
         const char *name =
-            group ? ica_collection_group_title(album, groupings[i], group) : "(none)";
+            group ? ica_collection_group_title(snapshot, groupings[i], group) : "(none)";
         status = ica_buffer_append_text(out, i ? "  ->  " : "", err);
         status = status ? status : ica_console_append(out, name, SIZE_MAX, err);
         if (!status && group) {
@@ -155,25 +153,26 @@ static enum ica_status append_match(struct ica_buffer *out, const struct ica_alb
     return status ? status : ica_buffer_append_text(out, "\n", err);
 }
 
-static enum ica_status compare(struct ica_buffer *out, const struct ica_album *album,
+static enum ica_status compare(struct ica_buffer *out, const struct ica_snapshot *snapshot,
                                const size_t groupings[2], struct ica_error *err)
 {
-    const int64_t *before = album->groups[groupings[0]].groups;
-    const int64_t *after = album->groups[groupings[1]].groups;
+    const int64_t *before = snapshot->groups[groupings[0]].groups;
+    const int64_t *after = snapshot->groups[groupings[1]].groups;
     struct ica_agreement agreement = {0};
     struct ica_regrouped regrouped = {0};
-    enum ica_status status = ica_agreement_find(before, after, album->images->n, &agreement, err);
+    enum ica_status status =
+        ica_agreement_find(before, after, snapshot->images->n, &agreement, err);
     if (!status) {
-        status = ica_regrouped_find(before, after, album->images->n, &regrouped, err);
+        status = ica_regrouped_find(before, after, snapshot->images->n, &regrouped, err);
     }
     if (!status) {
         status = ica_buffer_printf(out, err,
                                    "Adjusted Rand index %.3f; %zu of %zu images went another way "
                                    "than their group.\n images  groups\n",
-                                   agreement.rand_index, regrouped.n_moved, album->images->n);
+                                   agreement.rand_index, regrouped.n_moved, snapshot->images->n);
     }
     for (size_t i = 0; i < regrouped.n_matches && !status; i++) {
-        status = append_match(out, album, groupings, &regrouped.matches[i], err);
+        status = append_match(out, snapshot, groupings, &regrouped.matches[i], err);
     }
     ica_agreement_clear(&agreement);
     ica_regrouped_clear(&regrouped);
@@ -183,25 +182,25 @@ static enum ica_status compare(struct ica_buffer *out, const struct ica_album *a
 enum ica_status ica_collections_compare_verb(const struct ica_collection_command *command,
                                              struct ica_error *err)
 {
-    struct ica_album *album;
+    struct ica_snapshot *snapshot;
     size_t groupings[2];
     struct ica_buffer text;
-    enum ica_status status = ica_collection_look(command, &album, &groupings[0], err);
+    enum ica_status status = ica_collection_look(command, &snapshot, &groupings[0], err);
     if (status) {
         return status;
     }
     for (size_t i = 0; i < 2 && !status; i++) {
         uint64_t id = 0;
         bool good = ica_text_parse_uint(command->arguments[i + 1], 1, INT64_MAX, &id);
-        groupings[i] = good ? ica_album_find_grouping(album, (int64_t)id) : SIZE_MAX;
+        groupings[i] = good ? ica_snapshot_find_grouping(snapshot, (int64_t)id) : SIZE_MAX;
         if (groupings[i] == SIZE_MAX) {
             status = ica_error_set(err, ICA_ENOTFOUND, "There is no grouping %.40s.",
                                    command->arguments[i + 1]);
         }
     }
     ica_buffer_init(&text, MAX_TEXT_BYTES);
-    status = status ? status : compare(&text, album, groupings, err);
+    status = status ? status : compare(&text, snapshot, groupings, err);
     status = print(&text, status, err);
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     return status;
 }

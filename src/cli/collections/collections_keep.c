@@ -13,8 +13,7 @@
 #define NAME_COLUMNS    28
 #define MB              1e6
 
-/* ---- list -------------------------------------------------------------------------------------
- */
+/* ---- list ------------------------------------------------------------------------------------ */
 
 #define OWNER_COLUMNS 16
 
@@ -123,8 +122,7 @@ enum ica_status ica_collections_list_verb(const struct ica_collection_command *c
     return status;
 }
 
-/* ---- update -----------------------------------------------------------------------------------
- */
+/* ---- update ---------------------------------------------------------------------------------- */
 
 enum ica_status ica_collection_refresh(const struct ica_collection_command *command, const char *id,
                                        struct ica_error *err)
@@ -166,8 +164,7 @@ enum ica_status ica_collections_update_verb(const struct ica_collection_command 
     return status;
 }
 
-/* ---- add, regroup, remove ---------------------------------------------------------------------
- */
+/* ---- add, regroup, remove -------------------------------------------------------------------- */
 
 /* The last part of a path: "Pictures" of "/home/anna/Pictures/". */
 static const char *name_of_folder(char *path)
@@ -238,21 +235,21 @@ enum ica_status ica_collections_regroup_verb(const struct ica_collection_command
                                              struct ica_error *err)
 {
     char options[ICA_MAX_GROUPING_SETTINGS + 1];
-    struct ica_album *album;
+    struct ica_snapshot *snapshot;
     size_t index;
-    enum ica_status status = ica_collection_look(command, &album, &index, err);
+    enum ica_status status = ica_collection_look(command, &snapshot, &index, err);
     if (status) {
         return status;
     }
     const char *name = *command->settings->name ? command->settings->name : NULL;
-    int64_t grouping = name ? 0 : album->groupings->items[index].id; /* 0: a new one */
+    int64_t grouping = name ? 0 : snapshot->groupings->items[index].id; /* 0: a new one */
     ica_grouping_settings_write(&command->settings->grouping, options);
-    status = ica_collections_put_grouping(command->tools.collections, album->collection.id, 0,
+    status = ica_collections_put_grouping(command->tools.collections, snapshot->collection.id, 0,
                                           &grouping, name, options, err);
     if (!status) {
-        status = refresh_and_print(command, album->collection.id, grouping, err);
+        status = refresh_and_print(command, snapshot->collection.id, grouping, err);
     }
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     return status;
 }
 

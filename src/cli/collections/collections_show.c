@@ -16,17 +16,16 @@
 #define LEFT_COLUMNS    58 /* what stands before the images' names */
 #define MAX_COMPLAINTS  10
 
-/* ---- The table of groups ----------------------------------------------------------------------
- */
+/* ---- The table of groups --------------------------------------------------------------------- */
 
 /* As many paths as fit on the line. */
-static enum ica_status append_members(struct ica_buffer *out, const struct ica_album *album,
+static enum ica_status append_members(struct ica_buffer *out, const struct ica_snapshot *snapshot,
                                       const struct ica_decided_group *group, size_t room,
                                       struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
     for (size_t m = 0; m < group->n_members && !status; m++) {
-        const char *path = album->images->items[group->members[m]].path;
+        const char *path = snapshot->images->items[group->members[m]].path;
         size_t columns = ica_text_columns(path) + 2;
         if (m > 0 && columns > room) {
             return ica_buffer_append_text(out, " ...", err);
@@ -38,18 +37,18 @@ static enum ica_status append_members(struct ica_buffer *out, const struct ica_a
     return status;
 }
 
-const char *ica_collection_group_title(const struct ica_album *album, size_t grouping,
+const char *ica_collection_group_title(const struct ica_snapshot *snapshot, size_t grouping,
                                        const struct ica_decided_group *group)
 {
-    const char *name = ica_album_group_name(album, grouping, group);
+    const char *name = ica_snapshot_group_name(snapshot, grouping, group);
     return *name ? name : "(no name yet)";
 }
 
-static enum ica_status append_group(struct ica_buffer *out, const struct ica_album *album,
+static enum ica_status append_group(struct ica_buffer *out, const struct ica_snapshot *snapshot,
                                     size_t grouping, const struct ica_decided_group *group,
                                     size_t columns, struct ica_error *err)
 {
-    const char *name = ica_collection_group_title(album, grouping, group);
+    const char *name = ica_collection_group_title(snapshot, grouping, group);
     size_t used = ica_text_columns(name);
     int padding = used < NAME_COLUMNS ? (int)(NAME_COLUMNS - used) : 0;
     const char *mark = group->is_pinned ? "*" : group->is_hidden ? "-" : " ";
@@ -63,7 +62,7 @@ static enum ica_status append_group(struct ica_buffer *out, const struct ica_alb
     }
     if (!status) {
         size_t room = columns > LEFT_COLUMNS + 20 ? columns - LEFT_COLUMNS : 20;
-        status = append_members(out, album, group, room, err);
+        status = append_members(out, snapshot, group, room, err);
     }
     return status ? status : ica_buffer_append_text(out, "\n", err);
 }
@@ -74,20 +73,20 @@ static bool is_unreadable(const struct ica_collection_image *image)
 }
 
 /* "12 images in 1 group, 2 in none; 1 file cannot be read" */
-static enum ica_status append_tally(struct ica_buffer *out, const struct ica_album *album,
+static enum ica_status append_tally(struct ica_buffer *out, const struct ica_snapshot *snapshot,
                                     const struct ica_decided_groups *groups, struct ica_error *err)
 {
     size_t n_unreadable = 0;
     size_t n_grouped = 0;
-    for (size_t i = 0; i < album->images->n; i++) {
-        n_unreadable += is_unreadable(&album->images->items[i]);
+    for (size_t i = 0; i < snapshot->images->n; i++) {
+        n_unreadable += is_unreadable(&snapshot->images->items[i]);
     }
     for (size_t g = 0; g < groups->n_groups; g++) {
         for (size_t m = 0; m < groups->items[g].n_members; m++) {
-            n_grouped += !is_unreadable(&album->images->items[groups->items[g].members[m]]);
+            n_grouped += !is_unreadable(&snapshot->images->items[groups->items[g].members[m]]);
         }
     }
-    size_t n = album->images->n - n_unreadable;
+    size_t n = snapshot->images->n - n_unreadable;
     enum ica_status status =
         ica_buffer_printf(out, err, "%zu image%s in %zu group%s, %zu in none", n, n == 1 ? "" : "s",
                           groups->n_groups, groups->n_groups == 1 ? "" : "s", n - n_grouped);
@@ -99,11 +98,11 @@ static enum ica_status append_tally(struct ica_buffer *out, const struct ica_alb
 }
 
 /* Name the files that cannot be read, and why. */
-static void complain(const struct ica_album *album, const struct ica_settings *settings)
+static void complain(const struct ica_snapshot *snapshot, const struct ica_settings *settings)
 {
     size_t n = 0;
-    for (size_t i = 0; i < album->images->n && !settings->quiet; i++) {
-        const struct ica_collection_image *image = &album->images->items[i];
+    for (size_t i = 0; i < snapshot->images->n && !settings->quiet; i++) {
+        const struct ica_collection_image *image = &snapshot->images->items[i];
         if (is_unreadable(image) && n++ < MAX_COMPLAINTS) {
             ica_complain("%s: %s", image->path, image->problem);
         }
@@ -113,8 +112,8 @@ static void complain(const struct ica_album *album, const struct ica_settings *s
     }
 }
 
-/* Whether the older album has the same group, with as many images and the same name. */
-static bool is_as_before(const struct ica_album *before, const struct ica_album *album,
+/* Whether the older snapshot has the same group, with as many images and the same name. */
+static bool is_as_before(const struct ica_snapshot *before, const struct ica_snapshot *snapshot,
                          size_t grouping, const struct ica_decided_group *group)
 {
     const struct ica_decided_groups *groups = &before->groups[grouping];
@@ -123,14 +122,15 @@ static bool is_as_before(const struct ica_album *before, const struct ica_album 
         g++;
     }
     return g < groups->n_groups && groups->items[g].n_members == group->n_members &&
-           strcmp(ica_album_group_name(before, grouping, &groups->items[g]),
-                  ica_album_group_name(album, grouping, group)) == 0;
+           strcmp(ica_snapshot_group_name(before, grouping, &groups->items[g]),
+                  ica_snapshot_group_name(snapshot, grouping, group)) == 0;
 }
 
-enum ica_status ica_collection_print_groups(const struct ica_album *album, size_t grouping,
-                                            const struct ica_album *before, struct ica_error *err)
+enum ica_status ica_collection_print_groups(const struct ica_snapshot *snapshot, size_t grouping,
+                                            const struct ica_snapshot *before,
+                                            struct ica_error *err)
 {
-    const struct ica_decided_groups *groups = &album->groups[grouping];
+    const struct ica_decided_groups *groups = &snapshot->groups[grouping];
     const struct ica_console console = ica_console_of(stdout);
     struct ica_buffer text;
     ica_buffer_init(&text, MAX_TABLE_BYTES);
@@ -138,12 +138,12 @@ enum ica_status ica_collection_print_groups(const struct ica_album *album, size_
                                                "images", NAME_COLUMNS, "name", "images");
     for (size_t g = 0; g < groups->n_groups && !status; g++) {
         const struct ica_decided_group *group = &groups->items[g];
-        if (!before || !is_as_before(before, album, grouping, group)) {
-            status = append_group(&text, album, grouping, group, console.columns, err);
+        if (!before || !is_as_before(before, snapshot, grouping, group)) {
+            status = append_group(&text, snapshot, grouping, group, console.columns, err);
         }
     }
     if (!status) {
-        status = append_tally(&text, album, groups, err);
+        status = append_tally(&text, snapshot, groups, err);
     }
     if (!status) {
         status = ica_console_print(&text, err);
@@ -155,20 +155,20 @@ enum ica_status ica_collection_print_groups(const struct ica_album *album, size_
 enum ica_status ica_collection_print_now(const struct ica_collection_command *command,
                                          const char *id, int64_t grouping, struct ica_error *err)
 {
-    struct ica_album *album;
-    enum ica_status status = ica_collections_album(command->tools.collections, id, &album, err);
+    struct ica_snapshot *snapshot;
+    enum ica_status status =
+        ica_collections_snapshot(command->tools.collections, id, &snapshot, err);
     if (status) {
         return status;
     }
-    size_t found = ica_album_find_grouping(album, grouping);
-    status = ica_collection_print_groups(album, found == SIZE_MAX ? 0 : found, NULL, err);
-    complain(album, command->settings);
-    ica_album_release(album);
+    size_t found = ica_snapshot_find_grouping(snapshot, grouping);
+    status = ica_collection_print_groups(snapshot, found == SIZE_MAX ? 0 : found, NULL, err);
+    complain(snapshot, command->settings);
+    ica_snapshot_release(snapshot);
     return status;
 }
 
-/* ---- All that `cluster` writes ----------------------------------------------------------------
- */
+/* ---- All that `cluster` writes --------------------------------------------------------------- */
 
 /* Where the files of the result's images are, so that they can be copied. */
 struct sources {
@@ -214,7 +214,7 @@ static void sources_clear(struct sources *sources)
 }
 
 static enum ica_status write_result(const struct ica_collection_command *command,
-                                    const struct ica_album *album, size_t grouping,
+                                    const struct ica_snapshot *snapshot, size_t grouping,
                                     struct ica_error *err)
 {
     struct ica_output output = {0};
@@ -222,25 +222,27 @@ static enum ica_status write_result(const struct ica_collection_command *command
     struct ica_progress progress;
     struct sources sources = {0};
     const struct ica_settings *settings = command->settings;
-    ica_progress_init(&progress, command->tools.clock, album->images->n, command->settings->quiet);
+    ica_progress_init(&progress, command->tools.clock, snapshot->images->n,
+                      command->settings->quiet);
     const struct ica_result_wish wish = {
         .grouping = grouping,
         .finds_duplicates = true,
-        .previews = ica_output_thumbnail_side(command->settings, album->images->n) > 0,
+        .previews = ica_output_thumbnail_side(command->settings, snapshot->images->n) > 0,
         .monitor = &progress.monitor,
     };
     enum ica_status status = ica_collection_check_target(
-        command, album, *settings->link_to ? settings->link_to : settings->copy_to, err);
+        command, snapshot, *settings->link_to ? settings->link_to : settings->copy_to, err);
     if (!status) {
         status = ica_output_prepare(&output, command->reports, settings, err);
     }
-    output.folder = album->collection.folder;
+    output.folder = snapshot->collection.folder;
     if (!status) {
-        status = ica_collection_result_make(&made, command->tools.collections, album, &wish, err);
+        status =
+            ica_collection_result_make(&made, command->tools.collections, snapshot, &wish, err);
     }
     if (!status) {
         status = find_sources(&sources, ica_collections_config(command->tools.collections)->blobs,
-                              &made, album->collection.folder, err);
+                              &made, snapshot->collection.folder, err);
     }
     if (!status) {
         output.uploads = sources.uploads;
@@ -259,19 +261,19 @@ enum ica_status ica_collections_show_verb(const struct ica_collection_command *c
     const struct ica_settings *settings = command->settings;
     bool is_table = strcmp(settings->format, "table") == 0 && !*settings->gallery &&
                     !*settings->copy_to && !*settings->link_to;
-    struct ica_album *album;
+    struct ica_snapshot *snapshot;
     size_t grouping;
     enum ica_status status =
         is_table ? ICA_OK : ica_collection_demand_here(command, "show with a report", err);
     if (!status) {
-        status = ica_collection_look(command, &album, &grouping, err);
+        status = ica_collection_look(command, &snapshot, &grouping, err);
     }
     if (status) {
         return status;
     }
-    status = is_table ? ica_collection_print_groups(album, grouping, NULL, err)
-                      : write_result(command, album, grouping, err);
-    complain(album, settings);
-    ica_album_release(album);
+    status = is_table ? ica_collection_print_groups(snapshot, grouping, NULL, err)
+                      : write_result(command, snapshot, grouping, err);
+    complain(snapshot, settings);
+    ica_snapshot_release(snapshot);
     return status;
 }

@@ -18,7 +18,7 @@
 
 struct writing {
     const struct ica_collection_command *command;
-    const struct ica_album *album;
+    const struct ica_snapshot *snapshot;
     struct ica_companions companions;
     struct ica_target_folder target;
     struct ica_taken_names stems; /* whose IMG.xmp is an earlier image's */
@@ -122,7 +122,7 @@ static enum ica_status write_sidecar(struct writing *writing,
     struct ica_buffer text;
     ica_buffer_init(&text, 2 * ICA_MAX_SIDECAR_BYTES);
     enum ica_status status = ica_sidecar_sources_read_photo(
-        writing->command, &writing->album->collection, image, sources, err);
+        writing->command, &writing->snapshot->collection, image, sources, err);
     status =
         status ? status : compose(writing, image->path, group, sources, naming, target, &text, err);
     status = status ? status : ica_file_replace(target, text.data, text.size, err);
@@ -138,8 +138,9 @@ static void export_image(struct writing *writing, const struct ica_collection_im
     struct ica_sidecar_sources sources;
     enum ica_sidecar_naming naming = ICA_SIDECAR_OF_FILE;
     char *target = NULL;
-    enum ica_status read = ica_sidecar_sources_open(writing->command, &writing->album->collection,
-                                                    &writing->companions, image, &sources, &error);
+    enum ica_status read =
+        ica_sidecar_sources_open(writing->command, &writing->snapshot->collection,
+                                 &writing->companions, image, &sources, &error);
     enum ica_status status = choose_naming(writing, image->path, &sources, &naming, &error);
     status =
         status ? status : choose_target(writing, image->path, &sources, naming, &target, &error);
@@ -161,15 +162,16 @@ static void export_image(struct writing *writing, const struct ica_collection_im
 static enum ica_status find_companions(struct writing *writing, struct ica_scratch *scratch,
                                        struct ica_error *err)
 {
-    const struct ica_album *album = writing->album;
-    size_t n = *album->collection.folder ? album->images->n : 0;
+    const struct ica_snapshot *snapshot = writing->snapshot;
+    size_t n = *snapshot->collection.folder ? snapshot->images->n : 0;
     const char **paths = ica_scratch_array(scratch, n, sizeof *paths);
     for (size_t i = 0; i < n && !scratch->failed; i++) {
-        size_t size = strlen(album->collection.folder) + strlen(album->images->items[i].path) + 2;
+        size_t size =
+            strlen(snapshot->collection.folder) + strlen(snapshot->images->items[i].path) + 2;
         char *path = ica_scratch_array(scratch, size, 1);
         if (path) {
-            (void)snprintf(path, size, "%s/%s", album->collection.folder,
-                           album->images->items[i].path);
+            (void)snprintf(path, size, "%s/%s", snapshot->collection.folder,
+                           snapshot->images->items[i].path);
         }
         paths[i] = path;
     }
@@ -178,15 +180,15 @@ static enum ica_status find_companions(struct writing *writing, struct ica_scrat
 }
 
 /* For each image the name of its group; NULL if that is hidden, or there is none. */
-static const char **name_groups(const struct ica_album *album, size_t grouping,
+static const char **name_groups(const struct ica_snapshot *snapshot, size_t grouping,
                                 struct ica_scratch *scratch)
 {
-    const struct ica_decided_groups *groups = &album->groups[grouping];
-    const char **names = ica_scratch_array(scratch, album->images->n, sizeof *names);
+    const struct ica_decided_groups *groups = &snapshot->groups[grouping];
+    const char **names = ica_scratch_array(scratch, snapshot->images->n, sizeof *names);
     for (size_t g = 0; names && g < groups->n_groups; g++) {
         const struct ica_decided_group *group = &groups->items[g];
         for (size_t m = 0; m < group->n_members && !group->is_hidden; m++) {
-            names[group->members[m]] = ica_album_group_name(album, grouping, group);
+            names[group->members[m]] = ica_snapshot_group_name(snapshot, grouping, group);
         }
     }
     return names;
@@ -196,10 +198,10 @@ static const char **name_groups(const struct ica_album *album, size_t grouping,
 static enum ica_status export_all(struct writing *writing, const char *const groups[],
                                   struct ica_error *err)
 {
-    const struct ica_album *album = writing->album;
+    const struct ica_snapshot *snapshot = writing->snapshot;
     for (int wants_raw = 1; wants_raw >= 0; wants_raw--) {
-        for (size_t i = 0; i < album->images->n && !ica_interrupted(); i++) {
-            const struct ica_collection_image *image = &album->images->items[i];
+        for (size_t i = 0; i < snapshot->images->n && !ica_interrupted(); i++) {
+            const struct ica_collection_image *image = &snapshot->images->items[i];
             if ((image->info.format && strcmp(image->info.format, "raw") == 0) == wants_raw) {
                 export_image(writing, image, groups[i] ? groups[i] : "");
             }
@@ -218,22 +220,22 @@ static enum ica_status export_all(struct writing *writing, const char *const gro
 enum ica_status ica_collections_sidecars_verb(const struct ica_collection_command *command,
                                               struct ica_error *err)
 {
-    struct ica_album *album;
+    struct ica_snapshot *snapshot;
     size_t grouping;
-    enum ica_status status = ica_collection_look(command, &album, &grouping, err);
+    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }
-    const char *folder = album->collection.folder;
+    const char *folder = snapshot->collection.folder;
     struct ica_scratch scratch = {0};
     struct writing writing = {
         .command = command,
-        .album = album,
+        .snapshot = snapshot,
         .target = {.path = command->arguments[1],
                    .has_local_names = *folder != 0,
                    .replaces = true},
     };
-    const char **groups = name_groups(album, grouping, &scratch);
+    const char **groups = name_groups(snapshot, grouping, &scratch);
     if (ica_path_is_within(writing.target.path, folder)) {
         status = ica_error_set(err, ICA_EINVALID,
                                "%.200s belongs to the collection, which is only read: name another "
@@ -246,6 +248,6 @@ enum ica_status ica_collections_sidecars_verb(const struct ica_collection_comman
     ica_target_folder_clear(&writing.target);
     ica_companions_clear(&writing.companions);
     ica_scratch_clear(&scratch);
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     return status;
 }

@@ -11,13 +11,13 @@
 /* Move the spare copies of a folder's collection, with their related files, below `target`. Each is
  * checked again, with the copy that stays, and journalled before it is moved. */
 enum ica_status ica_copies_move_out(const struct ica_collection_command *command,
-                                    const struct ica_album *album,
+                                    const struct ica_snapshot *snapshot,
                                     const struct ica_collection_result *made, const char *target,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
 /* Undo all moves of the collection that the journal of `source` has. */
 enum ica_status ica_copies_move_back(const struct ica_collection_command *command,
-                                     const struct ica_album *album, const char *source,
+                                     const struct ica_snapshot *snapshot, const char *source,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
 /* What both have done. Starts all zero. */

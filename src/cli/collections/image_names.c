@@ -61,16 +61,16 @@ static int compare_names(const void *a, const void *b)
     return order ? order : left->is_stem - right->is_stem;
 }
 
-enum ica_status ica_image_names_init(struct ica_image_names *names, const struct ica_album *album,
-                                     struct ica_error *err)
+enum ica_status ica_image_names_init(struct ica_image_names *names,
+                                     const struct ica_snapshot *snapshot, struct ica_error *err)
 {
-    size_t n = album->images->n;
-    *names = (struct ica_image_names){.album = album,
+    size_t n = snapshot->images->n;
+    *names = (struct ica_image_names){.snapshot = snapshot,
                                       .keys = ica_array_new(n, sizeof *names->keys),
                                       .items = ica_array_new(2 * n, sizeof *names->items)};
     bool is_whole = names->keys && names->items;
     for (size_t i = 0; i < n && is_whole; i++) {
-        const char *key = names->keys[i] = make_key(album->images->items[i].path);
+        const char *key = names->keys[i] = make_key(snapshot->images->items[i].path);
         is_whole = key != NULL;
         if (key) {
             names->items[names->n++] = (struct ica_image_name){key, strlen(key), i, false};
@@ -88,7 +88,7 @@ enum ica_status ica_image_names_init(struct ica_image_names *names, const struct
 
 void ica_image_names_clear(struct ica_image_names *names)
 {
-    for (size_t i = 0; names->keys && i < names->album->images->n; i++) {
+    for (size_t i = 0; names->keys && i < names->snapshot->images->n; i++) {
         free(names->keys[i]);
     }
     free(names->keys);
@@ -140,14 +140,14 @@ static bool is_spelt_alike(const char *path, const char *name)
 }
 
 /* "a.jpg" and "A.jpg" may both exist: then only the exact spelling counts. */
-static void choose_spelling(const struct ica_album *album, const char *name,
+static void choose_spelling(const struct ica_snapshot *snapshot, const char *name,
                             struct ica_named_images *found)
 {
-    const char *first = found->n ? album->images->items[found->items[0]].path : "";
+    const char *first = found->n ? snapshot->images->items[found->items[0]].path : "";
     struct ica_named_images exact = {0};
     bool has_variants = false;
     for (size_t i = 0; i < found->n; i++) {
-        const char *path = album->images->items[found->items[i]].path;
+        const char *path = snapshot->images->items[found->items[i]].path;
         has_variants |= strncmp(path, first, stem_length(first)) != 0;
         if (is_spelt_alike(path, name)) {
             exact.items[exact.n++] = found->items[i];
@@ -174,7 +174,7 @@ enum ica_status ica_image_names_find(const struct ica_image_names *names, const 
     if (out->n == 0 && *relative) {
         *out = find_end(names, relative, true);
     }
-    choose_spelling(names->album, name, out);
+    choose_spelling(names->snapshot, name, out);
     free(key);
     return ICA_OK;
 }

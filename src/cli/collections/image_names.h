@@ -4,14 +4,14 @@
 #ifndef ICA_CLI_COLLECTIONS_IMAGE_NAMES_H
 #define ICA_CLI_COLLECTIONS_IMAGE_NAMES_H
 
-#include "application/collections/album.h"
+#include "application/collections/snapshot.h"
 
 #define ICA_MAX_NAMED_IMAGES 16
 
 struct ica_image_names {
-    const struct ica_album *album; /* borrowed */
-    char **keys;                   /* owned, per image: its path in one form for all spellings */
-    struct ica_image_name *items;  /* owned; sorted */
+    const struct ica_snapshot *snapshot; /* borrowed */
+    char **keys;                  /* owned, per image: its path in one form for all spellings */
+    struct ica_image_name *items; /* owned; sorted */
     size_t n;
 };
 
@@ -24,7 +24,8 @@ struct ica_named_images {
 };
 
 /* To be cleared whatever is returned. ICA_ENOMEM. */
-enum ica_status ica_image_names_init(struct ica_image_names *names, const struct ica_album *album,
+enum ica_status ica_image_names_init(struct ica_image_names *names,
+                                     const struct ica_snapshot *snapshot,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
 /* ICA_ENOMEM. */

@@ -103,10 +103,10 @@ static size_t undo_all(struct returning *returning, struct ica_move moves[], siz
 }
 
 enum ica_status ica_copies_move_back(const struct ica_collection_command *command,
-                                     const struct ica_album *album, const char *source,
+                                     const struct ica_snapshot *snapshot, const char *source,
                                      struct ica_error *err)
 {
-    const struct ica_collection *collection = &album->collection;
+    const struct ica_collection *collection = &snapshot->collection;
     struct returning returning = {.collection = collection, .source = source};
     struct ica_move_journal journal;
     size_t n_own = 0;

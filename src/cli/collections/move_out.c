@@ -18,10 +18,10 @@
 
 struct moving {
     const struct ica_collection_command *command;
-    const struct ica_album *album;
+    const struct ica_snapshot *snapshot;
     const struct ica_collection_result *made;
     char *folder; /* owned; the collection's, without links */
-    char **paths; /* owned; of the album's images */
+    char **paths; /* owned; of the snapshot's images */
     struct ica_companions companions;
     struct ica_target_folder target;
     struct ica_move_journal journal;
@@ -39,7 +39,7 @@ struct plan {
 
 static const char *path_of(const struct moving *moving, size_t row)
 {
-    return moving->paths[moving->made->images[row] - moving->album->images->items];
+    return moving->paths[moving->made->images[row] - moving->snapshot->images->items];
 }
 
 /* Earlier moves take time, so both files are read once more. */
@@ -64,7 +64,7 @@ static enum ica_status check_place(const struct moving *moving, const char *name
 {
     char *path = ica_file_path(moving->target.path, name);
     enum ica_status status =
-        path ? ica_collection_check_target(moving->command, moving->album, path, err)
+        path ? ica_collection_check_target(moving->command, moving->snapshot, path, err)
              : ica_error_nomem(err, "a path");
     free(path);
     return status;
@@ -84,8 +84,8 @@ static enum ica_status plan_file(struct moving *moving, struct plan *plan, const
     plan->sources[i] = source;
     plan->moves[plan->n++] = (struct ica_move){
         .is_related = i > 0,
-        .collection = moving->album->collection.id,
-        .folder = moving->album->collection.folder,
+        .collection = moving->snapshot->collection.id,
+        .folder = moving->snapshot->collection.folder,
         .from = source + strlen(moving->folder) + 1,
         .to = plan->targets[i] + strlen(moving->target.path) + 1,
         .sha256 = plan->hashes[i],
@@ -184,8 +184,8 @@ static enum ica_status move_photo(struct moving *moving, size_t row, struct ica_
 
 static enum ica_status find_files(struct moving *moving, struct ica_error *err)
 {
-    const struct ica_album_images *images = moving->album->images;
-    moving->folder = realpath(moving->album->collection.folder, NULL);
+    const struct ica_snapshot_images *images = moving->snapshot->images;
+    moving->folder = realpath(moving->snapshot->collection.folder, NULL);
     moving->paths = ica_array_new(images->n, sizeof *moving->paths);
     bool has_all = moving->folder && moving->paths;
     for (size_t i = 0; i < images->n && has_all; i++) {
@@ -199,7 +199,7 @@ static enum ica_status find_files(struct moving *moving, struct ica_error *err)
 
 static void moving_clear(struct moving *moving)
 {
-    for (size_t i = 0; i < moving->album->images->n && moving->paths; i++) {
+    for (size_t i = 0; i < moving->snapshot->images->n && moving->paths; i++) {
         free(moving->paths[i]);
     }
     free(moving->paths);
@@ -210,13 +210,13 @@ static void moving_clear(struct moving *moving)
 }
 
 enum ica_status ica_copies_move_out(const struct ica_collection_command *command,
-                                    const struct ica_album *album,
+                                    const struct ica_snapshot *snapshot,
                                     const struct ica_collection_result *made, const char *target,
                                     struct ica_error *err)
 {
     struct moving moving = {
         .command = command,
-        .album = album,
+        .snapshot = snapshot,
         .made = made,
         .target = {.path = target, .has_local_names = true},
         .journal.fd = -1,
@@ -228,7 +228,8 @@ enum ica_status ica_copies_move_out(const struct ica_collection_command *command
         }
     }
     moving_clear(&moving);
-    status = ica_move_tally_end(&moving.tally, command, album->collection.id, target, status, err);
+    status =
+        ica_move_tally_end(&moving.tally, command, snapshot->collection.id, target, status, err);
     if (moving.tally.n_photos > 0 && !command->settings->quiet) {
         ica_complain("`collections duplicates %s --move-back %s` undoes this",
                      command->arguments[0], target);

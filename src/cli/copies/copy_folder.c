@@ -60,8 +60,7 @@ void ica_copy_folder_close(struct ica_copy_folder *folder)
     *folder = (struct ica_copy_folder){.fd = -1};
 }
 
-/* ---- Finding names for a photo and what belongs to it -----------------------------------------
- */
+/* ---- Finding names for a photo and what belongs to it ---------------------------------------- */
 
 /* How the files of a set are called without a number: what they share, and what follows that. */
 struct parts {

@@ -13,9 +13,10 @@ int ica_number_compare(const void *a, const void *b)
     return compare(*(const int64_t *)a, *(const int64_t *)b);
 }
 
-int ica_place_compare(const void *a, const void *b)
+int ica_assignment_compare(const void *a, const void *b)
 {
-    return compare(((const struct ica_place *)a)->image, ((const struct ica_place *)b)->image);
+    return compare(((const struct ica_assignment *)a)->image,
+                   ((const struct ica_assignment *)b)->image);
 }
 
 int ica_group_text_compare(const void *a, const void *b)

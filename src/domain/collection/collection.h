@@ -56,7 +56,7 @@ struct ica_collection_image {
     int64_t facts_stamp;
     const char *problem; /* why it cannot be read: a sentence, or "" for what is no image; NULL if
                             it can */
-    bool is_seen;        /* its model has looked at it */
+    bool is_embedded;    /* its model has looked at it */
     bool is_gone;        /* its file is not in the folder any more */
     struct ica_image_info info;
     const char *notes; /* domain/image/photo_notes.h; NULL without */
@@ -67,7 +67,7 @@ struct ica_collection_image {
 };
 
 /* Where a strategy, or growth, has put an image. */
-struct ica_place {
+struct ica_assignment {
     int64_t image;
     int64_t group;     /* id, or ICA_NO_CLUSTER */
     uint32_t position; /* within the group, the most typical image first */
@@ -94,15 +94,15 @@ struct ica_grouping {
     const char *settings; /* "strategy=kmeans&clusters=12": the options that were given */
     const char *reason;   /* why these groups: a sentence, or "" */
     bool is_due;          /* the settings have changed, or nothing was grouped yet */
-    size_t n_places;
-    const struct ica_place *places; /* ascending by image; images without one are new */
+    size_t n_assignments;
+    const struct ica_assignment *assignments; /* ascending by image; images without one are new */
     size_t n_texts;
     const struct ica_group_text *texts; /* ascending by group */
 };
 
-/* For qsort() and bsearch(): numbers, places by image, texts by group. */
+/* For qsort() and bsearch(): numbers, assignments by image, texts by group. */
 int ica_number_compare(const void *a, const void *b);
-int ica_place_compare(const void *a, const void *b);
+int ica_assignment_compare(const void *a, const void *b);
 int ica_group_text_compare(const void *a, const void *b);
 
 /* The index of `wanted` among `n` ascending numbers; SIZE_MAX if it is not there. */

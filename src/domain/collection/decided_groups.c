@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Decisions are applied one after the other, each to what those before it have left. Groups have a
- * slot each, by ascending id: those of the places, and those that were founded by a decision. */
+ * slot each, by ascending id: those of the assignments, and those that were founded by a decision.
+ */
 #include "domain/collection/decided_groups.h"
 
 #include <stdlib.h>
@@ -23,8 +24,7 @@ struct fold {
     struct ica_decided_group *items; /* per slot; `cover` is NOWHERE unless decided */
 };
 
-/* ---- Finding things ---------------------------------------------------------------------------
- */
+/* ---- Finding things -------------------------------------------------------------------------- */
 
 /* Where most of some images are. */
 struct majority {
@@ -61,17 +61,17 @@ static struct majority find_majority(const struct fold *fold, const int64_t imag
     return best;
 }
 
-/* ---- Beginning --------------------------------------------------------------------------------
- */
+/* ---- Beginning ------------------------------------------------------------------------------- */
 
 /* The ids of all groups that there may be. */
-static void collect_ids(struct fold *fold, const struct ica_place places[], size_t n_places,
-                        const struct ica_decision decisions[], size_t n_decisions)
+static void collect_ids(struct fold *fold, const struct ica_assignment assignments[],
+                        size_t n_assignments, const struct ica_decision decisions[],
+                        size_t n_decisions)
 {
     size_t n = 0;
-    for (size_t i = 0; i < n_places; i++) {
-        if (places[i].group != ICA_NO_CLUSTER) {
-            fold->ids[n++] = places[i].group;
+    for (size_t i = 0; i < n_assignments; i++) {
+        if (assignments[i].group != ICA_NO_CLUSTER) {
+            fold->ids[n++] = assignments[i].group;
         }
     }
     for (size_t i = 0; i < n_decisions; i++) {
@@ -87,32 +87,34 @@ static void collect_ids(struct fold *fold, const struct ica_place places[], size
     }
 }
 
-static void put_into_places(struct fold *fold, const struct ica_place places[], size_t n_places)
+static void put_into_places(struct fold *fold, const struct ica_assignment assignments[],
+                            size_t n_assignments)
 {
     size_t next = 0;
     for (size_t i = 0; i < fold->n; i++) {
-        while (next < n_places && places[next].image < fold->numbers[i]) {
+        while (next < n_assignments && assignments[next].image < fold->numbers[i]) {
             next++;
         }
-        bool has_place = next < n_places && places[next].image == fold->numbers[i] &&
-                         places[next].group != ICA_NO_CLUSTER;
-        fold->slots[i] = has_place ? ica_number_find(fold->ids, fold->n_slots, places[next].group)
-                                   : (size_t)NOWHERE;
-        fold->positions[i] = has_place ? places[next].position : UINT32_MAX;
+        bool has_place = next < n_assignments && assignments[next].image == fold->numbers[i] &&
+                         assignments[next].group != ICA_NO_CLUSTER;
+        fold->slots[i] = has_place
+                             ? ica_number_find(fold->ids, fold->n_slots, assignments[next].group)
+                             : (size_t)NOWHERE;
+        fold->positions[i] = has_place ? assignments[next].position : UINT32_MAX;
     }
 }
 
-static enum ica_status begin(struct fold *fold, const struct ica_place places[], size_t n_places,
-                             const struct ica_decision decisions[], size_t n_decisions,
-                             struct ica_error *err)
+static enum ica_status begin(struct fold *fold, const struct ica_assignment assignments[],
+                             size_t n_assignments, const struct ica_decision decisions[],
+                             size_t n_decisions, struct ica_error *err)
 {
     fold->slots = ica_array_new(fold->n, sizeof *fold->slots);
     fold->positions = ica_array_new(fold->n, sizeof *fold->positions);
-    fold->ids = ica_array_new(n_places + n_decisions, sizeof *fold->ids);
+    fold->ids = ica_array_new(n_assignments + n_decisions, sizeof *fold->ids);
     if (!fold->slots || !fold->positions || !fold->ids) {
         return ica_error_nomem(err, "the groups");
     }
-    collect_ids(fold, places, n_places, decisions, n_decisions);
+    collect_ids(fold, assignments, n_assignments, decisions, n_decisions);
     fold->sizes = ica_array_new(fold->n_slots, sizeof *fold->sizes);
     fold->items = ica_array_new(fold->n_slots, sizeof *fold->items);
     if (!fold->sizes || !fold->items) {
@@ -121,7 +123,7 @@ static enum ica_status begin(struct fold *fold, const struct ica_place places[],
     for (size_t slot = 0; slot < fold->n_slots; slot++) {
         fold->items[slot] = (struct ica_decided_group){.id = fold->ids[slot], .cover = NOWHERE};
     }
-    put_into_places(fold, places, n_places);
+    put_into_places(fold, assignments, n_assignments);
     return ICA_OK;
 }
 
@@ -134,8 +136,7 @@ static void fold_clear(struct fold *fold)
     free(fold->items);
 }
 
-/* ---- Applying decisions -----------------------------------------------------------------------
- */
+/* ---- Applying decisions ---------------------------------------------------------------------- */
 
 /* Count the images that came up to the one of that number. */
 static void count_up_to(struct fold *fold, int64_t last_image)
@@ -261,8 +262,7 @@ static void follow_founders(struct fold *fold, const struct ica_decision *decisi
     }
 }
 
-/* ---- What comes of it -------------------------------------------------------------------------
- */
+/* ---- What comes of it ------------------------------------------------------------------------ */
 
 static int compare_members(const void *context, size_t a, size_t b)
 {
@@ -315,12 +315,12 @@ static enum ica_status list_groups(struct fold *fold, struct ica_decided_groups 
 }
 
 enum ica_status ica_decided_groups_make(struct ica_decided_groups *out, const int64_t numbers[],
-                                        size_t n, const struct ica_place places[], size_t n_places,
-                                        const struct ica_decision decisions[], size_t n_decisions,
-                                        struct ica_error *err)
+                                        size_t n, const struct ica_assignment assignments[],
+                                        size_t n_assignments, const struct ica_decision decisions[],
+                                        size_t n_decisions, struct ica_error *err)
 {
     struct fold fold = {.numbers = numbers, .n = n};
-    enum ica_status status = begin(&fold, places, n_places, decisions, n_decisions, err);
+    enum ica_status status = begin(&fold, assignments, n_assignments, decisions, n_decisions, err);
     *out = (struct ica_decided_groups){.n = n};
     out->groups = ica_array_new(n, sizeof *out->groups);
     out->positions = ica_array_new(n, sizeof *out->positions);

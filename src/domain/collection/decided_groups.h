@@ -34,18 +34,18 @@ struct ica_decided_groups {
     bool *holds; /* owned, per decision: whether it makes sense of these groups */
 };
 
-/* Apply the decisions, by number, to the places of a grouping, by image. `numbers` are the images
- * that there are, ascending; places of others are passed over, and images without a place are in
- * no group.
+/* Apply the decisions, by number, to the assignments of a grouping, by image. `numbers` are the
+ * images that there are, ascending; assignments of others are passed over, and images without a
+ * place are in no group.
  *
  * Images are gathered where most of the group's witnesses are now. What is said of a group holds
  * for the one that has more than half of them, unless it is more than twice as large as the group
  * was: that is another one. Images that came later do not count. `*out` borrows texts of the
  * decisions. ICA_ENOMEM. */
 enum ica_status ica_decided_groups_make(struct ica_decided_groups *out, const int64_t numbers[],
-                                        size_t n, const struct ica_place places[], size_t n_places,
-                                        const struct ica_decision decisions[], size_t n_decisions,
-                                        struct ica_error *err) ICA_MUST_CHECK;
+                                        size_t n, const struct ica_assignment assignments[],
+                                        size_t n_assignments, const struct ica_decision decisions[],
+                                        size_t n_decisions, struct ica_error *err) ICA_MUST_CHECK;
 
 /* The group of that id; NULL if there is none. */
 const struct ica_decided_group *ica_decided_groups_find(const struct ica_decided_groups *groups,

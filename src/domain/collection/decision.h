@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What users decide about the groups of a collection. A decision holds for all of its groupings and
- * for every later one: it names images, not places in a list, and a group by its id and some of the
- * images that were in it. */
+ * for every later one: it names images, not assignments in a list, and a group by its id and some
+ * of the images that were in it. */
 #ifndef ICA_DOMAIN_COLLECTION_DECISION_H
 #define ICA_DOMAIN_COLLECTION_DECISION_H
 

@@ -136,7 +136,7 @@ struct ica_miniature_level ica_miniature_level(const struct ica_miniature *minia
 bool ica_miniature_take(const struct ica_miniature *miniature, struct ica_miniature *out)
 {
     size_t size = ica_miniature_size(miniature);
-    const struct ica_miniature_shelf *shelf = miniature->shelf;
+    const struct ica_miniature_source *shelf = miniature->shelf;
     *out = *miniature;
     out->shelf = NULL;
     out->samples = miniature->samples || shelf ? malloc(size) : NULL;

@@ -20,18 +20,18 @@
 #define ICA_MINIATURE_COLOURS 4 /* cells a side */
 
 /* Where the samples of many miniatures are while nobody looks at them. Thread-safe. */
-struct ica_miniature_shelf {
+struct ica_miniature_source {
     /* Fill `samples` with what is at `place`; false if it cannot be read. */
-    bool (*read)(const struct ica_miniature_shelf *self, uint64_t place, uint8_t *samples,
+    bool (*read)(const struct ica_miniature_source *self, uint64_t place, uint8_t *samples,
                  size_t size);
 };
 
 /* Starts all zero. */
 struct ica_miniature {
     uint8_t *samples; /* owned: brightness, each level half as wide and high as the one before */
-    const struct ica_miniature_shelf *shelf; /* borrowed; has them instead, if it is not NULL */
-    uint64_t place;                          /* there */
-    uint16_t width;                          /* of the finest */
+    const struct ica_miniature_source *shelf; /* borrowed; has them instead, if it is not NULL */
+    uint64_t place;                           /* there */
+    uint16_t width;                           /* of the finest */
     uint16_t height;
     /* Mean blue and red less brightness, in cells of the whole picture. */
     int8_t colours[2][ICA_MINIATURE_COLOURS][ICA_MINIATURE_COLOURS];

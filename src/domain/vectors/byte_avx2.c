@@ -40,8 +40,7 @@ struct row {
     int8_t *numbers; /* its first group */
 };
 
-/* ---- From rows to numbers ---------------------------------------------------------------------
- */
+/* ---- From rows to numbers -------------------------------------------------------------------- */
 
 static void measure_rest(struct row *row, size_t begin)
 {
@@ -141,8 +140,7 @@ static void fill_row(struct ica_byte_pack *pack, size_t r, const float *elements
     pack->sums[r] = row.sum;
 }
 
-/* ---- Bounds -----------------------------------------------------------------------------------
- */
+/* ---- Bounds ---------------------------------------------------------------------------------- */
 
 /* Numbers of one row in all lanes, OFFSET more than they are. */
 INLINE __m256i load_row(const int8_t *numbers)

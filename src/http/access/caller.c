@@ -14,13 +14,12 @@
 #include "http/access/same_origin.h"
 #include "http/access/session_routes.h"
 #include "http/access/sessions.h"
-#include "http/reply.h"
-#include "http/routes.h"
+#include "http/replies/reply.h"
+#include "http/routes/routes.h"
 
 #define SCHEME "Bearer "
 
-/* ---- Who it is --------------------------------------------------------------------------------
- */
+/* ---- Who it is ------------------------------------------------------------------------------- */
 
 /* What those may do who show no key. */
 static struct ica_http_caller anybody(const struct ica_http_service *service)
@@ -106,8 +105,7 @@ bool ica_http_caller_renew(const struct ica_http_service *service, struct ica_ht
     return !*caller->session || ica_http_sessions_find(service->sessions, caller->session, sha256);
 }
 
-/* ---- What it may do ---------------------------------------------------------------------------
- */
+/* ---- What it may do -------------------------------------------------------------------------- */
 
 /* Refuse for now. */
 static void put_off(struct ica_http_request *request, double wait_s)

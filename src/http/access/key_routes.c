@@ -7,8 +7,8 @@
 #include "base/log.h"
 #include "http/access/keyring.h"
 #include "http/collections/collection_events.h"
-#include "http/failure.h"
-#include "http/json_reply.h"
+#include "http/replies/failure.h"
+#include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
 
 /* A cookie is not enough: it would turn a log-in, which ends, into a secret, which does not. */

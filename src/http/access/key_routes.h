@@ -3,7 +3,7 @@
 #ifndef ICA_HTTP_ACCESS_KEY_ROUTES_H
 #define ICA_HTTP_ACCESS_KEY_ROUTES_H
 
-#include "http/reply.h"
+#include "http/replies/reply.h"
 
 enum MHD_Result ica_http_key_rotate_reply(struct ica_http_request *request);
 

@@ -6,7 +6,7 @@
 
 #include "base/loopback.h"
 #include "http/access/origin_list.h"
-#include "http/routes.h"
+#include "http/routes/routes.h"
 
 #define MAX_HOST 256
 #define ANY      "*"

@@ -9,7 +9,7 @@
 
 #include <stdbool.h>
 
-#include "http/reply.h"
+#include "http/replies/reply.h"
 
 /* Whether a program, a page of this very server or one of a listed origin asks. It does not if the
  * browser says that another page does (Sec-Fetch-Site, Origin), or if a server for this machine

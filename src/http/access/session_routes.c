@@ -6,7 +6,7 @@
 
 #include "http/access/keyring.h"
 #include "http/access/sessions.h"
-#include "http/json_reply.h"
+#include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
 
 #define MAX_KEY_BYTES 64

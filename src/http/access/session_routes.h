@@ -3,7 +3,7 @@
 #ifndef ICA_HTTP_ACCESS_SESSION_ROUTES_H
 #define ICA_HTTP_ACCESS_SESSION_ROUTES_H
 
-#include "http/reply.h"
+#include "http/replies/reply.h"
 
 /* The token of the request's cookie; borrowed; NULL without. In the port's thread. */
 const char *ica_http_session_token(const struct ica_http_request *request);

@@ -44,8 +44,7 @@ struct ica_http_connections {
     atomic_long told; /* that places are few */
 };
 
-/* ---- The list of idle ones --------------------------------------------------------------------
- */
+/* ---- The list of idle ones ------------------------------------------------------------------- */
 
 static void append(struct ica_http_connections *connections, struct client *client)
 {
@@ -130,8 +129,7 @@ static void tidy(void *context)
     (void)pthread_mutex_unlock(&connections->mutex);
 }
 
-/* ---- Connections ------------------------------------------------------------------------------
- */
+/* ---- Connections ----------------------------------------------------------------------------- */
 
 enum MHD_Result ica_http_on_accept(void *context, const struct sockaddr *address, socklen_t size)
 {
@@ -225,8 +223,7 @@ void ica_http_connections_drain(struct ica_http_connections *connections)
     (void)pthread_mutex_unlock(&connections->mutex);
 }
 
-/* ---- Opening and closing ----------------------------------------------------------------------
- */
+/* ---- Opening and closing --------------------------------------------------------------------- */
 
 /* How many files may be open, after asking for as many as there is use for. */
 static size_t max_files(void)

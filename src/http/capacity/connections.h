@@ -11,7 +11,7 @@
 #include <sys/socket.h>
 
 #include "base/error.h"
-#include "http/upkeep.h"
+#include "http/server/upkeep.h"
 
 struct ica_http_connections;
 

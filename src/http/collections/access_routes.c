@@ -7,7 +7,7 @@
 #include "http/access/keyring.h"
 #include "http/collections/collection_events.h"
 #include "http/collections/collection_request.h"
-#include "http/json_reply.h"
+#include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
 
 /* A revoked key has no name. */

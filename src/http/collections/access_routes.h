@@ -3,7 +3,7 @@
 #ifndef ICA_HTTP_COLLECTIONS_ACCESS_ROUTES_H
 #define ICA_HTTP_COLLECTIONS_ACCESS_ROUTES_H
 
-#include "http/reply.h"
+#include "http/replies/reply.h"
 
 /* Add `role`, `owner` and `shared_with`, as the caller may see them, to the object `json`. Takes
  * and returns it; NULL when memory is short. They differ between callers, so they do not belong in

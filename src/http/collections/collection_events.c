@@ -10,8 +10,8 @@
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/collection_routes.h"
-#include "http/event_feed.h"
-#include "http/server_paths.h"
+#include "http/events/event_feed.h"
+#include "http/server/server_paths.h"
 
 static void tell(struct ica_http_service *service, const char *kind, const char *id,
                  const char *name, json_t *data)
@@ -92,8 +92,7 @@ void ica_http_review_streams(struct ica_http_service *service)
     ica_http_feed_review(service->feed, may_listen, service);
 }
 
-/* ---- GET /v1/jobs/{job}/events, GET /v1/collections/{id}/events -------------------------------
- */
+/* ---- GET /v1/jobs/{job}/events, GET /v1/collections/{id}/events ------------------------------ */
 
 enum MHD_Result ica_http_job_events_reply(struct ica_http_request *request)
 {
@@ -109,11 +108,11 @@ enum MHD_Result ica_http_job_events_reply(struct ica_http_request *request)
 enum MHD_Result ica_http_collection_events_reply(struct ica_http_request *request)
 {
     char topic[ICA_MAX_FEED_TOPIC];
-    struct ica_album *album = ica_http_find_album(request);
-    if (!album) {
+    struct ica_snapshot *snapshot = ica_http_find_snapshot(request);
+    if (!snapshot) {
         return ica_http_reply_problem(request);
     }
-    (void)snprintf(topic, sizeof topic, "collections/%s", album->collection.id);
-    ica_album_release(album);
+    (void)snprintf(topic, sizeof topic, "collections/%s", snapshot->collection.id);
+    ica_snapshot_release(snapshot);
     return ica_http_feed_reply(request->service->feed, request, topic);
 }

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Telling clients what happens to collections and jobs, as server-sent events (http/event_feed.h).
+/* Telling clients what happens to collections and jobs, as server-sent events
+ * (http/events/event_feed.h).
  */
 #ifndef ICA_HTTP_COLLECTIONS_COLLECTION_EVENTS_H
 #define ICA_HTTP_COLLECTIONS_COLLECTION_EVENTS_H
 
-#include "http/service.h"
+#include "http/server/service.h"
 
 /* Tell from now on how jobs get on, each time that this is written down. */
 void ica_http_jobs_listen(struct ica_http_service *service);

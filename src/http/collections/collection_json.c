@@ -9,7 +9,7 @@
 #include "domain/description/colours/colour_shares.h"
 #include "domain/image/exif.h"
 #include "domain/image/photo_notes.h"
-#include "http/server_paths.h"
+#include "http/server/server_paths.h"
 #include "support/json/settings_json.h"
 
 #define SECOND_MS 1000
@@ -78,44 +78,45 @@ json_t *ica_http_collection_json(const struct ica_collection *collection)
                      (json_int_t)collection->revision);
 }
 
-json_t *ica_http_grouping_json(const struct ica_album *album, size_t grouping)
+json_t *ica_http_grouping_json(const struct ica_snapshot *snapshot, size_t grouping)
 {
-    const struct ica_grouping *of = &album->groupings->items[grouping];
+    const struct ica_grouping *of = &snapshot->groupings->items[grouping];
     return json_pack("{s:I, s:o, s:o, s:o, s:b, s:I}", "id", (json_int_t)of->id, "name",
                      text_or_null(of->name), "settings", ica_json_settings(of->settings), "reason",
                      text_or_null(of->reason), "due", (int)of->is_due, "groups",
-                     (json_int_t)album->groups[grouping].n_groups);
+                     (json_int_t)snapshot->groups[grouping].n_groups);
 }
 
-static json_t *last_date_json(const struct ica_album *album, const struct ica_decided_group *group)
+static json_t *last_date_json(const struct ica_snapshot *snapshot,
+                              const struct ica_decided_group *group)
 {
     char date[ICA_TAKEN_AT_SIZE];
-    const struct ica_image_info *last = &album->images->items[group->members[0]].info;
+    const struct ica_image_info *last = &snapshot->images->items[group->members[0]].info;
     for (size_t m = 1; m < group->n_members; m++) {
-        const struct ica_image_info *info = &album->images->items[group->members[m]].info;
+        const struct ica_image_info *info = &snapshot->images->items[group->members[m]].info;
         last = strcmp(info->taken_at, last->taken_at) > 0 ? info : last;
     }
     ica_image_date(last, date);
     return text_or_null(date);
 }
 
-json_t *ica_http_group_json(const struct ica_album *album, size_t grouping,
+json_t *ica_http_group_json(const struct ica_snapshot *snapshot, size_t grouping,
                             const struct ica_decided_group *group, size_t n_members)
 {
-    const struct ica_group_text *text = ica_album_group_text(album, grouping, group);
+    const struct ica_group_text *text = ica_snapshot_group_text(snapshot, grouping, group);
     json_t *members = json_array();
     for (size_t m = 0; m < group->n_members && m < n_members; m++) {
         (void)json_array_append_new(members,
-                                    json_integer(album->images->numbers[group->members[m]]));
+                                    json_integer(snapshot->images->numbers[group->members[m]]));
     }
     return json_pack(
         "{s:I, s:o, s:b, s:o, s:I, s:I, s:b, s:b, s:o, s:o, s:o}", "id", (json_int_t)group->id,
-        "name", text_or_null(ica_album_group_name(album, grouping, group)), "named_by_user",
+        "name", text_or_null(ica_snapshot_group_name(snapshot, grouping, group)), "named_by_user",
         (int)(group->name != NULL), "description", text_or_null(group->description), "images",
-        (json_int_t)group->n_members, "cover", (json_int_t)album->images->numbers[group->cover],
+        (json_int_t)group->n_members, "cover", (json_int_t)snapshot->images->numbers[group->cover],
         "hidden", (int)group->is_hidden, "pinned", (int)group->is_pinned, "score",
-        text ? json_real(text->score) : json_null(), "last_taken_at", last_date_json(album, group),
-        "members", members);
+        text ? json_real(text->score) : json_null(), "last_taken_at",
+        last_date_json(snapshot, group), "members", members);
 }
 
 /* ["dog", "outdoors"] of "dog, outdoors" */
@@ -153,9 +154,9 @@ static json_t *sidecar_json(const struct ica_collection_image *image)
     return json;
 }
 
-json_t *ica_http_image_json(const struct ica_album *album, size_t grouping, size_t image)
+json_t *ica_http_image_json(const struct ica_snapshot *snapshot, size_t grouping, size_t image)
 {
-    const struct ica_collection_image *of = &album->images->items[image];
+    const struct ica_collection_image *of = &snapshot->images->items[image];
     char taken_at[ICA_TAKEN_AT_SIZE];
     ica_image_date(&of->info, taken_at);
     return json_pack("{s:I, s:o, s:s, s:I, s:o, s:I, s:I, s:o, s:o, s:o, s:i, s:o, s:o, s:o, s:o, "
@@ -167,8 +168,8 @@ json_t *ica_http_image_json(const struct ica_album *album, size_t grouping, size
                      text_or_null(of->info.facts.camera), "place", place_json(&of->info.facts),
                      "rating", of->info.facts.rating, "title", title_json(of->notes), "keywords",
                      keywords_json(of->notes), "tags", tags_json(of->tags), "group",
-                     ica_http_group_id(album->groups[grouping].groups[image]), "position",
-                     (json_int_t)album->groups[grouping].positions[image], "sharpness",
+                     ica_http_group_id(snapshot->groups[grouping].groups[image]), "position",
+                     (json_int_t)snapshot->groups[grouping].positions[image], "sharpness",
                      of->sharpness, "colours", colours_json(of->colours), "sidecar",
                      sidecar_json(of), "problem", text_or_null(of->problem));
 }

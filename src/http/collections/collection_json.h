@@ -5,23 +5,23 @@
 
 #include <jansson.h>
 
-#include "application/collections/album.h"
-#include "http/service.h"
+#include "application/collections/snapshot.h"
+#include "http/server/service.h"
 #include "ports/job_store.h"
 
 json_t *ica_http_collection_json(const struct ica_collection *collection);
 
-json_t *ica_http_grouping_json(const struct ica_album *album, size_t grouping);
+json_t *ica_http_grouping_json(const struct ica_snapshot *snapshot, size_t grouping);
 
 /* With the numbers of its first `n_members` images. */
-json_t *ica_http_group_json(const struct ica_album *album, size_t grouping,
+json_t *ica_http_group_json(const struct ica_snapshot *snapshot, size_t grouping,
                             const struct ica_decided_group *group, size_t n_members);
 
 /* The number of a group; null for ICA_NO_CLUSTER. */
 json_t *ica_http_group_id(int64_t id);
 
 /* With its group in that grouping. */
-json_t *ica_http_image_json(const struct ica_album *album, size_t grouping, size_t image);
+json_t *ica_http_image_json(const struct ica_snapshot *snapshot, size_t grouping, size_t image);
 
 /* `holds` is whether it makes sense of the first grouping. */
 json_t *ica_http_decision_json(const struct ica_decision *decision, bool holds);

@@ -6,7 +6,7 @@
 
 #include "base/memory.h"
 #include "base/text.h"
-#include "http/failure.h"
+#include "http/replies/failure.h"
 #include "http/request/parameters.h"
 #include "http/request/validators.h"
 
@@ -98,24 +98,25 @@ enum MHD_Result ica_http_reply_collection_failure(struct ica_http_request *reque
     return ica_http_reply_problem(request);
 }
 
-struct ica_album *ica_http_find_album(struct ica_http_request *request)
+struct ica_snapshot *ica_http_find_snapshot(struct ica_http_request *request)
 {
-    struct ica_album *album = NULL;
+    struct ica_snapshot *snapshot = NULL;
     struct ica_error error = {0};
     const char *id = ica_http_path_part(&request->parts, "id");
     if (!ica_http_knows_collection(request, id)) {
         return NULL;
     }
-    if (ica_collections_album(request->service->config.collections, id, &album, &error)) {
+    if (ica_collections_snapshot(request->service->config.collections, id, &snapshot, &error)) {
         ica_http_refuse_failure(request, &error);
     }
-    return album;
+    return snapshot;
 }
 
-struct ica_album *ica_http_begin_album(struct ica_http_request *request,
-                                       const struct ica_option table[], size_t n, void *parameters)
+struct ica_snapshot *ica_http_begin_snapshot(struct ica_http_request *request,
+                                             const struct ica_option table[], size_t n,
+                                             void *parameters)
 {
-    return ica_http_parameters_read(request, table, n, parameters) ? ica_http_find_album(request)
+    return ica_http_parameters_read(request, table, n, parameters) ? ica_http_find_snapshot(request)
                                                                    : NULL;
 }
 

@@ -5,7 +5,7 @@
 
 #include "application/collections/jobs.h"
 #include "base/option.h"
-#include "http/reply.h"
+#include "http/replies/reply.h"
 
 /* Whether the server keeps collections for this caller; else the request is refused. Does not wait.
  */
@@ -20,11 +20,12 @@ bool ica_http_find_job(struct ica_http_request *request, struct ica_job *out);
 
 /* The collection that the address names, to be released; NULL if the request is refused, and the
  * problem is the reply. */
-struct ica_album *ica_http_find_album(struct ica_http_request *request);
+struct ica_snapshot *ica_http_find_snapshot(struct ica_http_request *request);
 
 /* The same after reading the parameters, see request/parameters.h. */
-struct ica_album *ica_http_begin_album(struct ica_http_request *request,
-                                       const struct ica_option table[], size_t n, void *parameters);
+struct ica_snapshot *ica_http_begin_snapshot(struct ica_http_request *request,
+                                             const struct ica_option table[], size_t n,
+                                             void *parameters);
 
 /* The whole number in an open part of the address, -1 if it is none. */
 int64_t ica_http_part_number(const struct ica_http_request *request, const char *name);

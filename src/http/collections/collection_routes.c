@@ -12,14 +12,13 @@
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/settings_member.h"
-#include "http/failure.h"
-#include "http/json_reply.h"
+#include "http/replies/failure.h"
+#include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
 #include "http/request/parameters.h"
 #include "http/request/validators.h"
 
-/* ---- GET /v1/collections ----------------------------------------------------------------------
- */
+/* ---- GET /v1/collections --------------------------------------------------------------------- */
 
 struct listing {
     const struct ica_http_request *request;
@@ -42,19 +41,20 @@ static enum ica_status append(void *context, const struct ica_collection *collec
 /* The covers of the first groups that are shown. One that was removed meanwhile has none. */
 static json_t *covers_json(const struct ica_http_request *request, const char *id, size_t n)
 {
-    struct ica_album *album;
+    struct ica_snapshot *snapshot;
     struct ica_error error = {0};
     json_t *covers = json_array();
-    if (ica_collections_album(request->service->config.collections, id, &album, &error)) {
+    if (ica_collections_snapshot(request->service->config.collections, id, &snapshot, &error)) {
         return covers;
     }
-    for (size_t i = 0; i < album->groups[0].n_groups && json_array_size(covers) < n; i++) {
-        const struct ica_decided_group *group = &album->groups[0].items[i];
+    for (size_t i = 0; i < snapshot->groups[0].n_groups && json_array_size(covers) < n; i++) {
+        const struct ica_decided_group *group = &snapshot->groups[0].items[i];
         if (!group->is_hidden) {
-            (void)json_array_append_new(covers, json_integer(album->images->numbers[group->cover]));
+            (void)json_array_append_new(covers,
+                                        json_integer(snapshot->images->numbers[group->cover]));
         }
     }
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     return covers;
 }
 
@@ -85,8 +85,7 @@ enum MHD_Result ica_http_collections_reply(struct ica_http_request *request)
                                       json_pack("{s:o}", "collections", listing.collections));
 }
 
-/* ---- POST /v1/collections ---------------------------------------------------------------------
- */
+/* ---- POST /v1/collections -------------------------------------------------------------------- */
 
 /* Reply with a job that was asked for. */
 static enum MHD_Result reply_job(struct ica_http_request *request, const struct ica_job *job)
@@ -145,25 +144,24 @@ enum MHD_Result ica_http_collection_create_reply(struct ica_http_request *reques
                                ica_http_collection_json(&collection));
 }
 
-/* ---- /v1/collections/{id} ---------------------------------------------------------------------
- */
+/* ---- /v1/collections/{id} -------------------------------------------------------------------- */
 
 enum MHD_Result ica_http_collection_reply(struct ica_http_request *request)
 {
-    struct ica_album *album = ica_http_find_album(request);
-    if (!album) {
+    struct ica_snapshot *snapshot = ica_http_find_snapshot(request);
+    if (!snapshot) {
         return ica_http_reply_problem(request);
     }
-    uint64_t revision = (uint64_t)album->collection.revision;
-    json_t *json = ica_http_collection_json(&album->collection);
+    uint64_t revision = (uint64_t)snapshot->collection.revision;
+    json_t *json = ica_http_collection_json(&snapshot->collection);
     json_t *groupings = json_array();
-    for (size_t i = 0; i < album->groupings->n; i++) {
-        groupings = ica_http_json_append(groupings, ica_http_grouping_json(album, i));
+    for (size_t i = 0; i < snapshot->groupings->n; i++) {
+        groupings = ica_http_json_append(groupings, ica_http_grouping_json(snapshot, i));
     }
     if (json && groupings) {
         (void)json_object_set_new(json, "groupings", groupings);
     }
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     return ica_http_reply_revised_value(request, json, revision);
 }
 
@@ -179,20 +177,21 @@ enum MHD_Result ica_http_collection_change_reply(struct ica_http_request *reques
         ica_http_members_need(&members, "name");
     }
     bool has_name = ica_http_member_text(&members, "name", name, sizeof name);
-    struct ica_album *album = ica_http_members_end(&members) ? ica_http_find_album(request) : NULL;
-    if (!album || (has_folder && !may_open_folders(request)) ||
-        !ica_http_may_change(request, (uint64_t)album->collection.revision, true)) {
-        ica_album_release(album);
+    struct ica_snapshot *snapshot =
+        ica_http_members_end(&members) ? ica_http_find_snapshot(request) : NULL;
+    if (!snapshot || (has_folder && !may_open_folders(request)) ||
+        !ica_http_may_change(request, (uint64_t)snapshot->collection.revision, true)) {
+        ica_snapshot_release(snapshot);
         return ica_http_reply_problem(request);
     }
     enum ica_status status = ica_collections_change(
-        request->service->config.collections, album->collection.id, album->collection.revision,
-        has_name ? name : NULL, has_folder ? folder : NULL, &error);
+        request->service->config.collections, snapshot->collection.id,
+        snapshot->collection.revision, has_name ? name : NULL, has_folder ? folder : NULL, &error);
     if (!status && has_folder) {
-        status = ica_jobs_request(request->service->config.jobs, album->collection.id, false, &job,
-                                  &error);
+        status = ica_jobs_request(request->service->config.jobs, snapshot->collection.id, false,
+                                  &job, &error);
     }
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     return status ? ica_http_reply_collection_failure(request, &error)
                   : ica_http_collection_reply(request);
 }

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Collections over HTTP: each function replies to one row of http/routes.c. */
+/* Collections over HTTP: each function replies to one row of http/routes/routes.c. */
 #ifndef ICA_HTTP_COLLECTIONS_COLLECTION_ROUTES_H
 #define ICA_HTTP_COLLECTIONS_COLLECTION_ROUTES_H
 
-#include "http/reply.h"
+#include "http/replies/reply.h"
 
 /* collection_routes.c */
 enum MHD_Result ica_http_collections_reply(struct ica_http_request *request);

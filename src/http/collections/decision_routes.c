@@ -7,7 +7,7 @@
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/collection_routes.h"
-#include "http/json_reply.h"
+#include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
 #include "http/request/validators.h"
 
@@ -15,31 +15,29 @@
 #define NEW_GROUP  "new"
 #define NO_GROUP   "none"
 
-/* ---- GET /v1/collections/{id}/decisions -------------------------------------------------------
- */
+/* ---- GET /v1/collections/{id}/decisions ------------------------------------------------------ */
 
 enum MHD_Result ica_http_decisions_reply(struct ica_http_request *request)
 {
-    struct ica_album *album = ica_http_find_album(request);
-    if (!album) {
+    struct ica_snapshot *snapshot = ica_http_find_snapshot(request);
+    if (!snapshot) {
         return ica_http_reply_problem(request);
     }
-    if (ica_http_is_known(request, (uint64_t)album->collection.revision)) {
-        ica_album_release(album);
+    if (ica_http_is_known(request, (uint64_t)snapshot->collection.revision)) {
+        ica_snapshot_release(snapshot);
         return ica_http_reply_unchanged(request);
     }
     json_t *list = json_array();
-    for (size_t i = 0; i < album->decisions->n; i++) {
-        bool holds = album->groupings->n > 0 && album->groups[0].holds[i];
-        list =
-            ica_http_json_append(list, ica_http_decision_json(&album->decisions->items[i], holds));
+    for (size_t i = 0; i < snapshot->decisions->n; i++) {
+        bool holds = snapshot->groupings->n > 0 && snapshot->groups[0].holds[i];
+        list = ica_http_json_append(list,
+                                    ica_http_decision_json(&snapshot->decisions->items[i], holds));
     }
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     return ica_http_reply_value(request, json_pack("{s:o}", "decisions", list));
 }
 
-/* ---- POST /v1/collections/{id}/decisions ------------------------------------------------------
- */
+/* ---- POST /v1/collections/{id}/decisions ----------------------------------------------------- */
 
 static const struct ica_choice places[] = {
     {NEW_GROUP, ICA_NEW_GROUP}, {NO_GROUP, ICA_NO_CLUSTER}, {0}};
@@ -97,16 +95,16 @@ static bool read_body(struct ica_http_request *request, struct body *body)
 static enum MHD_Result reply_revision(struct ica_http_request *request, const char *id,
                                       int64_t group)
 {
-    struct ica_album *album;
+    struct ica_snapshot *snapshot;
     struct ica_error error = {0};
-    if (ica_collections_album(request->service->config.collections, id, &album, &error)) {
+    if (ica_collections_snapshot(request->service->config.collections, id, &snapshot, &error)) {
         return ica_http_reply_collection_failure(request, &error);
     }
-    (void)ica_http_is_known(request, (uint64_t)album->collection.revision);
-    ica_http_tell_change(request->service, id, album->collection.revision);
-    json_t *json = json_pack("{s:I, s:o}", "revision", (json_int_t)album->collection.revision,
+    (void)ica_http_is_known(request, (uint64_t)snapshot->collection.revision);
+    ica_http_tell_change(request->service, id, snapshot->collection.revision);
+    json_t *json = json_pack("{s:I, s:o}", "revision", (json_int_t)snapshot->collection.revision,
                              "group", group >= 0 ? json_integer(group) : json_null());
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     return ica_http_reply_value(request, json);
 }
 
@@ -115,37 +113,38 @@ enum MHD_Result ica_http_decide_reply(struct ica_http_request *request)
     struct body body = {0};
     struct ica_error error = {0};
     int64_t group = ICA_NO_CLUSTER;
-    struct ica_album *album = read_body(request, &body) ? ica_http_find_album(request) : NULL;
-    bool may = album && ica_http_may_change(request, (uint64_t)album->collection.revision, true);
+    struct ica_snapshot *snapshot =
+        read_body(request, &body) ? ica_http_find_snapshot(request) : NULL;
+    bool may =
+        snapshot && ica_http_may_change(request, (uint64_t)snapshot->collection.revision, true);
     enum ica_status status =
-        may ? ica_collections_edit(request->service->config.collections, album->collection.id,
-                                   album->collection.revision, &body.edit, &group, &error)
+        may ? ica_collections_edit(request->service->config.collections, snapshot->collection.id,
+                                   snapshot->collection.revision, &body.edit, &group, &error)
             : ICA_OK;
     free(body.images);
     free(body.groups);
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     return !may     ? ica_http_reply_problem(request)
            : status ? ica_http_reply_collection_failure(request, &error)
                     : reply_revision(request, ica_http_path_part(&request->parts, "id"), group);
 }
 
-/* ---- POST /v1/collections/{id}/undo, .../redo -------------------------------------------------
- */
+/* ---- POST /v1/collections/{id}/undo, .../redo ------------------------------------------------ */
 
 static enum MHD_Result turn_back(struct ica_http_request *request, bool redoes)
 {
     struct ica_collections *collections = request->service->config.collections;
     struct ica_error error = {0};
-    struct ica_album *album = ica_http_find_album(request);
-    if (!album || !ica_http_may_change(request, (uint64_t)album->collection.revision, true)) {
-        ica_album_release(album);
+    struct ica_snapshot *snapshot = ica_http_find_snapshot(request);
+    if (!snapshot || !ica_http_may_change(request, (uint64_t)snapshot->collection.revision, true)) {
+        ica_snapshot_release(snapshot);
         return ica_http_reply_problem(request);
     }
-    int64_t revision = album->collection.revision;
+    int64_t revision = snapshot->collection.revision;
     enum ica_status status =
-        redoes ? ica_collections_redo(collections, album->collection.id, revision, &error)
-               : ica_collections_undo(collections, album->collection.id, revision, &error);
-    ica_album_release(album);
+        redoes ? ica_collections_redo(collections, snapshot->collection.id, revision, &error)
+               : ica_collections_undo(collections, snapshot->collection.id, revision, &error);
+    ica_snapshot_release(snapshot);
     return status
                ? ica_http_reply_collection_failure(request, &error)
                : reply_revision(request, ica_http_path_part(&request->parts, "id"), ICA_NO_CLUSTER);

@@ -11,7 +11,7 @@
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/collection_routes.h"
-#include "http/json_reply.h"
+#include "http/replies/json_reply.h"
 #include "http/request/pages.h"
 #include "http/request/parameters.h"
 #include "http/request/validators.h"
@@ -19,8 +19,7 @@
 static const char no_grouping[] = "The collection has no such grouping.";
 static const char no_group[] = "The grouping has no such group.";
 
-/* ---- GET /v1/collections/{id}/groups ----------------------------------------------------------
- */
+/* ---- GET /v1/collections/{id}/groups --------------------------------------------------------- */
 
 struct groups_parameters {
     struct ica_http_page page;
@@ -46,33 +45,33 @@ static const struct ica_option groups_options[] = {
 #define N_ROWS(table) (sizeof(table) / sizeof *(table))
 
 /* Numbers of images that were looked at and are in no group. */
-static json_t *list_ungrouped(const struct ica_album *album, size_t grouping, size_t limit)
+static json_t *list_ungrouped(const struct ica_snapshot *snapshot, size_t grouping, size_t limit)
 {
     json_t *numbers = json_array();
-    for (size_t i = 0; i < album->images->n && json_array_size(numbers) < limit; i++) {
-        const struct ica_collection_image *image = &album->images->items[i];
-        if (album->groups[grouping].groups[i] == ICA_NO_CLUSTER && image->is_seen &&
+    for (size_t i = 0; i < snapshot->images->n && json_array_size(numbers) < limit; i++) {
+        const struct ica_collection_image *image = &snapshot->images->items[i];
+        if (snapshot->groups[grouping].groups[i] == ICA_NO_CLUSTER && image->is_embedded &&
             !image->is_gone && !image->problem) {
-            numbers = ica_http_json_append(numbers, json_integer(album->images->numbers[i]));
+            numbers = ica_http_json_append(numbers, json_integer(snapshot->images->numbers[i]));
         }
     }
     return numbers;
 }
 
 /* The groups of one page. A position is the number of the first group in the list. */
-static json_t *list_groups(const struct ica_album *album, size_t grouping,
+static json_t *list_groups(const struct ica_snapshot *snapshot, size_t grouping,
                            const struct groups_parameters *parameters, const char *list,
                            size_t first)
 {
-    const struct ica_decided_groups *groups = &album->groups[grouping];
+    const struct ica_decided_groups *groups = &snapshot->groups[grouping];
     json_t *items = json_array();
     size_t n = 0;
     size_t i = first;
     for (; i < groups->n_groups && n < parameters->page.limit; i++) {
         if (parameters->hidden || !groups->items[i].is_hidden) {
-            items =
-                ica_http_json_append(items, ica_http_group_json(album, grouping, &groups->items[i],
-                                                                (size_t)parameters->members));
+            items = ica_http_json_append(items,
+                                         ica_http_group_json(snapshot, grouping, &groups->items[i],
+                                                             (size_t)parameters->members));
             n++;
         }
     }
@@ -81,7 +80,7 @@ static json_t *list_groups(const struct ica_album *album, size_t grouping,
     return ica_http_page_end(
         json_pack("{s:I, s:o, s:o}", "total", (json_int_t)groups->n_groups, "groups", items,
                   "ungrouped",
-                  list_ungrouped(album, grouping, first == 0 ? (size_t)parameters->members : 0)),
+                  list_ungrouped(snapshot, grouping, first == 0 ? (size_t)parameters->members : 0)),
         list, i < groups->n_groups ? next : NULL);
 }
 
@@ -96,26 +95,26 @@ enum MHD_Result ica_http_groups_reply(struct ica_http_request *request)
     }
     (void)snprintf(list, sizeof list, "%s/groups/%llu", ica_http_path_part(&request->parts, "id"),
                    (unsigned long long)parameters.grouping);
-    struct ica_album *album = ica_http_page_begin(request, &parameters.page, list, position)
-                                  ? ica_http_find_album(request)
-                                  : NULL;
-    if (!album) {
+    struct ica_snapshot *snapshot = ica_http_page_begin(request, &parameters.page, list, position)
+                                        ? ica_http_find_snapshot(request)
+                                        : NULL;
+    if (!snapshot) {
         return ica_http_reply_problem(request);
     }
-    size_t grouping = ica_album_find_grouping(album, (int64_t)parameters.grouping);
-    if (grouping == SIZE_MAX || ica_http_is_known(request, (uint64_t)album->collection.revision)) {
-        ica_album_release(album);
+    size_t grouping = ica_snapshot_find_grouping(snapshot, (int64_t)parameters.grouping);
+    if (grouping == SIZE_MAX ||
+        ica_http_is_known(request, (uint64_t)snapshot->collection.revision)) {
+        ica_snapshot_release(snapshot);
         return grouping == SIZE_MAX ? ica_http_reply_missing(request, no_grouping)
                                     : ica_http_reply_unchanged(request);
     }
     (void)ica_text_parse_uint(position, 0, SIZE_MAX, &first);
-    json_t *answer = list_groups(album, grouping, &parameters, list, (size_t)first);
-    ica_album_release(album);
+    json_t *answer = list_groups(snapshot, grouping, &parameters, list, (size_t)first);
+    ica_snapshot_release(snapshot);
     return ica_http_reply_value(request, answer);
 }
 
-/* ---- GET /v1/collections/{id}/groups/{group} --------------------------------------------------
- */
+/* ---- GET /v1/collections/{id}/groups/{group} ------------------------------------------------- */
 
 static const struct ica_option grouping_option = {
     .name = "grouping", .type = ICA_OPTION_NUMBER, .fallback = "0", .min = 0, .max = 1000000};
@@ -123,20 +122,20 @@ static const struct ica_option grouping_option = {
 enum MHD_Result ica_http_group_reply(struct ica_http_request *request)
 {
     uint64_t wanted = 0;
-    struct ica_album *album = ica_http_parameter_read(request, &grouping_option, &wanted)
-                                  ? ica_http_find_album(request)
-                                  : NULL;
-    if (!album) {
+    struct ica_snapshot *snapshot = ica_http_parameter_read(request, &grouping_option, &wanted)
+                                        ? ica_http_find_snapshot(request)
+                                        : NULL;
+    if (!snapshot) {
         return ica_http_reply_problem(request);
     }
-    size_t grouping = ica_album_find_grouping(album, (int64_t)wanted);
+    size_t grouping = ica_snapshot_find_grouping(snapshot, (int64_t)wanted);
     const struct ica_decided_group *group =
         grouping == SIZE_MAX ? NULL
-                             : ica_decided_groups_find(&album->groups[grouping],
+                             : ica_decided_groups_find(&snapshot->groups[grouping],
                                                        ica_http_part_number(request, "group"));
-    json_t *json = group ? ica_http_group_json(album, grouping, group, SIZE_MAX) : NULL;
-    bool is_known = group && ica_http_is_known(request, (uint64_t)album->collection.revision);
-    ica_album_release(album);
+    json_t *json = group ? ica_http_group_json(snapshot, grouping, group, SIZE_MAX) : NULL;
+    bool is_known = group && ica_http_is_known(request, (uint64_t)snapshot->collection.revision);
+    ica_snapshot_release(snapshot);
     if (!group || is_known) {
         json_decref(json);
         return is_known
@@ -146,8 +145,7 @@ enum MHD_Result ica_http_group_reply(struct ica_http_request *request)
     return ica_http_reply_value(request, json);
 }
 
-/* ---- GET /v1/collections/{id}/duplicates ------------------------------------------------------
- */
+/* ---- GET /v1/collections/{id}/duplicates ----------------------------------------------------- */
 
 /* The numbers of the copies that stay unless a user decides otherwise. */
 static json_t *list_suggested(const struct ica_collection_result *made, size_t s)
@@ -202,25 +200,25 @@ enum MHD_Result ica_http_duplicates_reply(struct ica_http_request *request)
 {
     struct ica_collection_result made = {0};
     struct ica_error error = {0};
-    struct ica_album *album = ica_http_find_album(request);
-    if (!album) {
+    struct ica_snapshot *snapshot = ica_http_find_snapshot(request);
+    if (!snapshot) {
         return ica_http_reply_problem(request);
     }
-    if (ica_http_is_known(request, (uint64_t)album->collection.revision) &&
-        ica_album_matches_folder(ica_collections_config(request->service->config.collections),
-                                 album)) {
-        ica_album_release(album);
+    if (ica_http_is_known(request, (uint64_t)snapshot->collection.revision) &&
+        ica_snapshot_matches_folder(ica_collections_config(request->service->config.collections),
+                                    snapshot)) {
+        ica_snapshot_release(snapshot);
         return ica_http_reply_unchanged(request);
     }
     const struct ica_result_wish wish = {.finds_duplicates = true};
     enum ica_status status = ica_collection_result_make(&made, request->service->config.collections,
-                                                        album, &wish, &error);
+                                                        snapshot, &wish, &error);
     json_t *sets = json_array();
     for (size_t s = 0; s < made.result.clustering.near_duplicates.n_sets && !status; s++) {
         sets = ica_http_json_append(sets, set_json(&made, s));
     }
     ica_collection_result_clear(&made);
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     if (status && status != ICA_ENOTFOUND) {
         json_decref(sets);
         return ica_http_reply_collection_failure(request, &error);

@@ -8,19 +8,19 @@
 #include "http/collections/collection_request.h"
 #include "http/collections/collection_routes.h"
 #include "http/collections/settings_member.h"
-#include "http/json_reply.h"
+#include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
 #include "http/request/validators.h"
 
 static const char no_grouping[] = "The collection has no such grouping.";
 
 /* Unless it failed, have the grouping filled, and tell where it is. */
-static enum MHD_Result reply(struct ica_http_request *request, const struct ica_album *album,
+static enum MHD_Result reply(struct ica_http_request *request, const struct ica_snapshot *snapshot,
                              int64_t grouping, enum ica_status status, struct ica_error *error)
 {
     struct ica_job job = {0};
     char location[96];
-    const char *id = album->collection.id;
+    const char *id = snapshot->collection.id;
     if (!status) {
         status = ica_jobs_request(request->service->config.jobs, id, false, &job, error);
     }
@@ -43,22 +43,23 @@ static enum MHD_Result put_grouping(struct ica_http_request *request, int64_t gr
     struct ica_http_members members = ica_http_members_of(request);
     bool has_name = ica_http_member_text(&members, "name", name, sizeof name);
     bool has_settings = ica_http_member_settings(&members, settings);
-    struct ica_album *album = ica_http_members_end(&members) ? ica_http_find_album(request) : NULL;
-    if (!album || !ica_http_may_change(request, (uint64_t)album->collection.revision, !is_new)) {
-        ica_album_release(album);
+    struct ica_snapshot *snapshot =
+        ica_http_members_end(&members) ? ica_http_find_snapshot(request) : NULL;
+    if (!snapshot ||
+        !ica_http_may_change(request, (uint64_t)snapshot->collection.revision, !is_new)) {
+        ica_snapshot_release(snapshot);
         return ica_http_reply_problem(request);
     }
-    const char *id = album->collection.id;
+    const char *id = snapshot->collection.id;
     enum ica_status status = ica_collections_put_grouping(
-        config->collections, id, is_new ? 0 : album->collection.revision, &grouping,
+        config->collections, id, is_new ? 0 : snapshot->collection.revision, &grouping,
         has_name ? name : NULL, has_settings ? settings : NULL, &error);
-    enum MHD_Result answer = reply(request, album, grouping, status, &error);
-    ica_album_release(album);
+    enum MHD_Result answer = reply(request, snapshot, grouping, status, &error);
+    ica_snapshot_release(snapshot);
     return answer;
 }
 
-/* ---- Groups that the caller knows -------------------------------------------------------------
- */
+/* ---- Groups that the caller knows ------------------------------------------------------------ */
 
 /* {"name": "boots", "images": [12, 15]} */
 static enum ica_status take_group(struct ica_grouping_import *import, const json_t *group,
@@ -86,12 +87,13 @@ static enum MHD_Result create_with_groups(struct ica_http_request *request, cons
     struct ica_grouping_import *import = NULL;
     struct ica_error error = {0};
     int64_t grouping = 0;
-    struct ica_album *album = ica_http_find_album(request);
-    if (!album || !ica_http_may_change(request, (uint64_t)album->collection.revision, false)) {
-        ica_album_release(album);
+    struct ica_snapshot *snapshot = ica_http_find_snapshot(request);
+    if (!snapshot ||
+        !ica_http_may_change(request, (uint64_t)snapshot->collection.revision, false)) {
+        ica_snapshot_release(snapshot);
         return ica_http_reply_problem(request);
     }
-    enum ica_status status = ica_grouping_import_open(&import, album, &error);
+    enum ica_status status = ica_grouping_import_open(&import, snapshot, &error);
     for (size_t i = 0; i < json_array_size(groups) && !status; i++) {
         status = take_group(import, json_array_get(groups, i), i + 1, &error);
     }
@@ -100,13 +102,12 @@ static enum MHD_Result create_with_groups(struct ica_http_request *request, cons
                                           &grouping, &error);
     }
     ica_grouping_import_close(import);
-    enum MHD_Result answer = reply(request, album, grouping, status, &error);
-    ica_album_release(album);
+    enum MHD_Result answer = reply(request, snapshot, grouping, status, &error);
+    ica_snapshot_release(snapshot);
     return answer;
 }
 
-/* ---- The routes -------------------------------------------------------------------------------
- */
+/* ---- The routes ------------------------------------------------------------------------------ */
 
 enum MHD_Result ica_http_grouping_create_reply(struct ica_http_request *request)
 {
@@ -132,15 +133,16 @@ enum MHD_Result ica_http_grouping_change_reply(struct ica_http_request *request)
 enum MHD_Result ica_http_grouping_remove_reply(struct ica_http_request *request)
 {
     struct ica_error error = {0};
-    struct ica_album *album = ica_http_find_album(request);
-    if (!album || !ica_http_may_change(request, (uint64_t)album->collection.revision, false)) {
-        ica_album_release(album);
+    struct ica_snapshot *snapshot = ica_http_find_snapshot(request);
+    if (!snapshot ||
+        !ica_http_may_change(request, (uint64_t)snapshot->collection.revision, false)) {
+        ica_snapshot_release(snapshot);
         return ica_http_reply_problem(request);
     }
     enum ica_status status = ica_collections_remove_grouping(
-        request->service->config.collections, album->collection.id, album->collection.revision,
-        ica_http_part_number(request, "grouping"), &error);
-    ica_album_release(album);
+        request->service->config.collections, snapshot->collection.id,
+        snapshot->collection.revision, ica_http_part_number(request, "grouping"), &error);
+    ica_snapshot_release(snapshot);
     return status ? ica_http_reply_collection_failure(request, &error)
                   : ica_http_reply_empty(request, MHD_HTTP_NO_CONTENT);
 }

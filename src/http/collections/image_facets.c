@@ -6,7 +6,7 @@
 
 #include "base/memory.h"
 #include "domain/description/colours/colour_shares.h"
-#include "http/json_reply.h"
+#include "http/replies/json_reply.h"
 
 #define MAX_SHOWN 200 /* of each kind */
 

@@ -11,7 +11,7 @@
 #include "http/collections/collection_request.h"
 #include "http/collections/collection_routes.h"
 #include "http/collections/image_facets.h"
-#include "http/json_reply.h"
+#include "http/replies/json_reply.h"
 #include "http/request/pages.h"
 #include "http/request/parameters.h"
 #include "http/request/validators.h"
@@ -19,8 +19,7 @@
 
 static const char no_image[] = "The collection has no such image.";
 
-/* ---- GET /v1/collections/{id}/images ----------------------------------------------------------
- */
+/* ---- GET /v1/collections/{id}/images --------------------------------------------------------- */
 
 struct images_parameters {
     struct ica_http_page page;
@@ -150,11 +149,11 @@ static bool read_place(const char *text, double place[2])
            ica_text_parse_double(comma + 1, -180, 180, &place[1]);
 }
 
-static bool is_wanted(const struct ica_album *album, size_t grouping, size_t i,
+static bool is_wanted(const struct ica_snapshot *snapshot, size_t grouping, size_t i,
                       const struct images_parameters *wanted)
 {
-    const struct ica_collection_image *image = &album->images->items[i];
-    return (!wanted->group || is_called(album->groups[grouping].groups[i], wanted->group)) &&
+    const struct ica_collection_image *image = &snapshot->images->items[i];
+    return (!wanted->group || is_called(snapshot->groups[grouping].groups[i], wanted->group)) &&
            (!wanted->tag || has_tag(image->tags, wanted->tag)) &&
            (!wanted->colour || has_colour(image->colours, wanted->colour)) &&
            (!wanted->name || strcasestr(image->path, wanted->name)) &&
@@ -170,7 +169,7 @@ static bool is_wanted(const struct ica_album *album, size_t grouping, size_t i,
 
 /* One page, by number; a position is the number of the last image. All that are wanted are counted,
  * whatever the page. */
-static json_t *list_images(const struct ica_album *album, size_t grouping,
+static json_t *list_images(const struct ica_snapshot *snapshot, size_t grouping,
                            const struct images_parameters *wanted, const char *list, int64_t after)
 {
     struct ica_image_facets facets = {0};
@@ -178,20 +177,20 @@ static json_t *list_images(const struct ica_album *album, size_t grouping,
     char next[32] = "";
     size_t n_found = 0;
     size_t n = 0;
-    for (size_t i = 0; i < album->images->n && items; i++) {
-        if (!is_wanted(album, grouping, i, wanted)) {
+    for (size_t i = 0; i < snapshot->images->n && items; i++) {
+        if (!is_wanted(snapshot, grouping, i, wanted)) {
             continue;
         }
         n_found++;
-        if (wanted->has_facets && !ica_image_facets_add(&facets, &album->images->items[i])) {
+        if (wanted->has_facets && !ica_image_facets_add(&facets, &snapshot->images->items[i])) {
             items = ica_http_json_append(items, NULL);
         }
-        if (album->images->numbers[i] > after && n++ < wanted->page.limit) {
-            items = ica_http_json_append(items, ica_http_image_json(album, grouping, i));
-            (void)snprintf(next, sizeof next, "%lld", (long long)album->images->numbers[i]);
+        if (snapshot->images->numbers[i] > after && n++ < wanted->page.limit) {
+            items = ica_http_json_append(items, ica_http_image_json(snapshot, grouping, i));
+            (void)snprintf(next, sizeof next, "%lld", (long long)snapshot->images->numbers[i]);
         }
     }
-    json_t *answer = json_pack("{s:I, s:I, s:o}", "total", (json_int_t)album->images->n, "found",
+    json_t *answer = json_pack("{s:I, s:I, s:o}", "total", (json_int_t)snapshot->images->n, "found",
                                (json_int_t)n_found, "images", items);
     if (wanted->has_facets && answer) {
         (void)json_object_set_new(answer, "facets", ica_image_facets_json(&facets));
@@ -220,37 +219,38 @@ enum MHD_Result ica_http_images_reply(struct ica_http_request *request)
         return ica_http_reply_problem(request);
     }
     (void)snprintf(list, sizeof list, "%s/images", ica_http_path_part(&request->parts, "id"));
-    struct ica_album *album = ica_http_page_begin(request, &wanted.page, list, position)
-                                  ? ica_http_find_album(request)
-                                  : NULL;
-    if (!album) {
+    struct ica_snapshot *snapshot = ica_http_page_begin(request, &wanted.page, list, position)
+                                        ? ica_http_find_snapshot(request)
+                                        : NULL;
+    if (!snapshot) {
         return ica_http_reply_problem(request);
     }
-    size_t grouping = ica_album_find_grouping(album, (int64_t)wanted.grouping);
-    if (grouping == SIZE_MAX || ica_http_is_known(request, (uint64_t)album->collection.revision)) {
-        ica_album_release(album);
+    size_t grouping = ica_snapshot_find_grouping(snapshot, (int64_t)wanted.grouping);
+    if (grouping == SIZE_MAX ||
+        ica_http_is_known(request, (uint64_t)snapshot->collection.revision)) {
+        ica_snapshot_release(snapshot);
         return grouping == SIZE_MAX
                    ? ica_http_reply_missing(request, "The collection has no such grouping.")
                    : ica_http_reply_unchanged(request);
     }
     (void)ica_text_parse_uint(position, 0, INT64_MAX, &after);
-    json_t *answer = list_images(album, grouping, &wanted, list, (int64_t)after);
-    ica_album_release(album);
+    json_t *answer = list_images(snapshot, grouping, &wanted, list, (int64_t)after);
+    ica_snapshot_release(snapshot);
     return ica_http_reply_value(request, answer);
 }
 
-/* ---- One image --------------------------------------------------------------------------------
- */
+/* ---- One image ------------------------------------------------------------------------------- */
 
-/* The image of the address; SIZE_MAX and no album if the request is refused. */
-static size_t find_image(struct ica_http_request *request, struct ica_album **album)
+/* The image of the address; SIZE_MAX and no snapshot if the request is refused. */
+static size_t find_image(struct ica_http_request *request, struct ica_snapshot **snapshot)
 {
-    *album = ica_http_find_album(request);
-    size_t image =
-        *album ? ica_album_find_image(*album, ica_http_part_number(request, "image")) : SIZE_MAX;
-    if (*album && image == SIZE_MAX) {
-        ica_album_release(*album);
-        *album = NULL;
+    *snapshot = ica_http_find_snapshot(request);
+    size_t image = *snapshot
+                       ? ica_snapshot_find_image(*snapshot, ica_http_part_number(request, "image"))
+                       : SIZE_MAX;
+    if (*snapshot && image == SIZE_MAX) {
+        ica_snapshot_release(*snapshot);
+        *snapshot = NULL;
         ica_http_refuse(request, MHD_HTTP_NOT_FOUND, 0, no_image);
     }
     return image;
@@ -258,13 +258,13 @@ static size_t find_image(struct ica_http_request *request, struct ica_album **al
 
 enum MHD_Result ica_http_image_reply(struct ica_http_request *request)
 {
-    struct ica_album *album;
-    size_t image = find_image(request, &album);
-    if (!album) {
+    struct ica_snapshot *snapshot;
+    size_t image = find_image(request, &snapshot);
+    if (!snapshot) {
         return ica_http_reply_problem(request);
     }
-    json_t *json = ica_http_image_json(album, 0, image);
-    ica_album_release(album);
+    json_t *json = ica_http_image_json(snapshot, 0, image);
+    ica_snapshot_release(snapshot);
     return ica_http_reply_value(request, json);
 }
 
@@ -297,20 +297,20 @@ static enum MHD_Result reply_bytes(struct ica_http_request *request, struct ica_
 
 enum MHD_Result ica_http_preview_reply(struct ica_http_request *request)
 {
-    struct ica_album *album;
+    struct ica_snapshot *snapshot;
     struct ica_buffer jpeg;
     struct ica_error error = {0};
-    size_t image = find_image(request, &album);
-    if (!album) {
+    size_t image = find_image(request, &snapshot);
+    if (!snapshot) {
         return ica_http_reply_problem(request);
     }
-    bool is_unchanged = is_known(request, &album->images->items[image]);
+    bool is_unchanged = is_known(request, &snapshot->images->items[image]);
     struct ica_collection_store *store =
         ica_collections_config(request->service->config.collections)->store;
     ica_buffer_init(&jpeg, SIZE_MAX);
-    enum ica_status status = store->ops->preview(store, album->collection.id,
-                                                 album->images->numbers[image], &jpeg, &error);
-    ica_album_release(album);
+    enum ica_status status = store->ops->preview(store, snapshot->collection.id,
+                                                 snapshot->images->numbers[image], &jpeg, &error);
+    ica_snapshot_release(snapshot);
     if (status || jpeg.size == 0) {
         ica_buffer_clear(&jpeg);
         return status ? ica_http_reply_collection_failure(request, &error)
@@ -342,29 +342,29 @@ static const char *media_type(const char *format)
 enum MHD_Result ica_http_original_reply(struct ica_http_request *request)
 {
     struct ica_collections *collections = request->service->config.collections;
-    struct ica_album *album;
+    struct ica_snapshot *snapshot;
     struct ica_original_files files = {0};
     struct ica_buffer content;
     struct ica_error error = {0};
-    size_t image = find_image(request, &album);
-    if (!album) {
+    size_t image = find_image(request, &snapshot);
+    if (!snapshot) {
         return ica_http_reply_problem(request);
     }
-    const struct ica_collection_image *of = &album->images->items[image];
+    const struct ica_collection_image *of = &snapshot->images->items[image];
     const char *type = media_type(of->info.format);
     if (is_known(request, of)) {
         uint64_t size = of->size_bytes;
-        ica_album_release(album);
+        ica_snapshot_release(snapshot);
         return ica_http_reply_unchanged_size(request, size);
     }
     ica_buffer_init(&content, ica_collections_config(collections)->max_file_bytes);
     enum ica_status status =
-        ica_original_files_open(&files, collections, &album->collection, &error);
+        ica_original_files_open(&files, collections, &snapshot->collection, &error);
     if (!status) {
         status = ica_original_files_read(&files, of, &content, &error);
     }
     ica_original_files_close(&files);
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     if (status) {
         ica_buffer_clear(&content);
         return ica_http_reply_collection_failure(request, &error);
@@ -376,19 +376,19 @@ enum MHD_Result ica_http_sidecar_reply(struct ica_http_request *request)
 {
     struct ica_blob_store *blobs =
         ica_collections_config(request->service->config.collections)->blobs;
-    struct ica_album *album;
+    struct ica_snapshot *snapshot;
     struct ica_buffer content;
     struct ica_error error = {0};
-    size_t image = find_image(request, &album);
-    if (!album) {
+    size_t image = find_image(request, &snapshot);
+    if (!snapshot) {
         return ica_http_reply_problem(request);
     }
-    const char *sha256 = album->images->items[image].sidecar.sha256;
+    const char *sha256 = snapshot->images->items[image].sidecar.sha256;
     ica_buffer_init(&content, ICA_MAX_SIDECAR_BYTES);
     enum ica_status status =
         *sha256 ? blobs->ops->read(blobs, sha256, &content, &error)
                 : ica_error_set(&error, ICA_ENOTFOUND, "No XMP file was sent with this image.");
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     if (status) {
         ica_buffer_clear(&content);
         return ica_http_reply_collection_failure(request, &error);

@@ -9,15 +9,15 @@
 #include "base/log.h"
 #include "base/memory.h"
 #include "http/capacity/memory_budget.h"
-#include "http/cluster_routes.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/collection_routes.h"
 #include "http/collections/image_batch.h"
-#include "http/json_reply.h"
-#include "http/multipart.h"
-#include "http/size_text.h"
-#include "http/url_list.h"
+#include "http/replies/json_reply.h"
+#include "http/replies/size_text.h"
+#include "http/routes/cluster_routes.h"
+#include "http/uploads/multipart.h"
+#include "http/uploads/url_list.h"
 #include "ports/sidecar.h"
 
 #define FIELD        "files"
@@ -42,8 +42,7 @@ struct ica_http_image_upload {
     struct ica_http_urls urls;
 };
 
-/* ---- Parts ------------------------------------------------------------------------------------
- */
+/* ---- Parts ----------------------------------------------------------------------------------- */
 
 static enum ica_status part_begin(void *context, const struct ica_multipart_part *part,
                                   struct ica_error *err)
@@ -140,8 +139,7 @@ static enum ica_status part_end(void *context, struct ica_error *err)
 static const struct ica_multipart_events parts = {
     .part_begin = part_begin, .part_data = part_data, .part_end = part_end};
 
-/* ---- The body ---------------------------------------------------------------------------------
- */
+/* ---- The body -------------------------------------------------------------------------------- */
 
 /* Wait until there is memory for more than these bytes. False if the client is gone. */
 static bool wait_for_memory(struct ica_http_image_upload *upload, size_t bytes)
@@ -254,11 +252,11 @@ static enum MHD_Result reply(struct ica_http_image_upload *upload)
 enum MHD_Result ica_http_images_send_reply(struct ica_http_request *request)
 {
     struct ica_error error = {0};
-    struct ica_album *album = ica_http_find_album(request);
-    if (!album) {
+    struct ica_snapshot *snapshot = ica_http_find_snapshot(request);
+    if (!snapshot) {
         return ica_http_reply_problem(request);
     }
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     if (!read_body(request->images, &error)) {
         return reply(request->images);
     }
@@ -274,8 +272,7 @@ enum MHD_Result ica_http_images_send_reply(struct ica_http_request *request)
     return ica_http_reply_collection_failure(request, &error);
 }
 
-/* ---- Opening ----------------------------------------------------------------------------------
- */
+/* ---- Opening --------------------------------------------------------------------------------- */
 
 void ica_http_images_close(struct ica_http_image_upload *upload)
 {

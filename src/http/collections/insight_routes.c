@@ -9,7 +9,7 @@
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/collection_routes.h"
-#include "http/json_reply.h"
+#include "http/replies/json_reply.h"
 #include "http/request/parameters.h"
 #include "http/request/validators.h"
 
@@ -18,8 +18,7 @@
 
 static const char no_grouping[] = "The collection has no such grouping.";
 
-/* ---- GET /v1/collections/{id}/labels ----------------------------------------------------------
- */
+/* ---- GET /v1/collections/{id}/labels --------------------------------------------------------- */
 
 struct labels_parameters {
     uint64_t grouping;
@@ -55,8 +54,8 @@ static json_t *agreement_json(const struct ica_agreement *agreement)
                      agreement->purity);
 }
 
-static json_t *labels_json(const struct ica_album *album, const struct ica_folder_labels *labels,
-                           size_t limit)
+static json_t *labels_json(const struct ica_snapshot *snapshot,
+                           const struct ica_folder_labels *labels, size_t limit)
 {
     json_t *groups = json_array();
     json_t *doubts = json_array();
@@ -71,7 +70,7 @@ static json_t *labels_json(const struct ica_album *album, const struct ica_folde
         const struct ica_label_doubt *doubt = &labels->doubts.items[i];
         doubts = ica_http_json_append(
             doubts, json_pack("{s:I, s:o, s:o, s:f}", "image",
-                              (json_int_t)album->images->numbers[doubt->image], "label",
+                              (json_int_t)snapshot->images->numbers[doubt->image], "label",
                               label_name(labels, doubt->label), "likely",
                               label_name(labels, doubt->likely), "certainty", doubt->certainty));
     }
@@ -85,27 +84,26 @@ enum MHD_Result ica_http_labels_reply(struct ica_http_request *request)
     struct labels_parameters wanted = {0};
     struct ica_folder_labels labels = {0};
     struct ica_error error = {0};
-    struct ica_album *album =
-        ica_http_begin_album(request, labels_options, N_ROWS(labels_options), &wanted);
-    if (!album) {
+    struct ica_snapshot *snapshot =
+        ica_http_begin_snapshot(request, labels_options, N_ROWS(labels_options), &wanted);
+    if (!snapshot) {
         return ica_http_reply_problem(request);
     }
-    size_t grouping = ica_album_find_grouping(album, (int64_t)wanted.grouping);
+    size_t grouping = ica_snapshot_find_grouping(snapshot, (int64_t)wanted.grouping);
     if (grouping == SIZE_MAX) {
-        ica_album_release(album);
+        ica_snapshot_release(snapshot);
         return ica_http_reply_missing(request, no_grouping);
     }
     enum ica_status status = ica_folder_labels_find(&labels, request->service->config.collections,
-                                                    album, grouping, NULL, &error);
-    json_t *answer = status ? NULL : labels_json(album, &labels, (size_t)wanted.limit);
+                                                    snapshot, grouping, NULL, &error);
+    json_t *answer = status ? NULL : labels_json(snapshot, &labels, (size_t)wanted.limit);
     ica_folder_labels_clear(&labels);
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     return status ? ica_http_reply_collection_failure(request, &error)
                   : ica_http_reply_value(request, answer);
 }
 
-/* ---- GET /v1/collections/{id}/comparison ------------------------------------------------------
- */
+/* ---- GET /v1/collections/{id}/comparison ----------------------------------------------------- */
 
 struct comparison_parameters {
     uint64_t before;
@@ -123,7 +121,8 @@ static const struct ica_option comparison_options[] = {
 
 #undef INTO
 
-static json_t *comparison_json(const struct ica_album *album, const struct ica_agreement *agreement,
+static json_t *comparison_json(const struct ica_snapshot *snapshot,
+                               const struct ica_agreement *agreement,
                                const struct ica_regrouped *regrouped)
 {
     json_t *matches = json_array();
@@ -136,8 +135,8 @@ static json_t *comparison_json(const struct ica_album *album, const struct ica_a
                                                           (json_int_t)match->n_shared));
     }
     for (size_t i = 0; i < regrouped->n_moved; i++) {
-        moved =
-            ica_http_json_append(moved, json_integer(album->images->numbers[regrouped->moved[i]]));
+        moved = ica_http_json_append(moved,
+                                     json_integer(snapshot->images->numbers[regrouped->moved[i]]));
     }
     return json_pack("{s:o, s:o, s:o}", "agreement", agreement_json(agreement), "groups", matches,
                      "moved", moved);
@@ -149,37 +148,36 @@ enum MHD_Result ica_http_comparison_reply(struct ica_http_request *request)
     struct ica_agreement agreement = {0};
     struct ica_regrouped regrouped = {0};
     struct ica_error error = {0};
-    struct ica_album *album =
-        ica_http_begin_album(request, comparison_options, N_ROWS(comparison_options), &wanted);
-    if (!album) {
+    struct ica_snapshot *snapshot =
+        ica_http_begin_snapshot(request, comparison_options, N_ROWS(comparison_options), &wanted);
+    if (!snapshot) {
         return ica_http_reply_problem(request);
     }
-    size_t before = ica_album_find_grouping(album, (int64_t)wanted.before);
-    size_t after = ica_album_find_grouping(album, (int64_t)wanted.after);
+    size_t before = ica_snapshot_find_grouping(snapshot, (int64_t)wanted.before);
+    size_t after = ica_snapshot_find_grouping(snapshot, (int64_t)wanted.after);
     if (before == SIZE_MAX || after == SIZE_MAX) {
-        ica_album_release(album);
+        ica_snapshot_release(snapshot);
         return ica_http_reply_missing(request, no_grouping);
     }
-    const int64_t *from = album->groups[before].groups;
-    const int64_t *to = album->groups[after].groups;
-    enum ica_status status = ica_agreement_find(from, to, album->images->n, &agreement, &error);
+    const int64_t *from = snapshot->groups[before].groups;
+    const int64_t *to = snapshot->groups[after].groups;
+    enum ica_status status = ica_agreement_find(from, to, snapshot->images->n, &agreement, &error);
     if (!status) {
-        status = ica_regrouped_find(from, to, album->images->n, &regrouped, &error);
+        status = ica_regrouped_find(from, to, snapshot->images->n, &regrouped, &error);
     }
-    json_t *answer = status ? NULL : comparison_json(album, &agreement, &regrouped);
+    json_t *answer = status ? NULL : comparison_json(snapshot, &agreement, &regrouped);
     ica_agreement_clear(&agreement);
     ica_regrouped_clear(&regrouped);
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     return status ? ica_http_reply_collection_failure(request, &error)
                   : ica_http_reply_value(request, answer);
 }
 
-/* ---- GET /v1/collections/{id}/map -------------------------------------------------------------
- */
+/* ---- GET /v1/collections/{id}/map ------------------------------------------------------------ */
 
 struct map_list {
     json_t *places;
-    const struct ica_album *album;
+    const struct ica_snapshot *snapshot;
     size_t grouping;
 };
 
@@ -188,14 +186,14 @@ static enum ica_status append_place(void *context, const struct ica_map_place *p
                                     struct ica_error *err)
 {
     struct map_list *list = context;
-    size_t image = ica_album_find_image(list->album, place->image);
+    size_t image = ica_snapshot_find_image(list->snapshot, place->image);
     if (image == SIZE_MAX) {
         return ICA_OK; /* its file is gone */
     }
     list->places = ica_http_json_append(
         list->places,
         json_pack("[I, f, f, o]", (json_int_t)place->image, place->x, place->y,
-                  ica_http_group_id(list->album->groups[list->grouping].groups[image])));
+                  ica_http_group_id(list->snapshot->groups[list->grouping].groups[image])));
     return list->places ? ICA_OK : ica_error_nomem(err, "the map");
 }
 
@@ -206,22 +204,23 @@ enum MHD_Result ica_http_map_reply(struct ica_http_request *request)
 {
     struct ica_error error = {0};
     uint64_t wanted = 0;
-    struct ica_album *album = ica_http_begin_album(request, &map_option, 1, &wanted);
-    if (!album) {
+    struct ica_snapshot *snapshot = ica_http_begin_snapshot(request, &map_option, 1, &wanted);
+    if (!snapshot) {
         return ica_http_reply_problem(request);
     }
-    size_t grouping = ica_album_find_grouping(album, (int64_t)wanted);
-    if (grouping == SIZE_MAX || ica_http_is_known(request, (uint64_t)album->collection.revision)) {
-        ica_album_release(album);
+    size_t grouping = ica_snapshot_find_grouping(snapshot, (int64_t)wanted);
+    if (grouping == SIZE_MAX ||
+        ica_http_is_known(request, (uint64_t)snapshot->collection.revision)) {
+        ica_snapshot_release(snapshot);
         return grouping == SIZE_MAX ? ica_http_reply_missing(request, no_grouping)
                                     : ica_http_reply_unchanged(request);
     }
     struct ica_collection_store *store =
         ica_collections_config(request->service->config.collections)->store;
-    struct map_list list = {json_array(), album, grouping};
+    struct map_list list = {json_array(), snapshot, grouping};
     enum ica_status status =
-        store->ops->map(store, album->collection.id, append_place, &list, &error);
-    ica_album_release(album);
+        store->ops->map(store, snapshot->collection.id, append_place, &list, &error);
+    ica_snapshot_release(snapshot);
     if (status) {
         json_decref(list.places);
         return ica_http_reply_collection_failure(request, &error);

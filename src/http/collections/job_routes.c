@@ -4,7 +4,7 @@
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/collection_routes.h"
-#include "http/json_reply.h"
+#include "http/replies/json_reply.h"
 #include "http/request/parameters.h"
 
 static const struct ica_option collection_option = {.name = "collection", .type = ICA_OPTION_TEXT};

@@ -4,7 +4,7 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "http/json_reply.h"
+#include "http/replies/json_reply.h"
 
 #define NEAR_DEGREES (ICA_NEAR_KM / 111.0) /* of latitude; spares most distances */
 

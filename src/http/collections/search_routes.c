@@ -8,7 +8,7 @@
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/collection_routes.h"
-#include "http/json_reply.h"
+#include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
 #include "http/request/parameters.h"
 
@@ -19,21 +19,21 @@
 static const char bad_images[] =
     "\"images\" lists the numbers of up to 100 images of the collection: 12,15.";
 
-/* ---- What is like something -------------------------------------------------------------------
- */
+/* ---- What is like something ------------------------------------------------------------------ */
 
 /* An image as in other lists, with its score. */
-static json_t *hit_json(const struct ica_album *album, size_t grouping, size_t image, double score)
+static json_t *hit_json(const struct ica_snapshot *snapshot, size_t grouping, size_t image,
+                        double score)
 {
-    json_t *json = ica_http_image_json(album, grouping, image);
+    json_t *json = ica_http_image_json(snapshot, grouping, image);
     if (json) {
         (void)json_object_set_new(json, "score", json_real(score));
     }
     return json;
 }
 
-/* Search, and release the album. */
-static enum MHD_Result reply_hits(struct ica_http_request *request, struct ica_album *album,
+/* Search, and release the snapshot. */
+static enum MHD_Result reply_hits(struct ica_http_request *request, struct ica_snapshot *snapshot,
                                   const struct ica_collection_query *query)
 {
     struct ica_error error = {0};
@@ -41,13 +41,13 @@ static enum MHD_Result reply_hits(struct ica_http_request *request, struct ica_a
     json_t *list = json_array();
     struct ica_collection_hit *hits = ica_array_new(query->limit, sizeof *hits);
     enum ica_status status = hits ? ica_collection_search(request->service->config.collections,
-                                                          album, query, hits, &n, &error)
+                                                          snapshot, query, hits, &n, &error)
                                   : ica_error_nomem(&error, "the answer");
     for (size_t i = 0; i < n; i++) {
-        list = ica_http_json_append(list, hit_json(album, 0, hits[i].image, hits[i].score));
+        list = ica_http_json_append(list, hit_json(snapshot, 0, hits[i].image, hits[i].score));
     }
     free(hits);
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     if (status) {
         json_decref(list);
         return ica_http_reply_collection_failure(request, &error);
@@ -55,8 +55,7 @@ static enum MHD_Result reply_hits(struct ica_http_request *request, struct ica_a
     return ica_http_reply_value(request, json_pack("{s:o}", "images", list));
 }
 
-/* ---- GET /v1/collections/{id}/search ----------------------------------------------------------
- */
+/* ---- GET /v1/collections/{id}/search --------------------------------------------------------- */
 
 struct search_parameters {
     const char *text;
@@ -82,9 +81,9 @@ enum MHD_Result ica_http_collection_search_reply(struct ica_http_request *reques
 {
     struct search_parameters wanted = {0};
     int64_t images[ICA_MAX_HTTP_IMAGES];
-    struct ica_album *album =
-        ica_http_begin_album(request, search_options, N_ROWS(search_options), &wanted);
-    if (!album) {
+    struct ica_snapshot *snapshot =
+        ica_http_begin_snapshot(request, search_options, N_ROWS(search_options), &wanted);
+    if (!snapshot) {
         return ica_http_reply_problem(request);
     }
     struct ica_collection_query query = {.words = wanted.text,
@@ -93,17 +92,16 @@ enum MHD_Result ica_http_collection_search_reply(struct ica_http_request *reques
                                          .threshold = wanted.threshold};
     if (!wanted.text == !wanted.images ||
         (wanted.images && !ica_http_read_images(wanted.images, images, &query.n_images))) {
-        ica_album_release(album);
+        ica_snapshot_release(snapshot);
         ica_http_refuse_field(request, "images",
                               "Look for words with \"text\", or for what is like up to 100 images, "
                               "whose numbers \"images\" lists: 12,15.");
         return ica_http_reply_problem(request);
     }
-    return reply_hits(request, album, &query);
+    return reply_hits(request, snapshot, &query);
 }
 
-/* ---- POST /v1/collections/{id}/search ---------------------------------------------------------
- */
+/* ---- POST /v1/collections/{id}/search -------------------------------------------------------- */
 
 /* The numbers of a list; NULL if the request is refused. */
 static float *read_vector(struct ica_http_members *members, size_t *n)
@@ -134,17 +132,17 @@ enum MHD_Result ica_http_vector_search_reply(struct ica_http_request *request)
     (void)ica_http_member_size(&members, "limit", 1, MAX_HITS, &limit);
     (void)ica_http_member_real(&members, "threshold", -1, 1, &query.threshold);
     float *vector = members.is_refused ? NULL : read_vector(&members, &query.n_vector);
-    struct ica_album *album = ica_http_members_end(&members) ? ica_http_find_album(request) : NULL;
+    struct ica_snapshot *snapshot =
+        ica_http_members_end(&members) ? ica_http_find_snapshot(request) : NULL;
     query.vector = vector;
     query.limit = (size_t)limit;
     enum MHD_Result answer =
-        album ? reply_hits(request, album, &query) : ica_http_reply_problem(request);
+        snapshot ? reply_hits(request, snapshot, &query) : ica_http_reply_problem(request);
     free(vector);
     return answer;
 }
 
-/* ---- GET /v1/collections/{id}/outliers --------------------------------------------------------
- */
+/* ---- GET /v1/collections/{id}/outliers ------------------------------------------------------- */
 
 struct outlier_parameters {
     uint64_t grouping;
@@ -166,12 +164,12 @@ static const struct ica_option outlier_options[] = {
 
 #undef INTO
 
-static json_t *outliers_json(const struct ica_album *album, size_t grouping,
+static json_t *outliers_json(const struct ica_snapshot *snapshot, size_t grouping,
                              const struct ica_outlier outliers[], size_t n)
 {
     json_t *list = json_array();
     for (size_t i = 0; i < n; i++) {
-        json_t *image = hit_json(album, grouping, outliers[i].image, outliers[i].score);
+        json_t *image = hit_json(snapshot, grouping, outliers[i].image, outliers[i].score);
         if (image) {
             (void)json_object_set_new(image, "nearest", ica_http_group_id(outliers[i].nearest));
         }
@@ -186,32 +184,32 @@ enum MHD_Result ica_http_outliers_reply(struct ica_http_request *request)
     int64_t images[ICA_MAX_HTTP_IMAGES];
     struct ica_error error = {0};
     size_t n = 0;
-    struct ica_album *album =
-        ica_http_begin_album(request, outlier_options, N_ROWS(outlier_options), &wanted);
-    if (!album) {
+    struct ica_snapshot *snapshot =
+        ica_http_begin_snapshot(request, outlier_options, N_ROWS(outlier_options), &wanted);
+    if (!snapshot) {
         return ica_http_reply_problem(request);
     }
-    struct ica_outlier_query query = {.grouping =
-                                          ica_album_find_grouping(album, (int64_t)wanted.grouping),
-                                      .threshold = wanted.threshold,
-                                      .images = wanted.images ? images : NULL,
-                                      .limit = (size_t)wanted.limit};
+    struct ica_outlier_query query = {
+        .grouping = ica_snapshot_find_grouping(snapshot, (int64_t)wanted.grouping),
+        .threshold = wanted.threshold,
+        .images = wanted.images ? images : NULL,
+        .limit = (size_t)wanted.limit};
     if (wanted.images && !ica_http_read_images(wanted.images, images, &query.n_images)) {
         ica_http_refuse_field(request, "images", bad_images);
     } else if (query.grouping == SIZE_MAX) {
         ica_http_refuse(request, MHD_HTTP_NOT_FOUND, 0, "The collection has no such grouping.");
     }
     if (request->problem.status) {
-        ica_album_release(album);
+        ica_snapshot_release(snapshot);
         return ica_http_reply_problem(request);
     }
     struct ica_outlier *outliers = ica_array_new(query.limit, sizeof *outliers);
     enum ica_status status = outliers ? ica_outliers_find(request->service->config.collections,
-                                                          album, &query, outliers, &n, &error)
+                                                          snapshot, &query, outliers, &n, &error)
                                       : ica_error_nomem(&error, "the answer");
-    json_t *answer = status ? NULL : outliers_json(album, query.grouping, outliers, n);
+    json_t *answer = status ? NULL : outliers_json(snapshot, query.grouping, outliers, n);
     free(outliers);
-    ica_album_release(album);
+    ica_snapshot_release(snapshot);
     return status ? ica_http_reply_collection_failure(request, &error)
                   : ica_http_reply_value(request, answer);
 }

@@ -9,8 +9,8 @@
 #include "base/memory.h"
 #include "http/metrics/metrics_state.h"
 #include "http/metrics/metrics_text.h"
-#include "http/reply.h"
-#include "http/routes.h"
+#include "http/replies/reply.h"
+#include "http/routes/routes.h"
 
 #define PREFIX            ICA_METRICS_PREFIX
 #define MAX_METRICS_BYTES ((size_t)1 << 20)
@@ -71,8 +71,7 @@ void ica_http_metrics_close(struct ica_http_metrics *metrics)
     }
 }
 
-/* ---- Counting ---------------------------------------------------------------------------------
- */
+/* ---- Counting -------------------------------------------------------------------------------- */
 
 static void add_seconds(atomic_uint_fast64_t *total_us, double seconds)
 {
@@ -108,8 +107,7 @@ void ica_http_metrics_count_result(struct ica_http_metrics *metrics,
     add_seconds(&metrics->stage_us[DESCRIBING], result->timings.describe_s);
 }
 
-/* ---- Telling ----------------------------------------------------------------------------------
- */
+/* ---- Telling --------------------------------------------------------------------------------- */
 
 static const char *method_of(const struct ica_http_metrics *metrics, size_t i)
 {

@@ -5,7 +5,7 @@
 
 #include "base/memory_use.h"
 #include "http/capacity/memory_budget.h"
-#include "http/capacity/places.h"
+#include "http/capacity/semaphore.h"
 #include "http/capacity/thread_pool.h"
 
 #define PREFIX ICA_METRICS_PREFIX
@@ -26,7 +26,7 @@ static void write_requests(struct ica_metrics_text *text, const struct ica_http_
         {"images", ica_http_thread_pool_waiting(service->upload_threads)},
         {"json", ica_http_thread_pool_waiting(service->json_threads)},
         {"others", ica_http_thread_pool_waiting(service->request_threads)},
-        {"grouping", ica_http_places_waiting(service->places)},
+        {"grouping", ica_http_semaphore_waiting(service->semaphore)},
     };
     gauge(text, PREFIX "requests_active", "Requests that are not over yet.",
           (double)atomic_load(&service->n_active));

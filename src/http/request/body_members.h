@@ -19,7 +19,7 @@
 #include <stdint.h>
 
 #include "base/choice.h"
-#include "http/reply.h"
+#include "http/replies/reply.h"
 
 #define ICA_MAX_HTTP_MEMBERS 32 /* that a route may ask for */
 

@@ -16,7 +16,7 @@
 #include <stdint.h>
 
 #include "base/option.h"
-#include "http/reply.h"
+#include "http/replies/reply.h"
 
 #define ICA_MAX_HTTP_POSITION 256 /* bytes of the route's text, with its end */
 

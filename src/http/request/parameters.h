@@ -7,7 +7,7 @@
 #include <stddef.h>
 
 #include "base/option.h"
-#include "http/reply.h"
+#include "http/replies/reply.h"
 
 #define ICA_MAX_HTTP_PARAMETERS 32 /* rows of a table */
 

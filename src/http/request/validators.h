@@ -9,7 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "http/reply.h"
+#include "http/replies/reply.h"
 
 /* Give the reply the ETag of what it is about. */
 void ica_http_set_revision(struct ica_http_request *request, uint64_t revision);

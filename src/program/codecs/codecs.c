@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "program/codecs/codecs.h"
 
-#include "adapters/bmp/bmp_codec.h"
-#include "adapters/gif/gif_codec.h"
-#include "adapters/heif/heif_codec.h"
-#include "adapters/jpeg/jpeg_codec.h"
-#include "adapters/jpeg2000/jpeg2000_codec.h"
-#include "adapters/jxl/jxl_codec.h"
-#include "adapters/png/png_codec.h"
-#include "adapters/psd/psd_codec.h"
-#include "adapters/raw/raw_codec.h"
-#include "adapters/svg/svg_codec.h"
-#include "adapters/tiff/tiff_codec.h"
-#include "adapters/webp/webp_codec.h"
+#include "adapters/codecs/bmp/bmp_codec.h"
+#include "adapters/codecs/gif/gif_codec.h"
+#include "adapters/codecs/heif/heif_codec.h"
+#include "adapters/codecs/jpeg/jpeg_codec.h"
+#include "adapters/codecs/jpeg2000/jpeg2000_codec.h"
+#include "adapters/codecs/jxl/jxl_codec.h"
+#include "adapters/codecs/png/png_codec.h"
+#include "adapters/codecs/psd/psd_codec.h"
+#include "adapters/codecs/raw/raw_codec.h"
+#include "adapters/codecs/svg/svg_codec.h"
+#include "adapters/codecs/tiff/tiff_codec.h"
+#include "adapters/codecs/webp/webp_codec.h"
 
 const struct ica_codec *const ica_codecs[] = {
     &ica_jpeg_codec, &ica_png_codec,  &ica_webp_codec, &ica_heif_codec,     &ica_gif_codec,

@@ -2,8 +2,8 @@
 /* What reads images. */
 #include <stdio.h>
 
-#include "adapters/jpeg/jpeg_encoder.h"
-#include "adapters/sandboxed_decoder/sandboxed_decoder.h"
+#include "adapters/codecs/jpeg/jpeg_encoder.h"
+#include "adapters/decoding/sandboxed_decoder/sandboxed_decoder.h"
 #include "base/helper.h"
 #include "domain/image/format.h"
 #include "domain/model_proof.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What there is to compute with. */
-#include "adapters/threads/thread_executor.h"
+#include "adapters/system/threads/thread_executor.h"
 #include "base/memory_limit.h"
 #include "program/doctor/checks.h"
 

@@ -4,7 +4,7 @@
 
 #include "base/loopback.h"
 #include "cli/health.h"
-#include "http/listener.h"
+#include "http/server/listener.h"
 #include "program/doctor/checks.h"
 #include "support/curl/authorities.h"
 

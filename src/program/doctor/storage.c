@@ -6,9 +6,9 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-#include "adapters/blob_folder/blob_folder.h"
-#include "adapters/sqlite/backup.h"
-#include "adapters/sqlite/check.h"
+#include "adapters/stores/blob_folder/blob_folder.h"
+#include "adapters/stores/sqlite/backup.h"
+#include "adapters/stores/sqlite/check.h"
 #include "base/temporary_file.h"
 #include "program/doctor/checks.h"
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/openvino/openvino_inference.h"
+#include "adapters/inference/openvino/openvino_inference.h"
 
 ica_open_inference *const ica_engines[] = {ica_openvino_inference_open};
 const size_t ica_n_engines = sizeof ica_engines / sizeof *ica_engines;

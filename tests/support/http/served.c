@@ -9,9 +9,9 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "adapters/memory/serial_executor.h"
-#include "adapters/system_clock/system_clock.h"
+#include "adapters/system/system_clock/system_clock.h"
 #include "support/cmocka_all.h"
+#include "support/serial_executor.h"
 
 #define SIDE 8
 

@@ -4,7 +4,7 @@
 #ifndef ICA_TESTS_SUPPORT_HTTP_SERVED_H
 #define ICA_TESTS_SUPPORT_HTTP_SERVED_H
 
-#include "http/server.h"
+#include "http/server/server.h"
 
 #define SERVED_IDLE_TIMEOUT_S 1
 #define SERVED_SLOW_MS        1500 /* longer than the idle timeout */

@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* GIF's compression. */
+#ifndef ICA_ADAPTERS_CODECS_GIF_GIF_LZW_H
+#define ICA_ADAPTERS_CODECS_GIF_GIF_LZW_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/* Unpack a frame's data, which begins with the smallest size of its codes, into at most `n` palette
+ * indexes. Returns how many there were: fewer than `n` if the data ends early. `*damaged` says
+ * whether a code made no sense. */
+size_t ica_gif_unpack(const uint8_t *data, size_t size, uint8_t *indexes, size_t n, bool *damaged);
+
+#endif

@@ -1,0 +1,144 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Each chunk gets the rank of its place; a file is right if they never fall. */
+#include "adapters/codecs/png/png_chunks.h"
+
+#include <stdbool.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define HEADER_BYTES   8 /* length and type */
+#define CHECKSUM_BYTES 4
+
+enum rank {
+    FIRST,
+    PALETTE,
+    NEEDS_PALETTE,
+    PIXELS,
+    AFTER_PIXELS,
+    LAST,
+};
+
+struct chunk {
+    const uint8_t *bytes;
+    size_t length; /* of the data, as far as the file has it */
+    size_t end;    /* in the file */
+    enum rank rank;
+    bool cut;
+};
+
+static uint32_t read_be32(const uint8_t *bytes)
+{
+    return (uint32_t)bytes[0] << 24 | (uint32_t)bytes[1] << 16 | (uint32_t)bytes[2] << 8 | bytes[3];
+}
+
+const uint8_t *ica_png_find_chunk(const uint8_t *bytes, size_t size, const char name[4],
+                                  const uint8_t *previous, uint32_t *length)
+{
+    size_t offset =
+        previous ? (size_t)(previous - bytes) + read_be32(previous - HEADER_BYTES) + CHECKSUM_BYTES
+                 : ICA_PNG_SIGNATURE_BYTES;
+    while (size - offset >= ICA_PNG_CHUNK_OVERHEAD) {
+        const uint8_t *data = bytes + offset + HEADER_BYTES;
+        *length = read_be32(bytes + offset);
+        if (*length > size - offset - ICA_PNG_CHUNK_OVERHEAD) {
+            return NULL;
+        }
+        if (memcmp(data - 4, name, 4) == 0) {
+            return data;
+        }
+        offset += *length + ICA_PNG_CHUNK_OVERHEAD;
+    }
+    return NULL;
+}
+
+static bool is_type(const uint8_t *type, const char *name)
+{
+    return memcmp(type, name, 4) == 0;
+}
+
+/* The rank of a chunk after one of rank `before`. What may stand anywhere stays where it is. */
+static enum rank rank_of(const uint8_t *type, enum rank before)
+{
+    if (is_type(type, "IHDR")) {
+        return FIRST;
+    }
+    if (is_type(type, "PLTE")) {
+        return PALETTE;
+    }
+    if (is_type(type, "IDAT")) {
+        return PIXELS;
+    }
+    if (is_type(type, "IEND")) {
+        return LAST;
+    }
+    if (before >= PIXELS) {
+        return AFTER_PIXELS;
+    }
+    bool needs_palette = is_type(type, "tRNS") || is_type(type, "bKGD") || is_type(type, "hIST");
+    return needs_palette ? NEEDS_PALETTE : before;
+}
+
+/* Go on to the next chunk; false at the end of the file. `chunk` is all zero at first. */
+static bool next(const uint8_t *bytes, size_t size, struct chunk *chunk)
+{
+    size_t begin = chunk->end ? chunk->end : ICA_PNG_SIGNATURE_BYTES;
+    if (size < begin + HEADER_BYTES || chunk->rank == LAST) {
+        return false;
+    }
+    size_t left = size - begin - HEADER_BYTES;
+    size_t length = read_be32(bytes + begin);
+    chunk->bytes = bytes + begin;
+    chunk->cut = length + CHECKSUM_BYTES > left;
+    chunk->length = length < left ? length : left;
+    chunk->end = chunk->cut ? size : begin + HEADER_BYTES + length + CHECKSUM_BYTES;
+    chunk->rank = rank_of(chunk->bytes + 4, chunk->rank);
+    return true;
+}
+
+static bool is_right(const uint8_t *bytes, size_t size)
+{
+    struct chunk chunk = {0};
+    enum rank before = FIRST;
+    while (next(bytes, size, &chunk)) {
+        if (chunk.rank < before || chunk.cut) {
+            return false;
+        }
+        before = chunk.rank;
+    }
+    return true;
+}
+
+/* Write a chunk, with its own length. Returns its size. */
+static size_t put(const struct chunk *chunk, uint8_t *to)
+{
+    for (size_t i = 0; i < 4; i++) {
+        to[i] = (uint8_t)(chunk->length >> (24 - 8 * i));
+    }
+    memcpy(to + 4, chunk->bytes + 4, 4 + chunk->length);
+    const uint8_t *checksum = chunk->bytes + HEADER_BYTES + chunk->length;
+    memcpy(to + HEADER_BYTES + chunk->length, chunk->cut ? (const uint8_t[4]){0} : checksum,
+           CHECKSUM_BYTES);
+    return ICA_PNG_CHUNK_OVERHEAD + chunk->length;
+}
+
+uint8_t *ica_png_mend(const uint8_t *bytes, size_t size, size_t *mended_size)
+{
+    if (size < ICA_PNG_SIGNATURE_BYTES || is_right(bytes, size)) {
+        return NULL;
+    }
+    uint8_t *mended = malloc(size + CHECKSUM_BYTES);
+    if (!mended) {
+        return NULL;
+    }
+    memcpy(mended, bytes, ICA_PNG_SIGNATURE_BYTES);
+    *mended_size = ICA_PNG_SIGNATURE_BYTES;
+    for (enum rank rank = FIRST; rank <= LAST; rank++) {
+        struct chunk chunk = {0};
+        while (next(bytes, size, &chunk)) {
+            if (chunk.rank == rank) {
+                *mended_size += put(&chunk, mended + *mended_size);
+            }
+        }
+    }
+    return mended;
+}

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The XMP packet of a PNG. */
+#ifndef ICA_ADAPTERS_CODECS_PNG_PNG_XMP_H
+#define ICA_ADAPTERS_CODECS_PNG_PNG_XMP_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/buffer.h"
+
+/* As the codec port's find_xmp. */
+void ica_png_find_xmp(const uint8_t *bytes, size_t size, struct ica_buffer *packet);
+
+#endif

@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The camera's JPEG is what the photographer saw, and takes no developing. Only photos in which it
+ * is small, or at a place that LibRaw knows, go to the helper that has this library. */
+#include "adapters/codecs/raw/raw_codec.h"
+
+#include "base/helper.h"
+#include "domain/image/exif.h"
+#include "domain/image/raw_photo.h"
+#include "domain/image/tiff_block.h"
+
+#define TAG_XMP      700
+#define FIRST_TURNED 5 /* of EXIF's orientations: width and height are exchanged */
+
+static bool sniff(const uint8_t *bytes, size_t size)
+{
+    struct ica_raw_photo photo;
+    return ica_raw_photo_read(bytes, size, &photo);
+}
+
+static void exchange_sides(struct ica_image_info *info)
+{
+    uint32_t width = info->width;
+    info->width = info->height;
+    info->height = width;
+}
+
+/* A preview that lies where the photo stands has been turned already. */
+static void use_preview(const struct ica_raw_photo *photo, struct ica_image_info *info,
+                        struct ica_inner_file *inner)
+{
+    inner->bytes = photo->preview.bytes;
+    inner->size = photo->preview.size;
+    if (info->orientation >= FIRST_TURNED && photo->width &&
+        (photo->width > photo->height) != (photo->preview.width > photo->preview.height)) {
+        info->orientation = ICA_ORIENTATION_UPRIGHT;
+        exchange_sides(info);
+    }
+}
+
+/* The helper gives a JPEG with its orientation, or pixels that are upright. */
+static void use_made(struct ica_image_info *info, struct ica_inner_file *inner)
+{
+    static const uint8_t jpeg = 0xff;
+    inner->bytes = inner->made.data;
+    inner->size = inner->made.size;
+    if (inner->size && *inner->bytes != jpeg && info->orientation >= FIRST_TURNED) {
+        exchange_sides(info);
+    }
+    info->orientation = 0;
+}
+
+static enum ica_status unwrap(const uint8_t *bytes, size_t size, struct ica_image_info *info,
+                              struct ica_inner_file *inner, struct ica_error *err)
+{
+    struct ica_raw_photo photo;
+    (void)ica_raw_photo_read(bytes, size, &photo);
+    if (photo.has_exif) {
+        ica_exif_read(bytes, size, info);
+    } else {
+        ica_exif_read_cr3(bytes, size, info);
+    }
+    info->foreign = true;
+    if ((uint64_t)photo.width * photo.height >
+        (uint64_t)photo.preview.width * photo.preview.height) {
+        info->width = photo.width;
+        info->height = photo.height;
+    }
+    if (ica_raw_preview_suffices(photo.preview.width, photo.preview.height)) {
+        use_preview(&photo, info, inner);
+        return ICA_OK;
+    }
+    enum ica_status status = ica_helper_run("develop-raw", bytes, size, &inner->made, err);
+    if (!status) {
+        use_made(info, inner);
+    } else if (photo.preview.bytes) {
+        use_preview(&photo, info, inner);
+        status = ICA_OK;
+    }
+    return status;
+}
+
+/* In the first directory, as a TIFF has it. */
+static void find_xmp(const uint8_t *bytes, size_t size, struct ica_buffer *packet)
+{
+    struct ica_tiff_block block;
+    uint32_t directory;
+    if (!ica_tiff_block_open(&block, bytes, size, &directory)) {
+        return;
+    }
+    uint32_t n = ica_tiff_block_entries(&block, directory);
+    for (uint32_t i = 0; i < n; i++) {
+        struct ica_tiff_entry entry;
+        if (ica_tiff_block_entry(&block, directory, i, &entry) && entry.tag == TAG_XMP &&
+            (entry.type == ICA_TIFF_BYTE || entry.type == ICA_TIFF_UNDEFINED)) {
+            (void)!ica_buffer_append(packet, bytes + entry.value, entry.count, NULL);
+            return;
+        }
+    }
+}
+
+const struct ica_codec ica_raw_codec = {
+    .name = "raw", .sniff = sniff, .find_xmp = find_xmp, .unwrap = unwrap};

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Kinds of TIFF that libtiff's RGBA reader has no answer for: inks, and numbers that are no 8 or 16
+ * bits of light (32-bit and signed integers, floating point). */
+#ifndef ICA_ADAPTERS_CODECS_TIFF_TIFF_SAMPLES_H
+#define ICA_ADAPTERS_CODECS_TIFF_TIFF_SAMPLES_H
+
+#include <stdint.h>
+
+#include <tiffio.h>
+
+#include "base/error.h"
+#include "domain/image/raster_sink.h"
+
+enum ica_tiff_kind {
+    ICA_TIFF_LIGHT,   /* none of these: for the RGBA reader */
+    ICA_TIFF_INKS,    /* cyan, magenta, yellow and black, 8 or 16 bits */
+    ICA_TIFF_NUMBERS, /* grey or RGB, shown from the smallest to the largest number */
+};
+
+enum ica_tiff_kind ica_tiff_kind(TIFF *tiff);
+
+/* Memory that ica_tiff_samples_decode() takes, for these two kinds. */
+uint64_t ica_tiff_samples_bytes(TIFF *tiff);
+
+/* Decode a picture of `kind` into `sink`, from begin to end. ICA_ECORRUPT, ICA_ENOMEM. */
+enum ica_status ica_tiff_samples_decode(TIFF *tiff, enum ica_tiff_kind kind,
+                                        struct ica_raster_sink *sink,
+                                        struct ica_error *err) ICA_MUST_CHECK;
+
+#endif

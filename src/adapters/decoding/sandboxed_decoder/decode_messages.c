@@ -1,0 +1,256 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "adapters/decoding/sandboxed_decoder/decode_messages.h"
+
+#include <errno.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "base/memory.h"
+#include "base/text.h"
+#include "domain/image/format.h"
+#include "domain/image/long_picture.h"
+#include "domain/image/photo_notes.h"
+
+/* Title and keywords, each with the end of its line. */
+#define MAX_NOTES_BYTES (ICA_MAX_NOTES_BYTES + ICA_MAX_NOTE_BYTES + 2)
+
+bool ica_message_send(int socket, const void *bytes, size_t size)
+{
+    for (const uint8_t *at = bytes; size;) {
+        ssize_t count = send(socket, at, size, MSG_NOSIGNAL);
+        if (count < 0 && errno != EINTR) {
+            return false;
+        }
+        at += count > 0 ? count : 0;
+        size -= count > 0 ? (size_t)count : 0;
+    }
+    return true;
+}
+
+bool ica_message_receive(int socket, void *bytes, size_t size)
+{
+    for (uint8_t *at = bytes; size;) {
+        ssize_t count = read(socket, at, size);
+        if (count == 0) {
+            errno = 0;
+        }
+        if (count == 0 || (count < 0 && errno != EINTR)) {
+            return false;
+        }
+        at += count > 0 ? count : 0;
+        size -= count > 0 ? (size_t)count : 0;
+    }
+    return true;
+}
+
+/* The next `size` bytes of the room; NULL if it has not so many. */
+static uint8_t *take_room(struct ica_decode_room *room, size_t size)
+{
+    uint8_t *place = room->bytes;
+    if (size > room->size) {
+        return NULL;
+    }
+    room->bytes += size;
+    room->size -= size;
+    return place;
+}
+
+static bool put(struct ica_decode_room *room, const void *bytes, size_t size)
+{
+    uint8_t *place = take_room(room, size);
+    if (place && size) {
+        memcpy(place, bytes, size);
+    }
+    return place != NULL;
+}
+
+static bool put_pixels(struct ica_decode_room *room, const struct ica_pixels *pixels,
+                       struct ica_side_lengths *sides)
+{
+    *sides = (struct ica_side_lengths){pixels->width, pixels->height};
+    return put(room, pixels->samples, pixels->height * ica_pixels_row_bytes(pixels));
+}
+
+static void flatten_info(const struct ica_image_info *info, struct ica_flat_decoded *flat)
+{
+    const struct ica_photo_facts *facts = &info->facts;
+    flat->foreign = info->foreign;
+    flat->incomplete = info->incomplete;
+    flat->orientation = info->orientation;
+    flat->stored = (struct ica_side_lengths){info->width, info->height};
+    flat->date_kind = facts->date_kind;
+    flat->latitude = facts->has_place ? facts->latitude : 0;
+    flat->longitude = facts->has_place ? facts->longitude : 0;
+    flat->rating = facts->rating;
+    (void)snprintf(flat->format, sizeof flat->format, "%s", info->format ? info->format : "");
+    memcpy(flat->taken_at, info->taken_at, sizeof flat->taken_at);
+    memcpy(flat->utc_offset, facts->utc_offset, sizeof flat->utc_offset);
+    memcpy(flat->camera, facts->camera, sizeof flat->camera);
+    memcpy(flat->lens, facts->lens, sizeof flat->lens);
+}
+
+enum ica_status ica_decoded_flatten(const struct ica_decoded *decoded, struct ica_decode_room room,
+                                    struct ica_flat_decoded *flat, struct ica_error *err)
+{
+    const struct ica_miniature *miniature = &decoded->miniature;
+    flatten_info(&decoded->info, flat);
+    flat->miniature = (struct ica_side_lengths){miniature->width, miniature->height};
+    memcpy(flat->colours, miniature->colours, sizeof flat->colours);
+    flat->notes_bytes = decoded->notes ? strlen(decoded->notes) : 0;
+    bool fits =
+        put_pixels(&room, &decoded->model, &flat->model) &&
+        put_pixels(&room, &decoded->thumbnail, &flat->thumbnail) &&
+        put(&room, miniature->samples, miniature->samples ? ica_miniature_size(miniature) : 0) &&
+        put(&room, decoded->notes, flat->notes_bytes);
+    return fits ? ICA_OK : ica_error_set(err, ICA_ETOOLARGE, "The wanted pictures are too large.");
+}
+
+/* All of it goes the way that a file's facts take. */
+static void take_info(const struct ica_flat_decoded *flat, struct ica_image_info *info)
+{
+    char format[sizeof flat->format];
+    ica_photo_text(flat->format, sizeof flat->format, format, sizeof format);
+    const struct ica_format *known = ica_format_find(format);
+    info->format = known ? known->name : NULL;
+    info->foreign = flat->foreign;
+    info->incomplete = flat->incomplete;
+    info->orientation = flat->orientation <= 8 ? flat->orientation : ICA_ORIENTATION_UPRIGHT;
+    info->width = flat->stored.width;
+    info->height = flat->stored.height;
+    if (flat->date_kind <= ICA_DATE_TAKEN) {
+        ica_photo_take_date(info, (enum ica_date_kind)flat->date_kind, flat->taken_at,
+                            sizeof flat->taken_at, flat->utc_offset, sizeof flat->utc_offset);
+    }
+    ica_photo_text(flat->camera, sizeof flat->camera, info->facts.camera,
+                   sizeof info->facts.camera);
+    ica_photo_text(flat->lens, sizeof flat->lens, info->facts.lens, sizeof info->facts.lens);
+    ica_photo_take_place(&info->facts, flat->latitude, flat->longitude);
+    info->facts.rating = flat->rating >= -1 && flat->rating <= ICA_MAX_RATING ? flat->rating : 0;
+}
+
+static enum ica_status fail_forged(struct ica_error *err)
+{
+    return ica_error_set(err, ICA_ECORRUPT, "The file is damaged: its decoder went astray.");
+}
+
+static enum ica_status take_pixels(struct ica_decode_room *room, struct ica_side_lengths sides,
+                                   uint32_t max_width, uint32_t max_height,
+                                   struct ica_pixels *pixels, struct ica_error *err)
+{
+    if (sides.width > max_width || sides.height > max_height) {
+        return fail_forged(err);
+    }
+    const uint8_t *samples = take_room(room, (size_t)sides.width * sides.height * ICA_PIXELS_RGB);
+    if (!samples) {
+        return fail_forged(err);
+    }
+    enum ica_status status =
+        ica_pixels_init(pixels, sides.width, sides.height, ICA_PIXELS_RGB, err);
+    if (!status) {
+        memcpy(pixels->samples, samples, sides.height * ica_pixels_row_bytes(pixels));
+    }
+    return status;
+}
+
+static enum ica_status take_miniature(struct ica_decode_room *room,
+                                      const struct ica_flat_decoded *flat, uint32_t n_pixels,
+                                      struct ica_miniature *miniature, struct ica_error *err)
+{
+    /* One side is rounded up, and is 1 at least. */
+    uint64_t most = 2 * (uint64_t)n_pixels + ICA_MAX_SIDE;
+    uint32_t width = flat->miniature.width;
+    uint32_t height = flat->miniature.height;
+    if (!width || !height || width > ICA_MAX_SIDE || height > ICA_MAX_SIDE ||
+        (uint64_t)width * height > most) {
+        return fail_forged(err);
+    }
+    *miniature = (struct ica_miniature){.width = (uint16_t)width, .height = (uint16_t)height};
+    size_t size = ica_miniature_size(miniature);
+    const uint8_t *samples = take_room(room, size);
+    if (!samples) {
+        return fail_forged(err);
+    }
+    miniature->samples = ica_array_new(size, 1);
+    if (!miniature->samples) {
+        return ica_error_nomem(err, "a small picture");
+    }
+    memcpy(miniature->samples, samples, size);
+    memcpy(miniature->colours, flat->colours, sizeof flat->colours);
+    return ICA_OK;
+}
+
+/* As photo_notes.h says. */
+static bool are_notes(const char *text, size_t size)
+{
+    for (size_t i = 0; i < size; i++) {
+        unsigned char c = (unsigned char)text[i];
+        if ((c < ' ' && c != '\n') || c == 0x7f) {
+            return false;
+        }
+    }
+    return text[size - 1] == '\n' && ica_text_is_utf8(text, size);
+}
+
+/* Copied before they are looked at, for the worker could still change them. */
+static enum ica_status take_notes(struct ica_decode_room *room, uint64_t size, char **notes,
+                                  struct ica_error *err)
+{
+    const uint8_t *bytes = size <= MAX_NOTES_BYTES ? take_room(room, (size_t)size) : NULL;
+    if (!bytes) {
+        return fail_forged(err);
+    }
+    char *text = ica_array_new((size_t)size + 1, 1);
+    if (!text) {
+        return ica_error_nomem(err, "a photo's notes");
+    }
+    memcpy(text, bytes, (size_t)size);
+    if (!are_notes(text, (size_t)size)) {
+        free(text);
+        return fail_forged(err);
+    }
+    *notes = text;
+    return ICA_OK;
+}
+
+static enum ica_status take_pictures(const struct ica_flat_decoded *flat,
+                                     const struct ica_decode_request *request,
+                                     struct ica_decode_room *room, struct ica_decoded *out,
+                                     struct ica_error *err)
+{
+    uint32_t side = request->crop.size;
+    if (flat->model.width != side || !flat->model.height || flat->model.height % side) {
+        return fail_forged(err);
+    }
+    enum ica_status status =
+        take_pixels(room, flat->model, side, ICA_MAX_PICTURE_SQUARES * side, &out->model, err);
+    if (!status && flat->thumbnail.width) {
+        uint32_t longest = ica_cut_thumbnail_side(request->thumbnail_side, ICA_MAX_SIDE, 1);
+        status = take_pixels(room, flat->thumbnail, longest, longest, &out->thumbnail, err);
+    }
+    if (!status && request->miniature_pixels) {
+        status = take_miniature(room, flat, request->miniature_pixels, &out->miniature, err);
+    }
+    return status;
+}
+
+enum ica_status ica_decoded_take(const struct ica_worker_message *message,
+                                 const struct ica_decode_request *request,
+                                 struct ica_decode_room room, struct ica_decoded *out,
+                                 struct ica_error *err)
+{
+    const struct ica_flat_decoded *flat = &message->decoded;
+    take_info(flat, &out->info);
+    if (message->status) {
+        char reason[ICA_MAX_ERROR_TEXT];
+        ica_photo_text(message->text, sizeof message->text, reason, sizeof reason);
+        return message->status < ICA_STATUS_COUNT && *reason
+                   ? ica_error_set(err, (enum ica_status)message->status, "%s", reason)
+                   : fail_forged(err);
+    }
+    enum ica_status status =
+        request->header_only ? ICA_OK : take_pictures(flat, request, &room, out, err);
+    if (!status && flat->notes_bytes) {
+        status = take_notes(&room, flat->notes_bytes, &out->notes, err);
+    }
+    return status;
+}

@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What each architecture of captioning models has of its own. One caller at a time. */
+#ifndef ICA_ADAPTERS_DESCRIBERS_CAPTIONING_CAPTIONING_MODEL_H
+#define ICA_ADAPTERS_DESCRIBERS_CAPTIONING_CAPTIONING_MODEL_H
+
+#include "domain/caption/generation.h"
+#include "ports/captioner.h"
+
+struct ica_captioning_model;
+
+struct ica_captioning_ops {
+    const char *architecture; /* as manifests and users name it */
+    bool takes_floats;        /* numbers as the manifest's normalisation makes them; else pixels */
+
+    /* Read what the model keeps between calls; it borrows `config`. ICA_ENOTFOUND, ICA_EMODEL,
+     * ICA_EINVALID (a damaged vocabulary), ICA_ENOMEM. */
+    enum ica_status (*open)(struct ica_captioning_model **out,
+                            const struct ica_captioner_config *config, struct ica_error *err);
+
+    /* Look at `n` pictures, of which the monitor hears one by one, and prepare their captions of
+     * `n_beams` each: `*out` lives until the next call or the end of the model, and borrows
+     * `monitor`. ICA_ECANCELLED, ICA_ENOTFOUND, ICA_EMODEL, ICA_ENOMEM. */
+    enum ica_status (*look)(struct ica_captioning_model *self, size_t n,
+                            const struct ica_pixels pictures[], size_t n_beams,
+                            const struct ica_monitor *monitor, struct ica_token_model **out,
+                            struct ica_error *err);
+
+    /* Free what the last call of look holds. */
+    void (*forget)(struct ica_captioning_model *self);
+
+    /* Write the text of a caption. ICA_ENOMEM. */
+    enum ica_status (*read)(struct ica_captioning_model *self, const struct ica_token_row *tokens,
+                            char text[ICA_MAX_CAPTION], struct ica_error *err);
+
+    /* Releases everything, `self` included. */
+    void (*close)(struct ica_captioning_model *self);
+};
+
+struct ica_captioning_model {
+    const struct ica_captioning_ops *ops;
+    const struct ica_caption_decoder *shape; /* lengths and tokens to generate captions with */
+};
+
+/* Let the engine compile the graph `name` of the model. `how` says what `config` does not. As
+ * ica_inference_open fails. */
+enum ica_status ica_captioning_open_network(const struct ica_captioner_config *config,
+                                            const char *name, struct ica_network_config how,
+                                            struct ica_network **out,
+                                            struct ica_error *err) ICA_MUST_CHECK;
+
+/* Open the model's tokenizer.json. Fails as ica_open_tokenizer does. */
+enum ica_status ica_captioning_open_tokenizer(const struct ica_captioner_config *config,
+                                              struct ica_tokenizer **out,
+                                              struct ica_error *err) ICA_MUST_CHECK;
+
+/* Normalise `picture` as the manifest says and run `vision` on it. ICA_EMODEL, ICA_ENOMEM. */
+enum ica_status ica_captioning_encode_picture(const struct ica_captioner_config *config,
+                                              struct ica_network *vision,
+                                              const struct ica_pixels *picture,
+                                              const struct ica_tensor *output,
+                                              struct ica_error *err) ICA_MUST_CHECK;
+
+/* Write the text of `tokens` without the first token and special tokens. Fails as
+ * ica_tokenizer_decode does. */
+enum ica_status ica_captioning_decode(const struct ica_captioner_config *config,
+                                      struct ica_tokenizer *tokenizer,
+                                      const struct ica_token_row *tokens,
+                                      char text[ICA_MAX_CAPTION],
+                                      struct ica_error *err) ICA_MUST_CHECK;
+
+/* Report that `n_done` of `n` pictures are encoded. ICA_ECANCELLED. */
+enum ica_status ica_captioning_report(const struct ica_monitor *monitor, size_t n_done, size_t n,
+                                      struct ica_error *err) ICA_MUST_CHECK;
+
+extern const struct ica_captioning_ops ica_blip_model;
+extern const struct ica_captioning_ops ica_florence_model;
+extern const struct ica_captioning_ops ica_smolvlm_model;
+
+#endif

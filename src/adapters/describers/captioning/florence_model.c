@@ -1,0 +1,274 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Florence-2 (Xiao et al. 2023, "Florence-2: Advancing a Unified Representation for a Variety of
+ * Vision Tasks", arXiv 2311.06242) in the graphs that are published of it. The encoder reads a
+ * picture and a question about it; what it says goes to the decoder as keys and values. Pictures
+ * are looked at one by one, each by all threads; captions of several are then written together.
+ *
+ * The graph for pictures and those for text are loaded in turn for each batch. That costs less than
+ * one more picture would, nearly halves the peak of memory, and leaves none taken between batches.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "adapters/describers/captioning/captioning_model.h"
+#include "adapters/describers/captioning/florence_decoder.h"
+#include "base/memory.h"
+
+/* As the model was trained with them. */
+#define QUESTION          "What does the image describe?"
+#define DETAILED_QUESTION "Describe in detail what is shown in the image."
+#define MAX_QUESTION      64
+
+struct florence_model {
+    struct ica_captioning_model base;
+    const struct ica_captioner_config *config;
+    struct ica_tokenizer *tokenizer;
+    /* From look() to forget() */
+    struct ica_network *embedding;
+    struct ica_network *encoder;
+    struct ica_network *memory;
+    struct ica_network *decoder;
+    int64_t question[MAX_QUESTION];
+    size_t n_seen; /* patches and tokens of the question */
+    size_t width;  /* numbers of each */
+    /* Owned; of the picture at hand */
+    float *seen; /* its patches, then the question, which stays */
+    float *said; /* what the encoder makes of both */
+    int64_t *mask;
+    struct ica_florence_decoder steps; /* of the pictures at hand */
+};
+
+static void forget(struct ica_captioning_model *self)
+{
+    struct florence_model *model = (struct florence_model *)self;
+    ica_florence_decoder_clear(&model->steps);
+    ica_network_destroy(model->embedding);
+    ica_network_destroy(model->encoder);
+    ica_network_destroy(model->memory);
+    ica_network_destroy(model->decoder);
+    model->embedding = model->encoder = model->memory = model->decoder = NULL;
+}
+
+static void close_model(struct ica_captioning_model *self)
+{
+    struct florence_model *model = (struct florence_model *)self;
+    forget(self);
+    ica_tokenizer_destroy(model->tokenizer);
+    free(model->seen);
+    free(model->said);
+    free(model->mask);
+    free(model);
+}
+
+/* ---- Opening --------------------------------------------------------------------------------- */
+
+static enum ica_status open_text_graphs(struct florence_model *model, struct ica_error *err)
+{
+    const struct ica_captioner_config *config = model->config;
+    const struct ica_model_package *package = config->package;
+    const struct {
+        const char *name;
+        struct ica_network_config how;
+        struct ica_network **out;
+    } graphs[] = {
+        {package->question.embedding, {.n_streams = 1}, &model->embedding},
+        {package->question.encoder, {.n_streams = 1}, &model->encoder},
+        {package->question.memory, {.n_streams = 1}, &model->memory},
+        {package->text_graph, {.n_streams = 1, .is_growing = true}, &model->decoder},
+    };
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < sizeof graphs / sizeof *graphs && !status; i++) {
+        status =
+            ica_captioning_open_network(config, graphs[i].name, graphs[i].how, graphs[i].out, err);
+    }
+    return status;
+}
+
+/* Read the question, and make room for it and one picture. */
+static enum ica_status prepare(struct florence_model *model, struct ica_error *err)
+{
+    const struct ica_model *what = model->config->model;
+    const char *question = model->config->is_detailed ? DETAILED_QUESTION : QUESTION;
+    size_t n_ids;
+    enum ica_status status = ica_tokenizer_encode(model->tokenizer, question, strlen(question),
+                                                  MAX_QUESTION, model->question, &n_ids, err);
+    if (status) {
+        return status;
+    }
+    model->width = what->caption.n_heads * what->caption.head_size;
+    model->n_seen = what->caption.n_patches + n_ids;
+    model->seen = ica_array_new(model->n_seen * model->width, sizeof *model->seen);
+    model->said = ica_array_new(model->n_seen * model->width, sizeof *model->said);
+    model->mask = ica_array_new(model->n_seen, sizeof *model->mask);
+    if (!model->seen || !model->said || !model->mask) {
+        return ica_error_nomem(err, "the captioning model");
+    }
+    for (size_t i = 0; i < model->n_seen; i++) {
+        model->mask[i] = 1;
+    }
+    return ICA_OK;
+}
+
+static enum ica_status open_model(struct ica_captioning_model **out,
+                                  const struct ica_captioner_config *config, struct ica_error *err)
+{
+    struct florence_model *model = calloc(1, sizeof *model);
+    if (!model) {
+        return ica_error_nomem(err, "the captioning model");
+    }
+    model->base.ops = &ica_florence_model;
+    model->base.shape = &config->model->caption;
+    model->config = config;
+    enum ica_status status = ica_captioning_open_tokenizer(config, &model->tokenizer, err);
+    status = status ? status : prepare(model, err);
+    if (status) {
+        close_model(&model->base);
+        return status;
+    }
+    *out = &model->base;
+    return ICA_OK;
+}
+
+/* ---- Looking --------------------------------------------------------------------------------- */
+
+/* Numbers of all patches of one picture. */
+static size_t patches_size(const struct florence_model *model)
+{
+    return model->config->model->caption.n_patches * model->width;
+}
+
+static enum ica_status see(struct florence_model *model, struct ica_network *vision,
+                           const struct ica_pixels *picture, float out[], struct ica_error *err)
+{
+    size_t n_patches = model->config->model->caption.n_patches;
+    const struct ica_tensor patches = {
+        "image_features", ICA_ELEMENT_F32, 3, {1, n_patches, model->width}, out};
+    return ica_captioning_encode_picture(model->config, vision, picture, &patches, err);
+}
+
+/* Fill `patches` with those of one picture after the other. */
+static enum ica_status see_all(struct florence_model *model, size_t n,
+                               const struct ica_pixels pictures[],
+                               const struct ica_monitor *monitor, float patches[],
+                               struct ica_error *err)
+{
+    const struct ica_network_config how = {.n_streams = 1};
+    struct ica_network *vision = NULL;
+    enum ica_status status = ica_captioning_open_network(
+        model->config, model->config->package->graph, how, &vision, err);
+    for (size_t i = 0; i < n && !status; i++) {
+        status = see(model, vision, &pictures[i], patches + i * patches_size(model), err);
+        status = status ? status : ica_captioning_report(monitor, i + 1, n, err);
+    }
+    ica_network_destroy(vision);
+    return status;
+}
+
+/* Put the question behind the place for a picture's patches. */
+static enum ica_status ask(struct florence_model *model, struct ica_error *err)
+{
+    size_t n = model->n_seen - model->config->model->caption.n_patches;
+    const struct ica_tensor ids = {"input_ids", ICA_ELEMENT_I64, 2, {1, n}, model->question};
+    const struct ica_tensor rows = {"inputs_embeds",
+                                    ICA_ELEMENT_F32,
+                                    3,
+                                    {1, n, model->width},
+                                    model->seen + patches_size(model)};
+    return ica_network_run(model->embedding, 1, &ids, 1, &rows, err);
+}
+
+/* Fill `said` with what the encoder makes of a picture and the question. */
+static enum ica_status encode(struct florence_model *model, const float patches[],
+                              struct ica_error *err)
+{
+    size_t n = model->n_seen;
+    const struct ica_tensor both[] = {
+        {"attention_mask", ICA_ELEMENT_I64, 2, {1, n}, model->mask},
+        {"inputs_embeds", ICA_ELEMENT_F32, 3, {1, n, model->width}, model->seen},
+    };
+    const struct ica_tensor said = {
+        "last_hidden_state", ICA_ELEMENT_F32, 3, {1, n, model->width}, model->said};
+    memcpy(model->seen, patches, patches_size(model) * sizeof *patches);
+    return ica_network_run(model->encoder, 2, both, 1, &said, err);
+}
+
+/* Put the keys and values of `said` into the rows from `row` on, one for each beam. */
+static enum ica_status remember(struct florence_model *model, size_t row, size_t n_beams,
+                                struct ica_error *err)
+{
+    const struct ica_kv_cache *memory = &model->steps.memory;
+    const struct ica_caption_decoder *shape = memory->shape;
+    size_t n = memory->part_size / memory->n_rows;
+    size_t n_parts = 2 * shape->n_layers;
+    char names[ICA_MAX_CACHE_PARTS][ICA_MAX_CACHE_NAME];
+    struct ica_tensor parts[ICA_MAX_CACHE_PARTS] = {0};
+    const struct ica_tensor said = {
+        "encoder_hidden_states", ICA_ELEMENT_F32, 3, {1, model->n_seen, model->width}, model->said};
+    for (size_t i = 0; i < n_parts; i++) {
+        ica_cache_name(ICA_CACHE_OUT, ICA_CACHE_MEMORY, i, names[i]);
+        parts[i] = (struct ica_tensor){
+            names[i],
+            ICA_ELEMENT_F32,
+            4,
+            {1, shape->n_heads, model->n_seen, shape->head_size},
+            memory->data + i * memory->part_size + row * n,
+        };
+    }
+    enum ica_status status = ica_network_run(model->memory, 1, &said, n_parts, parts, err);
+    for (size_t i = 0; i < n_parts && !status; i++) {
+        float *first = parts[i].data;
+        for (size_t beam = 1; beam < n_beams; beam++) {
+            memcpy(first + beam * n, first, n * sizeof *first);
+        }
+    }
+    return status;
+}
+
+static enum ica_status look(struct ica_captioning_model *self, size_t n,
+                            const struct ica_pixels pictures[], size_t n_beams,
+                            const struct ica_monitor *monitor, struct ica_token_model **out,
+                            struct ica_error *err)
+{
+    struct florence_model *model = (struct florence_model *)self;
+    float *patches = ica_array_new(n, patches_size(model) * sizeof *patches);
+    enum ica_status status = patches ? see_all(model, n, pictures, monitor, patches, err)
+                                     : ica_error_nomem(err, "the captions");
+    status = status ? status : open_text_graphs(model, err);
+    status = status ? status : ask(model, err);
+    model->steps = (struct ica_florence_decoder){
+        .embedding = model->embedding, .network = model->decoder, .n_seen = model->n_seen};
+    const struct ica_text_decoder_config batch = {
+        .shape = &model->config->model->caption,
+        .n_pictures = n,
+        .n_beams = n_beams,
+        .monitor = monitor,
+    };
+    *out = &model->steps.text.base;
+    status = status ? status : ica_florence_decoder_init(&model->steps, batch, err);
+    for (size_t i = 0; i < n && !status; i++) {
+        status = encode(model, patches + i * patches_size(model), err);
+        status = status ? status : remember(model, i * n_beams, n_beams, err);
+        status = status ? status : ica_captioning_report(monitor, n, n, err);
+    }
+    free(patches);
+    return status;
+}
+
+static enum ica_status read_text(struct ica_captioning_model *self,
+                                 const struct ica_token_row *tokens, char text[ICA_MAX_CAPTION],
+                                 struct ica_error *err)
+{
+    const struct florence_model *model = (const struct florence_model *)self;
+    return ica_captioning_decode(model->config, model->tokenizer, tokens, text, err);
+}
+
+const struct ica_captioning_ops ica_florence_model = {
+    .architecture = "florence",
+    .takes_floats = true,
+    .open = open_model,
+    .look = look,
+    .forget = forget,
+    .read = read_text,
+    .close = close_model,
+};

@@ -1,0 +1,142 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The taxonomy's tables and their translation. */
+#include "adapters/describers/concepts/concept_tables.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "adapters/describers/concepts/table.h"
+#include "adapters/describers/concepts/wording_table.h"
+#include "base/text.h"
+
+/* wnid, class index or -1, lemmas, parents */
+static enum ica_status parse_wordnet_row(const struct ica_table *table, void *row,
+                                         struct ica_error *err)
+{
+    uint64_t class_index = 0;
+    bool is_class = strcmp(table->fields[1], "-1") != 0;
+    if (is_class &&
+        !ica_text_parse_uint(table->fields[1], 0, ICA_MAX_TAXONOMY_CLASSES - 1, &class_index)) {
+        return ica_table_wrong(table, "the class index is no number", err);
+    }
+    *(struct ica_wordnet_row *)row = (struct ica_wordnet_row){
+        .id = table->fields[0],
+        .class_index = is_class ? (int32_t)class_index : ICA_NO_CLASS,
+        .parents = table->fields[3],
+    };
+    return ICA_OK;
+}
+
+static enum ica_status parse_name_row(const struct ica_table *table, void *row,
+                                      struct ica_error *err)
+{
+    static const struct {
+        const char *word;
+        enum ica_concept_level level;
+    } levels[] = {
+        {"breed", ICA_CONCEPT_BREED},   {"fine", ICA_CONCEPT_FINE},   {"basic", ICA_CONCEPT_BASIC},
+        {"broad", ICA_CONCEPT_BROAD},   {"vague", ICA_CONCEPT_VAGUE}, {"trait", ICA_CONCEPT_TRAIT},
+        {"hidden", ICA_CONCEPT_HIDDEN},
+    };
+    char *level = table->fields[1];
+    char *flag = strchr(level, ' ');
+    if (flag) {
+        *flag++ = '\0';
+    }
+    struct ica_name_row *name = row;
+    *name = (struct ica_name_row){
+        .id = table->fields[0],
+        .singular = table->fields[2],
+        .plural = table->fields[3],
+        .members = table->fields[4],
+        .colour = flag && strcmp(flag, "colour") == 0,
+    };
+    for (size_t i = 0; i < sizeof levels / sizeof *levels; i++) {
+        if (strcmp(level, levels[i].word) == 0) {
+            name->level = levels[i].level;
+        }
+    }
+    if (name->level == ICA_CONCEPT_UNSET || (flag && !name->colour)) {
+        return ica_table_wrong(table, "the level is unknown", err);
+    }
+    return ICA_OK;
+}
+
+/* Give each row its translation; what has none is not said. */
+static void translate(struct ica_name_row *names, size_t n_names,
+                      const struct ica_translations *translations)
+{
+    for (size_t i = 0; i < n_names; i++) {
+        names[i].translation = ica_translations_find(translations, names[i].singular);
+        if (!names[i].translation) {
+            names[i].level = ICA_CONCEPT_HIDDEN;
+        }
+    }
+}
+
+#define N_TREES 2
+
+static const char *const tree_files[N_TREES] = {ICA_IMAGENET_TABLE, ICA_EVERYDAY_TABLE};
+
+/* The tables while they are read. */
+struct sources {
+    struct ica_table trees[N_TREES];
+    struct ica_table names;
+    void *class_rows; /* of all trees */
+    size_t n_class_rows;
+    void *name_rows;
+    size_t n_names;
+    struct ica_translations translations;
+};
+
+static enum ica_status read_sources(struct sources *sources, const char *data_dir,
+                                    struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < N_TREES && !status; i++) {
+        status = ica_table_open(&sources->trees[i], data_dir, tree_files[i], err);
+        if (!status) {
+            status = ica_table_parse(&sources->trees[i], parse_wordnet_row,
+                                     sizeof(struct ica_wordnet_row), &sources->class_rows,
+                                     &sources->n_class_rows, err);
+        }
+    }
+    if (!status) {
+        status = ica_table_open(&sources->names, data_dir, "everyday-names.tsv", err);
+    }
+    return status ? status
+                  : ica_table_parse(&sources->names, parse_name_row, sizeof(struct ica_name_row),
+                                    &sources->name_rows, &sources->n_names, err);
+}
+
+enum ica_status ica_concept_tables_read(struct ica_lexicon *lexicon, const char *data_dir,
+                                        enum ica_language language, struct ica_error *err)
+{
+    struct sources sources = {0};
+    char words[32];
+    (void)snprintf(words, sizeof words, "words.%s.tsv", ica_language_code(language));
+    enum ica_status status = read_sources(&sources, data_dir, err);
+    if (!status) {
+        status =
+            ica_wording_table_read(&lexicon->wording, &sources.translations, data_dir, words, err);
+    }
+    if (!status) {
+        if (sources.translations.n > 0) {
+            translate(sources.name_rows, sources.n_names, &sources.translations);
+        }
+        status = ica_taxonomy_init(&lexicon->taxonomy, sources.class_rows, sources.n_class_rows,
+                                   sources.name_rows, sources.n_names, err);
+        if (status) {
+            ica_error_prefix(err, status, "%s: ", sources.names.path);
+        }
+    }
+    ica_translations_clear(&sources.translations);
+    free(sources.class_rows);
+    free(sources.name_rows);
+    for (size_t i = 0; i < N_TREES; i++) {
+        ica_table_clear(&sources.trees[i]);
+    }
+    ica_table_clear(&sources.names);
+    return status;
+}

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The lexicon of one language as files. */
+#ifndef ICA_ADAPTERS_DESCRIBERS_CONCEPTS_CONCEPT_TABLES_H
+#define ICA_ADAPTERS_DESCRIBERS_CONCEPTS_CONCEPT_TABLES_H
+
+#include "base/error.h"
+#include "domain/description/words/language.h"
+#include "domain/description/words/lexicon.h"
+
+#define ICA_IMAGENET_TABLE "imagenet-concepts.tsv"
+#define ICA_EVERYDAY_TABLE "everyday-classes.tsv"
+
+/* Read the tables in `data_dir` and build the all-zero `*lexicon`:
+ *
+ *     imagenet-concepts.tsv, everyday-classes.tsv  the classes and what they are kinds of
+ *     everyday-names.tsv                           which concepts may be said, and how
+ *     words.LANGUAGE.tsv                           with names of concepts, only these are said
+ *
+ * ICA_EMODEL (a file that is missing, too large or wrong; the text names the file and, where it
+ * can, the line), ICA_ENOMEM. */
+enum ica_status ica_concept_tables_read(struct ica_lexicon *lexicon, const char *data_dir,
+                                        enum ica_language language,
+                                        struct ica_error *err) ICA_MUST_CHECK;
+
+#endif

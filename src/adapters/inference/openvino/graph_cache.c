@@ -1,0 +1,192 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A folder holds one compiled graph, NUMBER.blob, and "sha256" with the hash of its bytes. Whatever
+ * else is found - a file that was cut off, damaged or compiled before a copy changed the graph's
+ * time - is removed, and the graph compiled anew. */
+#include "adapters/inference/openvino/graph_cache.h"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/file_io.h"
+#include "base/hash_cache.h"
+#include "base/log.h"
+#include "base/sha256.h"
+
+#define SEAL       "sha256"
+#define PREFIX     "graph-"
+#define UNUSED_S   (30L * 24 * 3600)
+#define KEY_DIGITS 32 /* of the hash that names a folder */
+
+static void add_text(struct ica_sha256 *hash, const char *text)
+{
+    ica_sha256_add(hash, text, strlen(text) + 1);
+}
+
+static void make_key(const struct ica_network_config *config, char key[ICA_SHA256_TEXT_SIZE])
+{
+    char how[80];
+    struct ica_sha256 hash;
+    ica_sha256_init(&hash);
+    /* The number of streams is applied when a graph is loaded, so all counts share one copy. */
+    (void)snprintf(how, sizeof how, "%d %zu %d", (int)config->precision,
+                   config->n_threads / config->n_streams, (int)config->is_growing);
+    add_text(&hash, config->graph_path);
+    add_text(&hash, config->device);
+    add_text(&hash, how);
+    for (size_t i = 0; config->package && i < config->package->n_files; i++) {
+        add_text(&hash, config->package->files[i].sha256);
+    }
+    ica_sha256_text(&hash, key);
+}
+
+static int is_file(const struct dirent *file)
+{
+    return strcmp(file->d_name, ".") != 0 && strcmp(file->d_name, "..") != 0;
+}
+
+static int is_graph(const struct dirent *file)
+{
+    const char *dot = strrchr(file->d_name, '.');
+    return dot && strcmp(dot, ".blob") == 0;
+}
+
+static void free_names(struct dirent **names, int n)
+{
+    for (int i = 0; i < n; i++) {
+        free(names[i]);
+    }
+    free(names);
+}
+
+/* The hash of the one graph in the folder; false where there is none, or more than one. */
+static bool hash_graph(const struct ica_graph_cache *cache, char text[ICA_SHA256_TEXT_SIZE])
+{
+    struct dirent **names = NULL;
+    int n = scandir(cache->folder, &names, is_graph, NULL);
+    char *path = n == 1 ? ica_file_path(cache->folder, names[0]->d_name) : NULL;
+    bool is_read = path && !ica_hash_cache_get(cache->cache_dir, path, text, NULL);
+    free(path);
+    free_names(names, n);
+    return is_read;
+}
+
+static bool is_sealed(const struct ica_graph_cache *cache)
+{
+    char found[ICA_SHA256_TEXT_SIZE];
+    struct ica_buffer seal;
+    ica_buffer_init(&seal, ICA_SHA256_TEXT_SIZE);
+    char *path = ica_file_path(cache->folder, SEAL);
+    bool is_whole = path && !ica_file_read(path, &seal, NULL) && hash_graph(cache, found) &&
+                    strcmp(ica_buffer_text(&seal), found) == 0;
+    ica_buffer_clear(&seal);
+    free(path);
+    return is_whole;
+}
+
+static void empty(const char *folder, const char *reason)
+{
+    struct dirent **names = NULL;
+    int n = scandir(folder, &names, is_file, NULL);
+    for (int i = 0; i < n; i++) {
+        char *path = ica_file_path(folder, names[i]->d_name);
+        if (path && unlink(path) == 0 && is_graph(names[i])) {
+            ica_log(ICA_LOG_INFO, "openvino", "%s %s", path, reason);
+        }
+        free(path);
+    }
+    free_names(names, n);
+}
+
+static int is_graph_folder(const struct dirent *file)
+{
+    const size_t n = strlen(PREFIX);
+    return strncmp(file->d_name, PREFIX, n) == 0 && strlen(file->d_name) == n + KEY_DIGITS &&
+           strspn(file->d_name + n, "0123456789abcdef") == KEY_DIGITS;
+}
+
+/* Models that were removed and settings that were tried once leave their graphs behind. The empty
+ * folders stay: somebody may be waiting for the lock of one. */
+static void evict_unused(const char *cache_dir)
+{
+    struct dirent **names = NULL;
+    int n = scandir(cache_dir, &names, is_graph_folder, NULL);
+    for (int i = 0; i < n; i++) {
+        struct stat facts;
+        char *folder = ica_file_path(cache_dir, names[i]->d_name);
+        int lock = folder ? open(folder, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC) : -1;
+        if (lock >= 0) {
+            if (fstat(lock, &facts) == 0 && facts.st_mtime < time(NULL) - UNUSED_S &&
+                flock(lock, LOCK_EX | LOCK_NB) == 0) {
+                empty(folder, "is removed: it was not used for a month");
+            }
+            (void)close(lock);
+        }
+        free(folder);
+    }
+    free_names(names, n);
+}
+
+/* The folder's path, NULL if it cannot be made. */
+static char *make_folder(const struct ica_network_config *config)
+{
+    char key[ICA_SHA256_TEXT_SIZE];
+    char *folder = NULL;
+    make_key(config, key);
+    if (asprintf(&folder, "%s/" PREFIX "%.*s", config->cache_dir, KEY_DIGITS, key) < 0) {
+        return NULL;
+    }
+    if (!ica_file_make_folder(folder)) {
+        free(folder);
+        return NULL;
+    }
+    return folder;
+}
+
+/* OpenVINO writes the file in its place, and whoever maps one that is being written crashes. So one
+ * writes and many read; where a file system knows no locks, each hopes for the best. */
+struct ica_graph_cache ica_graph_cache_open(const struct ica_network_config *config)
+{
+    struct ica_graph_cache cache = {.folder = config->cache_dir ? make_folder(config) : NULL,
+                                    .cache_dir = config->cache_dir};
+    if (!cache.folder) {
+        return cache;
+    }
+    cache.lock = open(cache.folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    (void)futimens(cache.lock, NULL); /* its last use */
+    (void)flock(cache.lock, LOCK_SH);
+    if (is_sealed(&cache)) {
+        return cache;
+    }
+    (void)flock(cache.lock, LOCK_EX);
+    if (!is_sealed(&cache)) { /* nobody was quicker */
+        empty(cache.folder, "is not what was kept: it is made anew");
+        evict_unused(config->cache_dir);
+    }
+    return cache;
+}
+
+void ica_graph_cache_close(struct ica_graph_cache *cache)
+{
+    if (cache->folder && cache->lock >= 0) {
+        (void)close(cache->lock);
+    }
+    free(cache->folder);
+    cache->folder = NULL;
+}
+
+void ica_graph_cache_seal(struct ica_graph_cache *cache)
+{
+    char text[ICA_SHA256_TEXT_SIZE];
+    char *path = ica_file_path(cache->folder, SEAL);
+    if (path && hash_graph(cache, text)) {
+        cache->is_sealed_anew = !ica_file_replace(path, text, strlen(text), NULL);
+    }
+    free(path);
+}

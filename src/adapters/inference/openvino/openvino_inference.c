@@ -1,0 +1,272 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The engine. A graph is compiled for as many streams as runs may be under way at once: a run each
+ * is nearly as fast as batches on the processors measured (bench/README.md), and needs less memory.
+ */
+#include "adapters/inference/openvino/openvino_inference.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "adapters/inference/openvino/graph_cache.h"
+#include "adapters/inference/openvino/graph_files.h"
+#include "adapters/inference/openvino/openvino_error.h"
+#include "adapters/inference/openvino/openvino_graph.h"
+#include "adapters/inference/openvino/openvino_network.h"
+#include "adapters/inference/openvino/stream_check.h"
+#include "base/log.h"
+#include "base/memory.h"
+
+#define MAX_PROPERTIES 7
+#define MAX_LOADS      3 /* with several streams */
+
+struct openvino_inference {
+    struct ica_inference base;
+    ov_core_t *core;
+};
+
+/* ---- Devices ----------------------------------------------------------------------------------
+ */
+
+/* OpenVINO says "CPU" and "GPU.1"; people "cpu" and "gpu.1". */
+static void copy_case(char *out, size_t size, const char *name, int (*change)(int))
+{
+    size_t i = 0;
+    for (; name[i] && i + 1 < size; i++) {
+        out[i] = (char)change((unsigned char)name[i]);
+    }
+    out[i] = 0;
+}
+
+static enum ica_status devices(struct ica_inference *self, struct ica_device list[],
+                               size_t *n_devices, struct ica_error *err)
+{
+    const struct openvino_inference *engine = (const struct openvino_inference *)self;
+    ov_available_devices_t found = {0};
+    *n_devices = 0;
+    ov_status_e code = ov_core_get_available_devices(engine->core, &found);
+    if (code != OK) {
+        (void)ica_openvino_error(err, "looking for devices", code);
+        return ica_error_set(err, ICA_EUNAVAILABLE, "The engine cannot tell its devices.");
+    }
+    for (size_t i = 0; i < found.size && *n_devices < ICA_MAX_DEVICES; i++) {
+        struct ica_device *device = &list[(*n_devices)++];
+        char *title = NULL;
+        copy_case(device->name, sizeof device->name, found.devices[i], tolower);
+        code = ov_core_get_property(engine->core, found.devices[i], "FULL_DEVICE_NAME", &title);
+        (void)snprintf(device->title, sizeof device->title, "%s", code == OK ? title : "");
+        if (code == OK) {
+            ov_free(title);
+        }
+    }
+    ov_available_devices_free(&found);
+    return ICA_OK;
+}
+
+/* OpenVINO's name of a device. */
+static enum ica_status find_device(struct ica_inference *self, const char *name,
+                                   char out[sizeof((struct ica_device *)0)->name],
+                                   struct ica_error *err)
+{
+    struct ica_device list[ICA_MAX_DEVICES];
+    size_t n = 0;
+    enum ica_status status = devices(self, list, &n, err);
+    for (size_t i = 0; i < n; i++) {
+        if (strcmp(list[i].name, name) == 0) {
+            copy_case(out, sizeof list->name, name, toupper);
+            return ICA_OK;
+        }
+    }
+    return status
+               ? status
+               : ica_error_set(err, ICA_EINVALID, "OpenVINO has no device \"%.40s\" here.", name);
+}
+
+/* ---- Graphs -----------------------------------------------------------------------------------
+ */
+
+static enum ica_status check_file(const char *path, struct ica_error *err)
+{
+    return access(path, R_OK) == 0
+               ? ICA_OK
+               : ica_error_set(err, ICA_ENOTFOUND, "The model's file %s is missing.", path);
+}
+
+static enum ica_status inspect(struct ica_inference *self, const char *path,
+                               struct ica_graph_info *out, struct ica_error *err)
+{
+    const struct openvino_inference *engine = (const struct openvino_inference *)self;
+    ov_model_t *model = NULL;
+    enum ica_status status = check_file(path, err);
+    if (status) {
+        return status;
+    }
+    if (ov_core_read_model(engine->core, path, NULL, &model) != OK) {
+        return ica_openvino_graph_error(path, err);
+    }
+    status = ica_openvino_graph_read(model, out, err);
+    ov_model_free(model);
+    return status;
+}
+
+/* Which graph to open, and in what precision. */
+static struct ica_network_config choose_form(const struct ica_network_config *config)
+{
+    struct ica_network_config chosen = *config;
+    if (ica_precision_prefers_int8(config->precision, config->device)) {
+        chosen.precision = config->int8_graph_path ? ICA_PRECISION_INT8 : ICA_PRECISION_AUTO;
+        chosen.graph_path = config->int8_graph_path ? config->int8_graph_path : config->graph_path;
+    }
+    return chosen;
+}
+
+/* What is not asked for is left to OpenVINO: it takes bfloat16 where the processor computes in it,
+ * and to ask for it elsewhere would emulate it at a third of the speed. A quantized
+ * graph leaves too little in floating point to gain by it. */
+static size_t list_properties(const struct ica_network_config *config, bool is_cpu,
+                              const char *cache_dir, char numbers[2][24],
+                              ov_property_t list[MAX_PROPERTIES])
+{
+    size_t n = 0;
+    (void)snprintf(numbers[0], sizeof numbers[0], "%zu", config->n_streams);
+    (void)snprintf(numbers[1], sizeof numbers[1], "%zu", config->n_threads);
+    list[n++] = (ov_property_t){"NUM_STREAMS", numbers[0]};
+    list[n++] =
+        (ov_property_t){"PERFORMANCE_HINT", config->n_streams > 1 ? "THROUGHPUT" : "LATENCY"};
+    if (is_cpu) {
+        list[n++] = (ov_property_t){"INFERENCE_NUM_THREADS", numbers[1]};
+        list[n++] = (ov_property_t){"ENABLE_CPU_PINNING", "NO"};
+    }
+    if (is_cpu && config->is_growing) {
+        /* OpenVINO 2026.4 computes attention wrongly in one piece where the number of keys is open
+         * and at least 8 (seen with AVX2; tests/contract/test_florence.c). */
+        list[n++] = (ov_property_t){"SNIPPETS_MODE", "DISABLE"};
+    }
+    if (cache_dir) {
+        list[n++] = (ov_property_t){"CACHE_DIR", cache_dir};
+    }
+    if (config->precision != ICA_PRECISION_AUTO) {
+        bool is_bf16 = config->precision == ICA_PRECISION_BF16;
+        list[n++] = (ov_property_t){"INFERENCE_PRECISION_HINT", is_bf16 ? "bf16" : "f32"};
+    }
+    return n;
+}
+
+/* Whether the graph came compiled from the cache, so that its files were not looked at. */
+static bool is_from_cache(const ov_compiled_model_t *compiled)
+{
+    char *value = NULL;
+    bool is_so = ov_compiled_model_get_property(compiled, "LOADED_FROM_CACHE", &value) == OK &&
+                 strcmp(value, "YES") == 0;
+    ov_free(value);
+    return is_so;
+}
+
+/* Compile, or take what was compiled before. */
+static enum ica_status compile(struct openvino_inference *engine,
+                               const struct ica_network_config *config, const char *device,
+                               struct ica_graph_cache *cache, ov_compiled_model_t **out,
+                               struct ica_error *err)
+{
+    char numbers[2][24];
+    ov_property_t properties[MAX_PROPERTIES];
+    size_t n =
+        list_properties(config, strcmp(device, "CPU") == 0, cache->folder, numbers, properties);
+    ov_status_e code = ov_core_compile_model_from_file_props(engine->core, config->graph_path,
+                                                             device, n, properties, out);
+    if (code == OK && is_from_cache(*out)) {
+        return ICA_OK;
+    }
+    enum ica_status status = ica_graph_files_check(config, err); /* says why better than OpenVINO */
+    if (!status && code != OK) {
+        status = ica_openvino_error(err, "compiling the model", code);
+    }
+    if (!status && cache->folder) {
+        ica_graph_cache_seal(cache);
+    }
+    if (status && code == OK) {
+        ov_compiled_model_free(*out);
+    }
+    return status;
+}
+
+/* Leaves `*out` NULL, without an error, if the streams of the compiled graph disagree. */
+static enum ica_status load(struct openvino_inference *engine,
+                            const struct ica_network_config *config, const char *device,
+                            size_t n_runs, struct ica_network **out, struct ica_error *err)
+{
+    ov_compiled_model_t *compiled = NULL;
+    struct ica_graph_cache cache = ica_graph_cache_open(config);
+    enum ica_status status = compile(engine, config, device, &cache, &compiled, err);
+    if (!status &&
+        cache.is_sealed_anew) { /* what comes from the cache holds its weights once, not twice */
+        ov_compiled_model_free(compiled);
+        ica_memory_return();
+        status = compile(engine, config, device, &cache, &compiled, err);
+    }
+    if (!status && strcmp(device, "CPU") == 0 &&
+        !ica_openvino_streams_agree(compiled, config->n_streams)) {
+        ica_log(ICA_LOG_INFO, "openvino", "the streams of %s disagree: loading it again",
+                config->graph_path);
+        ov_compiled_model_free(compiled);
+    } else if (!status) {
+        status = ica_openvino_network_open(out, compiled, n_runs, cache.folder, err);
+    }
+    ica_graph_cache_close(&cache);
+    return status;
+}
+
+static enum ica_status open_network(struct ica_inference *self,
+                                    const struct ica_network_config *config,
+                                    struct ica_network **out, struct ica_error *err)
+{
+    char device[sizeof((struct ica_device *)0)->name];
+    struct ica_network_config chosen = choose_form(config);
+    *out = NULL;
+    enum ica_status status = check_file(config->graph_path, err);
+    if (!status) {
+        status = find_device(self, config->device, device, err);
+    }
+    for (int i = 0; !status && !*out; i++) {
+        if (i == MAX_LOADS) {
+            chosen.n_streams = 1; /* with all threads: slower, but there is no race */
+        }
+        status =
+            load((struct openvino_inference *)self, &chosen, device, config->n_streams, out, err);
+    }
+    return status;
+}
+
+static void destroy(struct ica_inference *self)
+{
+    struct openvino_inference *engine = (struct openvino_inference *)self;
+    ov_core_free(engine->core);
+    free(engine);
+}
+
+static const struct ica_inference_ops openvino_ops = {
+    .name = "openvino",
+    .devices = devices,
+    .inspect = inspect,
+    .open = open_network,
+    .destroy = destroy,
+};
+
+enum ica_status ica_openvino_inference_open(struct ica_inference **out, struct ica_error *err)
+{
+    struct openvino_inference *engine = calloc(1, sizeof *engine);
+    *out = NULL;
+    if (!engine) {
+        return ica_error_nomem(err, "the engine");
+    }
+    engine->base.ops = &openvino_ops;
+    ov_status_e code = ov_core_create(&engine->core);
+    if (code != OK) {
+        free(engine);
+        return ica_openvino_error(err, "starting OpenVINO", code);
+    }
+    *out = &engine->base;
+    return ICA_OK;
+}

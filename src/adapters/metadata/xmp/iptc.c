@@ -1,0 +1,221 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Datasets are those of IIM 4.2, mapped as the IPTC Photo Metadata Standard does. Photoshop's image
+ * resources hold them in JPEG and PSD; a TIFF has a tag for either. */
+#include "adapters/metadata/xmp/iptc.h"
+
+#include <string.h>
+
+#include "adapters/metadata/xmp/xml_text.h"
+#include "base/text.h"
+#include "domain/image/tiff_block.h"
+
+#define JPEG_APP13         0xed
+#define JPEG_START_OF_SCAN 0xda
+#define PSD_HEADER_BYTES   26
+#define TAG_IPTC           33723
+#define TAG_RESOURCES      34377
+#define RESOURCE_IPTC      0x0404
+#define DATASET_MARK       0x1c
+#define DATASET_HEAD       5
+#define APPLICATION_RECORD 2
+
+struct span {
+    const uint8_t *at;
+    size_t size;
+};
+
+/* Big-endian; 0 if it lies outside. */
+static size_t number_at(struct span span, size_t offset, size_t n_bytes)
+{
+    const struct ica_tiff_block block = {span.at, span.size, true};
+    uint32_t number = 0;
+    return ica_tiff_block_uint(&block, offset, n_bytes, &number) ? number : 0;
+}
+
+/* As much of it as there is. */
+static struct span part(struct span span, size_t offset, size_t size)
+{
+    offset = offset < span.size ? offset : span.size;
+    return (struct span){span.at + offset, size < span.size - offset ? size : span.size - offset};
+}
+
+static bool begins_with(struct span span, const char *text, size_t size)
+{
+    return span.size >= size && memcmp(span.at, text, size) == 0;
+}
+
+/* ---- Finding the datasets ---- */
+
+static struct span find_in_resources(struct span rest)
+{
+    while (begins_with(rest, "8BIM", 4)) {
+        size_t size_at = 6 + ((number_at(rest, 6, 1) + 2) & ~(size_t)1); /* behind a padded name */
+        size_t size = number_at(rest, size_at, 4);
+        if (number_at(rest, 4, 2) == RESOURCE_IPTC) {
+            return part(rest, size_at + 4, size);
+        }
+        rest = part(rest, size_at + 4 + size + size % 2, SIZE_MAX);
+    }
+    return part(rest, 0, 0);
+}
+
+/* The resources may be spread over several segments. */
+static enum ica_status join_jpeg_resources(struct span file, struct ica_buffer *out,
+                                           struct ica_error *err)
+{
+    static const char name[] = "Photoshop 3.0"; /* with its 0 */
+    enum ica_status status = ICA_OK;
+    struct span rest = part(file, 2, SIZE_MAX);
+    while (!status && number_at(rest, 0, 1) == 0xff &&
+           number_at(rest, 1, 1) != JPEG_START_OF_SCAN) {
+        size_t marker = number_at(rest, 1, 1);
+        size_t end = marker == 0xff ? 1 : 2 + number_at(rest, 2, 2);
+        struct span content = part(part(rest, 0, end), 4, SIZE_MAX);
+        if (marker == JPEG_APP13 && begins_with(content, name, sizeof name)) {
+            status =
+                ica_buffer_append(out, content.at + sizeof name, content.size - sizeof name, err);
+        }
+        rest = part(rest, end, SIZE_MAX);
+    }
+    return status;
+}
+
+static struct span find_in_tiff(struct span file)
+{
+    struct ica_tiff_block block;
+    struct span found = part(file, 0, 0);
+    uint32_t directory = 0;
+    bool is_tiff = ica_tiff_block_open(&block, file.at, file.size, &directory);
+    for (uint32_t i = 0; is_tiff && i < ica_tiff_block_entries(&block, directory); i++) {
+        struct ica_tiff_entry entry;
+        if (!ica_tiff_block_entry(&block, directory, i, &entry)) {
+            continue;
+        }
+        struct span value =
+            part(file, entry.value, (size_t)entry.count * (entry.type == ICA_TIFF_LONG ? 4 : 1));
+        if (entry.tag == TAG_IPTC) {
+            return value;
+        }
+        found = entry.tag == TAG_RESOURCES ? find_in_resources(value) : found;
+    }
+    return found;
+}
+
+static struct span find_in_psd(struct span file)
+{
+    size_t size_at = PSD_HEADER_BYTES + 4 + number_at(file, PSD_HEADER_BYTES, 4);
+    return find_in_resources(part(file, size_at + 4, number_at(file, size_at, 4)));
+}
+
+/* ---- Writing XMP ---- */
+
+/* Files rarely say their encoding truly: what is not UTF-8 is taken for Windows' Latin-1. */
+static enum ica_status append_item(struct ica_buffer *out, const char *attributes,
+                                   struct span value, struct ica_error *err)
+{
+    size_t size = strnlen((const char *)value.at, value.size);
+    char *text = ica_text_copy_legacy((const char *)value.at, size);
+    enum ica_status status = text ? ica_buffer_printf(out, err, "\n     <rdf:li%s>", attributes)
+                                  : ica_error_nomem(err, "IPTC");
+    status = status ? status : ica_xml_append_text(out, text, err);
+    free(text);
+    return status ? status : ica_buffer_append_text(out, "</rdf:li>", err);
+}
+
+struct property {
+    size_t dataset;
+    const char *name;
+    const char *kind;
+};
+
+/* Take the next dataset off `rest`; false at the end, or at padding. */
+static bool next_dataset(struct span *rest, size_t *key, struct span *value, bool *is_cut)
+{
+    size_t head = DATASET_HEAD;
+    size_t size = number_at(*rest, 3, 2);
+    if (rest->size < head || *rest->at != DATASET_MARK) {
+        return false;
+    }
+    if (size & 0x8000) { /* the number of bytes that hold the size */
+        head += size & 0x7fff;
+        size = head > DATASET_HEAD && head <= DATASET_HEAD + 4
+                   ? number_at(*rest, DATASET_HEAD, head - DATASET_HEAD)
+                   : rest->size;
+    }
+    *key = number_at(*rest, 1, 2);
+    *value = part(*rest, head, size);
+    *is_cut |= value->size < size;
+    *rest = part(*rest, head + size, SIZE_MAX);
+    return true;
+}
+
+static enum ica_status append_property(struct ica_buffer *out, const struct property *property,
+                                       struct span rest, struct ica_error *err)
+{
+    bool is_single = strcmp(property->kind, "Alt") == 0;
+    bool is_cut = false;
+    size_t n = 0;
+    size_t key = 0;
+    struct span value;
+    enum ica_status status = ICA_OK;
+    while (!status && next_dataset(&rest, &key, &value, &is_cut)) {
+        if (key != (APPLICATION_RECORD << 8 | property->dataset) || !value.size ||
+            (is_single && n)) {
+            continue;
+        }
+        if (n++ == 0) {
+            status =
+                ica_buffer_printf(out, err, "<%s>\n    <rdf:%s>", property->name, property->kind);
+        }
+        status = status ? status
+                        : append_item(out, is_single ? " xml:lang=\"x-default\"" : "", value, err);
+    }
+    if (!status && is_cut) {
+        return ica_error_set(err, ICA_ECORRUPT, "Its IPTC data is damaged.");
+    }
+    return status || n == 0 ? status
+                            : ica_buffer_printf(out, err, "\n    </rdf:%s>\n   </%s>",
+                                                property->kind, property->name);
+}
+
+static enum ica_status append_packet(struct ica_buffer *out, struct span datasets,
+                                     struct ica_error *err)
+{
+    static const struct property properties[] = {
+        {5, "dc:title", "Alt"},    {25, "dc:subject", "Bag"},      {80, "dc:creator", "Seq"},
+        {116, "dc:rights", "Alt"}, {120, "dc:description", "Alt"},
+    };
+    enum ica_status status =
+        ica_buffer_append_text(out,
+                               "<rdf:RDF " ICA_XMLNS_RDF
+                               "><rdf:Description xmlns:dc=\"http://purl.org/dc/elements/1.1/\">",
+                               err);
+    for (size_t i = 0; i < sizeof properties / sizeof *properties && !status; i++) {
+        status = append_property(out, &properties[i], datasets, err);
+    }
+    return status ? status : ica_buffer_append_text(out, "</rdf:Description></rdf:RDF>", err);
+}
+
+enum ica_status ica_iptc_to_xmp(const uint8_t *bytes, size_t size, struct ica_buffer *packet,
+                                struct ica_error *err)
+{
+    static const char png_profile[] = "Raw profile type iptc";
+    const struct span file = {bytes, size};
+    struct ica_buffer resources;
+    if (begins_with(file, "\x89PNG", 4) && memmem(bytes, size, png_profile, sizeof png_profile)) {
+        return ica_error_set(err, ICA_EUNAVAILABLE,
+                             "Its IPTC data cannot be read from a PNG file.");
+    }
+    ica_buffer_init(&resources, size);
+    enum ica_status status =
+        begins_with(file, "\xff\xd8", 2) ? join_jpeg_resources(file, &resources, err) : ICA_OK;
+    struct span datasets = resources.size
+                               ? find_in_resources((struct span){resources.data, resources.size})
+                           : begins_with(file, "8BPS", 4) ? find_in_psd(file)
+                                                          : find_in_tiff(file);
+    if (!status && datasets.size) {
+        status = append_packet(packet, datasets, err);
+    }
+    ica_buffer_clear(&resources);
+    return status;
+}

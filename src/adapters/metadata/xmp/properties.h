@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Carries the properties of one XMP packet over into another, whatever they mean. */
+#ifndef ICA_ADAPTERS_METADATA_XMP_PROPERTIES_H
+#define ICA_ADAPTERS_METADATA_XMP_PROPERTIES_H
+
+#include "adapters/metadata/xmp/text_set.h"
+#include "support/xmp/xmp_visit.h"
+
+struct ica_xmp_properties {
+    struct ica_text_set names; /* that the target has: "NAMESPACE NAME" */
+    struct ica_buffer about;   /* its rdf:about, which all its descriptions must share */
+    struct ica_buffer copied;  /* rdf:Descriptions to be inserted into it */
+};
+
+/* All packets must be whole (ica_xmp_visit()). `properties` must be cleared whatever is returned.
+ * ICA_ETOOLARGE, ICA_EUNAVAILABLE (an unusual use of namespaces), ICA_ENOMEM. */
+enum ica_status ica_xmp_properties_init(struct ica_xmp_properties *properties,
+                                        struct ica_xmp_bytes target,
+                                        struct ica_error *err) ICA_MUST_CHECK;
+
+/* Copy what the target and earlier sources lack, except keywords, and what would change the
+ * photo's date or orientation. */
+enum ica_status ica_xmp_properties_copy(struct ica_xmp_properties *properties,
+                                        struct ica_xmp_bytes source,
+                                        struct ica_error *err) ICA_MUST_CHECK;
+
+/* Append the start tag of a description of the target, without its ">". */
+enum ica_status ica_xmp_begin_description(const struct ica_xmp_properties *properties,
+                                          struct ica_buffer *out,
+                                          struct ica_error *err) ICA_MUST_CHECK;
+
+void ica_xmp_properties_clear(struct ica_xmp_properties *properties);
+
+#endif

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Writing texts into XML. */
+#ifndef ICA_ADAPTERS_METADATA_XMP_XML_TEXT_H
+#define ICA_ADAPTERS_METADATA_XMP_XML_TEXT_H
+
+#include "base/buffer.h"
+#include "base/error.h"
+
+#define ICA_XMLNS_RDF "xmlns:rdf=\"http://www.w3.org/1999/02/22-rdf-syntax-ns#\""
+
+/* Append UTF-8 as the content of an element. Characters that XML cannot hold are left out. */
+enum ica_status ica_xml_append_text(struct ica_buffer *out, const char *text,
+                                    struct ica_error *err) ICA_MUST_CHECK;
+
+/* The same as the value of an attribute: ="text". */
+enum ica_status ica_xml_append_value(struct ica_buffer *out, const char *text,
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
+#endif

@@ -1,0 +1,293 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The lists of keywords are exchanged in the text of the sidecar, whose other bytes stay as they
+ * are. Lists that are new stand in a description of their own. Each element names its namespaces
+ * itself, whatever the prefixes around it. */
+#include "adapters/metadata/xmp/xmp_sidecar.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "adapters/metadata/xmp/iptc.h"
+#include "adapters/metadata/xmp/keywords.h"
+#include "adapters/metadata/xmp/properties.h"
+#include "adapters/metadata/xmp/xml_text.h"
+#include "domain/image/photo_facts.h"
+#include "support/xmp/xmp_facts.h"
+#include "support/xmp/xmp_visit.h"
+
+#define EARLIER_TOOLKIT "x:xmptk=\"Image Cluster AI\"" /* of versions without ICA_LIST_ADDED */
+
+/* A sidecar without keywords; the suffix of the photo is to be filled in. */
+static const char blank[] =
+    "<?xpacket begin=\"\xef\xbb\xbf\" id=\"W5M0MpCehiHzreSzNTczkc9d\"?>\n"
+    "<x:xmpmeta xmlns:x=\"adobe:ns:meta/\" x:xmptk=\"image-cluster-ai\">\n"
+    " <rdf:RDF " ICA_XMLNS_RDF ">\n"
+    "  <rdf:Description rdf:about=\"\" xmlns:photoshop=\"http://ns.adobe.com/photoshop/1.0/\">\n"
+    "   <photoshop:SidecarForExtension>%s</photoshop:SidecarForExtension>\n"
+    "  </rdf:Description>\n"
+    " </rdf:RDF>\n"
+    "</x:xmpmeta>\n"
+    "<?xpacket end=\"w\"?>\n";
+
+static const enum ica_xmp_property properties[ICA_N_KEYWORD_LISTS] = {
+    [ICA_LIST_FLAT] = ICA_XMP_SUBJECT,
+    [ICA_LIST_BARS] = ICA_XMP_HIERARCHICAL_SUBJECT,
+    [ICA_LIST_SLASHES] = ICA_XMP_TAGS_LIST,
+    [ICA_LIST_ADDED] = ICA_XMP_ADDED_KEYWORDS,
+};
+
+struct sidecar {
+    const uint8_t *bytes;
+    size_t size;
+    size_t insert_at;
+    struct ica_text_set before[ICA_N_KEYWORD_LISTS];
+    struct ica_text_set after[ICA_N_KEYWORD_LISTS];
+    struct {
+        size_t begin;
+        size_t end; /* 0 = there is no such list */
+    } elements[ICA_N_KEYWORD_LISTS];
+    struct ica_xmp_properties properties;
+    enum ica_status status; /* of the visit */
+};
+
+static void read(const uint8_t *bytes, size_t size, struct ica_image_info *info, char **notes)
+{
+    struct ica_image_info said = {0};
+    char *said_notes = NULL;
+    ica_xmp_read(bytes, size, &said, &said_notes);
+    ica_photo_complete(&said, info);
+    memcpy(info->taken_at, said.taken_at, sizeof info->taken_at);
+    info->facts = said.facts;
+    if (said_notes) {
+        free(*notes);
+        *notes = said_notes;
+    }
+}
+
+/* Which list the property is; ICA_N_KEYWORD_LISTS for others. */
+static size_t find_list(enum ica_xmp_property property)
+{
+    size_t list = 0;
+    while (list < ICA_N_KEYWORD_LISTS && properties[list] != property) {
+        list++;
+    }
+    return list;
+}
+
+static void on_text(void *context, enum ica_xmp_property property, const char *text, size_t size)
+{
+    struct sidecar *sidecar = context;
+    size_t list = find_list(property);
+    if (list < ICA_N_KEYWORD_LISTS && !sidecar->status) {
+        char keyword[ICA_MAX_XMP_TEXT_BYTES];
+        ica_photo_text(text, size, keyword, sizeof keyword);
+        sidecar->status = size < sizeof keyword ? ica_text_set_add(&sidecar->before[list], keyword,
+                                                                   strlen(keyword), NULL)
+                                                : ICA_ETOOLARGE;
+    }
+}
+
+static void on_element(void *context, enum ica_xmp_property property, size_t begin, size_t end)
+{
+    struct sidecar *sidecar = context;
+    size_t list = find_list(property);
+    if (list < ICA_N_KEYWORD_LISTS) {
+        sidecar->elements[list].begin = begin;
+        sidecar->elements[list].end = end;
+    }
+}
+
+/* Read the lists of a packet, and add what stays of them to `kept`. */
+static enum ica_status read_lists(struct sidecar *packet, const char *top,
+                                  struct ica_text_set kept[ICA_N_KEYWORD_LISTS],
+                                  struct ica_error *err)
+{
+    const struct ica_xmp_visitor visitor = {
+        .context = packet, .text = on_text, .element = on_element};
+    if (packet->size > ICA_MAX_XMP_BYTES) {
+        return ica_error_set(err, ICA_ETOOLARGE, "Its XMP has %zu bytes; the limit is %zu.",
+                             packet->size, ICA_MAX_XMP_BYTES);
+    }
+    struct ica_xmp_packet found = ica_xmp_visit(packet->bytes, packet->size, &visitor);
+    packet->insert_at = found.insert_at;
+    if (!found.is_whole) {
+        return ica_error_set(err, ICA_ECORRUPT, "Its XMP is damaged, or not in UTF-8.");
+    }
+    if (packet->status) {
+        return ica_error_set(err, packet->status,
+                             "Its keywords exceed the limit of %d bytes each, or %d in all.",
+                             ICA_MAX_XMP_TEXT_BYTES - 1, ICA_MAX_TEXT_SET_BYTES);
+    }
+    bool is_earlier = !packet->before[ICA_LIST_ADDED].n &&
+                      memmem(packet->bytes, packet->size, EARLIER_TOOLKIT, strlen(EARLIER_TOOLKIT));
+    return ica_keywords_keep(packet->before, is_earlier ? top : NULL, kept, err);
+}
+
+static enum ica_status open_sidecar(struct sidecar *sidecar, const char *top, struct ica_error *err)
+{
+    enum ica_status status = read_lists(sidecar, top, sidecar->after, err);
+    if (!status && !sidecar->insert_at) {
+        return ica_error_set(err, ICA_ECORRUPT, "Its sidecar is not XMP.");
+    }
+    for (size_t i = 0; i < ICA_N_KEYWORD_LISTS && !status; i++) {
+        if (sidecar->before[i].n && !sidecar->elements[i].end) {
+            return ica_error_set(err, ICA_EUNAVAILABLE, "Its %s is not a list.",
+                                 ica_xmp_name(properties[i]));
+        }
+    }
+    const struct ica_xmp_bytes packet = {sidecar->bytes, sidecar->size};
+    return status ? status : ica_xmp_properties_init(&sidecar->properties, packet, err);
+}
+
+static struct sidecar new_sidecar(const uint8_t *bytes, size_t size)
+{
+    struct sidecar sidecar = {.bytes = bytes, .size = size};
+    for (size_t i = 0; i < ICA_N_KEYWORD_LISTS; i++) {
+        ica_text_set_init(&sidecar.before[i]);
+        ica_text_set_init(&sidecar.after[i]);
+    }
+    return sidecar;
+}
+
+static void clear_sidecar(struct sidecar *sidecar)
+{
+    for (size_t i = 0; i < ICA_N_KEYWORD_LISTS; i++) {
+        ica_text_set_clear(&sidecar->before[i]);
+        ica_text_set_clear(&sidecar->after[i]);
+    }
+    ica_xmp_properties_clear(&sidecar->properties);
+}
+
+static enum ica_status add_source(struct sidecar *sidecar, const struct ica_buffer *packet,
+                                  const char *top, struct ica_error *err)
+{
+    struct sidecar source = new_sidecar(packet->data, packet->size);
+    enum ica_status status = read_lists(&source, top, sidecar->after, err);
+    clear_sidecar(&source);
+    return status
+               ? status
+               : ica_xmp_properties_copy(&sidecar->properties,
+                                         (struct ica_xmp_bytes){packet->data, packet->size}, err);
+}
+
+/* The element of a list, or nothing if that is empty. */
+static enum ica_status append_list(const struct sidecar *sidecar, size_t list,
+                                   struct ica_buffer *out, struct ica_error *err)
+{
+    const char *name = ica_xmp_name(properties[list]);
+    const char *kind = list == ICA_LIST_SLASHES ? "Seq" : "Bag";
+    const char *item = NULL;
+    if (sidecar->after[list].n == 0) {
+        return ICA_OK;
+    }
+    enum ica_status status = ica_buffer_printf(
+        out, err, "<%s xmlns:%.*s=\"%s\"\n    " ICA_XMLNS_RDF ">\n    <rdf:%s>\n", name,
+        (int)strcspn(name, ":"), name, ica_xmp_namespace(properties[list]), kind);
+    while (!status && (item = ica_text_set_next(&sidecar->after[list], item))) {
+        if (!(status = ica_buffer_append_text(out, "     <rdf:li>", err)) &&
+            !(status = ica_xml_append_text(out, item, err))) {
+            status = ica_buffer_append_text(out, "</rdf:li>\n", err);
+        }
+    }
+    return status ? status : ica_buffer_printf(out, err, "    </rdf:%s>\n   </%s>", kind, name);
+}
+
+/* The list whose element comes first after `at` and has changed; ICA_N_KEYWORD_LISTS if none does.
+ */
+static size_t next_changed(const struct sidecar *sidecar, size_t at)
+{
+    size_t next = ICA_N_KEYWORD_LISTS;
+    for (size_t i = 0; i < ICA_N_KEYWORD_LISTS; i++) {
+        bool comes = sidecar->elements[i].end && sidecar->elements[i].begin >= at &&
+                     !ica_text_set_equals(&sidecar->before[i], &sidecar->after[i]);
+        if (comes && (next == ICA_N_KEYWORD_LISTS ||
+                      sidecar->elements[i].begin < sidecar->elements[next].begin)) {
+            next = i;
+        }
+    }
+    return next;
+}
+
+/* A description with the lists that are new, if there are any. */
+static enum ica_status append_new_lists(const struct sidecar *sidecar, struct ica_buffer *out,
+                                        struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    bool is_open = false;
+    for (size_t i = 0; i < ICA_N_KEYWORD_LISTS && !status; i++) {
+        if (sidecar->elements[i].end || sidecar->after[i].n == 0) {
+            continue;
+        }
+        if (!is_open) {
+            status = ica_xmp_begin_description(&sidecar->properties, out, err);
+            status = status ? status : ica_buffer_append_text(out, ">", err);
+            is_open = true;
+        }
+        if (!status && !(status = ica_buffer_append_text(out, "\n   ", err))) {
+            status = append_list(sidecar, i, out, err);
+        }
+    }
+    return is_open && !status ? ica_buffer_append_text(out, "\n  </rdf:Description>\n ", err)
+                              : status;
+}
+
+static enum ica_status put_together(const struct sidecar *sidecar, struct ica_buffer *out,
+                                    struct ica_error *err)
+{
+    size_t at = 0;
+    size_t list;
+    enum ica_status status = ICA_OK;
+    while (!status && (list = next_changed(sidecar, at)) < ICA_N_KEYWORD_LISTS) {
+        status =
+            ica_buffer_append(out, sidecar->bytes + at, sidecar->elements[list].begin - at, err);
+        if (!status) {
+            status = append_list(sidecar, list, out, err);
+        }
+        at = sidecar->elements[list].end;
+    }
+    if (!status) {
+        status = ica_buffer_append(out, sidecar->bytes + at, sidecar->insert_at - at, err);
+    }
+    if (!status && sidecar->properties.copied.size > 0) {
+        status = ica_buffer_append(out, sidecar->properties.copied.data,
+                                   sidecar->properties.copied.size, err);
+    }
+    if (!status) {
+        status = append_new_lists(sidecar, out, err);
+    }
+    return status ? status
+                  : ica_buffer_append(out, sidecar->bytes + sidecar->insert_at,
+                                      sidecar->size - sidecar->insert_at, err);
+}
+
+/* What a new sidecar begins as. */
+static enum ica_status make_blank(const char *image, struct ica_buffer *out, struct ica_error *err)
+{
+    const char *dot = strrchr(image, '.');
+    char suffix[16];
+    ica_photo_text(dot ? dot + 1 : "", dot ? strlen(dot + 1) : 0, suffix, sizeof suffix);
+    return ica_buffer_printf(out, err, blank, strpbrk(suffix, "&<>/") ? "" : suffix);
+}
+
+static enum ica_status write(const char *image, const uint8_t *bytes, size_t size,
+                             const struct ica_keyword_change *change, struct ica_buffer *out,
+                             struct ica_error *err)
+{
+    struct ica_buffer made;
+    ica_buffer_init(&made, ICA_MAX_XMP_BYTES);
+    enum ica_status status = size ? ICA_OK : make_blank(image, &made, err);
+    struct sidecar sidecar = new_sidecar(size ? bytes : made.data, size ? size : made.size);
+    status = status ? status : open_sidecar(&sidecar, change->top, err);
+    for (size_t i = 0; i < change->n_sources && !status; i++) {
+        const struct ica_buffer *source = change->sources[i];
+        status = source->size ? add_source(&sidecar, source, change->top, err) : ICA_OK;
+    }
+    status = status ? status : ica_keywords_add(change, sidecar.after, err);
+    status = status ? status : put_together(&sidecar, out, err);
+    clear_sidecar(&sidecar);
+    ica_buffer_clear(&made);
+    return status;
+}
+
+const struct ica_sidecar ica_xmp_sidecar = {
+    .read = read, .write = write, .from_iptc = ica_iptc_to_xmp};

@@ -1,0 +1,186 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "adapters/model_formats/checkpoint/transformer.h"
+
+#include <math.h>
+
+#define MAX_WIDTH  16384
+#define MAX_LAYERS 128
+
+struct ica_transformer ica_transformer_read(struct ica_checkpoint *checkpoint,
+                                            const json_t *section, struct ica_transformer defaults)
+{
+    static const struct ica_choice activations[] = {
+        {"gelu", ICA_GELU},
+        {"gelu_pytorch_tanh", ICA_GELU_TANH},
+        {"gelu_new", ICA_GELU_TANH},
+        {"silu", ICA_SILU},
+        {NULL, 0},
+    };
+    struct ica_transformer config;
+    const char *epsilon =
+        json_object_get(section, "rms_norm_eps") ? "rms_norm_eps" : "layer_norm_eps";
+    config.width =
+        ica_config_integer(checkpoint, section, "hidden_size", defaults.width, MAX_WIDTH);
+    config.n_layers =
+        ica_config_integer(checkpoint, section, "num_hidden_layers", defaults.n_layers, MAX_LAYERS);
+    config.n_heads =
+        ica_config_integer(checkpoint, section, "num_attention_heads", defaults.n_heads, MAX_WIDTH);
+    config.epsilon = ica_config_real(checkpoint, section, epsilon, defaults.epsilon);
+    config.activation = (enum ica_activation)ica_config_choice(
+        checkpoint, section, "hidden_act", activations, (int)defaults.activation);
+    ica_checkpoint_require(checkpoint, config.epsilon > 0, "the epsilon of norms must be positive");
+    ica_checkpoint_require(checkpoint, config.width % config.n_heads == 0,
+                           "\"hidden_size\" must be a multiple of \"num_attention_heads\"");
+    return config;
+}
+
+static ica_value parameter(struct ica_graph_builder *graph, const char *name, const char *suffix,
+                           struct ica_shape shape)
+{
+    return ica_graph_weight(graph, ica_checkpoint_weight(graph->checkpoint, name, suffix, shape));
+}
+
+ica_value ica_patch_embedding(struct ica_graph_builder *graph, const char *name, int64_t width,
+                              int64_t side, int64_t patch)
+{
+    const struct ica_attribute strides = {"strides", .integers = ICA_SHAPE(patch, patch)};
+    ica_checkpoint_require(graph->checkpoint, patch <= side, "the image must hold a whole patch");
+    ica_value x =
+        ica_graph_input(graph, ICA_IMAGE_INPUT, ICA_ONNX_FLOAT, ICA_SHAPE(1, 3, side, side));
+    x = ICA_NODE_WITH(graph, "Conv", strides, x,
+                      parameter(graph, name, ".weight", ICA_SHAPE(width, 3, patch, patch)),
+                      parameter(graph, name, ".bias", ICA_SHAPE(width)));
+    x = ica_graph_reshape(graph, x, ICA_SHAPE(1, width, -1));
+    return ica_graph_transpose(graph, x, ICA_SHAPE(0, 2, 1));
+}
+
+/* ---- Norms ---- */
+
+ica_value ica_layer_norm(struct ica_graph_builder *graph, const struct ica_transformer *config,
+                         const char *name, ica_value x)
+{
+    const struct ica_attribute epsilon = {"epsilon", .real = config->epsilon};
+    return ICA_NODE_WITH(graph, "LayerNormalization", epsilon, x,
+                         parameter(graph, name, ".weight", ICA_SHAPE(config->width)),
+                         parameter(graph, name, ".bias", ICA_SHAPE(config->width)));
+}
+
+ica_value ica_rms_norm(struct ica_graph_builder *graph, const struct ica_transformer *config,
+                       const char *name, ica_value x)
+{
+    ica_value square = ICA_NODE(graph, "Pow", x, ica_graph_scalar(graph, 2));
+    square = ICA_NODE(graph, "ReduceMean", square, ica_graph_list(graph, ICA_SHAPE(-1)));
+    square = ICA_NODE(graph, "Add", square, ica_graph_scalar(graph, config->epsilon));
+    ica_value inverse =
+        ICA_NODE(graph, "Div", ica_graph_scalar(graph, 1), ICA_NODE(graph, "Sqrt", square));
+    return ICA_NODE(graph, "Mul", parameter(graph, name, ".weight", ICA_SHAPE(config->width)),
+                    ICA_NODE(graph, "Mul", x, inverse));
+}
+
+/* ---- Attention ---- */
+
+static ica_value split_heads(struct ica_graph_builder *graph, const struct ica_transformer *config,
+                             ica_value x, struct ica_shape order)
+{
+    x = ica_graph_reshape(graph, x, ICA_SHAPE(0, 0, config->n_heads, -1));
+    return ica_graph_transpose(graph, x, order);
+}
+
+ica_value ica_attention(struct ica_graph_builder *graph, const struct ica_transformer *config,
+                        ica_value query, ica_value key, ica_value value)
+{
+    float head_size = (float)config->width / (float)config->n_heads;
+    ica_value scores =
+        ICA_NODE(graph, "MatMul", split_heads(graph, config, query, ICA_SHAPE(0, 2, 1, 3)),
+                 split_heads(graph, config, key, ICA_SHAPE(0, 2, 3, 1)));
+    scores = ICA_NODE(graph, "Mul", scores, ica_graph_scalar(graph, 1 / sqrtf(head_size)));
+    ica_value x = ICA_NODE(graph, "MatMul", ICA_NODE(graph, "Softmax", scores),
+                           split_heads(graph, config, value, ICA_SHAPE(0, 2, 1, 3)));
+    x = ica_graph_transpose(graph, x, ICA_SHAPE(0, 2, 1, 3));
+    return ica_graph_reshape(graph, x, ICA_SHAPE(0, 0, config->width));
+}
+
+static ica_value self_attention(struct ica_graph_builder *graph,
+                                const struct ica_transformer *config,
+                                const struct ica_encoder_names *names, ica_value x)
+{
+    int64_t width = config->width;
+    const char *const projections[] = {names->query, names->key, names->value};
+    ica_value projected[3];
+    struct ica_linear_input input = ica_linear_prepare(graph, x, width);
+    for (size_t i = 0; i < 3; i++) {
+        projected[i] =
+            ica_linear_apply(graph, ica_linear_find(graph, projections[i], width, width), input);
+    }
+    x = ica_attention(graph, config, projected[0], projected[1], projected[2]);
+    return ica_linear(graph, ica_linear_find(graph, names->output, width, width), x);
+}
+
+/* ---- MLPs ---- */
+
+static ica_value activate(struct ica_graph_builder *graph, enum ica_activation activation,
+                          ica_value x)
+{
+    const struct ica_attribute approximate = {
+        "approximate", .text = activation == ICA_GELU_TANH ? "tanh" : "none"};
+    return activation == ICA_SILU ? ICA_NODE(graph, "Mul", x, ICA_NODE(graph, "Sigmoid", x))
+                                  : ICA_NODE_WITH(graph, "Gelu", approximate, x);
+}
+
+ica_value ica_mlp(struct ica_graph_builder *graph, const struct ica_transformer *config,
+                  const char *up, const char *down, ica_value x)
+{
+    struct ica_linear first = ica_linear_find(graph, up, config->width, ICA_ANY_SIDE);
+    x = activate(graph, config->activation, ica_linear(graph, first, x));
+    return ica_linear(graph, ica_linear_find(graph, down, first.weight.shape[0], config->width), x);
+}
+
+ica_value ica_gated_mlp(struct ica_graph_builder *graph, struct ica_linear gate,
+                        struct ica_linear up, const char *down, ica_value x)
+{
+    int64_t width = up.weight.shape[1];
+    struct ica_linear_input input = ica_linear_prepare(graph, x, width);
+    x = activate(graph, ICA_SILU, ica_linear_apply(graph, gate, input));
+    x = ICA_NODE(graph, "Mul", x, ica_linear_apply(graph, up, input));
+    return ica_linear(graph, ica_linear_find(graph, down, up.weight.shape[0], width), x);
+}
+
+static ica_value feed_forward(struct ica_graph_builder *graph, const struct ica_transformer *config,
+                              const struct ica_encoder_names *names, ica_value x)
+{
+    if (!names->stacked_up ||
+        !ica_checkpoint_has(graph->checkpoint, names->stacked_up, ".weight")) {
+        return ica_mlp(graph, config, names->up, names->down, x);
+    }
+    struct ica_linear both = ica_linear_find(graph, names->stacked_up, config->width, ICA_ANY_SIDE);
+    return ica_gated_mlp(graph, ica_linear_part(both, 0, 2), ica_linear_part(both, 1, 2),
+                         names->stacked_down, x);
+}
+
+/* ---- Encoders ---- */
+
+static ica_value add_residual(struct ica_graph_builder *graph, const struct ica_transformer *config,
+                              ica_value x, ica_value branch, const char *scale)
+{
+    if (scale) {
+        branch =
+            ICA_NODE(graph, "Mul", branch, parameter(graph, scale, "", ICA_SHAPE(config->width)));
+    }
+    return ICA_NODE(graph, "Add", x, branch);
+}
+
+ica_value ica_encoder(struct ica_graph_builder *graph, const struct ica_transformer *config,
+                      const char *prefix, const struct ica_encoder_names *names, ica_value x)
+{
+    for (int i = 0; i < config->n_layers; i++) {
+        ica_checkpoint_enter(graph->checkpoint, "%s%s.%d.", prefix, names->layers, i);
+        ica_value branch = ica_layer_norm(graph, config, names->norm1, x);
+        branch = self_attention(graph, config, names, branch);
+        x = add_residual(graph, config, x, branch, names->scale1);
+        branch = ica_layer_norm(graph, config, names->norm2, x);
+        branch = feed_forward(graph, config, names, branch);
+        x = add_residual(graph, config, x, branch, names->scale2);
+    }
+    ica_checkpoint_enter(graph->checkpoint, "%s", prefix);
+    return x;
+}

@@ -1,0 +1,210 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "adapters/model_formats/manifest/manifest_captioner.h"
+
+#include "domain/caption/generation.h"
+
+/* ---- Reading --------------------------------------------------------------------------------- */
+
+static enum ica_status read_token(const struct ica_json_document *manifest, const json_t *object,
+                                  const char *member, size_t n_tokens, uint32_t *out)
+{
+    uint64_t token = 0;
+    enum ica_status status = ica_member_size(manifest, object, member, 0, n_tokens - 1, &token);
+    *out = (uint32_t)token;
+    return status;
+}
+
+static enum ica_status read_special(const struct ica_json_document *manifest, const json_t *object,
+                                    struct ica_caption_decoder *caption)
+{
+    uint64_t tokens[ICA_MAX_SPECIAL_TOKENS];
+    enum ica_status status =
+        ica_member_sizes(manifest, object, "special_tokens", 0, caption->n_tokens - 1,
+                         ICA_MAX_SPECIAL_TOKENS, tokens, &caption->n_special);
+    for (size_t i = 0; i < caption->n_special; i++) {
+        caption->special[i] = (uint32_t)tokens[i];
+    }
+    return status;
+}
+
+/* Only a decoder that takes the image as tokens of its prompt has these. */
+static enum ica_status read_image_tokens(const struct ica_json_document *manifest,
+                                         const json_t *object, struct ica_caption_decoder *caption)
+{
+    uint64_t width = 0;
+    if (!json_object_get(object, "width")) {
+        return ICA_OK;
+    }
+    enum ica_status status = ica_member_size(manifest, object, "width", 1, ICA_MAX_DIM, &width);
+    caption->width = (size_t)width;
+    return status ? status
+                  : read_token(manifest, object, "image_token", caption->n_tokens,
+                               &caption->image_token);
+}
+
+static enum ica_status read_numbers(const struct ica_json_document *manifest, const json_t *object,
+                                    struct ica_caption_decoder *caption)
+{
+    const struct {
+        const char *member;
+        uint64_t min;
+        uint64_t max;
+        size_t *out;
+    } numbers[] = {
+        {"patches", 1, ICA_MAX_CAPTION_PATCHES, &caption->n_patches},
+        {"layers", 1, ICA_MAX_CAPTION_LAYERS, &caption->n_layers},
+        {"heads", 1, ICA_MAX_CAPTION_HEADS, &caption->n_heads},
+        {"head_size", 1, ICA_MAX_CAPTION_HEAD_SIZE, &caption->head_size},
+        {"vocabulary_size", 2 * ICA_MAX_BEAMS, ICA_MAX_CAPTION_VOCABULARY, &caption->n_tokens},
+        {"max_length", 2, ICA_MAX_CAPTION_TOKENS, &caption->max_length},
+    };
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < sizeof numbers / sizeof *numbers && !status; i++) {
+        uint64_t number = 0;
+        status = ica_member_size(manifest, object, numbers[i].member, numbers[i].min,
+                                 numbers[i].max, &number);
+        *numbers[i].out = (size_t)number;
+    }
+    if (!status) {
+        status = read_token(manifest, object, "begin_token", caption->n_tokens, &caption->begin);
+    }
+    if (!status) {
+        status = read_token(manifest, object, "end_token", caption->n_tokens, &caption->end);
+    }
+    caption->has_first = json_object_get(object, "first_token") != NULL;
+    if (!status && caption->has_first) {
+        status = read_token(manifest, object, "first_token", caption->n_tokens, &caption->first);
+    }
+    if (!status && json_object_get(object, "no_repeat")) {
+        uint64_t number = 0;
+        status = ica_member_size(manifest, object, "no_repeat", 0, ICA_MAX_CAPTION_TOKENS, &number);
+        caption->no_repeat = (size_t)number;
+    }
+    if (!status) {
+        status = read_image_tokens(manifest, object, caption);
+    }
+    return status ? status : read_special(manifest, object, caption);
+}
+
+static enum ica_status read_graphs(const struct ica_json_document *manifest, const json_t *object,
+                                   struct ica_model_package *package)
+{
+    struct ica_question_graphs *question = &package->question;
+    enum ica_status status =
+        ica_member_text(manifest, object, "graph", package->text_graph, sizeof package->text_graph);
+    if (!status) {
+        status = ica_member_optional(manifest, object, "int8_graph", package->int8_text_graph,
+                                     sizeof package->int8_text_graph);
+    }
+    if (!status) {
+        status = ica_member_optional(manifest, object, "embedding", question->embedding,
+                                     sizeof question->embedding);
+    }
+    if (!status) {
+        status = ica_member_optional(manifest, object, "encoder", question->encoder,
+                                     sizeof question->encoder);
+    }
+    return status ? status
+                  : ica_member_optional(manifest, object, "memory", question->memory,
+                                        sizeof question->memory);
+}
+
+enum ica_status ica_manifest_read_captioner(const struct ica_json_document *manifest,
+                                            struct ica_model *model,
+                                            struct ica_model_package *package)
+{
+    const json_t *object = json_object_get(manifest->root, "captioner");
+    struct ica_caption_decoder *caption = &model->caption;
+    if (!object) {
+        return ICA_OK;
+    }
+    if (!json_is_object(object)) {
+        return ica_member_wrong(manifest, "captioner", "an object");
+    }
+    enum ica_status status = ica_member_text(manifest, object, "architecture",
+                                             caption->architecture, sizeof caption->architecture);
+    if (!status) {
+        status = read_graphs(manifest, object, package);
+    }
+    if (!status) {
+        status = ica_member_text(manifest, object, "vocabulary", package->tokenizer,
+                                 sizeof package->tokenizer);
+    }
+    return status ? status : read_numbers(manifest, object, caption);
+}
+
+/* ---- Writing --------------------------------------------------------------------------------- */
+
+/* Nothing for a graph that the model does not have. */
+static int put_graph(json_t *object, const char *member, const char *graph)
+{
+    return graph[0] ? json_object_set_new(object, member, json_string(graph)) : 0;
+}
+
+static int put_question(json_t *object, const struct ica_question_graphs *question)
+{
+    return put_graph(object, "embedding", question->embedding) |
+           put_graph(object, "encoder", question->encoder) |
+           put_graph(object, "memory", question->memory);
+}
+
+int ica_manifest_put_captioner(json_t *root, const struct ica_model *model,
+                               const struct ica_model_package *package)
+{
+    const struct ica_caption_decoder *caption = &model->caption;
+    json_t *special = json_array();
+    int failed = !special;
+    for (size_t i = 0; i < caption->n_special; i++) {
+        failed |= json_array_append_new(special, json_integer(caption->special[i]));
+    }
+    json_t *object = json_pack(
+        "{s:s, s:s, s:s, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:o}", //
+        "architecture", caption->architecture, "graph", package->text_graph, "vocabulary",
+        package->tokenizer, "patches", (json_int_t)caption->n_patches, "layers",
+        (json_int_t)caption->n_layers, "heads", (json_int_t)caption->n_heads, "head_size",
+        (json_int_t)caption->head_size, "vocabulary_size", (json_int_t)caption->n_tokens,
+        "max_length", (json_int_t)caption->max_length, "begin_token", (json_int_t)caption->begin,
+        "end_token", (json_int_t)caption->end, "special_tokens", special);
+    failed |= put_question(object, &package->question) |
+              put_graph(object, "int8_graph", package->int8_text_graph);
+    if (caption->width > 0) {
+        failed |= json_object_set_new(object, "width", json_integer((json_int_t)caption->width)) |
+                  json_object_set_new(object, "image_token", json_integer(caption->image_token));
+    }
+    if (caption->has_first) {
+        failed |= json_object_set_new(object, "first_token", json_integer(caption->first));
+    }
+    if (caption->no_repeat > 0) {
+        failed |=
+            json_object_set_new(object, "no_repeat", json_integer((json_int_t)caption->no_repeat));
+    }
+    return failed | json_object_set_new(root, "captioner", object);
+}
+
+/* ---- Renewing -------------------------------------------------------------------------------- */
+
+/* All numbers stood side by side, and names that were always the same were left out. */
+int ica_manifest_renew_captioner(json_t *root)
+{
+    static const char *const moved[] = {
+        "patches",    "layers",      "heads",     "head_size",      "vocabulary_size",
+        "max_length", "begin_token", "end_token", "special_tokens",
+    };
+    if (!json_object_get(root, "patches") || json_object_get(root, "captioner")) {
+        return 0;
+    }
+    json_t *captioner = json_pack("{s:s, s:s, s:s}", "architecture", "blip", "graph", "decoder.xml",
+                                  "vocabulary", "vocabulary.txt");
+    int failed = json_object_set_new(root, "captioner", captioner);
+    for (size_t i = 0; i < sizeof moved / sizeof *moved && !failed; i++) {
+        json_t *value = json_object_get(root, moved[i]);
+        failed = value ? json_object_set(captioner, moved[i], value) : 0;
+    }
+    json_t *title = json_object_get(root, "name");
+    json_t *names = json_pack("{s:s, s:s, s:s, s:s, s:s}", "name", "blip", "licence", "unknown",
+                              "graph", "vision.xml", "weights", "vision.bin", "input", "image");
+    failed |= title ? json_object_set(root, "title", title) : 0;
+    failed |= json_object_update(root, names);
+    json_decref(names);
+    return failed;
+}

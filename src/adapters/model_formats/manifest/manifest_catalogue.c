@@ -1,0 +1,364 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "adapters/model_formats/manifest/manifest_catalogue.h"
+
+#include <dirent.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "adapters/model_formats/manifest/manifest_captioner.h"
+#include "base/file_io.h"
+#include "base/memory.h"
+#include "base/text.h"
+
+/* The one folder among the program's weights that has a manifest of its own. */
+#define CAPTIONER "blip"
+
+/* The catalogue while it is read. */
+struct reading {
+    struct ica_model_catalogue *catalogue;
+    const char *manifests_dir;
+    const char *store_dir; /* NULL: there is none */
+    const char *weights_dir;
+    struct ica_error *err;
+};
+
+static void entry_clear(struct ica_catalogue_entry *entry)
+{
+    free(entry->manifest_path);
+    free(entry->folder);
+    free(entry->graph_path);
+    free(entry->int8_graph_path);
+    free(entry->text_graph_path);
+    free(entry->int8_text_graph_path);
+    free(entry->tokenizer_path);
+    free(entry->problem);
+}
+
+/* ---- Where the files are ----------------------------------------------------------------------
+ */
+
+static enum ica_status check_file(const char *folder, const struct ica_model_file *file,
+                                  struct ica_error *err)
+{
+    struct stat info;
+    char *path = ica_file_path(folder, file->name);
+    enum ica_status status = path ? ICA_OK : ica_error_nomem(err, "a path");
+    if (!status && (stat(path, &info) || !S_ISREG(info.st_mode))) {
+        status = ica_error_set(err, ICA_ENOTFOUND, "The model's file %.300s is missing.", path);
+    } else if (!status && file->size_bytes && (uint64_t)info.st_size != file->size_bytes) {
+        status = ica_error_set(err, ICA_EINVALID,
+                               "%.300s is damaged or another file: it has %llu bytes, not the %llu "
+                               "of the model's manifest.",
+                               path, (unsigned long long)info.st_size,
+                               (unsigned long long)file->size_bytes);
+    }
+    free(path);
+    return status;
+}
+
+enum ica_status ica_manifest_check_files(const char *folder,
+                                         const struct ica_model_package *package,
+                                         bool with_optional, struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < package->n_files && !status; i++) {
+        const struct ica_model_file *file = &package->files[i];
+        if (with_optional || !file->is_optional) {
+            status = check_file(folder, file, err);
+        }
+    }
+    return status;
+}
+
+/* The first folder that has all files, or else the last of them. */
+static enum ica_status find_folder(const struct reading *reading, struct ica_catalogue_entry *entry)
+{
+    const char *const roots[] = {reading->store_dir, entry->in_store ? NULL : reading->weights_dir};
+    for (size_t i = 0; i < 2; i++) {
+        char *folder = roots[i] ? ica_file_path(roots[i], entry->model.name) : NULL;
+        if (roots[i] && !folder) {
+            return ica_error_nomem(reading->err, "the catalogue");
+        }
+        if (folder) {
+            free(entry->folder);
+            entry->folder = folder;
+        }
+        if (folder && !ica_manifest_check_files(folder, &entry->package, false, NULL)) {
+            entry->installed = entry->package.is_complete;
+            return ICA_OK;
+        }
+    }
+    return ICA_OK;
+}
+
+/* Owned path of a file that plays a role; NULL for a role that nobody plays. */
+static enum ica_status place(const struct reading *reading, const char *folder, const char *name,
+                             char **out)
+{
+    *out = *name ? ica_file_path(folder, name) : NULL;
+    return *name && !*out ? ica_error_nomem(reading->err, "the catalogue") : ICA_OK;
+}
+
+static enum ica_status find_files(const struct reading *reading, struct ica_catalogue_entry *entry)
+{
+    enum ica_status status = find_folder(reading, entry);
+    if (!status) {
+        status = place(reading, entry->folder, entry->package.graph, &entry->graph_path);
+    }
+    if (!status && !ica_manifest_check_files(entry->folder, &entry->package, true, NULL)) {
+        status = place(reading, entry->folder, entry->package.int8_graph, &entry->int8_graph_path);
+        status = status ? status
+                        : place(reading, entry->folder, entry->package.int8_text_graph,
+                                &entry->int8_text_graph_path);
+    }
+    if (!status) {
+        status = place(reading, entry->folder, entry->package.text_graph, &entry->text_graph_path);
+    }
+    if (!status) {
+        status = place(reading, entry->folder, entry->package.tokenizer, &entry->tokenizer_path);
+    }
+    return status;
+}
+
+/* ---- Manifests --------------------------------------------------------------------------------
+ */
+
+static enum ica_status read_built_in(const struct reading *reading, const char *name,
+                                     struct ica_catalogue_entry *entry)
+{
+    entry->manifest_path = ica_file_path(reading->manifests_dir, name);
+    if (!entry->manifest_path) {
+        return ica_error_nomem(reading->err, "the catalogue");
+    }
+    enum ica_status status =
+        ica_manifest_read(entry->manifest_path, &entry->model, &entry->package, reading->err);
+    return status ? status : find_files(reading, entry);
+}
+
+/* What is wrong with a model of the store is its own affair: the others can be used. */
+static enum ica_status note_problem(struct ica_catalogue_entry *entry, const char *name,
+                                    const char *text, struct ica_error *err)
+{
+    entry->model = (struct ica_model){0};
+    entry->package = (struct ica_model_package){0};
+    (void)snprintf(entry->model.name, sizeof entry->model.name, "%s", name);
+    entry->problem = ica_text_copy(text);
+    return entry->problem ? ICA_OK : ica_error_nomem(err, "the catalogue");
+}
+
+/* `entry` has its folder and the path of the manifest in it. */
+static enum ica_status read_own(const struct reading *reading, const char *name,
+                                struct ica_catalogue_entry *entry)
+{
+    struct ica_error failure = {0};
+    enum ica_status status =
+        ica_manifest_read(entry->manifest_path, &entry->model, &entry->package, &failure);
+    if (status == ICA_ENOMEM) {
+        return ica_error_nomem(reading->err, "the catalogue");
+    }
+    if (!status && strcmp(entry->model.name, name) != 0) {
+        status =
+            ica_error_set(&failure, ICA_EINVALID, "%.200s: \"name\" must be that of the folder.",
+                          entry->manifest_path);
+    }
+    if (status) {
+        return note_problem(entry, name, failure.text, reading->err);
+    }
+    return find_files(reading, entry);
+}
+
+/* ---- Folders ----------------------------------------------------------------------------------
+ */
+
+static int is_manifest(const struct dirent *file)
+{
+    const char *dot = strrchr(file->d_name, '.');
+    return file->d_name[0] != '.' && dot && strcmp(dot, ".json") == 0;
+}
+
+static int is_model_folder(const struct dirent *file)
+{
+    return ica_model_name_is_plain(file->d_name);
+}
+
+static int by_bytes(const struct dirent **a, const struct dirent **b)
+{
+    return strcmp((*a)->d_name, (*b)->d_name);
+}
+
+static void free_names(struct dirent **names, int n_names)
+{
+    for (int i = 0; i < n_names; i++) {
+        free(names[i]);
+    }
+    free(names);
+}
+
+/* Make room for one more entry; NULL when there is none. */
+static struct ica_catalogue_entry *append(const struct reading *reading, enum ica_status *status)
+{
+    struct ica_model_catalogue *catalogue = reading->catalogue;
+    if (catalogue->n_entries >= ICA_MAX_MANIFESTS) {
+        *status = ica_error_set(reading->err, ICA_ETOOLARGE,
+                                "There are more than %d model manifests.", ICA_MAX_MANIFESTS);
+        return NULL;
+    }
+    struct ica_catalogue_entry *entries =
+        reallocarray(catalogue->entries, catalogue->n_entries + 1, sizeof *catalogue->entries);
+    if (!entries) {
+        *status = ica_error_nomem(reading->err, "the catalogue");
+        return NULL;
+    }
+    catalogue->entries = entries;
+    struct ica_catalogue_entry *entry = &entries[catalogue->n_entries++];
+    *entry = (struct ica_catalogue_entry){0};
+    return entry;
+}
+
+static enum ica_status read_all_built_in(const struct reading *reading)
+{
+    struct dirent **names = NULL;
+    int n_names = scandir(reading->manifests_dir, &names, is_manifest, by_bytes);
+    enum ica_status status = ICA_OK;
+    if (n_names <= 0) {
+        status = ica_error_set(reading->err, ICA_ENOTFOUND, "There are no model manifests in %s.",
+                               reading->manifests_dir);
+    }
+    for (int i = 0; i < n_names && !status; i++) {
+        struct ica_catalogue_entry *entry = append(reading, &status);
+        if (entry) {
+            status = read_built_in(reading, names[i]->d_name, entry);
+        }
+    }
+    free_names(names, n_names);
+    return status;
+}
+
+/* An entry for the model of the store, in the place of the program's one of the same name. */
+static struct ica_catalogue_entry *take_place(const struct reading *reading, const char *name,
+                                              enum ica_status *status)
+{
+    for (size_t i = 0; i < reading->catalogue->n_entries; i++) {
+        struct ica_catalogue_entry *entry = &reading->catalogue->entries[i];
+        if (strcmp(entry->model.name, name) == 0) {
+            entry_clear(entry);
+            *entry = (struct ica_catalogue_entry){0};
+            return entry;
+        }
+    }
+    return append(reading, status);
+}
+
+/* Owned path of the folder's own manifest; NULL where it has none: then it holds weights of a model
+ * of the program. */
+static char *find_manifest(const char *folder)
+{
+    static const char *const names[] = {ICA_STORE_MANIFEST, ICA_OLDER_CAPTIONER_MANIFEST};
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        char *path = ica_file_path(folder, names[i]);
+        if (path && access(path, F_OK) == 0) {
+            return path;
+        }
+        free(path);
+    }
+    return NULL;
+}
+
+enum ica_status ica_manifest_read_folder(const char *folder, struct ica_model *model,
+                                         struct ica_model_package *package, struct ica_error *err)
+{
+    char *path = find_manifest(folder);
+    enum ica_status status =
+        path ? ica_manifest_read(path, model, package, err)
+             : ica_error_set(err, ICA_ENOTFOUND,
+                             "There is no " ICA_STORE_MANIFEST " in %.300s, and no config.json of "
+                             "transformers either: add the model's graph, a file.",
+                             folder);
+    free(path);
+    return status;
+}
+
+/* The model in the folder `name` of `root`, if there is one. */
+static enum ica_status read_folder(const struct reading *reading, const char *root,
+                                   const char *name)
+{
+    enum ica_status status = ICA_OK;
+    char *folder = ica_file_path(root, name);
+    char *manifest_path = folder ? find_manifest(folder) : NULL;
+    struct ica_catalogue_entry *entry = manifest_path ? take_place(reading, name, &status) : NULL;
+    if (!entry) {
+        free(manifest_path);
+        free(folder);
+        return status;
+    }
+    entry->in_store = root == reading->store_dir;
+    entry->folder = folder;
+    entry->manifest_path = manifest_path;
+    return read_own(reading, name, entry);
+}
+
+static enum ica_status read_store(const struct reading *reading)
+{
+    struct dirent **names = NULL;
+    int n_names =
+        reading->store_dir ? scandir(reading->store_dir, &names, is_model_folder, by_bytes) : 0;
+    enum ica_status status = ICA_OK;
+    for (int i = 0; i < n_names && !status; i++) {
+        status = read_folder(reading, reading->store_dir, names[i]->d_name);
+    }
+    free_names(names, n_names);
+    return status;
+}
+
+static int by_name(const void *a, const void *b)
+{
+    const struct ica_catalogue_entry *one = a;
+    const struct ica_catalogue_entry *other = b;
+    return strcmp(one->model.name, other->model.name);
+}
+
+enum ica_status ica_manifest_catalogue_open(struct ica_model_catalogue **out,
+                                            const char *manifests_dir, const char *store_dir,
+                                            const char *weights_dir, struct ica_error *err)
+{
+    *out = NULL;
+    struct ica_model_catalogue *catalogue = calloc(1, sizeof *catalogue);
+    if (!catalogue) {
+        return ica_error_nomem(err, "the catalogue");
+    }
+    const struct reading reading = {
+        .catalogue = catalogue,
+        .manifests_dir = manifests_dir,
+        .store_dir = store_dir,
+        .weights_dir = weights_dir,
+        .err = err,
+    };
+    enum ica_status status = read_all_built_in(&reading);
+    if (!status) {
+        status = read_folder(&reading, weights_dir, CAPTIONER);
+    }
+    if (!status) {
+        status = read_store(&reading);
+    }
+    if (status) {
+        ica_manifest_catalogue_close(catalogue);
+        return status;
+    }
+    qsort(catalogue->entries, catalogue->n_entries, sizeof *catalogue->entries, by_name);
+    *out = catalogue;
+    return ICA_OK;
+}
+
+void ica_manifest_catalogue_close(struct ica_model_catalogue *catalogue)
+{
+    if (catalogue) {
+        for (size_t i = 0; i < catalogue->n_entries; i++) {
+            entry_clear(&catalogue->entries[i]);
+        }
+        free(catalogue->entries);
+        free(catalogue);
+    }
+}

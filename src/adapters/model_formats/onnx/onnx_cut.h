@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Cuts an ONNX graph: of a file that holds several towers, only what makes some outputs is kept.
+ * Works on the wire format, as onnx_scan.h does; tensors are copied as they are. */
+#ifndef ICA_ADAPTERS_MODEL_FORMATS_ONNX_ONNX_CUT_H
+#define ICA_ADAPTERS_MODEL_FORMATS_ONNX_ONNX_CUT_H
+
+#include "base/buffer.h"
+#include "base/error.h"
+#include "ports/graph_files.h"
+
+/* Append to `out` the model in `whole` without the nodes, weights, inputs and outputs that the
+ * outputs of `part` do not need. ICA_EMODEL (damaged, or there is no such output), ICA_ETOOLARGE
+ * (nested too deep), ICA_ENOMEM. */
+enum ica_status ica_onnx_cut(const struct ica_buffer *whole, const struct ica_graph_part *part,
+                             struct ica_buffer *out, struct ica_error *err) ICA_MUST_CHECK;
+
+#endif

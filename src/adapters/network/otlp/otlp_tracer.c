@@ -1,0 +1,257 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* https://opentelemetry.io/docs/specs/otlp/#otlphttp. Spans are kept as the JSON that is sent. */
+#include "adapters/network/otlp/otlp_tracer.h"
+
+#include <curl/curl.h>
+#include <pthread.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "adapters/network/otlp/otlp_message.h"
+#include "base/buffer.h"
+#include "base/deadline.h"
+#include "base/log.h"
+#include "base/text.h"
+#include "support/curl/authorities.h"
+#include "support/curl/near.h"
+#include "support/curl/retry.h"
+
+#define AREA            "otlp"
+#define MANY_BYTES      (ICA_MAX_OTLP_BYTES / 4) /* that wait for no others */
+#define LAST_TIMEOUT_MS 2000                     /* when the program ends */
+#define MAX_ATTEMPTS    5
+#define FIRST_RETRY_S   1.0
+#define RANDOM_DIGITS   14 /* at the end of a trace id (W3C Trace Context, level 2) */
+
+struct otlp_tracer {
+    struct ica_tracer base;
+    char *url;
+    char *head; /* of each message: who sends it */
+    struct curl_slist *headers;
+    double drop_share;
+    bool follows_parent;
+    uint32_t delay_ms;
+    uint32_t timeout_ms;
+    pthread_t thread;
+    bool has_thread;
+    pthread_mutex_t mutex; /* of all that follows */
+    pthread_cond_t changed;
+    struct ica_buffer spans; /* each with a comma behind it */
+    bool is_closing;
+};
+
+static bool is_dropped(const struct otlp_tracer *self, const struct ica_trace *trace)
+{
+    size_t length = strlen(trace->trace_id);
+    if (length < RANDOM_DIGITS || (self->follows_parent && *trace->parent_id)) {
+        return false;
+    }
+    uint64_t number = strtoull(trace->trace_id + length - RANDOM_DIGITS, NULL, 16);
+    return number < (uint64_t)(self->drop_share * (double)(UINT64_C(1) << (4 * RANDOM_DIGITS)));
+}
+
+static void record(struct ica_tracer *tracer, const struct ica_span *span)
+{
+    struct otlp_tracer *self = (struct otlp_tracer *)tracer;
+    if (is_dropped(self, span->trace)) {
+        return;
+    }
+    (void)pthread_mutex_lock(&self->mutex);
+    size_t size = self->spans.size;
+    if (ica_otlp_append_span(&self->spans, span)) {
+        self->spans.size = size; /* there is no room: this one is lost */
+    }
+    if (self->spans.size > MANY_BYTES) {
+        (void)pthread_cond_signal(&self->changed);
+    }
+    (void)pthread_mutex_unlock(&self->mutex);
+}
+
+/* ---- Sending --------------------------------------------------------------------------------- */
+
+/* What the collector says besides its status is of no use. */
+static size_t ignore(char *bytes, size_t unit, size_t count, void *context)
+{
+    (void)bytes;
+    (void)context;
+    return unit * count;
+}
+
+struct answer {
+    long status; /* 0: none came */
+    curl_off_t retry_after_s;
+};
+
+static CURLcode post(const struct otlp_tracer *self, const struct ica_buffer *body,
+                     uint32_t timeout_ms, struct answer *answer)
+{
+    CURL *curl = curl_easy_init();
+    if (!curl) {
+        return CURLE_OUT_OF_MEMORY;
+    }
+    (void)curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
+    (void)curl_easy_setopt(curl, CURLOPT_FAILONERROR, 1L);
+    (void)curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, (long)timeout_ms);
+    (void)curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, ignore);
+    (void)curl_easy_setopt(curl, CURLOPT_HTTPHEADER, self->headers);
+    (void)curl_easy_setopt(curl, CURLOPT_POSTFIELDSIZE_LARGE, (curl_off_t)body->size);
+    if (ica_curl_is_near(self->url)) {
+        (void)curl_easy_setopt(curl, CURLOPT_PROXY, "");
+    }
+    if (ica_curl_authorities()) {
+        (void)curl_easy_setopt(curl, CURLOPT_CAINFO, ica_curl_authorities());
+    }
+    CURLcode code = curl_easy_setopt(curl, CURLOPT_URL, self->url);
+    code = code ? code : curl_easy_setopt(curl, CURLOPT_POSTFIELDS, ica_buffer_text(body));
+    code = code ? code : curl_easy_perform(curl);
+    (void)curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &answer->status);
+    (void)curl_easy_getinfo(curl, CURLINFO_RETRY_AFTER, &answer->retry_after_s);
+    curl_easy_cleanup(curl);
+    return code;
+}
+
+static bool is_retryable(CURLcode code, const struct answer *answer)
+{
+    long status = answer->status;
+    return code == CURLE_COULDNT_CONNECT || code == CURLE_GOT_NOTHING ||
+           ((status == 429 || status == 502 || status == 503 || status == 504) &&
+            (double)answer->retry_after_s <= ICA_MAX_RETRY_AFTER_S);
+}
+
+/* False if the program ends meanwhile. */
+static bool pause_for(struct otlp_tracer *self, double seconds)
+{
+    const struct timespec deadline = ica_deadline_after((uint32_t)(seconds * 1000));
+    (void)pthread_mutex_lock(&self->mutex);
+    while (!self->is_closing &&
+           pthread_cond_timedwait(&self->changed, &self->mutex, &deadline) == 0) {
+    }
+    bool goes_on = !self->is_closing;
+    (void)pthread_mutex_unlock(&self->mutex);
+    return goes_on;
+}
+
+static CURLcode post_with_retries(struct otlp_tracer *self, const struct ica_buffer *body,
+                                  uint32_t timeout_ms)
+{
+    for (size_t attempt = 1;; attempt++) {
+        struct answer answer = {0};
+        CURLcode code = post(self, body, timeout_ms, &answer);
+        if (!is_retryable(code, &answer) || attempt == MAX_ATTEMPTS ||
+            !pause_for(self, ica_retry_delay_s(FIRST_RETRY_S, attempt, body->size,
+                                               (double)answer.retry_after_s))) {
+            return code;
+        }
+    }
+}
+
+static void send_spans(struct otlp_tracer *self, struct ica_buffer *spans, uint32_t timeout_ms)
+{
+    static atomic_long told;
+    struct ica_buffer body;
+    ica_buffer_init(&body, 2 * ICA_MAX_OTLP_BYTES);
+    spans->size--; /* the last comma */
+    CURLcode code = ica_buffer_printf(&body, NULL, "%s%.*s" ICA_OTLP_END, self->head,
+                                      (int)spans->size, ica_buffer_text(spans))
+                        ? CURLE_OUT_OF_MEMORY
+                        : post_with_retries(self, &body, timeout_ms);
+    if (code && ica_log_is_due(&told)) {
+        ica_log(ICA_LOG_WARNING, AREA, "spans are lost, the collector does not take them: %s",
+                curl_easy_strerror(code));
+    }
+    ica_buffer_clear(&body);
+    ica_buffer_clear(spans);
+}
+
+static void *work(void *argument)
+{
+    struct otlp_tracer *self = argument;
+    struct ica_buffer spans;
+    ica_buffer_init(&spans, ICA_MAX_OTLP_BYTES);
+    (void)pthread_mutex_lock(&self->mutex);
+    for (bool is_last = false; !is_last;) {
+        const struct timespec deadline = ica_deadline_after(self->delay_ms);
+        while (!self->is_closing && self->spans.size <= MANY_BYTES &&
+               pthread_cond_timedwait(&self->changed, &self->mutex, &deadline) == 0) {
+        }
+        is_last = self->is_closing;
+        ica_buffer_move(&spans, &self->spans);
+        (void)pthread_mutex_unlock(&self->mutex);
+        if (spans.size > 0) {
+            send_spans(self, &spans, is_last ? LAST_TIMEOUT_MS : self->timeout_ms);
+        }
+        (void)pthread_mutex_lock(&self->mutex);
+    }
+    (void)pthread_mutex_unlock(&self->mutex);
+    return NULL;
+}
+
+/* ---- Opening --------------------------------------------------------------------------------- */
+
+static bool add_header(void *context, const char *name, const char *value)
+{
+    struct curl_slist **headers = context;
+    struct ica_buffer line;
+    ica_buffer_init(&line, 8192);
+    bool good =
+        !value[strcspn(value, "\r\n")] && !ica_buffer_printf(&line, NULL, "%s: %s", name, value);
+    struct curl_slist *longer = good ? curl_slist_append(*headers, ica_buffer_text(&line)) : NULL;
+    *headers = longer ? longer : *headers;
+    ica_buffer_clear(&line);
+    return longer != NULL;
+}
+
+static void destroy(struct ica_tracer *tracer)
+{
+    struct otlp_tracer *self = (struct otlp_tracer *)tracer;
+    (void)pthread_mutex_lock(&self->mutex);
+    self->is_closing = true;
+    (void)pthread_cond_signal(&self->changed);
+    (void)pthread_mutex_unlock(&self->mutex);
+    if (self->has_thread) {
+        (void)pthread_join(self->thread, NULL);
+    }
+    (void)pthread_cond_destroy(&self->changed);
+    (void)pthread_mutex_destroy(&self->mutex);
+    ica_buffer_clear(&self->spans);
+    curl_slist_free_all(self->headers);
+    free(self->head);
+    free(self->url);
+    free(self);
+    curl_global_cleanup();
+}
+
+static const struct ica_tracer_ops ops = {.record = record, .destroy = destroy};
+
+enum ica_status ica_otlp_tracer_open(struct ica_tracer **out, const struct ica_otlp_config *config,
+                                     struct ica_error *err)
+{
+    *out = NULL;
+    struct otlp_tracer *self = calloc(1, sizeof *self);
+    if (!self || curl_global_init(CURL_GLOBAL_DEFAULT)) {
+        free(self);
+        return ica_error_nomem(err, "the tracer");
+    }
+    self->base.ops = &ops;
+    self->drop_share = config->drop_share;
+    self->follows_parent = config->follows_parent;
+    self->delay_ms = config->delay_ms;
+    self->timeout_ms = config->timeout_ms;
+    self->url = ica_text_copy(config->url);
+    self->head = ica_otlp_head(config);
+    (void)pthread_mutex_init(&self->mutex, NULL);
+    (void)ica_condition_init(&self->changed);
+    ica_buffer_init(&self->spans, ICA_MAX_OTLP_BYTES);
+    bool good = self->url && self->head &&
+                add_header(&self->headers, "Content-Type", "application/json") &&
+                ica_otlp_read_pairs(config->headers, add_header, &self->headers);
+    self->has_thread = good && pthread_create(&self->thread, NULL, work, self) == 0;
+    if (!self->has_thread) {
+        destroy(&self->base);
+        return ica_error_set(err, ICA_EINVALID,
+                             "Traces cannot be sent: headers and attributes must be pairs, "
+                             "\"name=value,name=value\".");
+    }
+    *out = &self->base;
+    return ICA_OK;
+}

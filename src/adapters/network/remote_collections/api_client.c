@@ -1,0 +1,219 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "adapters/network/remote_collections/api_client.h"
+
+#include <curl/curl.h>
+#include <pthread.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "domain/collection/collection.h"
+#include "support/curl/authorities.h"
+
+#define MAX_ANSWER_BYTES   ((size_t)1 << 30)
+#define CONNECT_TIMEOUT_MS 10000L
+#define SILENCE_S          60L /* that ends a request */
+#define HTTP_BAD_REQUEST   400
+
+struct ica_api_client {
+    char *url;           /* without a slash at its end */
+    char *authorization; /* the header; owned; NULL = there is no key */
+    CURL *curl;
+    pthread_mutex_t mutex;             /* of the connection, which is used again */
+    char here[ICA_COLLECTION_ID_SIZE]; /* stands for `there` in paths; "": nothing does */
+    char there[ICA_COLLECTION_ID_SIZE];
+};
+
+/* ---- One request ----------------------------------------------------------------------------- */
+
+static size_t receive(char *bytes, size_t unit, size_t count, void *context)
+{
+    return ica_buffer_append(context, bytes, unit * count, NULL) ? 0 : unit * count;
+}
+
+static struct curl_slist *make_headers(const struct ica_api_client *client,
+                                       const struct ica_api_request *request)
+{
+    char match[64];
+    struct curl_slist *headers = curl_slist_append(NULL, "Expect:");
+    if (client->authorization) {
+        headers = curl_slist_append(headers, client->authorization);
+    }
+    if (request->body) {
+        headers = curl_slist_append(headers, "Content-Type: application/json");
+    }
+    if (request->revision) {
+        (void)snprintf(match, sizeof match, "If-Match: \"%016llx\"",
+                       (unsigned long long)request->revision);
+        headers = curl_slist_append(headers, match);
+    }
+    return headers;
+}
+
+static void set_options(CURL *curl, const char *url, const char *method, const char *body,
+                        struct curl_slist *headers, struct ica_buffer *answer)
+{
+    curl_easy_reset(curl); /* the connection stays */
+    (void)curl_easy_setopt(curl, CURLOPT_URL, url);
+    (void)curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
+    (void)curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT_MS, CONNECT_TIMEOUT_MS);
+    (void)curl_easy_setopt(curl, CURLOPT_LOW_SPEED_LIMIT, 1L);
+    (void)curl_easy_setopt(curl, CURLOPT_LOW_SPEED_TIME, SILENCE_S);
+    (void)curl_easy_setopt(curl, CURLOPT_HTTPHEADER, headers);
+    (void)curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, receive);
+    (void)curl_easy_setopt(curl, CURLOPT_WRITEDATA, answer);
+    if (ica_curl_authorities()) {
+        (void)curl_easy_setopt(curl, CURLOPT_CAINFO, ica_curl_authorities());
+    }
+    if (body) {
+        (void)curl_easy_setopt(curl, CURLOPT_POSTFIELDS, body);
+    }
+    (void)curl_easy_setopt(curl, CURLOPT_CUSTOMREQUEST, method);
+}
+
+static enum ica_status status_of(long http)
+{
+    switch (http) {
+    case 404:
+        return ICA_ENOTFOUND;
+    case 401:
+    case 403:
+        return ICA_EDENIED;
+    case 409:
+    case 412:
+        return ICA_ECONFLICT;
+    case 429:
+    case 503:
+        return ICA_EBUSY;
+    default:
+        return http < 500 ? ICA_EINVALID : ICA_EIO;
+    }
+}
+
+/* What the server says is wrong. */
+static enum ica_status refuse(const struct ica_api_client *client, long http,
+                              const struct ica_buffer *answer, struct ica_error *err)
+{
+    json_t *problem = json_loadb(ica_buffer_text(answer), answer->size, 0, NULL);
+    const char *detail = json_string_value(json_object_get(problem, "detail"));
+    enum ica_status status = detail ? ica_error_set(err, status_of(http), "%s", detail)
+                                    : ica_error_set(err, status_of(http),
+                                                    "%.200s answers with status %ld: it may be no "
+                                                    "server of this program.",
+                                                    client->url, http);
+    json_decref(problem);
+    return status;
+}
+
+static enum ica_status perform(struct ica_api_client *client, const struct ica_api_request *request,
+                               struct ica_buffer *answer, struct ica_error *err)
+{
+    char *url = NULL;
+    char *body = request->body ? json_dumps(request->body, JSON_COMPACT) : NULL;
+    struct curl_slist *headers = make_headers(client, request);
+    if (asprintf(&url, "%s%s", client->url, request->path) < 0 || !headers ||
+        (request->body && !body)) {
+        free(body);
+        curl_slist_free_all(headers);
+        return ica_error_nomem(err, "a request");
+    }
+    char *renamed = *client->here ? strstr(url, client->here) : NULL;
+    if (renamed) {
+        memcpy(renamed, client->there, strlen(client->there));
+    }
+    long http = 0;
+    (void)pthread_mutex_lock(&client->mutex);
+    set_options(client->curl, url, request->method, body, headers, answer);
+    CURLcode code = curl_easy_perform(client->curl);
+    (void)curl_easy_getinfo(client->curl, CURLINFO_RESPONSE_CODE, &http);
+    (void)pthread_mutex_unlock(&client->mutex);
+    free(url);
+    free(body);
+    curl_slist_free_all(headers);
+    if (code != CURLE_OK) {
+        return ica_error_set(err, ICA_EBUSY, "%.200s does not answer: %s.", client->url,
+                             curl_easy_strerror(code));
+    }
+    return http >= HTTP_BAD_REQUEST ? refuse(client, http, answer, err) : ICA_OK;
+}
+
+enum ica_status ica_api_client_ask(struct ica_api_client *client,
+                                   const struct ica_api_request *request, json_t **json,
+                                   struct ica_error *err)
+{
+    struct ica_buffer answer;
+    ica_buffer_init(&answer, MAX_ANSWER_BYTES);
+    enum ica_status status = perform(client, request, &answer, err);
+    if (!status && json) {
+        *json = json_loadb(ica_buffer_text(&answer), answer.size, 0, NULL);
+        status = *json ? ICA_OK
+                       : ica_error_set(err, ICA_EIO, "%.200s answers with no JSON.", client->url);
+    }
+    ica_buffer_clear(&answer);
+    return status;
+}
+
+enum ica_status ica_api_client_fetch(struct ica_api_client *client, const char *path,
+                                     struct ica_buffer *out, struct ica_error *err)
+{
+    const struct ica_api_request request = {.method = "GET", .path = path};
+    return perform(client, &request, out, err);
+}
+
+/* ---- Opening --------------------------------------------------------------------------------- */
+
+enum ica_status ica_api_client_open(struct ica_api_client **out, const char *url, const char *key,
+                                    struct ica_error *err)
+{
+    *out = NULL;
+    if (strncmp(url, "http://", 7) != 0 && strncmp(url, "https://", 8) != 0) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "The server is %.200s: give an address such as http://nas:8001.", url);
+    }
+    struct ica_api_client *client = calloc(1, sizeof *client);
+    bool has_key = true;
+    if (client) {
+        (void)pthread_mutex_init(&client->mutex, NULL);
+        client->url = ica_text_copy(url);
+        has_key = !*key || asprintf(&client->authorization, "Authorization: Bearer %s", key) >= 0;
+        client->curl = curl_global_init(CURL_GLOBAL_DEFAULT) ? NULL : curl_easy_init();
+    }
+    if (!client || !client->url || !has_key || !client->curl) {
+        ica_api_client_close(client);
+        return ica_error_nomem(err, "the HTTP client");
+    }
+    size_t length = strlen(client->url);
+    while (length > 0 && client->url[length - 1] == '/') {
+        client->url[--length] = 0;
+    }
+    *out = client;
+    return ICA_OK;
+}
+
+void ica_api_client_rename(struct ica_api_client *client, const char *here, const char *there)
+{
+    if (strlen(here) == strlen(there)) {
+        (void)snprintf(client->here, sizeof client->here, "%s", here);
+        (void)snprintf(client->there, sizeof client->there, "%s", there);
+    }
+}
+
+const char *ica_api_client_url(const struct ica_api_client *client)
+{
+    return client->url;
+}
+
+void ica_api_client_close(struct ica_api_client *client)
+{
+    if (client) {
+        curl_easy_cleanup(client->curl);
+        (void)pthread_mutex_destroy(&client->mutex);
+        if (client->authorization) {
+            explicit_bzero(client->authorization, strlen(client->authorization));
+        }
+        free(client->authorization);
+        free(client->url);
+        free(client);
+    }
+}

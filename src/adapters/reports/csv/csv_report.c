@@ -1,0 +1,181 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The report port in CSV (RFC 4180). Spreadsheets run a text that begins with = + - or @ as a
+ * formula, quoted or not, and some skip white space before it; names come from outside, so such a
+ * text gets an apostrophe before it. */
+#include "adapters/reports/csv/csv_report.h"
+
+#include <stdbool.h>
+#include <string.h>
+
+#include "base/base64.h"
+#include "domain/image/exif.h"
+
+#define BYTE_ORDER_MARK "\xEF\xBB\xBF"
+
+static const char header[] = "path,cluster,description,probability,outlier_score,nearest_cluster,"
+                             "margin,noise,format,width,height,taken_at,error,"
+                             "duplicate_set,model,weights_sha256,tags,path_bytes\r\n";
+
+/* What spreadsheets take for a formula begins with one of these. */
+static bool is_guarded(const char *text)
+{
+    return *text && strchr("=+-@\t\r\n", *text);
+}
+
+/* Append one field of text, quoted where RFC 4180 asks for it. */
+static enum ica_status append_field(struct ica_buffer *out, const char *text, struct ica_error *err)
+{
+    const char *guard = is_guarded(text) ? "'" : "";
+    if (!strpbrk(text, ",\"\r\n")) {
+        return ica_buffer_printf(out, err, "%s%s", guard, text);
+    }
+    enum ica_status status = ica_buffer_printf(out, err, "\"%s", guard);
+    while (*text && !status) {
+        size_t length = strcspn(text, "\"");
+        status = ica_buffer_append(out, text, length, err);
+        if (!status && text[length]) {
+            status = ica_buffer_append_text(out, "\"\"", err);
+        }
+        text += length + (text[length] != 0);
+    }
+    return status ? status : ica_buffer_append_text(out, "\"", err);
+}
+
+/* Whose vectors the row rests on. */
+static enum ica_status append_model(const struct ica_model *model, struct ica_buffer *out,
+                                    struct ica_error *err)
+{
+    return ica_buffer_printf(out, err, ",%s@%s,%s,", model->name, model->version,
+                             model->weights_sha256);
+}
+
+/* The exact path where the first column does not have it, and the end of the line. */
+static enum ica_status append_path_bytes(const char *id, const char *path_bytes,
+                                         struct ica_buffer *out, struct ica_error *err)
+{
+    enum ica_status status = ica_buffer_append_text(out, ",", err);
+    if (!status && path_bytes) {
+        status = ica_buffer_append_text(out, path_bytes, err);
+    } else if (!status && is_guarded(id)) {
+        status = ica_base64_append(out, (const uint8_t *)id, strlen(id), err);
+    }
+    return status ? status : ica_buffer_append_text(out, "\r\n", err);
+}
+
+/* "dog 0.93; outdoors 0.88" */
+static enum ica_status append_tags(const struct ica_image_tags *tags, struct ica_buffer *out,
+                                   struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; tags && i < tags->n && !status; i++) {
+        status = ica_buffer_printf(out, err, "%s%s %.2f", i > 0 ? "; " : "", tags->items[i].name,
+                                   (double)tags->items[i].certainty);
+    }
+    return status;
+}
+
+static enum ica_status append_facts(const struct ica_membership *membership,
+                                    const struct ica_image_info *info, struct ica_buffer *out,
+                                    struct ica_error *err)
+{
+    enum ica_status status = ica_buffer_printf(out, err, ",%.9g,%.9g,", membership->probability,
+                                               membership->outlier_score);
+    if (!status && membership->nearest != ICA_NOISE) {
+        status =
+            ica_buffer_printf(out, err, "%d,%.9g", (int)membership->nearest, membership->margin);
+    } else if (!status) {
+        status = ica_buffer_append_text(out, ",", err);
+    }
+    if (!status) {
+        status = ica_buffer_printf(out, err, ",%d,%s,%u,%u,", membership->noise != 0, info->format,
+                                   info->width, info->height);
+    }
+    char date[ICA_TAKEN_AT_SIZE];
+    ica_image_date(info, date);
+    if (!status) {
+        status = ica_buffer_printf(out, err, "%s,,", date);
+    }
+    if (!status && membership->duplicate_set != ICA_NOISE) {
+        status = ica_buffer_printf(out, err, "%d", (int)membership->duplicate_set);
+    }
+    return status;
+}
+
+static enum ica_status append_image(const struct ica_result *result, size_t i,
+                                    struct ica_buffer *out, struct ica_error *err)
+{
+    const struct ica_membership *membership = &result->clustering.memberships[i];
+    enum ica_status status = append_field(out, result->images[i].id, err);
+    if (!status) {
+        status = ica_buffer_printf(out, err, ",%d,", (int)membership->cluster);
+    }
+    if (!status) {
+        status = append_field(out, result->descriptions[membership->cluster].text, err);
+    }
+    if (!status) {
+        status = append_facts(membership, &result->images[i].info, out, err);
+    }
+    if (!status) {
+        status = append_model(&result->model, out, err);
+    }
+    if (!status) {
+        status = append_tags(result->tags ? &result->tags[i] : NULL, out, err);
+    }
+    const struct ica_result_image *image = &result->images[i];
+    return status ? status : append_path_bytes(image->id, image->path_bytes, out, err);
+}
+
+static enum ica_status append_error(const struct ica_result_error *error,
+                                    const struct ica_model *model, struct ica_buffer *out,
+                                    struct ica_error *err)
+{
+    enum ica_status status = append_field(out, error->id, err);
+    if (!status) {
+        status = ica_buffer_append_text(out, ",,,,,,,,,,,,", err);
+    }
+    if (!status) {
+        status = append_field(out, error->reason, err);
+    }
+    if (!status) {
+        status = ica_buffer_append_text(out, ",", err);
+    }
+    if (!status) {
+        status = append_model(model, out, err);
+    }
+    return status ? status : append_path_bytes(error->id, error->path_bytes, out, err);
+}
+
+static enum ica_status write_csv(const struct ica_result *result,
+                                 const struct ica_report_options *options, struct ica_buffer *out,
+                                 struct ica_error *err)
+{
+    (void)options;
+    enum ica_status status = ica_buffer_append_text(out, header, err);
+    for (size_t i = 0; i < result->n_images && !status; i++) {
+        status = append_image(result, i, out, err);
+    }
+    for (size_t e = 0; e < result->n_errors && !status; e++) {
+        status = append_error(&result->errors[e], &result->model, out, err);
+    }
+    return status;
+}
+
+/* Excel takes a file for one of the system's 8-bit code page unless it begins with the mark; other
+ * programs take the mark for a part of the first column's name. */
+static enum ica_status write_csv_for_excel(const struct ica_result *result,
+                                           const struct ica_report_options *options,
+                                           struct ica_buffer *out, struct ica_error *err)
+{
+    enum ica_status status = ica_buffer_append_text(out, BYTE_ORDER_MARK, err);
+    return status ? status : write_csv(result, options, out, err);
+}
+
+const struct ica_report ica_csv_report = {
+    .name = "csv",
+    .write = write_csv,
+};
+
+const struct ica_report ica_csv_excel_report = {
+    .name = "csv-excel",
+    .write = write_csv_for_excel,
+};

@@ -1,0 +1,239 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Images that are in no group have no class. Only one element at a time is built as a JSON value:
+ * there may be a million. */
+#include "adapters/reports/json/dataset_reports.h"
+
+#include <dirent.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "adapters/reports/json/json_values.h"
+#include "base/file_io.h"
+#include "base/log.h"
+#include "domain/image/exif.h"
+
+#define FIRST_TURNED 5 /* from this EXIF orientation on, width and height swap */
+
+struct writer {
+    const struct ica_result *result;
+    const struct ica_report_options *options;
+    struct ica_buffer *out;
+    struct ica_error *err;
+    enum ica_status status; /* of the first failure; nothing is written after one */
+    bool has_element;       /* in the list at hand */
+};
+
+static void text(struct writer *writer, const char *s)
+{
+    if (!writer->status) {
+        writer->status = ica_buffer_append_text(writer->out, s, writer->err);
+    }
+}
+
+static void begin_list(struct writer *writer, const char *before)
+{
+    text(writer, before);
+    writer->has_element = false;
+}
+
+/* Takes `json`, which may be NULL for lack of memory. */
+static void element(struct writer *writer, json_t *json)
+{
+    text(writer, writer->has_element ? "," : "");
+    writer->has_element = true;
+    if (writer->status) {
+        json_decref(json);
+    } else {
+        writer->status = ica_json_append(writer->out, json, writer->err);
+    }
+}
+
+/* The class of an image, from 0 on; -1 for none. */
+static json_int_t class_of(const struct ica_result *result, size_t image)
+{
+    int32_t cluster = result->clustering.memberships[image].cluster;
+    return result->clustering.clusters[cluster].unclustered ? -1 : cluster;
+}
+
+/* Relative to the dataset's folder, which readers are given as their data path. */
+static const char *name_of(const struct writer *writer, size_t image)
+{
+    return writer->result->images[image].id + writer->options->folder_length;
+}
+
+/* ---- COCO ------------------------------------------------------------------------------------ */
+
+struct size {
+    json_int_t width;
+    json_int_t height;
+};
+
+static struct size upright_size(const struct ica_image_info *info)
+{
+    return info->orientation >= FIRST_TURNED ? (struct size){info->height, info->width}
+                                             : (struct size){info->width, info->height};
+}
+
+static json_t *coco_image(const struct writer *writer, size_t i)
+{
+    const struct ica_image_info *info = &writer->result->images[i].info;
+    const struct size size = upright_size(info);
+    char taken_at[ICA_TAKEN_AT_SIZE];
+    ica_image_date(info, taken_at);
+    return json_pack("{s:I, s:s, s:I, s:I, s:s*}", "id", (json_int_t)i + 1, "file_name",
+                     name_of(writer, i), "width", size.width, "height", size.height,
+                     "date_captured", *taken_at ? taken_at : NULL);
+}
+
+static json_t *coco_annotation(const struct ica_result *result, size_t i)
+{
+    const struct size size = upright_size(&result->images[i].info);
+    return json_pack("{s:I, s:I, s:I, s:[I, I, I, I], s:I, s:i}", "id", (json_int_t)i + 1,
+                     "image_id", (json_int_t)i + 1, "category_id", class_of(result, i) + 1, "bbox",
+                     (json_int_t)0, (json_int_t)0, size.width, size.height, "area",
+                     size.width * size.height, "iscrowd", 0);
+}
+
+static enum ica_status write_coco(const struct ica_result *result,
+                                  const struct ica_report_options *options, struct ica_buffer *out,
+                                  struct ica_error *err)
+{
+    struct writer writer = {.result = result, .options = options, .out = out, .err = err};
+    begin_list(
+        &writer,
+        "{\"info\":{\"description\":\"Groups of Image Cluster AI\"},\"licenses\":[],\"images\":[");
+    for (size_t i = 0; i < result->n_images; i++) {
+        element(&writer, coco_image(&writer, i));
+    }
+    begin_list(&writer, "],\"annotations\":[");
+    for (size_t i = 0; i < result->n_images; i++) {
+        if (class_of(result, i) >= 0) {
+            element(&writer, coco_annotation(result, i));
+        }
+    }
+    begin_list(&writer, "],\"categories\":[");
+    for (size_t c = 0; c < result->clustering.n_clusters; c++) {
+        if (!result->clustering.clusters[c].unclustered) {
+            element(&writer, json_pack("{s:I, s:s, s:s}", "id", (json_int_t)c + 1, "name",
+                                       result->descriptions[c].text, "supercategory", "group"));
+        }
+    }
+    text(&writer, "]}\n");
+    return writer.status;
+}
+
+const struct ica_report ica_coco_report = {.name = "coco", .write = write_coco};
+
+/* ---- FiftyOne -------------------------------------------------------------------------------- */
+
+/* FiftyOne finds an image by its path without the suffix, among all files of the folder, sidecars
+ * included. Where that is ambiguous, it takes an absolute path as it is. */
+
+/* Of "shop/boot" in "shop/boot.jpg". */
+static size_t stem_length(const char *name)
+{
+    const char *dot = strrchr(name, '.');
+    const char *slash = strrchr(name, '/');
+    bool has_suffix = dot && dot != name && (!slash || dot > slash + 1);
+    return has_suffix ? (size_t)(dot - name) : strlen(name);
+}
+
+/* `stems` maps a stem to its only file, or to true if there are several. */
+static void note_file(json_t *stems, const char *name)
+{
+    char *stem = strndup(name, stem_length(name));
+    const json_t *known = stem ? json_object_get(stems, stem) : NULL;
+    bool is_other =
+        known && (!json_is_string(known) || strcmp(json_string_value(known), name) != 0);
+    if (stem) {
+        (void)json_object_set_new(stems, stem, is_other ? json_true() : json_string(name));
+    }
+    free(stem);
+}
+
+/* `inner` is "" or a subfolder with its slash. */
+static void note_folder(json_t *stems, const char *root, const char *inner)
+{
+    char *path = ica_file_path(root, inner);
+    DIR *folder = path ? opendir(path) : NULL;
+    for (const struct dirent *entry; folder && (entry = readdir(folder));) {
+        char *name = NULL;
+        if (entry->d_type != DT_DIR && asprintf(&name, "%s%s", inner, entry->d_name) >= 0) {
+            note_file(stems, name);
+            free(name);
+        }
+    }
+    if (folder) {
+        (void)closedir(folder);
+    }
+    free(path);
+}
+
+static json_t *find_stems(const struct writer *writer)
+{
+    json_t *stems = json_object();
+    json_t *folders = json_object();
+    for (size_t i = 0; i < writer->result->n_images; i++) {
+        const char *name = name_of(writer, i);
+        const char *slash = strrchr(name, '/');
+        char *inner = strndup(name, slash ? (size_t)(slash + 1 - name) : 0);
+        note_file(stems, name);
+        if (writer->options->folder && inner && !json_object_get(folders, inner)) {
+            (void)json_object_set_new(folders, inner, json_true());
+            note_folder(stems, writer->options->folder, inner);
+        }
+        free(inner);
+    }
+    json_decref(folders);
+    return stems;
+}
+
+static json_t *key_of(const struct writer *writer, const json_t *stems, size_t image)
+{
+    const char *name = name_of(writer, image);
+    json_t *stem = json_stringn(name, stem_length(name));
+    if (*name != '/' && (!stem || !json_is_true(json_object_get(stems, json_string_value(stem))))) {
+        return stem;
+    }
+    json_decref(stem);
+    json_t *absolute = *name != '/' && writer->options->folder
+                           ? json_sprintf("%s/%s", writer->options->folder, name)
+                           : NULL;
+    if (!absolute && *name != '/') {
+        ica_log(ICA_LOG_WARNING, "fiftyone",
+                "%s shares its stem with another file: FiftyOne finds it only by an absolute path",
+                name);
+    }
+    return absolute ? absolute : json_string(name);
+}
+
+static enum ica_status write_fiftyone(const struct ica_result *result,
+                                      const struct ica_report_options *options,
+                                      struct ica_buffer *out, struct ica_error *err)
+{
+    struct writer writer = {.result = result, .options = options, .out = out, .err = err};
+    begin_list(&writer, "{\"classes\":[");
+    for (size_t c = 0; c < result->clustering.n_clusters; c++) {
+        if (!result->clustering.clusters[c].unclustered) { /* which come last */
+            element(&writer, json_string(result->descriptions[c].text));
+        }
+    }
+    begin_list(&writer, "],\"labels\":{");
+    json_t *stems = find_stems(&writer);
+    for (size_t i = 0; i < result->n_images; i++) {
+        element(&writer, key_of(&writer, stems, i));
+        text(&writer, ":");
+        writer.has_element = false;
+        if (class_of(result, i) >= 0) {
+            element(&writer, json_integer(class_of(result, i)));
+        } else {
+            text(&writer, "null");
+            writer.has_element = true;
+        }
+    }
+    json_decref(stems);
+    text(&writer, "}}\n");
+    return writer.status;
+}
+
+const struct ica_report ica_fiftyone_report = {.name = "fiftyone", .write = write_fiftyone};

@@ -1,0 +1,317 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Parts of a result as JSON values. */
+#include "adapters/reports/json/json_values.h"
+
+#include <stdlib.h>
+
+#include "base/base64.h"
+#include "base/memory.h"
+#include "domain/best_copy.h"
+#include "domain/image/exif.h"
+#include "domain/image/photo_notes.h"
+
+#define DIGITS        9 /* of real numbers */
+#define MAX_URL_BYTES ((size_t)1 << 20)
+
+json_t *ica_json_real(double value)
+{
+    json_t *number = json_real(value);
+    return number ? number : json_null();
+}
+
+static json_t *nearest_cluster(const struct ica_membership *membership)
+{
+    return membership->nearest == ICA_NOISE ? json_null() : json_integer(membership->nearest);
+}
+
+static json_t *margin(const struct ica_membership *membership)
+{
+    return membership->nearest == ICA_NOISE ? json_null() : ica_json_real(membership->margin);
+}
+
+static json_t *duplicate_set(const struct ica_membership *membership)
+{
+    return membership->duplicate_set == ICA_NOISE ? json_null()
+                                                  : json_integer(membership->duplicate_set);
+}
+
+/* The date of an image; null without. */
+static json_t *taken_at(const struct ica_image_info *info)
+{
+    char date[ICA_TAKEN_AT_SIZE];
+    ica_image_date(info, date);
+    return *date ? json_string(date) : json_null();
+}
+
+/* The ids of some images. */
+static json_t *ids_of(const struct ica_result *result, const size_t *rows, size_t n)
+{
+    json_t *ids = json_array();
+    for (size_t i = 0; i < n && ids; i++) {
+        if (json_array_append_new(ids, json_string(result->images[rows[i]].id))) {
+            json_decref(ids);
+            ids = NULL;
+        }
+    }
+    return ids;
+}
+
+static json_t *evidence_list(const struct ica_description *description)
+{
+    json_t *list = json_array();
+    for (size_t i = 0; i < description->n_evidence && list; i++) {
+        const struct ica_evidence *evidence = &description->evidence[i];
+        json_t *item = json_pack("{s:s, s:o}", "concept", evidence->concept, "weight",
+                                 ica_json_real(evidence->weight));
+        if (json_array_append_new(list, item)) {
+            json_decref(list);
+            list = NULL;
+        }
+    }
+    return list;
+}
+
+json_t *ica_json_cluster(const struct ica_result *result, size_t c, bool name_is_text)
+{
+    const struct ica_cluster *cluster = &result->clustering.clusters[c];
+    const struct ica_description *description = &result->descriptions[c];
+    json_t *name = name_is_text && description->text[0] ? json_string(description->text)
+                                                        : json_integer((json_int_t)c);
+    const char *note = description->note[0] ? description->note : NULL;
+    return json_pack("{s:o, s:o, s:s, s:s?, s:I, s:s, s:o, s:o, s:b, s:o, s:o}",        //
+                     "name", name,                                                      //
+                     "image_ids", ids_of(result, cluster->members, cluster->n_members), //
+                     "description", description->text,                                  //
+                     "description_note", note,                                          //
+                     "size", (json_int_t)cluster->n_members,                            //
+                     "medoid", result->images[cluster->medoid].id,                      //
+                     "representatives",
+                     ids_of(result, cluster->representatives, cluster->n_representatives), //
+                     "persistence", ica_json_real(cluster->persistence),                   //
+                     "unclustered", cluster->unclustered,                                  //
+                     "score", ica_json_real(description->score),                           //
+                     "evidence", evidence_list(description));
+}
+
+static json_t *data_url(const struct ica_buffer *jpeg)
+{
+    struct ica_buffer url;
+    ica_buffer_init(&url, MAX_URL_BYTES);
+    json_t *json = ica_base64_append_url(&url, "image/jpeg", jpeg->data, jpeg->size, NULL)
+                       ? NULL
+                       : json_stringn(ica_buffer_text(&url), url.size);
+    ica_buffer_clear(&url);
+    return json;
+}
+
+/* `json` with one more member; NULL, and `json` released, when memory is short. Takes `value`. */
+static json_t *with_member(json_t *json, const char *name, json_t *value)
+{
+    if (json_object_set_new(json, name, value)) { /* releases the value if there is no json */
+        json_decref(json);
+        return NULL;
+    }
+    return json;
+}
+
+/* [{"name": "dog", "certainty": 0.93}, ...] */
+static json_t *tags_of(const struct ica_result *result, size_t i)
+{
+    json_t *list = json_array();
+    for (size_t t = 0; list && result->tags && t < result->tags[i].n; t++) {
+        const struct ica_image_tag *tag = &result->tags[i].items[t];
+        json_t *item = json_pack("{s:s, s:o}", "name", tag->name, "certainty",
+                                 ica_json_real((double)tag->certainty));
+        if (json_array_append_new(list, item)) {
+            json_decref(list);
+            list = NULL;
+        }
+    }
+    return list;
+}
+
+/* Add where a photo was taken, with what, and what people noted in it, as far as that is known. */
+static json_t *with_facts(json_t *json, const struct ica_result_image *image)
+{
+    const struct ica_photo_facts *facts = &image->info.facts;
+    struct ica_note note = ica_notes_title(image->notes);
+    json_t *keywords = json_array();
+    if (*facts->camera) {
+        json = with_member(json, "camera", json_string(facts->camera));
+    }
+    if (facts->has_place) {
+        json = with_member(json, "latitude", ica_json_real(facts->latitude));
+        json = with_member(json, "longitude", ica_json_real(facts->longitude));
+    }
+    if (note.size) {
+        json = with_member(json, "title", json_stringn(note.text, note.size));
+    }
+    while ((note = ica_notes_next(note)).text) {
+        if (json_array_append_new(keywords, json_stringn(note.text, note.size))) {
+            json_decref(keywords);
+            json_decref(json);
+            return NULL;
+        }
+    }
+    if (json_array_size(keywords)) {
+        return with_member(json, "keywords", keywords);
+    }
+    json_decref(keywords);
+    return json;
+}
+
+json_t *ica_json_image(const struct ica_result *result, size_t i, bool thumbnail)
+{
+    const struct ica_result_image *image = &result->images[i];
+    const struct ica_membership *membership = &result->clustering.memberships[i];
+    json_t *json =
+        json_pack("{s:s, s:s*, s:I, s:o, s:o, s:o, s:o, s:b, s:s, s:I, s:I, s:o, s:o, s:s}", //
+                  "id", image->id,                                                           //
+                  "path_bytes", image->path_bytes,                                           //
+                  "cluster", (json_int_t)membership->cluster,                                //
+                  "probability", ica_json_real(membership->probability),                     //
+                  "outlier_score", ica_json_real(membership->outlier_score),                 //
+                  "nearest_cluster", nearest_cluster(membership),                            //
+                  "margin", margin(membership),                                              //
+                  "noise", membership->noise,                                                //
+                  "format", image->info.format,                                              //
+                  "width", (json_int_t)image->info.width,                                    //
+                  "height", (json_int_t)image->info.height,                                  //
+                  "taken_at", taken_at(&image->info),                                        //
+                  "duplicate_set", duplicate_set(membership), "sha256", image->sha256);
+    json = with_member(json, "tags", tags_of(result, i));
+    json = with_facts(json, image);
+    if (image->info.incomplete) {
+        json = with_member(json, "note", json_string(ICA_INCOMPLETE_NOTE));
+    }
+    if (thumbnail && image->thumbnail.size) {
+        json = with_member(json, "thumbnail", data_url(&image->thumbnail));
+    }
+    return json;
+}
+
+json_t *ica_json_duplicate_set(const struct ica_result *result, size_t s)
+{
+    const struct ica_duplicate_set *set = &result->clustering.near_duplicates.sets[s];
+    return ids_of(result, set->members, set->n_members);
+}
+
+static json_t *merits_of(const struct ica_best_copy *best)
+{
+    json_t *because = json_array();
+    for (size_t i = 0; i < ICA_N_MERITS; i++) {
+        if (best->because[i] && json_array_append_new(because, json_string(ica_merit_names[i]))) {
+            json_decref(because);
+            return NULL;
+        }
+    }
+    return because;
+}
+
+json_t *ica_json_best_copy(const struct ica_result *result, size_t s)
+{
+    const struct ica_duplicate_set *set = &result->clustering.near_duplicates.sets[s];
+    struct ica_copy_fate *fates = ica_array_new(set->n_members, sizeof *fates);
+    size_t *also = ica_array_new(set->n_members, sizeof *also);
+    json_t *json = NULL;
+    if (fates && also) {
+        ica_copy_fates(result, s, true, fates);
+        struct ica_best_copy best = ica_copy_to_keep(result, s, fates);
+        size_t n = 0;
+        for (size_t m = 0; m < set->n_members; m++) {
+            if (fates[m].verdict != ICA_COPY_SPARE && set->members[m] != best.row) {
+                also[n++] = set->members[m];
+            }
+        }
+        json =
+            json_pack("{s:s, s:o}", "id", result->images[best.row].id, "because", merits_of(&best));
+        if (json && n > 0 && json_object_set_new(json, "also_keep", ids_of(result, also, n))) {
+            json_decref(json);
+            json = NULL;
+        }
+    }
+    free(fates);
+    free(also);
+    return json;
+}
+
+json_t *ica_json_error(const struct ica_result *result, size_t e)
+{
+    const struct ica_result_error *error = &result->errors[e];
+    return json_pack("{s:s, s:s*, s:s, s:s}",         //
+                     "file", error->id,               //
+                     "path_bytes", error->path_bytes, //
+                     "reason", error->reason,         //
+                     "code", ica_status_text(error->status));
+}
+
+json_t *ica_json_skipped(const struct ica_result *result, size_t i)
+{
+    const struct ica_result_skipped *skipped = &result->skipped[i];
+    return json_pack("{s:s, s:s*, s:s}", "file", skipped->id, "path_bytes", skipped->path_bytes,
+                     "format", skipped->format->name);
+}
+
+json_t *ica_json_unused_option(const struct ica_unused_option *unused)
+{
+    char name[ICA_MAX_OPTION_NAME];
+    ica_option_field_name(unused->option, name);
+    return json_pack("{s:s, s:o}", "option", name, "message",
+                     json_sprintf("%s %s", name, unused->reason));
+}
+
+json_t *ica_json_merge(const struct ica_result *result, size_t m)
+{
+    const struct ica_merge *merge = &result->clustering.hierarchy.merges[m];
+    return json_pack("[I, I, o, I]", (json_int_t)merge->left, (json_int_t)merge->right,
+                     ica_json_real(merge->height), (json_int_t)merge->size);
+}
+
+json_t *ica_json_node(const struct ica_result *result, size_t i)
+{
+    const struct ica_hierarchy_node *node = &result->clustering.hierarchy.nodes[i];
+    return json_pack("{s:I, s:s, s:s}",                             //
+                     "node", (json_int_t)node->node,                //
+                     "medoid", result->images[node->members[0]].id, //
+                     "description", result->node_descriptions[i].text);
+}
+
+json_t *ica_json_model(const struct ica_model *model)
+{
+    return json_pack("{s:o, s:s, s:s, s:s}",                                   //
+                     "id", json_sprintf("%s@%s", model->name, model->version), //
+                     "name", model->name,                                      //
+                     "version", model->version,                                //
+                     "weights_sha256", model->weights_sha256);
+}
+
+json_t *ica_json_timings(const struct ica_timings *timings)
+{
+    return json_pack("{s:o, s:o, s:o, s:o}",                           //
+                     "embed_s", ica_json_real(timings->embed_s),       //
+                     "cluster_s", ica_json_real(timings->cluster_s),   //
+                     "describe_s", ica_json_real(timings->describe_s), //
+                     "total_s", ica_json_real(timings->total_s));
+}
+
+struct sink {
+    struct ica_buffer *out;
+    struct ica_error *err;
+    enum ica_status status;
+};
+
+static int append_bytes(const char *bytes, size_t size, void *context)
+{
+    struct sink *sink = context;
+    sink->status = ica_buffer_append(sink->out, bytes, size, sink->err);
+    return sink->status ? -1 : 0;
+}
+
+enum ica_status ica_json_append(struct ica_buffer *out, json_t *value, struct ica_error *err)
+{
+    struct sink sink = {.out = out, .err = err};
+    const size_t flags = JSON_COMPACT | JSON_ENCODE_ANY | JSON_REAL_PRECISION(DIGITS);
+    bool failed = !value || json_dump_callback(value, append_bytes, &sink, flags);
+    json_decref(value);
+    return failed && !sink.status ? ica_error_nomem(err, "the report") : sink.status;
+}

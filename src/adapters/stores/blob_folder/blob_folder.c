@@ -1,0 +1,240 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* FOLDER/ab/abcdef...: 256 folders, so that none gets too full. A file gets its name when all of it
+ * is written; what was being written when a process was killed is called .new-*. */
+#include "adapters/stores/blob_folder/blob_folder.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#include "base/file_io.h"
+
+#define MAX_PATH  4096
+#define MAX_INNER 128 /* of it, below the store's own folder */
+#define NEW_FILE  ".new-"
+#define OLD_S     86400 /* after which a file that was being written is nobody's */
+#define NAME_SIZE (ICA_SHA256_TEXT_SIZE - 1)
+
+struct blob_folder {
+    struct ica_blob_store base;
+    char path[MAX_PATH - MAX_INNER];
+};
+
+static const char *folder_of(struct ica_blob_store *self)
+{
+    return ((struct blob_folder *)self)->path;
+}
+
+static void write_path(struct ica_blob_store *self, const char *sha256, char path[MAX_PATH])
+{
+    (void)snprintf(path, MAX_PATH, "%s/%.2s/%s", folder_of(self), sha256, sha256);
+}
+
+static enum ica_status say(struct ica_error *err, int error_number, const char *path)
+{
+    enum ica_status status = ica_error_set_errno(err, error_number);
+    return ica_error_prefix(err, status, "%.200s: ", path);
+}
+
+/* Open the folder of a file, and wait until no other process or thread puts or removes something
+ * there: else a file could go that is just sent again. -1, and errno says why, if there is none. */
+static int lock_folder(const char *path, char folder[MAX_PATH])
+{
+    (void)snprintf(folder, MAX_PATH, "%.*s", (int)(strrchr(path, '/') - path), path);
+    int fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (fd >= 0) {
+        (void)flock(fd, LOCK_EX); /* what some file systems do not know */
+    }
+    return fd;
+}
+
+static enum ica_status write_file(const char *folder, const char *path, const void *bytes,
+                                  size_t size, struct ica_error *err)
+{
+    char fresh[MAX_PATH];
+    if (snprintf(fresh, sizeof fresh, "%s/" NEW_FILE "XXXXXX", folder) >= (int)sizeof fresh) {
+        return ica_error_set(err, ICA_EINVALID, "The path %.200s is too long.", folder);
+    }
+    int fd = mkostemp(fresh, O_CLOEXEC);
+    if (fd < 0) {
+        return say(err, errno, folder);
+    }
+    enum ica_status status = ica_file_write_all(fd, bytes, size, err);
+    (void)close(fd);
+    if (!status && rename(fresh, path)) {
+        status = say(err, errno, path);
+    }
+    if (status) {
+        (void)unlink(fresh);
+    }
+    return status;
+}
+
+/* Whether the file is there with that content. */
+static bool is_whole(const char *path, const char *sha256)
+{
+    char found[ICA_SHA256_TEXT_SIZE];
+    return !ica_file_hash(path, found, NULL) && strcmp(found, sha256) == 0;
+}
+
+static enum ica_status put(struct ica_blob_store *self, const void *bytes, size_t size,
+                           char sha256[ICA_SHA256_TEXT_SIZE], struct ica_error *err)
+{
+    struct ica_sha256 hash;
+    char path[MAX_PATH];
+    char folder[MAX_PATH];
+    ica_sha256_init(&hash);
+    ica_sha256_add(&hash, bytes, size);
+    ica_sha256_text(&hash, sha256);
+    write_path(self, sha256, path);
+    ica_file_make_folders(path);
+    int fd = lock_folder(path, folder);
+    if (fd < 0) {
+        return errno == ENOENT
+                   ? ica_error_set(err, ICA_EDENIED, "The folder %.200s cannot be made.", folder)
+                   : say(err, errno, folder);
+    }
+    /* Its time says that somebody needs it. */
+    enum ica_status status = is_whole(path, sha256) && utimensat(AT_FDCWD, path, NULL, 0) == 0
+                                 ? ICA_OK
+                                 : write_file(folder, path, bytes, size, err);
+    (void)close(fd);
+    return status;
+}
+
+/* Of the whole file system, as the files lie in many folders. */
+static enum ica_status sync_all(struct ica_blob_store *self, struct ica_error *err)
+{
+    const char *path = folder_of(self);
+    int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    enum ica_status status = fd < 0 || syncfs(fd) ? say(err, errno, path) : ICA_OK;
+    if (fd >= 0) {
+        (void)close(fd);
+    }
+    return status;
+}
+
+static enum ica_status read_blob(struct ica_blob_store *self, const char *sha256,
+                                 struct ica_buffer *out, struct ica_error *err)
+{
+    char path[MAX_PATH];
+    char found[ICA_SHA256_TEXT_SIZE];
+    size_t before = out->size;
+    struct ica_sha256 hash;
+    write_path(self, sha256, path);
+    enum ica_status status = ica_file_read(path, out, err);
+    if (status) {
+        return ica_error_prefix(err, status, "%.200s: ", path);
+    }
+    ica_sha256_init(&hash);
+    ica_sha256_add(&hash, out->data + before, out->size - before);
+    ica_sha256_text(&hash, found);
+    return strcmp(found, sha256) == 0
+               ? ICA_OK
+               : ica_error_set(err, ICA_ECORRUPT, "The file %.200s is damaged.", path);
+}
+
+/* Visit what is in one of the folders, and clear away what nobody is writing any more. */
+static enum ica_status list_folder(const char *folder, ica_visit_blob *visit, void *context,
+                                   struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    DIR *directory = opendir(folder);
+    struct dirent *entry;
+    while (directory && !status && (entry = readdir(directory))) {
+        struct stat facts;
+        if (fstatat(dirfd(directory), entry->d_name, &facts, AT_SYMLINK_NOFOLLOW) ||
+            !S_ISREG(facts.st_mode)) {
+            continue;
+        }
+        bool is_new = strncmp(entry->d_name, NEW_FILE, strlen(NEW_FILE)) == 0;
+        if (is_new && time(NULL) - facts.st_mtime > OLD_S) {
+            (void)unlinkat(dirfd(directory), entry->d_name, 0);
+        } else if (!is_new && strlen(entry->d_name) == NAME_SIZE) {
+            status = visit(context, entry->d_name, (uint64_t)facts.st_size, facts.st_mtime, err);
+        }
+    }
+    if (directory) {
+        (void)closedir(directory);
+    }
+    return status;
+}
+
+static enum ica_status list(struct ica_blob_store *self, ica_visit_blob *visit, void *context,
+                            struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (unsigned i = 0; i < 256 && !status; i++) {
+        char folder[MAX_PATH];
+        (void)snprintf(folder, sizeof folder, "%s/%02x", folder_of(self), i);
+        status = list_folder(folder, visit, context, err);
+    }
+    return status;
+}
+
+static enum ica_status remove_blob(struct ica_blob_store *self, const char *sha256, int64_t until_s,
+                                   struct ica_error *err)
+{
+    char path[MAX_PATH];
+    char folder[MAX_PATH];
+    struct stat facts;
+    write_path(self, sha256, path);
+    int fd = lock_folder(path, folder);
+    bool is_old = fd >= 0 && stat(path, &facts) == 0 && facts.st_mtime <= until_s;
+    enum ica_status status = is_old && unlink(path) ? say(err, errno, path) : ICA_OK;
+    if (fd >= 0) {
+        (void)close(fd);
+    }
+    return status;
+}
+
+static uint64_t free_bytes(struct ica_blob_store *self)
+{
+    struct statvfs disk;
+    return statvfs(folder_of(self), &disk) ? UINT64_MAX : (uint64_t)disk.f_bavail * disk.f_frsize;
+}
+
+static char *locate(struct ica_blob_store *self, const char *sha256)
+{
+    char path[MAX_PATH];
+    write_path(self, sha256, path);
+    return strdup(path);
+}
+
+static void destroy(struct ica_blob_store *self)
+{
+    free(self);
+}
+
+static const struct ica_blob_store_ops ops = {.put = put,
+                                              .sync = sync_all,
+                                              .read = read_blob,
+                                              .locate = locate,
+                                              .list = list,
+                                              .remove = remove_blob,
+                                              .free_bytes = free_bytes,
+                                              .destroy = destroy};
+
+enum ica_status ica_blob_folder_open(struct ica_blob_store **out, const char *path,
+                                     struct ica_error *err)
+{
+    *out = NULL;
+    if (strlen(path) >= MAX_PATH - MAX_INNER) {
+        return ica_error_set(err, ICA_EINVALID, "The path %.200s is too long.", path);
+    }
+    struct blob_folder *folder = calloc(1, sizeof *folder);
+    if (!folder) {
+        return ica_error_nomem(err, "the store of files");
+    }
+    folder->base.ops = &ops;
+    (void)snprintf(folder->path, sizeof folder->path, "%s", path);
+    *out = &folder->base;
+    return ICA_OK;
+}

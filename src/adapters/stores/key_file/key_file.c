@@ -1,0 +1,315 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* {"format": 1, "keys": [{"id": ..., "name": ..., "sha256": ..., "rights": "write", "max_requests":
+ * 0, "max_images": 0, "created": ...}]} */
+#include "adapters/stores/key_file/key_file.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/file_io.h"
+#include "base/log.h"
+#include "base/text.h"
+#include "support/json/json_members.h"
+
+#define FORMAT         1
+#define MAX_FILE_BYTES ((size_t)4 << 20)
+
+struct key_file {
+    struct ica_key_store base;
+    char *path; /* owned */
+};
+
+/* ---- Permissions ----------------------------------------------------------------------------- */
+
+/* Owned; NULL when memory is short. */
+static char *folder_of(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    return slash ? strndup(path, (size_t)(slash - path) + 1) : strdup(".");
+}
+
+/* Root often manages the keys of a service, which must still be able to read them. They belong to
+ * the file's owner or, if that is root, to the folder's. */
+static uid_t rightful_owner(const char *path)
+{
+    struct stat info;
+    if (!stat(path, &info) && info.st_uid != 0) {
+        return info.st_uid;
+    }
+    char *folder = folder_of(path);
+    uid_t owner = folder && !stat(folder, &info) ? info.st_uid : 0;
+    free(folder);
+    return owner;
+}
+
+/* Only root can. Links are not followed: the folder may be another user's. */
+static void give_to(const char *path, uid_t owner)
+{
+    struct stat info;
+    int fd = geteuid() == 0 && owner != 0
+                 ? open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC)
+                 : -1;
+    if (fd < 0) {
+        return;
+    }
+    if (!fstat(fd, &info) && S_ISREG(info.st_mode) && info.st_nlink == 1) {
+        (void)!fchown(fd, owner, (gid_t)-1);
+    }
+    (void)close(fd);
+}
+
+/* Earlier versions left the file readable by everybody. */
+static void make_private(const char *path)
+{
+    struct stat info;
+    if (stat(path, &info) || !(info.st_mode & (S_IRWXG | S_IRWXO))) {
+        return;
+    }
+    give_to(path, rightful_owner(path));
+    if (chmod(path, info.st_mode & S_IRWXU) && info.st_mode & S_IRWXO) {
+        ica_log(ICA_LOG_WARNING, "keys",
+                "%.200s is open to other users, and its mode cannot be changed", path);
+    }
+}
+
+/* ---- Reading --------------------------------------------------------------------------------- */
+
+static enum ica_status read_key(const struct ica_json_document *document, const json_t *object,
+                                struct ica_access_key *key)
+{
+    int rights = ICA_RIGHTS_NONE;
+    uint64_t created = 0;
+    enum ica_status status = ica_member_text(document, object, "id", key->id, sizeof key->id);
+    if (!status) {
+        status = ica_member_text(document, object, "name", key->name, sizeof key->name);
+    }
+    if (!status) {
+        status = ica_member_text(document, object, "sha256", key->sha256, sizeof key->sha256);
+    }
+    if (!status) {
+        status = ica_member_word(document, object, "rights", ica_rights_names, true, &rights);
+    }
+    if (!status) {
+        status =
+            ica_member_size(document, object, "max_requests", 0, INT64_MAX, &key->max_requests);
+    }
+    if (!status) {
+        status = ica_member_size(document, object, "max_images", 0, INT64_MAX, &key->max_images);
+    }
+    if (!status) {
+        status = ica_member_size(document, object, "created", 0, INT64_MAX, &created);
+    }
+    key->rights = (enum ica_rights)rights;
+    key->created_s = (int64_t)created;
+    return status;
+}
+
+static enum ica_status read_keys(const struct ica_json_document *document,
+                                 struct ica_access_keys *out)
+{
+    const json_t *list = json_object_get(document->root, "keys");
+    enum ica_status status = ica_member_format(document, FORMAT);
+    if (!status && !json_is_array(list)) {
+        status = ica_member_wrong(document, "keys", "a list");
+    }
+    for (size_t i = 0; i < json_array_size(list) && !status; i++) {
+        struct ica_access_key key = {0};
+        status = read_key(document, json_array_get(list, i), &key);
+        if (!status && !ica_access_keys_add(out, &key)) {
+            status = ica_error_nomem(document->err, "the keys");
+        }
+    }
+    return status;
+}
+
+static enum ica_status load(struct ica_key_store *self, struct ica_access_keys *out,
+                            struct ica_error *err)
+{
+    const struct key_file *file = (const struct key_file *)self;
+    struct ica_buffer text;
+    json_error_t fault;
+    ica_buffer_init(&text, MAX_FILE_BYTES);
+    enum ica_status status = ica_file_read(file->path, &text, err);
+    if (status) {
+        ica_buffer_clear(&text);
+        return status == ICA_ENOTFOUND ? ICA_OK
+                                       : ica_error_prefix(err, status, "%.200s: ", file->path);
+    }
+    json_t *root = json_loadb(ica_buffer_text(&text), text.size, JSON_REJECT_DUPLICATES, &fault);
+    const struct ica_json_document document = {.path = file->path, .root = root, .err = err};
+    status = root ? read_keys(&document, out)
+                  : ica_error_set(err, ICA_EINVALID, "%.200s, line %d: %.100s.", file->path,
+                                  fault.line, fault.text);
+    json_decref(root);
+    ica_buffer_clear(&text);
+    if (status) {
+        ica_access_keys_clear(out);
+    } else {
+        make_private(file->path);
+    }
+    return status;
+}
+
+static uint64_t version(struct ica_key_store *self)
+{
+    struct stat info;
+    return stat(((const struct key_file *)self)->path, &info)
+               ? 0
+               : (uint64_t)info.st_mtim.tv_sec * 1000000000 + (uint64_t)info.st_mtim.tv_nsec +
+                     (uint64_t)info.st_ino;
+}
+
+/* ---- Writing --------------------------------------------------------------------------------- */
+
+static json_t *key_json(const struct ica_access_key *key)
+{
+    return json_pack("{s:s, s:s, s:s, s:s, s:I, s:I, s:I}",                         //
+                     "id", key->id,                                                 //
+                     "name", key->name,                                             //
+                     "sha256", key->sha256,                                         //
+                     "rights", ica_choice_name(ica_rights_names, (int)key->rights), //
+                     "max_requests", (json_int_t)key->max_requests,                 //
+                     "max_images", (json_int_t)key->max_images,                     //
+                     "created", (json_int_t)key->created_s);
+}
+
+static enum ica_status save(const struct key_file *file, const struct ica_access_keys *keys,
+                            struct ica_error *err)
+{
+    json_t *list = json_array();
+    json_t *root = json_pack("{s:i, s:o}", "format", FORMAT, "keys", list);
+    bool complete = root != NULL;
+    for (size_t i = 0; i < keys->n && complete; i++) {
+        complete = json_array_append_new(list, key_json(&keys->items[i])) == 0;
+    }
+    char *text = complete ? json_dumps(root, JSON_INDENT(2)) : NULL;
+    json_decref(root);
+    if (!text) {
+        return ica_error_nomem(err, "the keys");
+    }
+    uid_t owner = rightful_owner(file->path);
+    enum ica_status status = ica_file_replace_private(file->path, text, strlen(text), err);
+    if (!status) {
+        give_to(file->path, owner);
+    }
+    free(text);
+    return status ? ica_error_prefix(err, status, "The keys cannot be kept in %.200s: ", file->path)
+                  : ICA_OK;
+}
+
+/* Keep other processes from changing the keys until the descriptor is closed. */
+static enum ica_status lock(const struct key_file *file, int *fd, struct ica_error *err)
+{
+    ica_file_make_folders(file->path);
+    char *folder = folder_of(file->path);
+    *fd = folder ? open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
+    free(folder);
+    if (*fd < 0) {
+        enum ica_status status = ica_error_set_errno(err, errno);
+        return ica_error_prefix(err, status, "The keys cannot be kept in %.200s: ", file->path);
+    }
+    (void)flock(*fd, LOCK_EX); /* what some file systems do not know */
+    return ICA_OK;
+}
+
+/* One of: add a key; give the key `id` a new hash; without a hash, remove it. */
+struct edit {
+    const struct ica_access_key *added;
+    const char *id;
+    const char *sha256;
+};
+
+static enum ica_status apply(struct ica_access_keys *keys, struct edit edit, struct ica_error *err)
+{
+    if (edit.added) {
+        return ica_access_keys_add(keys, edit.added)
+                   ? ICA_OK
+                   : ica_error_set(err, ICA_EFULL, "There can be no more than %d keys: revoke one.",
+                                   ICA_MAX_ACCESS_KEYS);
+    }
+    struct ica_access_key *key = ica_access_keys_find_id(keys, edit.id);
+    if (!key) {
+        return ica_error_set(err, ICA_ENOTFOUND, "There is no key %.40s.", edit.id);
+    }
+    if (edit.sha256) {
+        (void)snprintf(key->sha256, sizeof key->sha256, "%s", edit.sha256);
+    } else {
+        (void)ica_access_keys_remove(keys, edit.id);
+    }
+    return ICA_OK;
+}
+
+static enum ica_status change(struct ica_key_store *self, struct edit edit, struct ica_error *err)
+{
+    const struct key_file *file = (const struct key_file *)self;
+    struct ica_access_keys keys = {0};
+    int fd = -1;
+    enum ica_status status = lock(file, &fd, err);
+    if (!status) {
+        status = load(self, &keys, err);
+    }
+    if (!status) {
+        status = apply(&keys, edit, err);
+    }
+    if (!status) {
+        status = save(file, &keys, err);
+    }
+    ica_access_keys_clear(&keys);
+    if (fd >= 0) {
+        (void)close(fd);
+    }
+    return status;
+}
+
+static enum ica_status add(struct ica_key_store *self, const struct ica_access_key *key,
+                           struct ica_error *err)
+{
+    return change(self, (struct edit){.added = key}, err);
+}
+
+static enum ica_status remove_key(struct ica_key_store *self, const char *id, struct ica_error *err)
+{
+    return change(self, (struct edit){.id = id}, err);
+}
+
+static enum ica_status set_secret(struct ica_key_store *self, const char *id, const char *sha256,
+                                  struct ica_error *err)
+{
+    return change(self, (struct edit){.id = id, .sha256 = sha256}, err);
+}
+
+static void destroy(struct ica_key_store *self)
+{
+    struct key_file *file = (struct key_file *)self;
+    free(file->path);
+    free(file);
+}
+
+static const struct ica_key_store_ops ops = {.load = load,
+                                             .add = add,
+                                             .remove = remove_key,
+                                             .set_secret = set_secret,
+                                             .version = version,
+                                             .destroy = destroy};
+
+enum ica_status ica_key_file_open(struct ica_key_store **out, const char *path,
+                                  struct ica_error *err)
+{
+    *out = NULL;
+    struct key_file *file = calloc(1, sizeof *file);
+    char *copy = ica_text_copy(path);
+    if (!file || !copy) {
+        free(file);
+        free(copy);
+        return ica_error_nomem(err, "the store of keys");
+    }
+    *file = (struct key_file){.base = {.ops = &ops, .path = copy}, .path = copy};
+    *out = &file->base;
+    return ICA_OK;
+}

@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "adapters/stores/sqlite/check.h"
+
+#include <stdint.h>
+#include <string.h>
+
+#include "adapters/stores/sqlite/collection_schema.h"
+#include "adapters/stores/sqlite/connection.h"
+#include "adapters/stores/sqlite/index_schema.h"
+
+/* SQLite answers "ok", or what is wrong first. */
+static enum ica_status read_all(const struct ica_database *database, const char *remedy,
+                                struct ica_error *err)
+{
+    sqlite3_stmt *statement = NULL;
+    bool row = false;
+    char answer[128] = "";
+    enum ica_status status =
+        ica_database_prepare(database, "PRAGMA quick_check(1)", &statement, err);
+    if (!status) {
+        status = ica_database_step(database, statement, &row, err);
+    }
+    bool is_short = row && ica_column_text(statement, 0, answer, sizeof answer);
+    (void)sqlite3_finalize(statement);
+    return status || (is_short && strcmp(answer, "ok") == 0)
+               ? status
+               : ica_error_set(err, ICA_ECORRUPT, "The %s %.200s is damaged: %s.",
+                               database->schema->what, database->path, remedy);
+}
+
+static enum ica_status check(const struct ica_schema *schema, const char *path, const char *remedy,
+                             struct ica_error *err)
+{
+    struct ica_database database = {.path = (char *)(uintptr_t)path, .schema = schema};
+    enum ica_status status = ica_database_open_to_read(&database, err);
+    if (!status) {
+        status = read_all(&database, remedy, err);
+    }
+    ica_database_close(&database);
+    return status;
+}
+
+enum ica_status ica_sqlite_check_index(const char *path, struct ica_error *err)
+{
+    return check(&ica_index_schema, path,
+                 "`image-cluster-ai index update DIR` saves what can be read", err);
+}
+
+enum ica_status ica_sqlite_check_collections(const char *path, struct ica_error *err)
+{
+    return check(&ica_collection_schema, path,
+                 "`image-cluster-ai collections restore DIR` puts a backup in its place", err);
+}

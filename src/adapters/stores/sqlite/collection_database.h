@@ -1,0 +1,55 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The parts of the collection store's adapter: reading and writing one collection. All functions
+ * fail as the port does. */
+#ifndef ICA_ADAPTERS_STORES_SQLITE_COLLECTION_DATABASE_H
+#define ICA_ADAPTERS_STORES_SQLITE_COLLECTION_DATABASE_H
+
+#include "adapters/stores/sqlite/statement.h"
+#include "ports/collection_store.h"
+
+/* What the tables cannot hold unless somebody else wrote it. Returns ICA_ECORRUPT. */
+enum ica_status ica_collection_damaged(const struct ica_database *database, struct ica_error *err);
+
+enum ica_status ica_collection_read_images(const struct ica_database *database, const char *id,
+                                           const struct ica_model *model, ica_visit_image *visit,
+                                           void *context, struct ica_error *err) ICA_MUST_CHECK;
+
+/* Miniatures get `shelf`, on which their place is the image's row. */
+enum ica_status ica_collection_read_features(const struct ica_database *database, const char *id,
+                                             const struct ica_model *model, const int64_t which[],
+                                             size_t n, const struct ica_miniature_source *shelf,
+                                             ica_visit_features *visit, void *context,
+                                             struct ica_error *err) ICA_MUST_CHECK;
+
+enum ica_status ica_collection_read_vectors(const struct ica_database *database, const char *id,
+                                            const struct ica_model *model, ica_visit_vector *visit,
+                                            void *context, struct ica_error *err) ICA_MUST_CHECK;
+
+enum ica_status ica_collection_read_groupings(const struct ica_database *database, const char *id,
+                                              ica_visit_grouping *visit, void *context,
+                                              struct ica_error *err) ICA_MUST_CHECK;
+
+enum ica_status ica_collection_read_map(const struct ica_database *database, const char *id,
+                                        ica_visit_map_place *visit, void *context,
+                                        struct ica_error *err) ICA_MUST_CHECK;
+
+enum ica_status ica_collection_read_decisions(const struct ica_database *database, const char *id,
+                                              ica_visit_decision *visit, void *context,
+                                              struct ica_error *err) ICA_MUST_CHECK;
+
+/* Add to `out`. */
+enum ica_status ica_collection_read_grants(const struct ica_database *database, const char *id,
+                                           struct ica_grants *out,
+                                           struct ica_error *err) ICA_MUST_CHECK;
+
+/* Within a transaction. */
+enum ica_status ica_collection_write_grant(const struct ica_database *database, const char *id,
+                                           const struct ica_grant *grant,
+                                           struct ica_error *err) ICA_MUST_CHECK;
+
+/* Within a transaction. */
+enum ica_status ica_collection_write(const struct ica_database *database, const char *id,
+                                     int64_t revision, const struct ica_collection_change *change,
+                                     int64_t *now, struct ica_error *err) ICA_MUST_CHECK;
+
+#endif

@@ -1,0 +1,223 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The tables of collections. What is read for every page (images) is apart from what is large and
+ * read seldom (vectors, miniatures, previews). Lists of numbers are 64-bit numbers one after the
+ * other, vectors 32-bit floats, both with the low byte first. */
+#include "adapters/stores/sqlite/collection_schema.h"
+
+/* What users did cannot be made again, so each commit waits for the disk. */
+static const char settings[] = "PRAGMA page_size = 16384;"
+                               "PRAGMA auto_vacuum = INCREMENTAL;"
+                               "PRAGMA journal_mode = WAL;"
+                               "PRAGMA synchronous = FULL;"
+                               "PRAGMA foreign_keys = ON;";
+
+static const struct ica_upgrade upgrades[] = {
+    {.version = 1,
+     .sql = "CREATE TABLE collections ("
+            "  id TEXT PRIMARY KEY NOT NULL,"
+            "  name TEXT NOT NULL,"
+            "  folder BLOB UNIQUE," /* NULL: its images were uploaded */
+            "  created INTEGER NOT NULL,"
+            "  next_image INTEGER NOT NULL DEFAULT 1,"
+            "  next_group INTEGER NOT NULL DEFAULT 0,"
+            "  revision INTEGER NOT NULL DEFAULT 1,"
+            "  images_revision INTEGER NOT NULL DEFAULT 1,"
+            "  groupings_revision INTEGER NOT NULL DEFAULT 1,"
+            "  decisions_revision INTEGER NOT NULL DEFAULT 1);"
+
+            "CREATE TABLE images ("
+            "  id INTEGER PRIMARY KEY,"
+            "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"
+            "  number INTEGER NOT NULL,"
+            "  path BLOB NOT NULL,"
+            "  sha256 TEXT NOT NULL,"
+            "  size INTEGER NOT NULL,"
+            "  mtime_ns INTEGER NOT NULL,"
+            "  problem TEXT,"
+            "  is_gone INTEGER NOT NULL,"
+            "  format TEXT,"
+            "  width INTEGER NOT NULL,"
+            "  height INTEGER NOT NULL,"
+            "  orientation INTEGER NOT NULL,"
+            "  taken_at TEXT NOT NULL,"
+            "  date_kind INTEGER NOT NULL,"
+            "  utc_offset TEXT NOT NULL,"
+            "  camera TEXT NOT NULL,"
+            "  lens TEXT NOT NULL,"
+            "  latitude REAL," /* both NULL: no place is known */
+            "  longitude REAL,"
+            "  rating INTEGER NOT NULL,"
+            "  notes TEXT," /* a title, then keywords, each ended by a line feed */
+            "  sharpness REAL NOT NULL,"
+            "  tags TEXT NOT NULL,"
+            "  UNIQUE (collection, number));"
+            "CREATE INDEX images_by_content ON images (sha256);"
+
+            "CREATE TABLE models ("
+            "  id INTEGER PRIMARY KEY,"
+            "  name TEXT NOT NULL,"
+            "  version TEXT NOT NULL,"
+            "  weights_sha256 TEXT NOT NULL,"
+            "  UNIQUE (name, version, weights_sha256));"
+            "CREATE TABLE vectors ("
+            "  image INTEGER PRIMARY KEY REFERENCES images (id) ON DELETE CASCADE,"
+            "  model INTEGER NOT NULL REFERENCES models (id),"
+            "  vector BLOB NOT NULL);"
+            "CREATE TABLE looks (" /* what else was seen: how likely each class is, and colours */
+            "  image INTEGER PRIMARY KEY REFERENCES images (id) ON DELETE CASCADE,"
+            "  classes BLOB NOT NULL,"
+            "  colours BLOB NOT NULL);"
+            "CREATE TABLE miniatures ("
+            "  image INTEGER PRIMARY KEY REFERENCES images (id) ON DELETE CASCADE,"
+            "  width INTEGER NOT NULL,"
+            "  height INTEGER NOT NULL,"
+            "  colours BLOB NOT NULL,"
+            "  samples BLOB NOT NULL);"
+            "CREATE TABLE previews ("
+            "  image INTEGER PRIMARY KEY REFERENCES images (id) ON DELETE CASCADE,"
+            "  jpeg BLOB NOT NULL);"
+
+            "CREATE TABLE groupings ("
+            "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"
+            "  id INTEGER NOT NULL,"
+            "  name TEXT NOT NULL,"
+            "  settings TEXT NOT NULL,"
+            "  reason TEXT NOT NULL,"
+            "  is_due INTEGER NOT NULL,"
+            "  places BLOB NOT NULL," /* image, group, position */
+            "  PRIMARY KEY (collection, id));"
+            "CREATE TABLE group_texts ("
+            "  collection TEXT NOT NULL,"
+            "  grouping INTEGER NOT NULL,"
+            "  group_id INTEGER NOT NULL,"
+            "  text TEXT NOT NULL,"
+            "  score REAL NOT NULL,"
+            "  PRIMARY KEY (collection, grouping, group_id),"
+            "  FOREIGN KEY (collection, grouping) REFERENCES groupings (collection, id) ON DELETE "
+            "CASCADE);"
+
+            "CREATE TABLE maps ("
+            "  collection TEXT PRIMARY KEY NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"
+            "  places BLOB NOT NULL);" /* image, then two 64-bit floats */
+
+            "CREATE TABLE decisions ("
+            "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"
+            "  number INTEGER NOT NULL,"
+            "  kind TEXT NOT NULL,"
+            "  is_undone INTEGER NOT NULL," /* 2 = for good */
+            "  decided INTEGER NOT NULL,"
+            "  group_id INTEGER NOT NULL,"
+            "  last_image INTEGER NOT NULL,"
+            "  group_size INTEGER NOT NULL,"
+            "  witnesses BLOB NOT NULL,"
+            "  images BLOB NOT NULL,"
+            "  text TEXT NOT NULL,"
+            "  PRIMARY KEY (collection, number));"
+
+            "CREATE TABLE jobs ("
+            "  id TEXT PRIMARY KEY NOT NULL,"
+            "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"
+            "  state TEXT NOT NULL,"
+            "  forgets_missing INTEGER NOT NULL,"
+            "  created_ms INTEGER NOT NULL,"
+            "  changed_ms INTEGER NOT NULL,"
+            "  owner TEXT NOT NULL DEFAULT '',"
+            "  lease_ms INTEGER NOT NULL DEFAULT 0," /* until when the owner has it */
+            "  stage TEXT NOT NULL DEFAULT '',"
+            "  done INTEGER NOT NULL DEFAULT 0,"
+            "  total INTEGER NOT NULL DEFAULT 0,"
+            "  message TEXT NOT NULL DEFAULT '');"
+            "CREATE INDEX jobs_by_state ON jobs (state, created_ms);"},
+
+    /* Counting 100,000 images, or looking for their vectors, takes longer than all else that a page
+     * of groups needs. */
+    {.version = 2,
+     .sql = "ALTER TABLE collections ADD COLUMN n_images INTEGER NOT NULL DEFAULT 0;"
+            "ALTER TABLE collections ADD COLUMN has_news INTEGER NOT NULL DEFAULT 0;"
+            "UPDATE collections SET n_images ="
+            "  (SELECT count(*) FROM images WHERE collection = collections.id AND NOT is_gone"
+            "   AND problem IS NOT '');"
+            "ALTER TABLE images ADD COLUMN seen_by INTEGER;" /* the model; NULL: nobody has */
+            "ALTER TABLE images ADD COLUMN n_seen INTEGER;"  /* numbers that it gave */
+            "UPDATE images SET (seen_by, n_seen) = (SELECT model, (length(vector) + "
+            "length(classes)) / 4"
+            "  FROM vectors JOIN looks ON looks.image = vectors.image WHERE vectors.image = "
+            "images.id);"},
+
+    /* The id of the key that it belongs to. */
+    {.version = 3, .sql = "ALTER TABLE collections ADD COLUMN owner TEXT NOT NULL DEFAULT '';"},
+
+    /* The colours that an image shows, a bit for each, as lists are filtered by them: those whose
+     * share is 0.25, as a 32-bit float 0x3e800000, or more. */
+    {.version = 4,
+     .sql =
+         "ALTER TABLE images ADD COLUMN colours INTEGER NOT NULL DEFAULT 0;"
+         "UPDATE images SET colours = ("
+         "  WITH RECURSIVE colour (i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM colour WHERE i < 10)"
+         "  SELECT ifnull(sum((hex(substr(looks.colours, 4 * i + 4, 1)) ||"
+         "    hex(substr(looks.colours, 4 * i + 3, 1)) >= '3E80') << i), 0)"
+         "  FROM looks, colour WHERE image = images.id);"},
+
+    /* The content of the XMP file that was sent with an image, and how it was called. */
+    {.version = 5,
+     .sql = "ALTER TABLE images ADD COLUMN sidecar TEXT;"
+            "ALTER TABLE images ADD COLUMN sidecar_naming INTEGER NOT NULL DEFAULT 0;"
+            "CREATE INDEX images_by_sidecar ON images (sidecar) WHERE sidecar IS NOT NULL;"},
+
+    /* Decisions of the kinds keep, label and fits, which older programs would take for damage. */
+    {.version = 6, .sql = ""},
+
+    /* What shows that a file was replaced or that its sidecars changed, and the keys that a
+     * collection is shared with. */
+    {.version = 7,
+     .sql = "ALTER TABLE images ADD COLUMN ctime_ns INTEGER NOT NULL DEFAULT 0;"
+            "ALTER TABLE images ADD COLUMN facts_stamp INTEGER NOT NULL DEFAULT 0;"
+            /* Read again what may have a date in UTC or of 1970, or a camera in Exif 3.0. */
+            "UPDATE images SET facts_stamp = 1 WHERE sidecar IS NOT NULL"
+            "  OR substr(taken_at, 1, 10) IN ('1969:12:31', '1970:01:01')"
+            "  OR (camera = '' AND date_kind = 3 AND taken_at >= '2023');"
+            "CREATE TABLE grants ("
+            "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"
+            "  key TEXT NOT NULL,"
+            "  can_write INTEGER NOT NULL,"
+            "  PRIMARY KEY (collection, key));"},
+
+    /* Embeddings by image and model. */
+    {.version = 8, .sql = ""},
+
+    /* Derived results. */
+    {.version = 8, .sql = ""},
+
+    /* Jobs. */
+    {.version = 8, .sql = ""},
+
+    /* Events. */
+    {.version = 8, .sql = ""},
+
+    /* Effective assignments and groups. */
+    {.version = 8, .sql = ""},
+
+};
+
+/* Formats 5 and 6 have the same tables; views add what format 7 has. */
+static enum ica_status adapt(const struct ica_database *database, struct ica_error *err)
+{
+    static const char format_5[] = "SELECT sidecar_naming FROM main.images LIMIT 0";
+    static const char views[] =
+        "CREATE TEMP VIEW images AS SELECT *, 0 AS ctime_ns, 0 AS facts_stamp FROM main.images;"
+        "CREATE TEMP VIEW grants (collection, key, can_write) AS SELECT '', '', 0 WHERE 0;";
+    return sqlite3_exec(database->handle, format_5, NULL, NULL, NULL) == SQLITE_OK
+               ? ica_database_run(database, views, err)
+               : ica_database_refuse_write(database, err);
+}
+
+const struct ica_schema ica_collection_schema = {
+    .what = "store of collections",
+    .option = "--collections",
+    .application = 0x49434143, /* "ICAC" */
+    .settings = settings,
+    .upgrades = upgrades,
+    .n_upgrades = sizeof upgrades / sizeof *upgrades,
+    .version = 8,
+    .adapt = adapt,
+};

@@ -1,0 +1,114 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A file is little-endian: `struct head`; a float centre for each dimension; a float step for each;
+ * then the rows, sorted by key. A row is its key (the first 16 hexadecimal digits of the text's
+ * SHA-256) and one int8 level per dimension. A value is centre + level * step. */
+#include "adapters/stores/vector_files/precomputed_vectors.h"
+
+#include <limits.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buffer.h"
+#include "base/file_io.h"
+#include "base/log.h"
+
+#define MAX_FILE_BYTES ((size_t)16 << 20)
+#define KEY_DIGITS     16
+#define HASH_DIGITS    (ICA_SHA256_TEXT_SIZE - 1)
+
+struct head {
+    char magic[8]; /* "ICATEXT1" */
+    uint32_t n_rows;
+    uint32_t dim;
+    char weights_sha256[HASH_DIGITS];
+    char body_sha256[HASH_DIGITS]; /* of everything after the head */
+};
+
+struct table {
+    size_t n_rows;
+    size_t dim;
+    const uint8_t *centres;
+    const uint8_t *steps;
+    const uint8_t *rows;
+};
+
+static void hash_bytes(const void *bytes, size_t size, char text[ICA_SHA256_TEXT_SIZE])
+{
+    struct ica_sha256 hash;
+    ica_sha256_init(&hash);
+    ica_sha256_add(&hash, bytes, size);
+    ica_sha256_text(&hash, text);
+}
+
+/* False unless `content` is a complete file for the requested model. */
+static bool parse(const struct ica_buffer *content, const struct ica_text_rows *request,
+                  struct table *table)
+{
+    struct head head;
+    char sha256[ICA_SHA256_TEXT_SIZE];
+    if (content->size < sizeof head) {
+        return false;
+    }
+    memcpy(&head, content->data, sizeof head);
+    const uint8_t *body = content->data + sizeof head;
+    size_t body_bytes = content->size - sizeof head;
+    size_t range_bytes = request->dim * sizeof(float);
+    hash_bytes(body, body_bytes, sha256);
+    if (memcmp(head.magic, "ICATEXT1", sizeof head.magic) != 0 || head.dim != request->dim ||
+        body_bytes != 2 * range_bytes + head.n_rows * (KEY_DIGITS + (uint64_t)head.dim) ||
+        strncmp(head.weights_sha256, request->weights_sha256, HASH_DIGITS) != 0 ||
+        memcmp(head.body_sha256, sha256, HASH_DIGITS) != 0) {
+        return false;
+    }
+    *table = (struct table){.n_rows = head.n_rows,
+                            .dim = head.dim,
+                            .centres = body,
+                            .steps = body + range_bytes,
+                            .rows = body + 2 * range_bytes};
+    return true;
+}
+
+static int compare_keys(const void *a, const void *b)
+{
+    return memcmp(a, b, KEY_DIGITS);
+}
+
+static bool find_row(const struct table *table, const char *text, float *out)
+{
+    char key[ICA_SHA256_TEXT_SIZE];
+    hash_bytes(text, strlen(text), key);
+    const int8_t *row =
+        bsearch(key, table->rows, table->n_rows, KEY_DIGITS + table->dim, compare_keys);
+    for (size_t i = 0; row && i < table->dim; i++) {
+        float centre;
+        float step;
+        memcpy(&centre, table->centres + i * sizeof centre, sizeof centre);
+        memcpy(&step, table->steps + i * sizeof step, sizeof step);
+        out[i] = centre + (float)row[KEY_DIGITS + i] * step;
+    }
+    return row != NULL;
+}
+
+size_t ica_precomputed_vectors_find(const char *folder, const struct ica_text_rows *request)
+{
+    char path[PATH_MAX];
+    struct ica_buffer content;
+    struct table table;
+    size_t n_found = 0;
+    ica_buffer_init(&content, MAX_FILE_BYTES);
+    bool exists = snprintf(path, sizeof path, "%s/text-vectors-%.*s.i8", folder, KEY_DIGITS,
+                           request->weights_sha256) < (int)sizeof path &&
+                  ica_file_read(path, &content, NULL) == ICA_OK;
+    if (exists && parse(&content, request, &table)) {
+        for (size_t i = 0; i < request->n; i++) {
+            request->found[i] = find_row(&table, request->texts[i], request->rows + i * table.dim);
+            n_found += request->found[i];
+        }
+    } else if (exists) {
+        ica_log(ICA_LOG_WARNING, "words", "%s is damaged and is ignored.", path);
+    }
+    ica_buffer_clear(&content);
+    return n_found;
+}

@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "http/capacity/admission.h"
+
+#include <pthread.h>
+#include <stdlib.h>
+
+#include "base/log.h"
+#include "base/memory_use.h"
+
+struct ica_http_admission {
+    struct ica_http_upkeep *upkeep;
+    struct ica_http_reminder reminder;
+    size_t max;
+    uint64_t max_memory;
+    pthread_mutex_t mutex; /* of all that follows */
+    struct ica_http_ticket *first;
+    size_t n;
+    bool memory_is_short;
+    atomic_long told;
+};
+
+/* Once a second. */
+static void look_at_memory(void *context)
+{
+    struct ica_http_admission *admission = context;
+    bool is_short = ica_memory_own() > admission->max_memory;
+    (void)pthread_mutex_lock(&admission->mutex);
+    admission->memory_is_short = is_short;
+    (void)pthread_mutex_unlock(&admission->mutex);
+    if (is_short && ica_log_is_due(&admission->told)) {
+        ica_log(ICA_LOG_WARNING, "http",
+                "memory is short: requests with images are taken one at a time");
+    }
+}
+
+static size_t count_of(const struct ica_http_admission *admission, uint64_t caller)
+{
+    size_t n = 0;
+    for (const struct ica_http_ticket *ticket = admission->first; ticket; ticket = ticket->next) {
+        n += ticket->caller == caller;
+    }
+    return n;
+}
+
+enum ica_http_entrance ica_http_admission_enter(struct ica_http_admission *admission,
+                                                struct ica_http_ticket *ticket, uint64_t caller)
+{
+    enum ica_http_entrance entrance = ICA_HTTP_ENTERED;
+    (void)pthread_mutex_lock(&admission->mutex);
+    if (admission->n == admission->max || (admission->memory_is_short && admission->n > 0)) {
+        entrance = ICA_HTTP_NO_ROOM;
+    } else if (count_of(admission, caller) >= admission->max - admission->n) {
+        entrance = ICA_HTTP_GREEDY;
+    } else {
+        *ticket =
+            (struct ica_http_ticket){.next = admission->first, .caller = caller, .is_inside = true};
+        if (ticket->next) {
+            ticket->next->previous = ticket;
+        }
+        admission->first = ticket;
+        admission->n++;
+    }
+    (void)pthread_mutex_unlock(&admission->mutex);
+    return entrance;
+}
+
+void ica_http_admission_leave(struct ica_http_admission *admission, struct ica_http_ticket *ticket)
+{
+    if (!ticket->is_inside) {
+        return;
+    }
+    (void)pthread_mutex_lock(&admission->mutex);
+    *(ticket->previous ? &ticket->previous->next : &admission->first) = ticket->next;
+    if (ticket->next) {
+        ticket->next->previous = ticket->previous;
+    }
+    admission->n--;
+    (void)pthread_mutex_unlock(&admission->mutex);
+    ticket->is_inside = false;
+}
+
+enum ica_status ica_http_admission_open(struct ica_http_admission **out, size_t max,
+                                        uint64_t max_memory, struct ica_http_upkeep *upkeep,
+                                        struct ica_error *err)
+{
+    struct ica_http_admission *admission = *out = calloc(1, sizeof *admission);
+    if (!admission) {
+        return ica_error_nomem(err, "places for requests");
+    }
+    admission->max = max;
+    admission->max_memory = max_memory;
+    admission->upkeep = upkeep;
+    admission->reminder = (struct ica_http_reminder){.call = look_at_memory, .context = admission};
+    (void)pthread_mutex_init(&admission->mutex, NULL);
+    look_at_memory(admission);
+    ica_http_upkeep_start(upkeep, &admission->reminder);
+    return ICA_OK;
+}
+
+void ica_http_admission_close(struct ica_http_admission *admission)
+{
+    if (admission) {
+        ica_http_upkeep_stop(admission->upkeep, &admission->reminder);
+        (void)pthread_mutex_destroy(&admission->mutex);
+        free(admission);
+    }
+}

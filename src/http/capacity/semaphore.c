@@ -1,0 +1,110 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "http/capacity/semaphore.h"
+
+#include <pthread.h>
+#include <stdlib.h>
+
+#include "base/deadline.h"
+
+#define ASK_AGAIN_MS 200 /* whether to go on */
+
+struct waiter {
+    struct waiter *next;
+    pthread_cond_t turn;
+};
+
+struct ica_http_semaphore {
+    pthread_mutex_t mutex;
+    size_t n;
+    size_t n_taken;
+    struct waiter *first; /* of the line; NULL: nobody waits */
+};
+
+/* Who is the first may have a place now. The others sleep on: there may be many. */
+static void wake_first(struct ica_http_semaphore *semaphore)
+{
+    if (semaphore->first) {
+        (void)pthread_cond_signal(&semaphore->first->turn);
+    }
+}
+
+static void leave_line(struct ica_http_semaphore *semaphore, const struct waiter *waiter)
+{
+    struct waiter **at = &semaphore->first;
+    while (*at != waiter) {
+        at = &(*at)->next;
+    }
+    *at = waiter->next;
+    wake_first(semaphore);
+}
+
+bool ica_http_semaphore_acquire(struct ica_http_semaphore *semaphore,
+                                bool (*goes_on)(void *context), void *context)
+{
+    struct waiter self = {0};
+    bool wanted = true;
+    (void)ica_condition_init(&self.turn);
+    (void)pthread_mutex_lock(&semaphore->mutex);
+    struct waiter **end = &semaphore->first;
+    while (*end) {
+        end = &(*end)->next;
+    }
+    *end = &self;
+    while ((semaphore->first != &self || semaphore->n_taken >= semaphore->n) && wanted) {
+        const struct timespec deadline = ica_deadline_after(ASK_AGAIN_MS);
+        (void)pthread_cond_timedwait(&self.turn, &semaphore->mutex, &deadline);
+        wanted = goes_on(context);
+    }
+    semaphore->n_taken += wanted;
+    leave_line(semaphore, &self);
+    (void)pthread_mutex_unlock(&semaphore->mutex);
+    (void)pthread_cond_destroy(&self.turn);
+    return wanted;
+}
+
+void ica_http_semaphore_release(struct ica_http_semaphore *semaphore)
+{
+    (void)pthread_mutex_lock(&semaphore->mutex);
+    semaphore->n_taken--;
+    wake_first(semaphore);
+    (void)pthread_mutex_unlock(&semaphore->mutex);
+}
+
+void ica_http_semaphore_resize(struct ica_http_semaphore *semaphore, size_t n)
+{
+    (void)pthread_mutex_lock(&semaphore->mutex);
+    semaphore->n = n;
+    wake_first(semaphore);
+    (void)pthread_mutex_unlock(&semaphore->mutex);
+}
+
+size_t ica_http_semaphore_waiting(struct ica_http_semaphore *semaphore)
+{
+    size_t n = 0;
+    (void)pthread_mutex_lock(&semaphore->mutex);
+    for (const struct waiter *waiter = semaphore->first; waiter; waiter = waiter->next) {
+        n++;
+    }
+    (void)pthread_mutex_unlock(&semaphore->mutex);
+    return n;
+}
+
+enum ica_status ica_http_semaphore_open(struct ica_http_semaphore **out, size_t n,
+                                        struct ica_error *err)
+{
+    struct ica_http_semaphore *semaphore = *out = calloc(1, sizeof *semaphore);
+    if (!semaphore) {
+        return ica_error_nomem(err, "places for requests");
+    }
+    semaphore->n = n;
+    (void)pthread_mutex_init(&semaphore->mutex, NULL);
+    return ICA_OK;
+}
+
+void ica_http_semaphore_close(struct ica_http_semaphore *semaphore)
+{
+    if (semaphore) {
+        (void)pthread_mutex_destroy(&semaphore->mutex);
+        free(semaphore);
+    }
+}

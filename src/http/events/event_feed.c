@@ -1,0 +1,332 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "http/events/event_feed.h"
+
+#include <inttypes.h>
+#include <pthread.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "base/memory.h"
+#include "base/text.h"
+
+#define ENOUGH_BYTES ((size_t)64 << 10) /* for a client at a time */
+
+struct event {
+    char topic[ICA_MAX_FEED_TOPIC];
+    struct ica_buffer text;
+};
+
+/* A client. What it is about to get is a copy, for the list may move on in the meantime. */
+struct listener {
+    struct ica_http_feed *feed;
+    struct ica_http_request *request;
+    char topic[ICA_MAX_FEED_TOPIC];
+    uint64_t serial; /* no two have the same */
+    bool is_cut_off;
+    uint64_t next_id;
+    struct ica_buffer pending;
+    double spoke_s; /* when it got something */
+    struct listener *next;
+    struct listener *previous;
+};
+
+struct ica_http_feed {
+    struct ica_http_upkeep *upkeep;
+    struct ica_clock *clock;
+    struct ica_http_reminder reminder;
+    pthread_mutex_t mutex; /* of all that follows, and of the listeners */
+    struct event *events[ICA_MAX_FEED_EVENTS];
+    size_t n;
+    size_t n_bytes;
+    uint64_t first_id; /* of the first event; the others follow */
+    struct listener *first;
+    uint64_t n_begun;
+    bool is_over;
+};
+
+/* ---- The list ---------------------------------------------------------------------------------
+ * The mutex is locked in what follows. */
+
+static void drop_first(struct ica_http_feed *feed)
+{
+    struct event *event = feed->events[0];
+    feed->n_bytes -= event->text.size;
+    ica_buffer_clear(&event->text);
+    free(event);
+    feed->n--;
+    feed->first_id++;
+    memmove(feed->events, feed->events + 1, feed->n * sizeof *feed->events);
+}
+
+/* Nothing is kept, and one event more is missed. */
+static void lose_all(struct ica_http_feed *feed)
+{
+    while (feed->n > 0) {
+        drop_first(feed);
+    }
+    feed->first_id++;
+}
+
+static enum ica_status add(struct ica_http_feed *feed, const char *topic, const char *name,
+                           const char *data, struct ica_error *err)
+{
+    while (feed->n == ICA_MAX_FEED_EVENTS || feed->n_bytes > ICA_MAX_FEED_BYTES) {
+        drop_first(feed);
+    }
+    struct event *event = calloc(1, sizeof *event);
+    if (!event) {
+        return ica_error_nomem(err, "an event");
+    }
+    (void)snprintf(event->topic, sizeof event->topic, "%s", topic);
+    ica_buffer_init(&event->text, ICA_MAX_FEED_EVENT);
+    enum ica_status status =
+        ica_buffer_printf(&event->text, err, "id: %" PRIu64 "\nevent: %s\ndata: %s\n\n",
+                          feed->first_id + feed->n, name, data);
+    if (status) {
+        free(event);
+        return status;
+    }
+    feed->n_bytes += event->text.size;
+    feed->events[feed->n++] = event;
+    return ICA_OK;
+}
+
+/* Wake those who listen to `topic`; NULL = all. */
+static void wake(const struct ica_http_feed *feed, const char *topic)
+{
+    for (const struct listener *one = feed->first; one; one = one->next) {
+        if (!topic || strcmp(one->topic, topic) == 0) {
+            ica_http_wake_events(one->request);
+        }
+    }
+}
+
+enum ica_status ica_http_feed_tell(struct ica_http_feed *feed, const char *topic, const char *name,
+                                   const char *data, struct ica_error *err)
+{
+    (void)pthread_mutex_lock(&feed->mutex);
+    enum ica_status status = add(feed, topic, name, data, err);
+    if (status == ICA_ENOMEM) {
+        lose_all(feed);
+    }
+    wake(feed, status ? NULL : topic);
+    (void)pthread_mutex_unlock(&feed->mutex);
+    return status;
+}
+
+/* ---- A client -------------------------------------------------------------------------------- */
+
+/* Where the list does not reach back, or the id is none of ours, say so. */
+static enum ica_status catch_up(struct listener *listener)
+{
+    const struct ica_http_feed *feed = listener->feed;
+    if (listener->next_id >= feed->first_id && listener->next_id <= feed->first_id + feed->n) {
+        return ICA_OK;
+    }
+    listener->next_id = feed->first_id;
+    return ica_buffer_printf(&listener->pending, NULL,
+                             "id: %" PRIu64 "\nevent: missed\ndata: {}\n\n", feed->first_id - 1);
+}
+
+/* Copy the next events of the listener's topic. */
+static enum ica_status refill(struct listener *listener)
+{
+    const struct ica_http_feed *feed = listener->feed;
+    enum ica_status status = catch_up(listener);
+    while (!status && listener->next_id < feed->first_id + feed->n &&
+           listener->pending.size < ENOUGH_BYTES) {
+        const struct event *event = feed->events[listener->next_id++ - feed->first_id];
+        if (strcmp(event->topic, listener->topic) == 0) {
+            status =
+                ica_buffer_append(&listener->pending, event->text.data, event->text.size, NULL);
+        }
+    }
+    return status;
+}
+
+static ssize_t read_feed(void *context, char *bytes, size_t max_bytes)
+{
+    struct listener *listener = context;
+    struct ica_http_feed *feed = listener->feed;
+    (void)pthread_mutex_lock(&feed->mutex);
+    enum ica_status status =
+        listener->pending.size || listener->is_cut_off ? ICA_OK : refill(listener);
+    size_t n = ica_http_take_events(&listener->pending, bytes, max_bytes);
+    bool is_over = feed->is_over || listener->is_cut_off;
+    if (n) {
+        listener->spoke_s = ica_clock_now_s(feed->clock);
+    }
+    (void)pthread_mutex_unlock(&feed->mutex);
+    return n         ? (ssize_t)n
+           : status  ? ICA_HTTP_STREAM_BROKEN
+           : is_over ? ICA_HTTP_STREAM_OVER
+                     : ICA_HTTP_STREAM_QUIET;
+}
+
+static void close_listener(void *context)
+{
+    struct listener *listener = context;
+    struct ica_http_feed *feed = listener->feed;
+    (void)pthread_mutex_lock(&feed->mutex);
+    *(listener->previous ? &listener->previous->next : &feed->first) = listener->next;
+    if (listener->next) {
+        listener->next->previous = listener->previous;
+    }
+    (void)pthread_mutex_unlock(&feed->mutex);
+    ica_buffer_clear(&listener->pending);
+    free(listener);
+}
+
+/* Begin after the last event that the client has. If it has none, tell it where it begins, so that
+ * it can go on from there. The mutex is locked. */
+static enum ica_status begin(struct listener *listener, const char *last_id)
+{
+    struct ica_http_feed *feed = listener->feed;
+    uint64_t last;
+    listener->serial = ++feed->n_begun;
+    listener->next = feed->first;
+    if (feed->first) {
+        feed->first->previous = listener;
+    }
+    feed->first = listener;
+    if (last_id) {
+        bool is_number = ica_text_parse_uint(last_id, 0, UINT64_MAX - 1, &last);
+        listener->next_id = is_number ? last + 1 : 0;
+        return ICA_OK;
+    }
+    listener->next_id = feed->first_id + feed->n;
+    return ica_buffer_printf(&listener->pending, NULL, "id: %" PRIu64 "\n\n",
+                             listener->next_id - 1);
+}
+
+enum MHD_Result ica_http_feed_reply(struct ica_http_feed *feed, struct ica_http_request *request,
+                                    const char *topic)
+{
+    struct listener *listener = calloc(1, sizeof *listener);
+    if (!listener) {
+        return MHD_NO;
+    }
+    listener->feed = feed;
+    listener->request = request;
+    listener->spoke_s = ica_clock_now_s(feed->clock);
+    (void)snprintf(listener->topic, sizeof listener->topic, "%s", topic);
+    ica_buffer_init(&listener->pending, ENOUGH_BYTES + 2 * ICA_MAX_FEED_EVENT);
+    (void)pthread_mutex_lock(&feed->mutex);
+    enum ica_status status = begin(listener, ica_http_header(request, "Last-Event-ID"));
+    (void)pthread_mutex_unlock(&feed->mutex);
+    if (status) {
+        close_listener(listener);
+        return MHD_NO;
+    }
+    const struct ica_http_event_source source = {
+        .read = read_feed, .close = close_listener, .context = listener};
+    return ica_http_reply_events(request, source);
+}
+
+/* ---- Access that has ended --------------------------------------------------------------------
+ * The check may wait, and the ports' threads need the mutex: so it works on copies. */
+
+struct review {
+    uint64_t serial;
+    struct ica_http_caller caller;
+    char topic[ICA_MAX_FEED_TOPIC];
+};
+
+/* Owned; NULL when memory is short. */
+static struct review *copy_listeners(struct ica_http_feed *feed, size_t *n)
+{
+    (void)pthread_mutex_lock(&feed->mutex);
+    size_t count = 0;
+    for (const struct listener *one = feed->first; one; one = one->next) {
+        count++;
+    }
+    struct review *copies = ica_array_new(count, sizeof *copies);
+    *n = 0;
+    for (const struct listener *one = feed->first; one && copies; one = one->next) {
+        copies[*n] = (struct review){.serial = one->serial, .caller = one->request->caller};
+        memcpy(copies[(*n)++].topic, one->topic, sizeof one->topic);
+    }
+    (void)pthread_mutex_unlock(&feed->mutex);
+    return copies;
+}
+
+static void cut_off(struct ica_http_feed *feed, uint64_t serial)
+{
+    (void)pthread_mutex_lock(&feed->mutex);
+    for (struct listener *one = feed->first; one; one = one->next) {
+        if (one->serial == serial) {
+            one->is_cut_off = true;
+            ica_http_wake_events(one->request);
+        }
+    }
+    (void)pthread_mutex_unlock(&feed->mutex);
+}
+
+void ica_http_feed_review(struct ica_http_feed *feed, ica_http_may_listen *may_listen,
+                          void *context)
+{
+    size_t n;
+    struct review *copies = copy_listeners(feed, &n);
+    for (size_t i = 0; i < n; i++) {
+        if (!may_listen(context, &copies[i].caller, copies[i].topic)) {
+            cut_off(feed, copies[i].serial);
+        }
+    }
+    free(copies);
+}
+
+/* ---- Opening and closing --------------------------------------------------------------------- */
+
+/* Called every second. */
+static void show_life(void *context)
+{
+    struct ica_http_feed *feed = context;
+    (void)pthread_mutex_lock(&feed->mutex);
+    double now_s = ica_clock_now_s(feed->clock);
+    for (struct listener *one = feed->first; one; one = one->next) {
+        if (one->pending.size == 0 && now_s - one->spoke_s >= ICA_HTTP_SILENCE_S &&
+            !ica_buffer_append_text(&one->pending, ICA_HTTP_SIGN_OF_LIFE, NULL)) {
+            ica_http_wake_events(one->request);
+        }
+    }
+    (void)pthread_mutex_unlock(&feed->mutex);
+}
+
+enum ica_status ica_http_feed_open(struct ica_http_feed **out, struct ica_http_upkeep *upkeep,
+                                   struct ica_clock *clock, struct ica_error *err)
+{
+    struct ica_http_feed *feed = *out = calloc(1, sizeof *feed);
+    if (!feed) {
+        return ica_error_nomem(err, "the feed of events");
+    }
+    feed->upkeep = upkeep;
+    feed->clock = clock;
+    /* No server tells a million events a second, so the next one begins with a higher number. */
+    feed->first_id = (uint64_t)time(NULL) * 1000000;
+    feed->reminder = (struct ica_http_reminder){.call = show_life, .context = feed};
+    (void)pthread_mutex_init(&feed->mutex, NULL);
+    ica_http_upkeep_start(upkeep, &feed->reminder);
+    return ICA_OK;
+}
+
+void ica_http_feed_end(struct ica_http_feed *feed)
+{
+    (void)pthread_mutex_lock(&feed->mutex);
+    feed->is_over = true;
+    wake(feed, NULL);
+    (void)pthread_mutex_unlock(&feed->mutex);
+}
+
+void ica_http_feed_close(struct ica_http_feed *feed)
+{
+    if (feed) {
+        ica_http_upkeep_stop(feed->upkeep, &feed->reminder);
+        while (feed->n > 0) {
+            drop_first(feed);
+        }
+        (void)pthread_mutex_destroy(&feed->mutex);
+        free(feed);
+    }
+}

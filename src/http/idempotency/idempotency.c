@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "http/idempotency/idempotency.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "http/routes/routes.h"
+
+#define HEADER "Idempotency-Key"
+
+static void add_text(struct ica_sha256 *hash, const char *text)
+{
+    ica_sha256_add(hash, text, strlen(text) + 1);
+}
+
+/* MHD_KeyValueIterator */
+static enum MHD_Result add_parameter(void *hash, enum MHD_ValueKind kind, const char *name,
+                                     const char *value)
+{
+    (void)kind;
+    add_text(hash, name);
+    add_text(hash, value ? value : "");
+    return MHD_YES;
+}
+
+/* Hash what the request asks for, however its JSON is laid out. False when memory is short. */
+static bool hash_request(const struct ica_http_request *request, char text[ICA_SHA256_TEXT_SIZE])
+{
+    struct ica_sha256 hash;
+    char *body = request->json ? json_dumps(request->json, JSON_COMPACT | JSON_SORT_KEYS) : NULL;
+    if (request->json && !body) {
+        return false;
+    }
+    ica_sha256_init(&hash);
+    add_text(&hash, request->method);
+    add_text(&hash, request->path);
+    add_text(&hash, body ? body : "");
+    (void)MHD_get_connection_values(request->connection, MHD_GET_ARGUMENT_KIND, add_parameter,
+                                    &hash);
+    ica_sha256_text(&hash, text);
+    free(body);
+    return true;
+}
+
+/* Two callers may have the same idea of a key, and neither is to get the other's answer. */
+static void name_answer(const struct ica_http_request *request, const char *given,
+                        char key[ICA_SHA256_TEXT_SIZE])
+{
+    struct ica_sha256 hash;
+    ica_sha256_init(&hash);
+    add_text(&hash, request->caller.key);
+    add_text(&hash, given);
+    ica_sha256_text(&hash, key);
+}
+
+static enum MHD_Result reply_first(struct ica_http_request *request, const char *key)
+{
+    (void)snprintf(request->kept_key, sizeof request->kept_key, "%s", key);
+    enum MHD_Result result = request->route->reply(request);
+    ica_http_free_key(request);
+    return result;
+}
+
+static enum MHD_Result reply_again(struct ica_http_request *request, struct ica_kept_answer *answer)
+{
+    request->reply_status = answer->status;
+    (void)snprintf(request->location, sizeof request->location, "%s", answer->location);
+    (void)snprintf(request->etag, sizeof request->etag, "%s", answer->etag);
+    return ica_http_reply_json(request, &answer->body);
+}
+
+enum MHD_Result ica_http_reply_once(struct ica_http_request *request)
+{
+    struct ica_answer_store *store = request->service->answers;
+    const char *given = ica_http_header(request, HEADER);
+    char key[ICA_SHA256_TEXT_SIZE];
+    char hash[ICA_SHA256_TEXT_SIZE];
+    struct ica_kept_answer answer;
+    if (!given) {
+        return request->route->reply(request);
+    }
+    if (!*given || strlen(given) >= ICA_MAX_ANSWER_KEY) {
+        ica_http_refuse_field(request, HEADER, "It must have 1 to 255 bytes.");
+        return ica_http_reply_problem(request);
+    }
+    name_answer(request, given, key);
+    enum ica_answer_state state = hash_request(request, hash)
+                                      ? store->ops->begin(store, key, hash, &answer)
+                                      : ICA_ANSWER_NO_ROOM;
+    switch (state) {
+    case ICA_ANSWER_NEW:
+        return reply_first(request, key);
+    case ICA_ANSWER_KNOWN:
+        return reply_again(request, &answer);
+    case ICA_ANSWER_OF_ANOTHER:
+        ica_http_refuse_field(request, HEADER,
+                              "This key came with another request already: take a new one.");
+        break;
+    case ICA_ANSWER_AWAITED:
+        ica_http_refuse(request, MHD_HTTP_CONFLICT, 0,
+                        "The first request with this Idempotency-Key is not answered yet: ask "
+                        "again soon.");
+        break;
+    case ICA_ANSWER_NO_ROOM:
+        ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0,
+                        "No more answers can be kept at the moment: try again soon.");
+        break;
+    }
+    return ica_http_reply_problem(request);
+}

@@ -1,0 +1,207 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What api/openapi.json says itself stays; what it leaves out of a field of the form, or of a
+ * member of an answer that repeats one, comes from the option of that name. */
+#include "http/routes/api_document.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "http/replies/json_reply.h"
+#include "http/uploads/option_fields.h"
+
+#define TEMPLATE  "openapi.json"
+#define MAX_TEXT  2000
+#define MAX_NAMES 128
+#define DIGITS    15 /* of numbers */
+
+static json_t *choices(const struct ica_option *option)
+{
+    json_t *list = json_array();
+    for (const struct ica_choice *choice = option->choices; choice->name; choice++) {
+        list = ica_http_json_append(list, json_string(choice->name));
+    }
+    return list;
+}
+
+static json_t *strategies(unsigned taking)
+{
+    json_t *list = json_array();
+    for (int s = 0; taking >> s; s++) {
+        if (taking >> s & 1) {
+            list = ica_http_json_append(list, json_string(ica_strategy_name((enum ica_strategy)s)));
+        }
+    }
+    return list;
+}
+
+/* "For hdbscan: the fewest images that make a group." */
+static json_t *description(const struct ica_option *option)
+{
+    char taking[MAX_NAMES];
+    char text[MAX_TEXT];
+    ica_strategies_list(option->strategies, taking, sizeof taking);
+    int length = snprintf(text, sizeof text, "%s%s%s%s.%s%s", *taking ? "For " : "", taking,
+                          *taking ? ": " : "", option->help, option->details ? " " : "",
+                          option->details ? option->details : "");
+    text[0] = (char)toupper(text[0]);
+    return length < MAX_TEXT ? json_string(text) : NULL;
+}
+
+/* Type, limits and, from the member at `place`, the default. */
+static json_t *type(const struct ica_option *option, const void *place)
+{
+    switch (option->type) {
+    case ICA_OPTION_FLAG:
+        return json_pack("{s:s, s:b}", "type", "boolean", "default", *(const bool *)place);
+    case ICA_OPTION_NUMBER:
+    case ICA_OPTION_SIZE:
+        return json_pack("{s:s, s:I, s:I, s:I}", "type", "integer", "minimum",
+                         (json_int_t)option->min, "maximum", (json_int_t)option->max, "default",
+                         (json_int_t) * (const uint64_t *)place);
+    case ICA_OPTION_REAL:
+        return json_pack("{s:s, s:f, s:f, s:f}", "type", "number", "minimum", option->min,
+                         "maximum", option->max, "default", *(const double *)place);
+    case ICA_OPTION_CHOICE:
+        return json_pack("{s:s, s:o, s:s}", "type", "string", "enum", choices(option), "default",
+                         ica_choice_name(option->choices, *(const int *)place));
+    case ICA_OPTION_TEXT:
+        return option->choices ? json_pack("{s:s, s:o, s:s}", "type", "string", "enum",
+                                           choices(option), "default", *(const char *const *)place)
+                               : json_pack("{s:s}", "type", "string");
+    case ICA_OPTION_PATTERNS:
+    case ICA_OPTION_UNSET:
+        break;
+    }
+    return NULL;
+}
+
+static json_t *schema(const struct ica_option *option, const struct ica_http_options *options)
+{
+    json_t *whole = type(option, (const char *)options + option->offset);
+    if (json_object_set_new(whole, "description", description(option)) ||
+        (option->strategies &&
+         json_object_set_new(whole, "x-strategies", strategies(option->strategies)))) {
+        json_decref(whole);
+        return NULL;
+    }
+    return whole;
+}
+
+json_t *ica_http_options_schema(const struct ica_grouping_options *defaults)
+{
+    struct ica_http_options options;
+    ica_http_options_init(&options, defaults);
+    options.thumbnails = ICA_THUMBNAILS_NONE;
+    json_t *all = json_object();
+    const struct ica_option *field;
+    for (size_t i = 0; all && (field = ica_http_field_at(i)); i++) {
+        char name[ICA_MAX_OPTION_NAME];
+        ica_option_field_name(field, name);
+        if (json_object_set_new(all, name, schema(field, &options))) {
+            json_decref(all);
+            all = NULL;
+        }
+    }
+    return all;
+}
+
+/* The fields of the form; what the document says of one itself comes first. */
+static int add_fields(json_t *properties, json_t *options)
+{
+    int failures = 0;
+    const char *name;
+    json_t *option;
+    json_object_foreach(options, name, option)
+    {
+        json_t *own = json_incref(json_object_get(properties, name));
+        (void)json_object_del(properties, name); /* they come in the order of the options */
+        failures += own && json_object_update(option, own);
+        failures += json_object_set(properties, name, option);
+        json_decref(own);
+    }
+    return failures;
+}
+
+/* Members of an answer that say nothing of their type are what the option of that name is. */
+static int add_types(json_t *properties, const json_t *options)
+{
+    static const char *const keys[] = {"type", "enum", "minimum", "maximum"};
+    int failures = 0;
+    const char *name;
+    json_t *member;
+    json_object_foreach(properties, name, member)
+    {
+        const json_t *option = json_object_get(options, name);
+        bool is_told = json_object_get(member, "type") || json_object_get(member, "$ref");
+        for (size_t k = 0; option && !is_told && k < sizeof keys / sizeof keys[0]; k++) {
+            json_t *value = json_object_get(option, keys[k]);
+            failures += value && json_object_set(member, keys[k], value);
+        }
+    }
+    return failures;
+}
+
+/* The forms that bring images: these come as files, and may be named by address where the server
+ * fetches them. */
+static void settle_urls(json_t *schemas, bool are_fetched)
+{
+    static const char *const forms[] = {"ClusterForm", "CollectionForm"};
+    for (size_t i = 0; i < sizeof forms / sizeof forms[0]; i++) {
+        json_t *form = json_object_get(schemas, forms[i]);
+        (void)(are_fetched ? json_object_del(form, "required")
+                           : json_object_del(json_object_get(form, "properties"), "url"));
+    }
+}
+
+static const struct ica_embedded_bytes *find_template(void)
+{
+    const struct ica_embedded_file *file = ica_api_files;
+    while (strcmp(file->name, TEMPLATE) != 0) {
+        file++;
+    }
+    return &file->plain;
+}
+
+enum ica_status ica_http_api_document_make(struct ica_embedded_file *out,
+                                           const struct ica_http_config *config,
+                                           struct ica_error *err)
+{
+    const struct ica_embedded_bytes *template = find_template();
+    json_t *root = json_loadb((const char *)template->bytes, template->size, 0, NULL);
+    json_t *options = ica_http_options_schema(&config->grouping);
+    json_t *info = NULL;
+    json_t *form = NULL;
+    json_t *groups = NULL;
+    json_t *defaults = NULL;
+    char *text = NULL;
+    if (options &&
+        json_unpack(root, "{s:o, s:{s:{s:{s:o}, s:{s:o}, s:{s:{s:{s:o}}}}}}", "info", &info,
+                    "components", "schemas", "ClusterForm", "properties", &form, "Groups",
+                    "properties", &groups, "Info", "properties", "defaults", "properties",
+                    &defaults) == 0 &&
+        json_object_set_new(info, "version", json_string(config->version)) == 0 &&
+        add_types(groups, options) == 0 && add_types(defaults, options) == 0 &&
+        add_fields(form, options) == 0) {
+        settle_urls(json_object_get(json_object_get(root, "components"), "schemas"),
+                    config->fetcher != NULL);
+        text = json_dumps(root, JSON_COMPACT | JSON_REAL_PRECISION(DIGITS));
+    }
+    json_decref(options);
+    json_decref(root);
+    if (!text) {
+        return ica_error_nomem(err, "the description of the API");
+    }
+    *out = (struct ica_embedded_file){
+        .name = TEMPLATE,
+        .plain = {(const unsigned char *)text, strlen(text)},
+    };
+    return ICA_OK;
+}
+
+void ica_http_api_document_clear(struct ica_embedded_file *document)
+{
+    free((void *)document->plain.bytes);
+    *document = (struct ica_embedded_file){0};
+}

@@ -1,0 +1,152 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the server is and how it is. */
+#include "http/routes/info_routes.h"
+
+#include <jansson.h>
+#include <string.h>
+
+#include "domain/image/format.h"
+#include "http/replies/json_reply.h"
+#include "http/routes/api_document.h"
+#include "http/routes/model_routes.h"
+#include "http/uploads/option_fields.h"
+
+static json_t *append(json_t *list, const char *name)
+{
+    return ica_http_json_append(list, json_string(name));
+}
+
+/* What the field of that name may be. */
+static json_t *choices(const char *field)
+{
+    json_t *list = json_array();
+    for (const struct ica_choice *choice =
+             ica_http_field_find((struct ica_slice){field, strlen(field)})->choices;
+         choice->name; choice++) {
+        list = append(list, choice->name);
+    }
+    return list;
+}
+
+static json_t *describers(const struct ica_engine *engine)
+{
+    json_t *list = json_array();
+    for (struct ica_describer *const *describer = engine->describers; *describer; describer++) {
+        list = append(list, (*describer)->ops->name);
+    }
+    return append(list, ICA_NO_DESCRIBER);
+}
+
+/* As the API's description has them, but with the describers that are here. */
+static json_t *options(const struct ica_http_service *service)
+{
+    json_t *all = ica_http_options_schema(&service->config.grouping);
+    json_t *here = append(describers(&service->engine), ICA_AUTO_DESCRIBER);
+    if (json_object_set_new(json_object_get(all, "describer"), "enum", here)) {
+        json_decref(all);
+        return NULL;
+    }
+    return all;
+}
+
+static json_t *formats(void)
+{
+    json_t *list = json_array();
+    for (const struct ica_format *format = ica_formats; format->name; format++) {
+        list = format->use == ICA_FORMAT_READ ? append(list, format->name) : list;
+    }
+    return list;
+}
+
+static json_t *suffixes(const char *word)
+{
+    json_t *list = json_array();
+    for (size_t length; *word; word += length + strspn(word + length, " ")) {
+        length = strcspn(word, " ");
+        list = ica_http_json_append(list, json_stringn(word, length));
+    }
+    return list;
+}
+
+/* All formats, for clients that choose what to send. */
+static json_t *file_types(void)
+{
+    json_t *list = json_array();
+    for (const struct ica_format *format = ica_formats; format->name; format++) {
+        list = ica_http_json_append(
+            list, json_pack("{s:s, s:s, s:o, s:b, s:b}", "format", format->name, "title",
+                            format->title, "suffixes", suffixes(format->suffixes), "read",
+                            format->use == ICA_FORMAT_READ, "foreign", (int)format->foreign));
+    }
+    return list;
+}
+
+static json_t *limits(const struct ica_http_service *service)
+{
+    const struct ica_http_limits *limits = &service->limits;
+    return json_pack("{s:I, s:I, s:I, s:I, s:I}",                                              //
+                     "max_images", (json_int_t)atomic_load(&limits->max_images),               //
+                     "max_file_bytes", (json_int_t)service->config.max_file_bytes,             //
+                     "max_request_bytes", (json_int_t)atomic_load(&limits->max_request_bytes), //
+                     "max_pixels", (json_int_t)service->config.max_pixels,                     //
+                     "max_requests", (json_int_t)atomic_load(&limits->max_requests));
+}
+
+/* What a request gets that says nothing else. */
+static json_t *defaults(const struct ica_engine *engine,
+                        const struct ica_grouping_options *grouping)
+{
+    struct ica_describer *describer = NULL;
+    if (ica_engine_find_describer(engine, &engine->embedder->model, grouping->describer, &describer,
+                                  NULL)) {
+        return NULL; /* its name was checked when the server was opened */
+    }
+    return json_pack("{s:s, s:s, s:s}", "strategy",
+                     ica_strategy_name(grouping->clustering.strategy), "describer",
+                     describer ? describer->ops->name : ICA_NO_DESCRIBER, "language",
+                     ica_language_code(grouping->language));
+}
+
+enum MHD_Result ica_http_info_reply(struct ica_http_request *request)
+{
+    const struct ica_http_service *service = request->service;
+    return ica_http_reply_value(
+        request,
+        json_pack("{s:s, s:s, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o}", //
+                  "name", "Image Cluster AI",                                     //
+                  "version", service->config.version,                             //
+                  "model",
+                  ica_http_model_json(&service->engine.embedder->model),             //
+                  "limits", limits(service),                                         //
+                  "strategies", choices("strategy"),                                 //
+                  "noise", choices("noise"),                                         //
+                  "describers", describers(&service->engine),                        //
+                  "languages", choices("language"),                                  //
+                  "defaults", defaults(&service->engine, &service->config.grouping), //
+                  "options", options(service),                                       //
+                  "formats", formats(), "file_types", file_types()));
+}
+
+enum MHD_Result ica_http_health_reply(struct ica_http_request *request)
+{
+    if (atomic_load(&request->service->model_fails)) {
+        ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0,
+                        "The model fails: it could not answer the last request.");
+        return ica_http_reply_problem(request);
+    }
+    return ica_http_reply_value(request, json_pack("{s:s}", "status", "ok"));
+}
+
+enum MHD_Result ica_http_live_reply(struct ica_http_request *request)
+{
+    return ica_http_reply_value(request, json_pack("{s:s}", "status", "ok"));
+}
+
+enum MHD_Result ica_http_ready_reply(struct ica_http_request *request)
+{
+    if (atomic_load(&request->service->is_leaving)) {
+        ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0, "The server is shutting down.");
+        return ica_http_reply_problem(request);
+    }
+    return ica_http_health_reply(request);
+}

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the server is, and how it is. */
+#ifndef ICA_HTTP_ROUTES_INFO_ROUTES_H
+#define ICA_HTTP_ROUTES_INFO_ROUTES_H
+
+#include "http/replies/reply.h"
+
+enum MHD_Result ica_http_info_reply(struct ica_http_request *request);
+
+/* GET /health: whether the last run that reached the model succeeded. */
+enum MHD_Result ica_http_health_reply(struct ica_http_request *request);
+
+/* GET /livez: the process answers. GET /readyz: it is well, and takes requests. */
+enum MHD_Result ica_http_live_reply(struct ica_http_request *request);
+enum MHD_Result ica_http_ready_reply(struct ica_http_request *request);
+
+#endif

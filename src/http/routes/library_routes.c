@@ -1,0 +1,230 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The folder that the server keeps indexed. */
+#include "http/routes/library_routes.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/memory.h"
+#include "base/path_bytes.h"
+#include "base/text.h"
+#include "http/replies/failure.h"
+#include "http/replies/json_reply.h"
+#include "http/request/body_members.h"
+#include "http/request/parameters.h"
+#include "http/routes/model_routes.h"
+#include "http/server/server_paths.h"
+
+#define MAX_ANSWER_BYTES ((size_t)256 << 20)
+
+static const char no_library[] = "This server keeps no library: start it with --library DIR.";
+
+/* ---- GET /v1/library --------------------------------------------------------------------------
+ */
+
+static json_t *model_or_null(bool has_model, const struct ica_model *model)
+{
+    return has_model ? ica_http_model_json(model) : json_null();
+}
+
+static json_t *text_or_null(const char *text)
+{
+    char *clean = ica_text_copy_utf8(text, strlen(text));
+    json_t *json = !clean ? NULL : *clean ? json_string(clean) : json_null();
+    free(clean);
+    return json;
+}
+
+static enum MHD_Result reply_status(struct ica_http_request *request,
+                                    const struct ica_library_status *status, const char *state)
+{
+    char error[ICA_MAX_ERROR_TEXT];
+    (void)ica_http_hide_paths_from(request, status->error, error);
+    return ica_http_reply_value(
+        request, json_pack("{s:o, s:s, s:o, s:I, s:I, s:I, s:I, s:I, s:o, s:o}",         //
+                           "folder", text_or_null(status->folder),                       //
+                           "state", state,                                               //
+                           "model", model_or_null(status->is_ready, &status->model),     //
+                           "images", (json_int_t)status->n_images,                       //
+                           "failed", (json_int_t)status->n_failed,                       //
+                           "missing", (json_int_t)status->n_missing,                     //
+                           "done", (json_int_t)status->done,                             //
+                           "total", (json_int_t)status->total,                           //
+                           "next_model", model_or_null(status->has_next, &status->next), //
+                           "error", text_or_null(error)));
+}
+
+enum MHD_Result ica_http_library_reply(struct ica_http_request *request)
+{
+    struct ica_library *library = request->service->config.library;
+    struct ica_library_status status = {.folder = ""};
+    struct ica_error error = {0};
+    if (!library) {
+        return reply_status(request, &status, "off");
+    }
+    enum ica_status result = ica_library_status(library, &status, &error);
+    return result ? ica_http_reply_failure(request, &error)
+                  : reply_status(request, &status, status.is_updating ? "updating" : "idle");
+}
+
+/* ---- POST /v1/library/update ------------------------------------------------------------------
+ */
+
+static const struct ica_option forget_missing = {
+    .name = "forget_missing", .type = ICA_OPTION_CHOICE, .choices = ica_http_truths};
+
+enum MHD_Result ica_http_library_update_reply(struct ica_http_request *request)
+{
+    int is_asked = false; /* in the address */
+    bool forgets = false; /* in the body */
+    struct ica_http_members members = ica_http_members_of(request);
+    (void)ica_http_member_flag(&members, forget_missing.name, &forgets);
+    if (!ica_http_members_end(&members) ||
+        !ica_http_parameter_read(request, &forget_missing, &is_asked)) {
+        return ica_http_reply_problem(request);
+    }
+    if (!request->service->config.library) {
+        ica_http_refuse(request, MHD_HTTP_CONFLICT, 0, no_library);
+        return ica_http_reply_problem(request);
+    }
+    ica_library_request_update(request->service->config.library, forgets || is_asked);
+    return ica_http_library_reply(request);
+}
+
+/* ---- GET /v1/search, GET /v1/similar ----------------------------------------------------------
+ */
+
+struct search_parameters {
+    const char *text;
+    const char *image_id; /* a path, which may have any bytes */
+    uint64_t limit;
+    double threshold;
+};
+
+#define INTO(member) .offset = offsetof(struct search_parameters, member)
+
+/* clang-format off */
+#define LIMIT_AND_THRESHOLD                                                                        \
+    {.name = "limit", .type = ICA_OPTION_NUMBER, INTO(limit),                                      \
+     .fallback = "20", .min = 1, .max = ICA_MAX_SEARCH_HITS},                                      \
+    {.name = "threshold", .type = ICA_OPTION_REAL, INTO(threshold),                                \
+     .fallback = "-1", .min = -1, .max = 1}
+
+static const struct ica_option for_words[] = {
+    {.name = "text", .type = ICA_OPTION_TEXT, INTO(text)},
+    LIMIT_AND_THRESHOLD,
+};
+
+static const struct ica_option for_an_image[] = {
+    {.name = "image_id", .type = ICA_OPTION_TEXT, INTO(image_id)},
+    LIMIT_AND_THRESHOLD,
+};
+/* clang-format on */
+
+#define N_ROWS(table) (sizeof(table) / sizeof *(table))
+
+static enum MHD_Result reply_hits(struct ica_http_request *request,
+                                  const struct ica_library_query *query,
+                                  const struct ica_model *model, const struct ica_search_hits *hits)
+{
+    size_t n = 0;
+    struct ica_error error = {0};
+    char **ids = ica_array_new(hits->n_items, sizeof *ids);
+    struct ica_search_result *results = ica_array_new(hits->n_items, sizeof *results);
+    struct ica_buffer body;
+    ica_buffer_init(&body, MAX_ANSWER_BYTES);
+    char **bytes = ica_array_new(hits->n_items, sizeof *bytes);
+    char *like = query->like ? ica_text_copy_exact(query->like, strlen(query->like)) : NULL;
+    enum ica_status status = ids && bytes && results && (like || !query->like)
+                                 ? ICA_OK
+                                 : ica_error_nomem(&error, "the answer");
+    for (; n < hits->n_items && !status; n++) {
+        const struct ica_search_hit *hit = &hits->items[n];
+        size_t size = strlen(hit->path);
+        ids[n] = ica_text_copy_exact(hit->path, size);
+        status = ids[n] ? ica_path_bytes(ids[n], hit->path, size, &bytes[n], &error)
+                        : ica_error_nomem(&error, "the answer");
+        results[n] = (struct ica_search_result){
+            .image_id = ids[n],
+            .path_bytes = bytes[n],
+            .score = hit->score,
+        };
+    }
+    if (!status) {
+        const struct ica_search_answer answer = {
+            .model = model,
+            .words = query->words,
+            .image = like,
+            .n_searched = hits->n_searched,
+            .n_results = n,
+            .results = results,
+        };
+        status = request->service->config.search_json->write(&answer, &body, &error);
+    }
+    while (n > 0) {
+        n--;
+        free(ids[n]);
+        free(bytes[n]);
+    }
+    free(like);
+    free(bytes);
+    free(ids);
+    free(results);
+    return status ? ica_http_reply_failure(request, &error) : ica_http_reply_json(request, &body);
+}
+
+static enum MHD_Result search(struct ica_http_request *request,
+                              const struct search_parameters *parameters)
+{
+    const struct ica_library_query query = {.words = parameters->text,
+                                            .like = parameters->image_id};
+    const struct ica_search_options options = {
+        .limit = (size_t)parameters->limit, .threshold = parameters->threshold, .recursive = true};
+    struct ica_search_hits hits = {0};
+    struct ica_model model;
+    struct ica_error error = {0};
+    if (!request->service->config.library) {
+        ica_http_refuse(request, MHD_HTTP_CONFLICT, 0, no_library);
+        return ica_http_reply_problem(request);
+    }
+    enum ica_status status = ica_library_search(request->service->config.library, &query, &options,
+                                                &hits, &model, &error);
+    enum MHD_Result result = status ? ica_http_reply_failure(request, &error)
+                                    : reply_hits(request, &query, &model, &hits);
+    ica_search_hits_clear(&hits);
+    return result;
+}
+
+static enum MHD_Result refuse_parameter(struct ica_http_request *request, const char *name,
+                                        const char *text)
+{
+    ica_http_refuse_field(request, name, text);
+    return ica_http_reply_problem(request);
+}
+
+static const char nothing_to_look_for[] = "It says what to look for, and must be given.";
+
+enum MHD_Result ica_http_search_reply(struct ica_http_request *request)
+{
+    struct search_parameters parameters = {0};
+    if (!ica_http_parameters_read(request, for_words, N_ROWS(for_words), &parameters)) {
+        return ica_http_reply_problem(request);
+    }
+    if (!parameters.text) {
+        return refuse_parameter(request, "text", nothing_to_look_for);
+    }
+    if (!ica_text_is_utf8(parameters.text, strlen(parameters.text))) {
+        return refuse_parameter(request, "text", "It must be a text in UTF-8.");
+    }
+    return search(request, &parameters);
+}
+
+enum MHD_Result ica_http_similar_reply(struct ica_http_request *request)
+{
+    struct search_parameters parameters = {0};
+    if (!ica_http_parameters_read(request, for_an_image, N_ROWS(for_an_image), &parameters)) {
+        return ica_http_reply_problem(request);
+    }
+    return parameters.image_id ? search(request, &parameters)
+                               : refuse_parameter(request, "image_id", nothing_to_look_for);
+}

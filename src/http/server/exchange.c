@@ -1,0 +1,219 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Where the thread of a port and the thread that works on a request meet. Lock order: ours, then
+ * libmicrohttpd's, which calls nobody while it holds its own. */
+#include "http/server/exchange.h"
+
+#include <poll.h>
+#include <sys/socket.h>
+
+#include "base/deadline.h"
+#include "base/log.h"
+
+#define LOOK_AGAIN_MS 1000 /* at a client that sends nothing */
+/* So much of a body waits for the worker before the client has to; what libmicrohttpd has read
+ * already still comes. */
+#define ENOUGH_BYTES ((size_t)128 << 10)
+#define MAX_BYTES    ((size_t)1 << 20)
+
+void ica_http_exchange_init(struct ica_http_exchange *exchange, struct MHD_Connection *connection,
+                            double patience_s, const atomic_bool *is_over)
+{
+    *exchange = (struct ica_http_exchange){
+        .connection = connection,
+        .socket =
+            MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CONNECTION_FD)->connect_fd,
+        .patience_s = patience_s,
+        .is_over = is_over,
+        .began_s = ica_now_s(),
+    };
+    (void)pthread_mutex_init(&exchange->mutex, NULL);
+    (void)ica_condition_init(&exchange->changed);
+    ica_buffer_init(&exchange->arrived, MAX_BYTES);
+    ica_buffer_init(&exchange->piece, MAX_BYTES);
+}
+
+void ica_http_exchange_clear(struct ica_http_exchange *exchange)
+{
+    if (exchange->response) {
+        MHD_destroy_response(exchange->response);
+    }
+    ica_buffer_clear(&exchange->arrived);
+    ica_buffer_clear(&exchange->piece);
+    (void)pthread_cond_destroy(&exchange->changed);
+    (void)pthread_mutex_destroy(&exchange->mutex);
+}
+
+/* The mutex is locked here and below. */
+static void suspend(struct ica_http_exchange *exchange)
+{
+    if (!exchange->is_suspended) {
+        exchange->is_suspended = true;
+        MHD_suspend_connection(exchange->connection);
+    }
+}
+
+static void resume(struct ica_http_exchange *exchange)
+{
+    if (exchange->is_suspended) {
+        exchange->is_suspended = false;
+        MHD_resume_connection(exchange->connection);
+    }
+}
+
+/* ---- For the port's thread ------------------------------------------------------------------- */
+
+bool ica_http_exchange_add(struct ica_http_exchange *exchange, const char *bytes, size_t size)
+{
+    (void)pthread_mutex_lock(&exchange->mutex);
+    exchange->n_received += size;
+    bool is_wanted = !exchange->has_reply;
+    bool good = !is_wanted || ica_buffer_append(&exchange->arrived, bytes, size, NULL) == ICA_OK;
+    (void)pthread_cond_signal(&exchange->changed);
+    if (exchange->arrived.size >= ENOUGH_BYTES) {
+        suspend(exchange);
+    }
+    (void)pthread_mutex_unlock(&exchange->mutex);
+    return good;
+}
+
+/* libmicrohttpd does after a pause what it was about to do before. Right after the last byte of a
+ * request that is to read on, and a client that has closed its side, as it may, would be taken for
+ * gone. Once it was told to wait it only asks again, which it does at once. */
+bool ica_http_exchange_has_reply(struct ica_http_exchange *exchange)
+{
+    (void)pthread_mutex_lock(&exchange->mutex);
+    bool was_asked = exchange->is_whole;
+    exchange->is_whole = true;
+    (void)pthread_cond_signal(&exchange->changed);
+    bool has_reply = exchange->has_reply;
+    if (!has_reply && was_asked) {
+        suspend(exchange);
+    }
+    (void)pthread_mutex_unlock(&exchange->mutex);
+    return has_reply;
+}
+
+bool ica_http_exchange_pause(struct ica_http_exchange *exchange)
+{
+    (void)pthread_mutex_lock(&exchange->mutex);
+    bool waits = !exchange->is_woken;
+    exchange->is_woken = false;
+    if (waits) {
+        suspend(exchange);
+    }
+    (void)pthread_mutex_unlock(&exchange->mutex);
+    return waits;
+}
+
+unsigned ica_http_exchange_leave(struct ica_http_exchange *exchange)
+{
+    (void)pthread_mutex_lock(&exchange->mutex);
+    exchange->is_gone = true;
+    unsigned status = exchange->status;
+    (void)pthread_cond_signal(&exchange->changed);
+    (void)pthread_mutex_unlock(&exchange->mutex);
+    return status;
+}
+
+/* ---- For the thread that works on the request ------------------------------------------------ */
+
+/* Whether the other side closed its connection. */
+static bool hung_up(const struct ica_http_exchange *exchange)
+{
+    struct pollfd poller = {.fd = exchange->socket, .events = POLLRDHUP};
+    return exchange->is_gone ||
+           (poll(&poller, 1, 0) > 0 && (poller.revents & (POLLRDHUP | POLLHUP | POLLERR)));
+}
+
+static bool is_waiting(const struct ica_http_exchange *exchange)
+{
+    return exchange->arrived.size == 0 && !exchange->is_whole && !exchange->is_gone;
+}
+
+/* How long the client may have kept us waiting by now. */
+static double allowed_s(const struct ica_http_exchange *exchange)
+{
+    double n = (double)exchange->n_received;
+    return exchange->is_crowded && atomic_load(exchange->is_crowded)
+               ? ICA_CROWDED_PATIENCE_S + n / ICA_CROWDED_UPLOAD_SPEED
+               : exchange->patience_s + n / ICA_MIN_UPLOAD_SPEED;
+}
+
+/* Wait for a piece, or the end. libmicrohttpd itself closes a connection that is silent for long,
+ * and one whose socket was shut down. */
+static void wait_for_client(struct ica_http_exchange *exchange)
+{
+    static const char too_slow[] = "the upload is too slow";
+    const char *reason = NULL;
+    /* As if we had waited in one go; a client that has sent nothing was silent from the start. */
+    double since_s = exchange->n_received ? ica_now_s() - exchange->waited_s : exchange->began_s;
+    while (is_waiting(exchange) && !reason) {
+        const struct timespec deadline = ica_deadline_after(LOOK_AGAIN_MS);
+        int late = pthread_cond_timedwait(&exchange->changed, &exchange->mutex, &deadline);
+        reason = !late || !is_waiting(exchange)                ? NULL
+                 : hung_up(exchange)                           ? "the client is gone"
+                 : atomic_load(exchange->is_over)              ? "the server is shutting down"
+                 : ica_now_s() - since_s > allowed_s(exchange) ? too_slow
+                                                               : NULL;
+    }
+    exchange->waited_s = ica_now_s() - since_s;
+    if (!exchange->is_whole && exchange->waited_s > allowed_s(exchange)) {
+        reason = too_slow;
+    }
+    if (reason && !exchange->is_gone) {
+        ica_log(ICA_LOG_INFO, "http", "connection closed: %s", reason);
+        ica_buffer_clear(&exchange->arrived);
+        (void)shutdown(exchange->socket, SHUT_RDWR);
+    }
+}
+
+bool ica_http_exchange_next(struct ica_http_exchange *exchange, const uint8_t **bytes, size_t *size)
+{
+    struct ica_buffer read = exchange->piece;
+    read.size = 0;
+    (void)pthread_mutex_lock(&exchange->mutex);
+    wait_for_client(exchange);
+    exchange->piece = exchange->arrived;
+    exchange->arrived = read;
+    resume(exchange);
+    (void)pthread_mutex_unlock(&exchange->mutex);
+    *bytes = exchange->piece.data;
+    *size = exchange->piece.size;
+    return *size > 0;
+}
+
+bool ica_http_exchange_is_whole(struct ica_http_exchange *exchange)
+{
+    (void)pthread_mutex_lock(&exchange->mutex);
+    bool is_whole = exchange->is_whole;
+    (void)pthread_mutex_unlock(&exchange->mutex);
+    return is_whole;
+}
+
+void ica_http_exchange_reply(struct ica_http_exchange *exchange, unsigned status,
+                             struct MHD_Response *response)
+{
+    (void)pthread_mutex_lock(&exchange->mutex);
+    exchange->has_reply = true;
+    ica_buffer_clear(&exchange->arrived);
+    exchange->status = status;
+    exchange->response = response;
+    resume(exchange);
+    (void)pthread_mutex_unlock(&exchange->mutex);
+}
+
+void ica_http_exchange_wake(struct ica_http_exchange *exchange)
+{
+    (void)pthread_mutex_lock(&exchange->mutex);
+    exchange->is_woken = !exchange->is_suspended;
+    resume(exchange);
+    (void)pthread_mutex_unlock(&exchange->mutex);
+}
+
+bool ica_http_exchange_is_wanted(struct ica_http_exchange *exchange)
+{
+    (void)pthread_mutex_lock(&exchange->mutex);
+    bool wanted = !hung_up(exchange);
+    (void)pthread_mutex_unlock(&exchange->mutex);
+    return wanted;
+}

@@ -1,0 +1,186 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Opening and closing what all requests of a server share. */
+#include "http/server/service.h"
+
+#include "base/memory_limit.h"
+#include "http/access/address_rates.h"
+#include "http/access/keyring.h"
+#include "http/access/sessions.h"
+#include "http/capacity/admission.h"
+#include "http/capacity/connections.h"
+#include "http/capacity/memory_budget.h"
+#include "http/capacity/semaphore.h"
+#include "http/capacity/thread_pool.h"
+#include "http/events/event_feed.h"
+#include "http/idempotency/answer_memory.h"
+#include "http/metrics/metrics.h"
+#include "http/routes/api_document.h"
+#include "http/routes/routes.h"
+#include "http/server/upkeep.h"
+
+/* Requests that bring images have a thread each while these come and are looked at. */
+#define MAX_UPLOAD_THREADS  128
+#define MAX_WAITING_UPLOADS 384
+/* Requests that bring JSON too, so that slow clients keep nobody from searching. */
+#define MAX_JSON_THREADS     32
+#define MAX_WAITING_JSON     256
+#define MAX_REQUEST_THREADS  8
+#define MAX_WAITING_REQUESTS 1024
+#define IMAGE_MEMORY_BYTES   ((uint64_t)512 << 20) /* of all requests, or */
+#define IMAGE_MEMORY_SHARE   4                     /* this part of what the process may use */
+#define JSON_MEMORY_BYTES    ((uint64_t)192 << 20) /* likewise for JSON bodies */
+#define JSON_MEMORY_SHARE    8
+
+static enum ica_status check_config(const struct ica_http_config *config, struct ica_error *err)
+{
+    if (config->max_images < 1 || config->max_images > ICA_MAX_IMAGES) {
+        return ica_error_set(err, ICA_EINVALID, "The most images per request must be 1 to %d.",
+                             ICA_MAX_IMAGES);
+    }
+    if (config->max_file_bytes < 1 || config->max_request_bytes < 1) {
+        return ica_error_set(err, ICA_EINVALID, "The largest sizes must be above 0 bytes.");
+    }
+    return ICA_OK;
+}
+
+static void set_limits(struct ica_http_service *service, const struct ica_http_config *config)
+{
+    struct ica_http_limits *limits = &service->limits;
+    atomic_store(&limits->max_images, config->max_images);
+    atomic_store(&limits->max_request_bytes, config->max_request_bytes);
+    atomic_store(&limits->max_requests, config->max_requests);
+}
+
+/* What tells callers apart. */
+static enum ica_status open_access(struct ica_http_service *service, struct ica_error *err)
+{
+    struct ica_clock *clock = service->engine.clock;
+    enum ica_status status =
+        ica_http_keyring_open(&service->keyring, service->config.keys, clock, err);
+    if (!status) {
+        status = ica_http_sessions_open(&service->sessions, clock, err);
+    }
+    return status ? status
+                  : ica_http_address_rates_open(&service->address_rates,
+                                                service->config.address_rate, clock, err);
+}
+
+static uint64_t least(uint64_t one, uint64_t other)
+{
+    return one < other ? one : other;
+}
+
+static enum ica_status open_parts(struct ica_http_service *service, struct ica_error *err)
+{
+    const uint64_t memory = least(ica_memory_of_machine(), ica_memory_of_groups(""));
+    service->max_json_bytes = (size_t)least(memory / JSON_MEMORY_SHARE, JSON_MEMORY_BYTES);
+    enum ica_status status =
+        ica_http_api_document_make(&service->api_document, &service->config, err);
+    if (!status) {
+        status = ica_http_upkeep_open(&service->upkeep, err);
+    }
+    if (!status) {
+        status = ica_http_connections_open(&service->connections, service->upkeep, err);
+    }
+    if (!status) {
+        status = ica_http_thread_pool_open(&service->upload_threads, MAX_UPLOAD_THREADS,
+                                           MAX_WAITING_UPLOADS, err);
+    }
+    if (!status) {
+        status = ica_http_thread_pool_open(&service->json_threads, MAX_JSON_THREADS,
+                                           MAX_WAITING_JSON, err);
+    }
+    if (!status) {
+        status = ica_http_thread_pool_open(&service->request_threads, MAX_REQUEST_THREADS,
+                                           MAX_WAITING_REQUESTS, err);
+    }
+    if (!status) {
+        status =
+            ica_http_admission_open(&service->admission, MAX_UPLOAD_THREADS + MAX_WAITING_UPLOADS,
+                                    memory - memory / 8, service->upkeep, err);
+    }
+    if (!status) {
+        status = ica_http_semaphore_open(&service->semaphore, service->config.max_requests, err);
+    }
+    if (!status) {
+        status = ica_http_metrics_open(&service->metrics, service->config.routes, err);
+    }
+    if (!status) {
+        status = ica_http_feed_open(&service->feed, service->upkeep, service->engine.clock, err);
+    }
+    if (!status) {
+        status = ica_http_answer_memory_open(&service->answers, service->engine.clock, err);
+    }
+    if (!status) {
+        status = ica_http_memory_budget_open(
+            &service->budget, (size_t)least(memory / IMAGE_MEMORY_SHARE, IMAGE_MEMORY_BYTES), err);
+    }
+    return status ? status : open_access(service, err);
+}
+
+/* What the config leaves open gets its default. */
+static void set_config(struct ica_http_service *service, const struct ica_http_config *config)
+{
+    service->config = *config;
+    if (!config->idle_timeout_s) {
+        service->config.idle_timeout_s = ICA_DEFAULT_HTTP_IDLE_TIMEOUT_S;
+    }
+    if (!config->origins) {
+        service->config.origins = "*";
+    }
+    if (!config->routes) {
+        service->config.routes = ica_http_api_routes;
+    }
+    set_limits(service, config);
+}
+
+enum ica_status ica_http_service_open(struct ica_http_service *service,
+                                      const struct ica_http_config *config,
+                                      const struct ica_engine *engine,
+                                      const struct ica_report *json, struct ica_error *err)
+{
+    struct ica_describer *describer;
+    enum ica_status status = check_config(config, err);
+    if (!status) {
+        status = ica_engine_find_describer(engine, &engine->embedder->model,
+                                           config->grouping.describer, &describer, err);
+    }
+    if (status) {
+        return status;
+    }
+    set_config(service, config);
+    service->engine = *engine;
+    service->json = json;
+    return open_parts(service, err);
+}
+
+enum ica_status ica_http_service_limit(struct ica_http_service *service,
+                                       const struct ica_http_config *config, struct ica_error *err)
+{
+    enum ica_status status = check_config(config, err);
+    if (!status) {
+        set_limits(service, config);
+        ica_http_semaphore_resize(service->semaphore, config->max_requests);
+        ica_http_address_rates_limit(service->address_rates, config->address_rate);
+    }
+    return status;
+}
+
+void ica_http_service_close(struct ica_http_service *service)
+{
+    ica_http_address_rates_close(service->address_rates);
+    ica_http_sessions_close(service->sessions);
+    ica_http_keyring_close(service->keyring);
+    ica_http_memory_budget_close(service->budget);
+    ica_answer_store_destroy(service->answers);
+    ica_http_feed_close(service->feed);
+    ica_http_metrics_close(service->metrics);
+    ica_http_semaphore_close(service->semaphore);
+    ica_http_admission_close(service->admission);
+    ica_http_thread_pool_close(service->request_threads);
+    ica_http_thread_pool_close(service->json_threads);
+    ica_http_thread_pool_close(service->upload_threads);
+    ica_http_connections_close(service->connections);
+    ica_http_upkeep_close(service->upkeep);
+    ica_http_api_document_clear(&service->api_document);
+}

@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What all requests of a server share. */
+#ifndef ICA_HTTP_SERVER_SERVICE_H
+#define ICA_HTTP_SERVER_SERVICE_H
+
+#include <stdatomic.h>
+
+#include "http/routes/embedded.h"
+#include "http/server/server.h"
+#include "ports/answer_store.h"
+
+/* What may change while the server runs: see ica_http_server_limit(). */
+struct ica_http_limits {
+    atomic_size_t max_images;
+    _Atomic uint64_t max_request_bytes;
+    atomic_size_t max_requests; /* at work at once; as GET /v1/info says it */
+};
+
+struct ica_http_service {
+    struct ica_http_config config; /* with its `routes`; what `limits` has counts as it is there */
+    struct ica_http_limits limits;
+    struct ica_engine engine;
+    const struct ica_report *json;
+    struct ica_http_connections *connections;
+    struct ica_http_upkeep *upkeep;
+    struct ica_http_thread_pool *upload_threads;  /* for requests that bring images */
+    struct ica_http_thread_pool *json_threads;    /* for those that bring JSON */
+    struct ica_http_thread_pool *request_threads; /* for all others that take time */
+    struct ica_http_admission *admission;         /* those of requests that bring images */
+    struct ica_http_semaphore *semaphore;         /* of requests that group */
+    struct ica_http_memory_budget *budget;        /* for the images of all requests */
+    atomic_size_t json_bytes;                     /* held by the JSON bodies of all requests */
+    size_t max_json_bytes;
+    struct ica_answer_store *answers; /* to requests with an Idempotency-Key */
+    struct ica_http_metrics *metrics;
+    struct ica_http_keyring *keyring;
+    struct ica_http_sessions *sessions;
+    struct ica_http_address_rates *address_rates;
+    struct ica_http_feed *feed;            /* of events that all may listen to */
+    atomic_bool is_leaving;                /* no more requests should come */
+    atomic_bool draining;                  /* nothing new is begun */
+    struct ica_embedded_file api_document; /* owned; see api_document.h */
+    atomic_bool closing;                   /* work in progress is to be cancelled */
+    atomic_bool model_fails;               /* the last run that reached the model failed in it */
+    atomic_size_t n_active;                /* requests that are not answered yet */
+};
+
+/* Make the parts that requests need; `*service` is all zero. Borrows what `config` and `engine`
+ * name, and `json`. To be closed even if it fails. ICA_EINVALID (a value out of range, no such
+ * describer), ICA_EIO, ICA_ENOMEM. */
+enum ica_status ica_http_service_open(struct ica_http_service *service,
+                                      const struct ica_http_config *config,
+                                      const struct ica_engine *engine,
+                                      const struct ica_report *json,
+                                      struct ica_error *err) ICA_MUST_CHECK;
+
+/* See ica_http_server_limit(). */
+enum ica_status ica_http_service_limit(struct ica_http_service *service,
+                                       const struct ica_http_config *config,
+                                       struct ica_error *err) ICA_MUST_CHECK;
+
+/* No request may be left. */
+void ica_http_service_close(struct ica_http_service *service);
+
+#endif

@@ -1,0 +1,187 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What has to be done now and then, in one thread. */
+#include "http/server/upkeep.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <pthread.h>
+#include <stdbool.h>
+#include <stdint.h>
+#include <stdlib.h>
+#include <sys/eventfd.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "base/deadline.h"
+
+#define PERIOD_MS   1000
+#define STACK_BYTES ((size_t)256 << 10)
+/* Kindness to clients that read the reply only when all is sent, if it comes early: */
+#define MAX_LINGERING  64                   /* others are just closed */
+#define LINGER_BYTES   ((uint64_t)64 << 20) /* thrown away at most */
+#define LINGER_IDLE_S  2                    /* silence that ends it */
+#define LINGER_TOTAL_S 20
+
+struct lingering {
+    int socket;
+    uint64_t n_read;
+    double began;
+    double heard; /* of the client */
+};
+
+struct ica_http_upkeep {
+    pthread_t thread;
+    int bell; /* eventfd: something changed */
+    /* Guarded by the mutex */
+    pthread_mutex_t mutex;
+    bool is_closing;
+    struct ica_http_reminder *reminders;
+    struct lingering lingering[MAX_LINGERING];
+    size_t n_lingering;
+};
+
+static void ring(struct ica_http_upkeep *upkeep)
+{
+    const uint64_t one = 1;
+    (void)!write(upkeep->bell, &one, sizeof one);
+}
+
+/* ---- Connections that linger ----------------------------------------------------------------- */
+
+/* Throw away what came. False when it is enough. */
+static bool read_on(struct lingering *lingering, bool has_come)
+{
+    char waste[16384];
+    ssize_t n = 1;
+    if (has_come) {
+        n = recv(lingering->socket, waste, sizeof waste, MSG_DONTWAIT);
+        lingering->n_read += n > 0 ? (uint64_t)n : 0;
+        lingering->heard = ica_now_s();
+    }
+    return n > 0 && lingering->n_read < LINGER_BYTES &&
+           ica_now_s() - lingering->heard < LINGER_IDLE_S &&
+           ica_now_s() - lingering->began < LINGER_TOTAL_S;
+}
+
+void ica_http_upkeep_linger(struct ica_http_upkeep *upkeep, int socket)
+{
+    (void)shutdown(socket, SHUT_WR);
+    (void)pthread_mutex_lock(&upkeep->mutex);
+    int copy = upkeep->n_lingering < MAX_LINGERING ? fcntl(socket, F_DUPFD_CLOEXEC, 0) : -1;
+    if (copy >= 0) {
+        upkeep->lingering[upkeep->n_lingering++] =
+            (struct lingering){.socket = copy, .began = ica_now_s(), .heard = ica_now_s()};
+        ring(upkeep);
+    }
+    (void)pthread_mutex_unlock(&upkeep->mutex);
+}
+
+/* ---- The thread ------------------------------------------------------------------------------ */
+
+/* Those of the first `n` that are done are closed; others may have come meanwhile. */
+static void look_after_lingering(struct ica_http_upkeep *upkeep, const struct pollfd *polled,
+                                 size_t n)
+{
+    for (size_t i = n; i-- > 0;) {
+        if (!read_on(&upkeep->lingering[i], polled[i].revents != 0)) {
+            (void)close(upkeep->lingering[i].socket);
+            upkeep->lingering[i] = upkeep->lingering[--upkeep->n_lingering];
+        }
+    }
+}
+
+static void *work(void *argument)
+{
+    struct ica_http_upkeep *upkeep = argument;
+    struct pollfd polled[1 + MAX_LINGERING] = {{.fd = upkeep->bell, .events = POLLIN}};
+    double called = ica_now_s();
+    (void)pthread_mutex_lock(&upkeep->mutex);
+    while (!upkeep->is_closing) {
+        size_t n = upkeep->n_lingering;
+        for (size_t i = 0; i < n; i++) {
+            polled[1 + i] = (struct pollfd){.fd = upkeep->lingering[i].socket, .events = POLLIN};
+        }
+        (void)pthread_mutex_unlock(&upkeep->mutex);
+        uint64_t rings;
+        if (poll(polled, 1 + n, PERIOD_MS) > 0 && polled[0].revents) {
+            (void)!read(upkeep->bell, &rings, sizeof rings);
+        }
+        (void)pthread_mutex_lock(&upkeep->mutex);
+        look_after_lingering(upkeep, polled + 1, n);
+        if (ica_now_s() - called >= PERIOD_MS / 1e3) {
+            called = ica_now_s();
+            for (struct ica_http_reminder *r = upkeep->reminders; r; r = r->next) {
+                r->call(r->context);
+            }
+        }
+    }
+    (void)pthread_mutex_unlock(&upkeep->mutex);
+    return NULL;
+}
+
+void ica_http_upkeep_start(struct ica_http_upkeep *upkeep, struct ica_http_reminder *reminder)
+{
+    (void)pthread_mutex_lock(&upkeep->mutex);
+    reminder->previous = NULL;
+    reminder->next = upkeep->reminders;
+    if (reminder->next) {
+        reminder->next->previous = reminder;
+    }
+    upkeep->reminders = reminder;
+    (void)pthread_mutex_unlock(&upkeep->mutex);
+}
+
+void ica_http_upkeep_stop(struct ica_http_upkeep *upkeep, struct ica_http_reminder *reminder)
+{
+    (void)pthread_mutex_lock(&upkeep->mutex);
+    *(reminder->previous ? &reminder->previous->next : &upkeep->reminders) = reminder->next;
+    if (reminder->next) {
+        reminder->next->previous = reminder->previous;
+    }
+    (void)pthread_mutex_unlock(&upkeep->mutex);
+}
+
+enum ica_status ica_http_upkeep_open(struct ica_http_upkeep **out, struct ica_error *err)
+{
+    *out = NULL;
+    struct ica_http_upkeep *upkeep = calloc(1, sizeof *upkeep);
+    if (!upkeep) {
+        return ica_error_nomem(err, "the server's upkeep");
+    }
+    pthread_attr_t attributes;
+    upkeep->bell = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
+    (void)pthread_mutex_init(&upkeep->mutex, NULL);
+    (void)pthread_attr_init(&attributes);
+    (void)pthread_attr_setstacksize(&attributes, STACK_BYTES);
+    int failed =
+        upkeep->bell < 0 || pthread_create(&upkeep->thread, &attributes, work, upkeep) != 0;
+    (void)pthread_attr_destroy(&attributes);
+    if (failed) {
+        if (upkeep->bell >= 0) {
+            (void)close(upkeep->bell);
+        }
+        (void)pthread_mutex_destroy(&upkeep->mutex);
+        free(upkeep);
+        return ica_error_set(err, ICA_ENOMEM, "The system gives no further thread.");
+    }
+    *out = upkeep;
+    return ICA_OK;
+}
+
+void ica_http_upkeep_close(struct ica_http_upkeep *upkeep)
+{
+    if (!upkeep) {
+        return;
+    }
+    (void)pthread_mutex_lock(&upkeep->mutex);
+    upkeep->is_closing = true;
+    (void)pthread_mutex_unlock(&upkeep->mutex);
+    ring(upkeep);
+    (void)pthread_join(upkeep->thread, NULL);
+    while (upkeep->n_lingering > 0) {
+        (void)close(upkeep->lingering[--upkeep->n_lingering].socket);
+    }
+    (void)close(upkeep->bell);
+    (void)pthread_mutex_destroy(&upkeep->mutex);
+    free(upkeep);
+}

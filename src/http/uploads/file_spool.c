@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The files of a request on disk. */
+#include "http/uploads/file_spool.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "application/runs/cluster_images.h"
+#include "base/memory.h"
+#include "base/temporary_file.h"
+
+static enum ica_status read_file(struct ica_file_source *self, size_t file, struct ica_buffer *out,
+                                 struct ica_error *err)
+{
+    const struct ica_file_spool *spool = (const struct ica_file_spool *)self;
+    if (file >= spool->n) {
+        return ica_error_set(err, ICA_ENOTFOUND, "The file was not kept. %s", spool->failure.text);
+    }
+    off_t at = file > 0 ? spool->ends[file - 1] : 0;
+    enum ica_status status = ICA_OK;
+    uint8_t chunk[16384];
+    while (!status && at < spool->ends[file]) {
+        off_t rest = spool->ends[file] - at;
+        size_t wanted = rest < (off_t)sizeof chunk ? (size_t)rest : sizeof chunk;
+        ssize_t got = pread(spool->fd, chunk, wanted, at);
+        if (got == 0 || (got < 0 && errno != EINTR)) {
+            return ica_error_set(err, ICA_EIO, "The file cannot be read again.");
+        }
+        if (got > 0) {
+            status = ica_buffer_append(out, chunk, (size_t)got, err);
+            at += got;
+        }
+    }
+    return status;
+}
+
+enum ica_status ica_file_spool_open(struct ica_file_spool *spool, size_t max_file_bytes,
+                                    struct ica_error *err)
+{
+    const char *folder;
+    int fd = ica_temporary_file_open(&folder);
+    if (fd < 0) {
+        return ica_error_set(err, ICA_EIO, "Cannot keep files in %.200s: %s.", folder,
+                             strerror(errno));
+    }
+    *spool = (struct ica_file_spool){
+        .base = {.read = read_file, .max_file_bytes = max_file_bytes},
+        .fd = fd,
+        .folder = folder,
+    };
+    return ICA_OK;
+}
+
+/* Append the next file, and set where it ends. */
+static enum ica_status put(struct ica_file_spool *spool, const uint8_t *bytes, size_t size,
+                           struct ica_error *err)
+{
+    if (!ica_array_reserve((void **)&spool->ends, &spool->capacity, spool->n + 1, ICA_MAX_IMAGES,
+                           sizeof *spool->ends)) {
+        return ica_error_nomem(err, "the kept files");
+    }
+    off_t at = spool->n > 0 ? spool->ends[spool->n - 1] : 0;
+    while (size > 0) {
+        ssize_t written = pwrite(spool->fd, bytes, size, at);
+        if (written < 0 && errno != EINTR) {
+            return ica_error_set(err, ICA_EIO, "Cannot keep the request's files in %.200s: %s.",
+                                 spool->folder, strerror(errno));
+        }
+        if (written > 0) {
+            bytes += written;
+            at += written;
+            size -= (size_t)written;
+        }
+    }
+    spool->ends[spool->n++] = at;
+    return ICA_OK;
+}
+
+enum ica_status ica_file_spool_add(struct ica_file_spool *spool, const void *bytes, size_t size,
+                                   struct ica_error *err)
+{
+    if (!spool->fd || spool->failure.status) {
+        return ICA_OK;
+    }
+    enum ica_status status = put(spool, bytes, size, &spool->failure);
+    return status ? ica_error_set(err, status, "%s", spool->failure.text) : ICA_OK;
+}
+
+struct ica_file_source *ica_file_spool_files(struct ica_file_spool *spool)
+{
+    return spool->fd ? &spool->base : NULL;
+}
+
+void ica_file_spool_close(struct ica_file_spool *spool)
+{
+    if (spool->fd) {
+        (void)close(spool->fd);
+    }
+    free(spool->ends);
+    *spool = (struct ica_file_spool){0};
+}

@@ -1,0 +1,193 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "http/uploads/option_fields.h"
+
+#include <assert.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/text.h"
+
+#define MAX_EXPECTED 512
+#define MAX_SHOWN    80 /* bytes of a value in a message */
+
+#define INTO(member) .offset = offsetof(struct ica_http_options, member)
+
+static_assert(offsetof(struct ica_http_options, grouping) == 0,
+              "the rows of grouping count from there");
+
+static const struct ica_choice thumbnails[] = {
+    {"none", ICA_THUMBNAILS_NONE},
+    {"foreign", ICA_THUMBNAILS_FOREIGN},
+    {"all", ICA_THUMBNAILS_ALL},
+    {0},
+};
+
+/* clang-format off */
+static const struct ica_option fields[] = {
+    {.name = "model", .type = ICA_OPTION_TEXT, INTO(embedder),
+     .help = "the model to look with, one of `/v1/models`: a name, or `name@version`",
+     .details = "Without it, the model that `/v1/info` names. It must come before the first file, "
+                "because images are looked at while the others are still on their way."},
+    {.name = "thumbnails", .type = ICA_OPTION_CHOICE, INTO(thumbnails),
+     .fallback = "none", .choices = thumbnails,
+     .help = "which images get a `thumbnail` in the answer: `none`; `foreign`, those in formats that "
+             "browsers cannot show, such as HEIC and TIFF; or `all`"},
+};
+/* clang-format on */
+
+#define N_FIELDS (sizeof fields / sizeof fields[0])
+
+void ica_http_options_init(struct ica_http_options *options,
+                           const struct ica_grouping_options *defaults)
+{
+    *options = (struct ica_http_options){.grouping = *defaults};
+    options->grouping.given = 0; /* what the server was started with, nobody asked for here */
+}
+
+const struct ica_option *ica_http_field_at(size_t i)
+{
+    size_t n_shared = ica_n_grouping_options();
+    if (i < n_shared) {
+        return ica_grouping_option_at(i);
+    }
+    return i - n_shared < N_FIELDS ? &fields[i - n_shared] : NULL;
+}
+
+const struct ica_option *ica_http_field_find(struct ica_slice name)
+{
+    const struct ica_option *field;
+    for (size_t i = 0; (field = ica_http_field_at(i)); i++) {
+        char known[ICA_MAX_OPTION_NAME];
+        ica_option_field_name(field, known);
+        if (name.size == strlen(known) && memcmp(name.bytes, known, name.size) == 0) {
+            return field;
+        }
+    }
+    return NULL;
+}
+
+static bool has_describer(const struct ica_engine *engine, const char *name)
+{
+    bool found = strcmp(name, ICA_NO_DESCRIBER) == 0 || strcmp(name, ICA_AUTO_DESCRIBER) == 0;
+    for (struct ica_describer *const *d = engine->describers; *d && !found; d++) {
+        found = strcmp(name, (*d)->ops->name) == 0;
+    }
+    return found;
+}
+
+/* An installed model by its name, with or without its version; NULL if there is none. */
+static struct ica_embedder *find_model(const struct ica_engine *engine, const char *name)
+{
+    struct ica_embedder *found =
+        engine->models ? ica_model_set_embedder(engine->models, name) : NULL;
+    bool is_own = !found && ica_model_is_called(&engine->embedder->model, name);
+    return is_own ? engine->embedder : found;
+}
+
+static bool is_model(const struct ica_option *field)
+{
+    return field->offset == offsetof(struct ica_http_options, embedder);
+}
+
+static bool is_describer(const struct ica_option *field)
+{
+    return field->offset == offsetof(struct ica_http_options, grouping.describer);
+}
+
+static bool parse(const struct ica_option *field, const char *value,
+                  const struct ica_engine *engine, struct ica_http_options *options)
+{
+    if (is_model(field)) {
+        options->embedder = find_model(engine, value);
+        return options->embedder != NULL;
+    }
+    return (!is_describer(field) || has_describer(engine, value)) &&
+           ica_option_parse(field, value, (char *)options + field->offset);
+}
+
+/* Append ", name" or, as the first, "one of name". */
+static void list_name(char *text, const char *name)
+{
+    size_t used = strlen(text);
+    (void)snprintf(text + used, MAX_EXPECTED - used, "%s%s", used ? ", " : "one of ", name);
+}
+
+/* The model that the server runs comes first. */
+static void list_models(const struct ica_engine *engine, char *text)
+{
+    list_name(text, engine->embedder->model.name);
+    struct ica_embedder *other;
+    for (size_t i = 0; engine->models && (other = ica_model_set_at(engine->models, i)); i++) {
+        if (other != engine->embedder) {
+            list_name(text, other->model.name);
+        }
+    }
+}
+
+static void list_describers(const struct ica_engine *engine, char *text)
+{
+    for (struct ica_describer *const *d = engine->describers; *d; d++) {
+        list_name(text, (*d)->ops->name);
+    }
+    list_name(text, ICA_NO_DESCRIBER);
+    list_name(text, ICA_AUTO_DESCRIBER);
+}
+
+/* What the field may be set to: "a number from 0 to 2", "one of eom, leaf". */
+static void expect(const struct ica_option *field, const struct ica_engine *engine,
+                   char text[MAX_EXPECTED])
+{
+    text[0] = 0;
+    if (is_model(field)) {
+        list_models(engine, text);
+    } else if (is_describer(field)) {
+        list_describers(engine, text);
+    } else {
+        ica_option_expectation(field, text, MAX_EXPECTED);
+    }
+}
+
+enum ica_status ica_http_field_unknown(const char *name, struct ica_error *err)
+{
+    char names[MAX_EXPECTED] = "";
+    const struct ica_option *field;
+    for (size_t i = 0; (field = ica_http_field_at(i)); i++) {
+        char known[ICA_MAX_OPTION_NAME];
+        ica_option_field_name(field, known);
+        list_name(names, known);
+    }
+    return ica_error_set(err, ICA_EINVALID,
+                         "There is no field \"%.*s\": the images are sent as files, and an option "
+                         "is %s.",
+                         (int)ica_text_cut(name, MAX_SHOWN), name, names);
+}
+
+/* Whether the field comes for the second time. */
+static bool is_repeated(const struct ica_option *field, struct ica_http_options *options)
+{
+    size_t i = 0;
+    while (ica_http_field_at(i) != field) {
+        i++;
+    }
+    bool repeated = options->given >> i & 1;
+    options->given |= 1U << i;
+    return repeated;
+}
+
+enum ica_status ica_http_field_set(const struct ica_option *field, const char *value,
+                                   const struct ica_engine *engine,
+                                   struct ica_http_options *options, struct ica_error *err)
+{
+    char name[ICA_MAX_OPTION_NAME];
+    ica_option_field_name(field, name);
+    if (is_repeated(field, options)) {
+        return ica_error_set(err, ICA_EINVALID, "The field \"%s\" may be given only once.", name);
+    }
+    if (parse(field, value, engine, options)) {
+        return ICA_OK;
+    }
+    char expected[MAX_EXPECTED];
+    expect(field, engine, expected);
+    return ica_error_set(err, ICA_EINVALID, "The field \"%s\" is \"%.*s\", which is not %s.", name,
+                         (int)ica_text_cut(value, MAX_SHOWN), value, expected);
+}

@@ -1,0 +1,114 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* From the end of an upload to its answer, or to what its client is told instead. */
+#include <microhttpd.h>
+#include <stdio.h>
+
+#include "domain/stages.h"
+#include "http/capacity/semaphore.h"
+#include "http/metrics/metrics.h"
+#include "http/replies/size_text.h"
+#include "http/uploads/upload_state.h"
+
+/* /health tells what became of the last run that reached the model. */
+static void note_health(struct ica_http_service *service, enum ica_status status)
+{
+    if (status == ICA_OK || status == ICA_EMODEL) {
+        atomic_store(&service->model_fails, status == ICA_EMODEL);
+    }
+}
+
+/* They follow one another, and the last is just over. */
+static void trace_stages(struct ica_tracer *tracer, const struct ica_timings *timings)
+{
+    const struct {
+        const char *name;
+        double duration_s;
+    } stages[] = {
+        {ICA_STAGE_DESCRIBING, timings->describe_s},
+        {ICA_STAGE_CLUSTERING, timings->cluster_s},
+        {ICA_STAGE_EMBEDDING, timings->embed_s},
+    };
+    double ended_s = 0;
+    for (size_t i = 0; i < sizeof stages / sizeof stages[0]; i++) {
+        const struct ica_span span = {.trace = ica_trace_current(),
+                                      .stage = stages[i].name,
+                                      .began_s = ended_s + stages[i].duration_s,
+                                      .ended_s = ended_s};
+        ica_tracer_record(tracer, &span);
+        ended_s = span.began_s;
+    }
+}
+
+static enum ica_status write_answer(struct ica_http_upload *upload, const struct ica_result *result,
+                                    const struct ica_report_options *options,
+                                    struct ica_buffer *answer, struct ica_error *err)
+{
+    enum ica_status status = upload->service->json->write(result, options, answer, err);
+    if (status != ICA_ETOOLARGE) {
+        return status;
+    }
+    upload->limit = answer->max_bytes;
+    return ica_error_set(err, ICA_ETOOLARGE,
+                         "The result is larger than the limit of %s: send fewer images, or ask for "
+                         "fewer thumbnails.",
+                         ica_size_text(answer->max_bytes).text);
+}
+
+static enum ica_status group(struct ica_http_upload *upload, struct ica_buffer *answer,
+                             struct ica_error *err)
+{
+    const struct ica_report_options report = {
+        .name_is_text = upload->options.grouping.name_is_text,
+        .hierarchy = upload->form.has_options,
+        .thumbnails = true,
+    };
+    struct ica_grouping_options grouping = upload->options.grouping;
+    grouping.clustering.hierarchy = upload->form.has_options;
+    grouping.given = upload->options.given;
+    struct ica_result result = {0};
+    ica_run_limit_thumbnails(upload->run, upload->options.thumbnails);
+    enum ica_status status = ica_run_finish(upload->run, &grouping, &result, err);
+    if (status == ICA_ETOOLARGE && upload->first_refused) {
+        upload->limit = upload->service->config.max_file_bytes;
+    }
+    if (!status) {
+        ica_http_metrics_count_result(upload->service->metrics, &result);
+        trace_stages(upload->service->config.tracer, &result.timings);
+        status = write_answer(upload, &result, &report, answer, err);
+    }
+    ica_result_clear(&result);
+    if (upload->has_place) {
+        ica_http_semaphore_release(upload->service->semaphore);
+    }
+    return status;
+}
+
+enum ica_status ica_http_upload_finish(struct ica_http_upload *upload,
+                                       const struct ica_monitor *monitor, struct ica_buffer *answer,
+                                       struct ica_error *err)
+{
+    upload->watcher = monitor;
+    enum ica_status status = ica_http_upload_fetch(upload, err);
+    if (!status) {
+        status = upload->form.has_vectors ? ica_http_upload_write_vectors(upload, answer, err)
+                                          : group(upload, answer, err);
+    }
+    note_health(upload->service, status);
+    return status;
+}
+
+void ica_http_upload_explain(const struct ica_http_upload *upload, const struct ica_error *error,
+                             struct ica_http_problem *problem)
+{
+    *problem = (struct ica_http_problem){
+        .status = upload->field[0] ? MHD_HTTP_UNPROCESSABLE_CONTENT
+                                   : (unsigned)ica_status_http(error->status),
+        .limit = upload->limit,
+        .error = *error,
+    };
+    (void)snprintf(problem->field, sizeof problem->field, "%s", upload->field);
+    if (error->status == ICA_ECANCELLED && atomic_load(&upload->service->closing)) {
+        problem->status = MHD_HTTP_SERVICE_UNAVAILABLE;
+        ica_error_set(&problem->error, ICA_ECANCELLED, "The server is shutting down.");
+    }
+}

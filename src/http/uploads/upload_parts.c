@@ -1,0 +1,197 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The parts of an upload's form: each one named `files` is collected up to the limit, and handed on
+ * as soon as it is complete; each `url` is noted. The others are options, or are read over. */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/log.h"
+#include "base/text.h"
+#include "http/replies/size_text.h"
+#include "http/uploads/upload_state.h"
+
+#define FIELD     "files"
+#define URL_FIELD "url"
+#define MAX_SHOWN 40 /* bytes of an unknown field's name */
+
+/* One more image comes, as this kind of part. */
+static enum ica_status begin_image(struct ica_http_upload *upload, enum ica_http_part part,
+                                   struct ica_error *err)
+{
+    size_t max_images = upload->service->limits.max_images;
+    if (ica_run_counts(upload->run).received + upload->urls.n >= max_images) {
+        upload->limit = max_images;
+        return ica_error_set(err, ICA_EINVALID, "Too many images: the limit is %zu in one request.",
+                             max_images);
+    }
+    upload->part = part;
+    return upload->client.count_image ? upload->client.count_image(upload->client.context, err)
+                                      : ICA_OK;
+}
+
+static void note_field(struct ica_http_upload *upload, const char *name)
+{
+    (void)snprintf(upload->field, sizeof upload->field, "%.*s", (int)ica_text_cut(name, MAX_SHOWN),
+                   name);
+}
+
+static void note_option(struct ica_http_upload *upload)
+{
+    char name[ICA_MAX_OPTION_NAME];
+    ica_option_field_name(upload->option, name);
+    note_field(upload, name);
+}
+
+static enum ica_status begin_option(struct ica_http_upload *upload,
+                                    const struct ica_multipart_part *part, struct ica_error *err)
+{
+    upload->option = ica_http_field_find(part->field);
+    if (upload->option) {
+        upload->part = ICA_HTTP_PART_OPTION;
+        return ICA_OK;
+    }
+    char *name = ica_text_copy_utf8(part->field.bytes, part->field.size);
+    if (!name) {
+        return ica_error_nomem(err, "a field's name");
+    }
+    note_field(upload, *name ? name : "?");
+    free(name);
+    return ica_http_field_unknown(upload->field, err);
+}
+
+static enum ica_status part_begin(void *context, const struct ica_multipart_part *part,
+                                  struct ica_error *err)
+{
+    struct ica_http_upload *upload = context;
+    upload->part = ICA_HTTP_PART_IGNORED;
+    upload->refusal.status = ICA_OK;
+    ica_buffer_clear(&upload->name);
+    ica_buffer_clear(&upload->file);
+    ica_buffer_clear(&upload->value);
+    if (ica_slice_is(part->field, FIELD)) {
+        enum ica_status status = begin_image(upload, ICA_HTTP_PART_FILE, err);
+        return status ? status
+                      : ica_buffer_append(&upload->name, part->file_name.bytes,
+                                          part->file_name.size, err);
+    }
+    if (upload->form.has_options && ica_slice_is(part->field, URL_FIELD)) {
+        return begin_image(upload, ICA_HTTP_PART_URL, err);
+    }
+    return upload->form.has_options ? begin_option(upload, part, err) : ICA_OK;
+}
+
+static enum ica_status add_to_option(struct ica_http_upload *upload, const uint8_t *bytes,
+                                     size_t size, struct ica_error *err)
+{
+    enum ica_status status = ica_buffer_append(&upload->value, bytes, size, err);
+    if (status != ICA_ETOOLARGE) {
+        return status;
+    }
+    note_option(upload);
+    return ica_error_set(err, ICA_EINVALID, "The field \"%s\" is longer than %d bytes.",
+                         upload->field, ICA_MAX_HTTP_OPTION_BYTES);
+}
+
+void ica_http_upload_refuse_size(struct ica_http_upload *upload)
+{
+    ica_buffer_clear(&upload->file);
+    ica_error_set(&upload->refusal, ICA_ETOOLARGE, "The file is larger than the limit of %s.",
+                  ica_size_text(upload->service->config.max_file_bytes).text);
+}
+
+static enum ica_status part_data(void *context, const uint8_t *bytes, size_t size,
+                                 struct ica_error *err)
+{
+    struct ica_http_upload *upload = context;
+    if (upload->part == ICA_HTTP_PART_OPTION) {
+        return add_to_option(upload, bytes, size, err);
+    }
+    if (upload->part == ICA_HTTP_PART_URL) {
+        return ica_http_url_append(&upload->name, bytes, size, err);
+    }
+    if (upload->part != ICA_HTTP_PART_FILE || upload->refusal.status) {
+        return ICA_OK;
+    }
+    enum ica_status status = ica_buffer_append(&upload->file, bytes, size, err);
+    if (status == ICA_ETOOLARGE) {
+        ica_http_upload_refuse_size(upload);
+        return ICA_OK;
+    }
+    return status;
+}
+
+static enum ica_status end_option(struct ica_http_upload *upload, struct ica_error *err)
+{
+    char *value = ica_text_copy_utf8(ica_buffer_text(&upload->value), upload->value.size);
+    if (!value) {
+        return ica_error_nomem(err, "a field's value");
+    }
+    enum ica_status status =
+        ica_http_field_set(upload->option, value, &upload->service->engine, &upload->options, err);
+    free(value);
+    if (!status && upload->options.embedder) {
+        status = ica_run_set_embedder(upload->run, upload->options.embedder, err);
+    }
+    if (status) {
+        note_option(upload);
+    } else if (upload->options.thumbnails) {
+        ica_run_limit_thumbnails(upload->run, upload->options.thumbnails);
+    }
+    return status;
+}
+
+/* Each file of the run has its place among the kept ones, a refused one without content. That it
+ * cannot be kept does not end the request: whoever wants to look at it says so in the answer. */
+static void keep_file(struct ica_http_upload *upload)
+{
+    struct ica_error error = {0};
+    size_t size = upload->refusal.status ? 0 : upload->file.size;
+    if (ica_file_spool_add(&upload->kept, upload->file.data, size, &error)) {
+        ica_log(ICA_LOG_WARNING, "http", "%s", error.text);
+    }
+}
+
+enum ica_status ica_http_upload_add_file(struct ica_http_upload *upload, struct ica_error *err)
+{
+    const char *name = ica_buffer_text(&upload->name);
+    if (upload->name.size == 0 && upload->file.size == 0 && !upload->refusal.status) {
+        return ICA_OK; /* a form's field in which no file was chosen */
+    }
+    keep_file(upload);
+    if (upload->refusal.status) {
+        upload->first_refused |= ica_run_counts(upload->run).received == 0;
+        return ica_run_reject(upload->run, name, upload->name.size, &upload->refusal, err);
+    }
+    return ica_run_add(upload->run, name, upload->name.size, &upload->file, err);
+}
+
+static enum ica_status end_url(struct ica_http_upload *upload, struct ica_error *err)
+{
+    enum ica_status status =
+        ica_http_urls_add(&upload->urls, &upload->service->config, &upload->name, err);
+    if (status) {
+        note_field(upload, URL_FIELD);
+    }
+    return status;
+}
+
+static enum ica_status part_end(void *context, struct ica_error *err)
+{
+    struct ica_http_upload *upload = context;
+    switch (upload->part) {
+    case ICA_HTTP_PART_FILE:
+        return ica_http_upload_add_file(upload, err);
+    case ICA_HTTP_PART_OPTION:
+        return end_option(upload, err);
+    case ICA_HTTP_PART_URL:
+        return end_url(upload, err);
+    case ICA_HTTP_PART_IGNORED:
+        break;
+    }
+    return ICA_OK;
+}
+
+const struct ica_multipart_events ica_http_upload_parts = {
+    .part_begin = part_begin,
+    .part_data = part_data,
+    .part_end = part_end,
+};

@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "http/uploads/url_list.h"
+
+#include <stdlib.h>
+
+#include "base/memory.h"
+#include "base/text.h"
+
+enum ica_status ica_http_url_append(struct ica_buffer *url, const uint8_t *bytes, size_t size,
+                                    struct ica_error *err)
+{
+    return ica_buffer_append(url, bytes, ica_size_min(size, ICA_MAX_URL + 1 - url->size), err);
+}
+
+enum ica_status ica_http_urls_add(struct ica_http_urls *urls, const struct ica_http_config *config,
+                                  const struct ica_buffer *url, struct ica_error *err)
+{
+    if (!config->fetcher) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "This server fetches no images by their addresses: send them as "
+                             "files, or start it with --url-hosts.");
+    }
+    if (url->size == 0 || url->size > ICA_MAX_URL) {
+        return ica_error_set(err, ICA_EINVALID, "The address of an image has 1 to %d bytes.",
+                             ICA_MAX_URL);
+    }
+    void *array = urls->urls;
+    bool has_room =
+        ica_array_reserve(&array, &urls->capacity, urls->n + 1, ICA_MAX_IMAGES, sizeof *urls->urls);
+    urls->urls = array;
+    char *copy = has_room ? ica_text_copy_utf8(ica_buffer_text(url), url->size) : NULL;
+    if (!copy) {
+        return ica_error_nomem(err, "an address");
+    }
+    urls->urls[urls->n++] = copy;
+    return ICA_OK;
+}
+
+void ica_http_urls_clear(struct ica_http_urls *urls)
+{
+    for (size_t i = 0; i < urls->n; i++) {
+        free(urls->urls[i]);
+    }
+    free(urls->urls);
+    *urls = (struct ica_http_urls){0};
+}
