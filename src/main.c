@@ -68,6 +68,7 @@ int main(int argc, char *argv[])
                 .rotate_remote_key = ica_program_rotate_remote_key,
                 .examine = ica_program_examine,
                 .serve = ica_program_serve,
+                .work = ica_program_work,
                 .close = close_program,
             },
     };

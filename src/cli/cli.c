@@ -94,6 +94,8 @@ static enum ica_status run_command(struct ica_program *program, const struct ica
         return ica_command_collections(program, settings, err);
     case ICA_COMMAND_SERVE:
         return program->serve(program, settings, err);
+    case ICA_COMMAND_WORKER:
+        return program->work(program, settings, err);
     case ICA_COMMAND_HEALTH:
         return ica_command_health(settings, err);
     case ICA_COMMAND_DOCTOR:

@@ -113,6 +113,18 @@ static const char serve_text[] =
     "search\n"
     "  curl -F files=@a.jpg -F files=@b.jpg http://127.0.0.1:8001/cluster-images\n";
 
+static const char worker_text[] =
+    "Usage: image-cluster-ai worker [OPTION]...\n\n"
+    "Runs the jobs of a store of collections, without HTTP: it embeds and groups new images, and\n"
+    "checks the collections' folders for changes. Any number of workers and servers on one "
+    "machine\n"
+    "can share a store; give them the same model. On Ctrl-C or SIGTERM it hands its job back to "
+    "the\n"
+    "queue and exits with code 0.\n\n"
+    "Example:\n"
+    "  image-cluster-ai serve --collections /srv/groups --no-jobs &\n"
+    "  image-cluster-ai worker --collections /srv/groups\n";
+
 static const char health_text[] =
     "Usage: image-cluster-ai health [OPTION]...\n\n"
     "Asks the server at --listen and --port whether it is well: exit code 0 if so, 7 if not.\n\n"
@@ -237,6 +249,10 @@ const struct ica_command_info ica_commands[ICA_COMMAND_COUNT] = {
                            .arguments = "",
                            .summary = "serve the HTTP API and the web page",
                            .text = serve_text},
+    [ICA_COMMAND_WORKER] = {.name = "worker",
+                            .arguments = "",
+                            .summary = "run the jobs of collections, without HTTP",
+                            .text = worker_text},
     [ICA_COMMAND_HEALTH] = {.name = "health",
                             .arguments = "",
                             .summary = "ask a running server whether it is well",

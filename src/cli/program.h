@@ -108,6 +108,10 @@ struct ica_program {
     void (*examine)(struct ica_program *self, const struct ica_settings *settings,
                     struct ica_checkup *checkup);
 
+    /* Run the jobs of the store of collections until a signal ends it. */
+    enum ica_status (*work)(struct ica_program *self, const struct ica_settings *settings,
+                            struct ica_error *err);
+
     /* Serve the HTTP API and the web client until a signal ends it. */
     enum ica_status (*serve)(struct ica_program *self, const struct ica_settings *settings,
                              struct ica_error *err);

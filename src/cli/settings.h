@@ -24,6 +24,7 @@ enum ica_command {
     ICA_COMMAND_INDEX,
     ICA_COMMAND_COLLECTIONS,
     ICA_COMMAND_SERVE,
+    ICA_COMMAND_WORKER,
     ICA_COMMAND_HEALTH,
     ICA_COMMAND_DOCTOR,
     ICA_COMMAND_MODELS,
@@ -100,7 +101,9 @@ struct ica_settings {
     const char *path_column; /* of a list that is imported; "": one of the usual titles */
     const char *label_column;
     bool share_collections; /* with everybody who can reach the server */
-    uint64_t grouping_id;   /* 0: the first */
+    bool no_jobs;           /* the server leaves them to workers */
+    uint64_t job_lease_s;
+    uint64_t grouping_id; /* 0: the first */
 
     /* Model and description */
     const char *model; /* "": the store's default; search, index: of those that will do */

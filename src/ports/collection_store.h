@@ -26,7 +26,7 @@ struct ica_image_entry {
      * says that nobody has seen it. */
     const struct ica_image_features *features;
     const struct ica_buffer *preview; /* a small JPEG; likewise */
-    bool is_new;                      /* there is none of its number yet */
+    bool is_new;                      /* there is none of its number yet; 0 takes the next one */
 };
 
 /* Changes of one collection, made at a stroke. */

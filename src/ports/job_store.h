@@ -30,6 +30,12 @@ struct ica_job {
     char message[ICA_MAX_ERROR_TEXT]; /* why it failed, or what there is to know */
 };
 
+/* The right to write for a job. Texts are borrowed. */
+struct ica_lease {
+    const char *job;
+    const char *owner;
+};
+
 struct ica_job_store;
 
 typedef enum ica_status ica_visit_job(void *context, const struct ica_job *job,
@@ -51,6 +57,11 @@ struct ica_job_store_ops {
      * `lease_ms`. `*lost` if it was cancelled, or is another owner's meanwhile. */
     enum ica_status (*report)(struct ica_job_store *self, const char *owner, unsigned lease_ms,
                               const struct ica_job *job, bool *lost, struct ica_error *err);
+
+    /* From now on, each write of the calling thread to any store of this database checks `lease`
+     * in its transaction, and fails with ICA_ECANCELLED if the job is over or has another owner.
+     * The lease is borrowed until the next call; NULL ends the checks. */
+    void (*bind)(struct ica_job_store *self, const struct ica_lease *lease);
 
     /* Let the jobs that `owner` has wait again: it is known to be gone. */
     enum ica_status (*release)(struct ica_job_store *self, const char *owner,

@@ -67,9 +67,11 @@ enum ica_status ica_program_open_jobs(struct program *program, const struct ica_
         .collections = program->collections,
         .store = program->job_store,
         .interval_s = (unsigned)settings->library_interval_s,
+        .lease_s = (unsigned)settings->job_lease_s,
+        .only_queues = settings->command == ICA_COMMAND_SERVE && settings->no_jobs,
     };
     status = status ? status : ica_jobs_open(&program->jobs, &config, err);
-    if (!status || *settings->collections) {
+    if (!status || *settings->collections || settings->command == ICA_COMMAND_WORKER) {
         return status;
     }
     /* Nobody has asked for collections: whatever else the server does, it does without them. Where

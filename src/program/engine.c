@@ -26,7 +26,8 @@ enum ica_status ica_program_open_engine(struct ica_program *self,
     if (!status) {
         status = ica_program_open_inference(program, err);
     }
-    if (!status && settings->command == ICA_COMMAND_SERVE) { /* one run has nothing to remember */
+    bool stays = settings->command == ICA_COMMAND_SERVE || settings->command == ICA_COMMAND_WORKER;
+    if (!status && stays) { /* one run has nothing to remember */
         status =
             ica_description_memory_open(&program->descriptions, ICA_DEFAULT_DESCRIPTIONS_KEPT, err);
     }

@@ -101,6 +101,8 @@ enum ica_status ica_program_open_api_client(const struct ica_settings *settings,
                                             struct ica_api_client **out, struct ica_error *err);
 void ica_program_examine(struct ica_program *self, const struct ica_settings *settings,
                          struct ica_checkup *checkup);
+enum ica_status ica_program_work(struct ica_program *self, const struct ica_settings *settings,
+                                 struct ica_error *err);
 enum ica_status ica_program_serve(struct ica_program *self, const struct ica_settings *settings,
                                   struct ica_error *err);
 

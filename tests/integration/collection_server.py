@@ -4,6 +4,7 @@ import json
 import os
 import pathlib
 import shutil
+import signal
 import subprocess
 import tempfile
 import time
@@ -102,6 +103,34 @@ class Keeper(Server):
     def kill(self):
         self.process.kill()
         self.process.communicate()
+
+
+class Worker:
+    """`image-cluster-ai worker` on a store. Use as a context."""
+
+    def __init__(self, store, *flags):
+        self.process = subprocess.Popen(
+            [support.PROGRAM, "worker", "--collections", str(store), *SMALL_MODEL[:4], *flags],
+            stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        self.log = self.process.stdout.readline()
+        while self.log and not self.log.startswith("Working on"):
+            self.log = self.process.stdout.readline()
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        status = self.stop()
+        if status not in (0, -signal.SIGKILL) or support.SANITIZER_REPORT.search(self.log):
+            raise AssertionError(f"the worker ended with {status}: {self.log}")
+
+    def stop(self):
+        """Ask it to end, and return its exit status."""
+        if not self.process.stdout.closed:
+            self.process.send_signal(signal.SIGTERM)
+            self.process.send_signal(signal.SIGCONT)
+            self.log += self.process.communicate(timeout=PATIENCE_S)[0]
+        return self.process.returncode
 
 
 class CollectionTest(unittest.TestCase):

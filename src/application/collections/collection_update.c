@@ -70,7 +70,6 @@ static enum ica_status take_images(struct update *update, struct ica_error *err)
         .id = update->snapshot->collection.id,
         .folder = update->folder,
         .monitor = update->monitor,
-        .next_image = update->snapshot->collection.next_image,
         .total = work->n_tasks,
     };
     enum ica_status status = update->folder ? ica_image_identity_settle(&intake, update->images,

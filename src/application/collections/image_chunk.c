@@ -194,7 +194,6 @@ static struct ica_image_entry *add_entry(struct chunk *chunk, const struct ica_i
     entry->is_new = task->known == NULL;
     entry->image = task->known ? *task->known
                                : (struct ica_collection_image){
-                                     .number = chunk->intake->next_image++,
                                      .info = {.format = "", .orientation = ICA_ORIENTATION_UPRIGHT},
                                      .tags = "",
                                  };
@@ -339,7 +338,6 @@ enum ica_status ica_image_chunk_take(struct ica_image_intake *intake,
             .model = chunk->model,
             .images = chunk->entries,
             .n_images = chunk->n,
-            .next_image = intake->next_image,
             .is_quiet = true,
         };
         status = config->store->ops->change(config->store, intake->id, 0, &change, NULL, err);

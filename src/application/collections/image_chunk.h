@@ -17,7 +17,6 @@ struct ica_image_intake {
     const char *id;
     struct ica_image_folder *folder; /* NULL: images were sent */
     const struct ica_monitor *monitor;
-    int64_t next_image;
     size_t done; /* images, of */
     size_t total;
     size_t n_seen;                    /* by the model */

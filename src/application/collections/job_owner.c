@@ -3,11 +3,16 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
-#define MAX_HOST    32
-#define MAX_NUMBER  16
-#define START_FIELD 22 /* of proc_pid_stat(5): in ticks since the machine began */
+#include "base/random_id.h"
+#include "base/sha256.h"
+
+#define MAX_HOST     20
+#define SCOPE_DIGITS 12
+#define MAX_NUMBER   16
+#define START_FIELD  22 /* of proc_pid_stat(5): in ticks since the machine began */
 
 /* When a process began, as digits; "" if there is none. */
 static void find_start(const char *pid, char start[MAX_NUMBER])
@@ -30,13 +35,39 @@ static void find_start(const char *pid, char start[MAX_NUMBER])
     (void)fclose(file);
 }
 
+/* Identifies where process ids mean the same as here: this boot and this PID namespace. Containers
+ * can share a host name, but not both of these. Random if /proc does not tell. */
+static void find_scope(char scope[ICA_SHA256_TEXT_SIZE])
+{
+    char boot[64] = "";
+    struct stat namespace;
+    struct ica_sha256 hash;
+    FILE *file = fopen("/proc/sys/kernel/random/boot_id", "re");
+    bool is_known =
+        file && fgets(boot, sizeof boot, file) && !stat("/proc/self/ns/pid", &namespace);
+    if (file) {
+        (void)fclose(file);
+    }
+    if (!is_known) {
+        ica_random_id(scope);
+        return;
+    }
+    ica_sha256_init(&hash);
+    ica_sha256_add(&hash, boot, strlen(boot));
+    ica_sha256_add(&hash, &namespace.st_ino, sizeof namespace.st_ino);
+    ica_sha256_text(&hash, scope);
+}
+
 static void name_process(const char *pid, char name[ICA_MAX_JOB_OWNER])
 {
     char host[MAX_HOST + 1] = "";
+    char scope[ICA_SHA256_TEXT_SIZE];
     char start[MAX_NUMBER];
     (void)gethostname(host, MAX_HOST);
+    find_scope(scope);
     find_start(pid, start);
-    (void)snprintf(name, ICA_MAX_JOB_OWNER, "%s %s %s", *host ? host : "-", pid, start);
+    (void)snprintf(name, ICA_MAX_JOB_OWNER, "%s/%.*s %.10s %s", host, SCOPE_DIGITS, scope, pid,
+                   start);
 }
 
 void ica_job_owner_name(char name[ICA_MAX_JOB_OWNER])

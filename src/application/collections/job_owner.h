@@ -7,10 +7,11 @@
 
 #include "ports/job_store.h"
 
-/* The name of this process: "HOST PID START". */
+/* The name of this process: "HOST/SCOPE PID START". SCOPE stands for boot and PID namespace. */
 void ica_job_owner_name(char name[ICA_MAX_JOB_OWNER]);
 
-/* Whether the process of that name ran on this machine and does not any more. */
+/* Whether the process of that name ran in this scope and has ended. Of others only the lease tells.
+ */
 bool ica_job_owner_is_gone(const char *name);
 
 #endif

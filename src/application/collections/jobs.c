@@ -10,17 +10,18 @@
 
 #include "application/collections/job_owner.h"
 #include "application/collections/upkeep.h"
+#include "application/ingest/scheduler.h"
 #include "base/deadline.h"
 #include "base/log.h"
 #include "domain/stages.h"
 
-#define AREA       "jobs"
-#define LEASE_MS   15000 /* after which a job that nobody speaks for is another's */
-#define REPORT_S   0.5   /* between two notes of how far a job is */
-#define LOOK_MS    1000  /* how often jobs of other processes are looked for */
-#define SHARING_MS 200   /* how often one looks whether another process is done */
-#define SWEEP_S    3600  /* how often files are looked for that nobody needs */
-#define UNUSED_S   86400 /* after which a file without an image is one: an upload may go on */
+#define AREA            "jobs"
+#define REPORT_MS       500 /* between two reports of progress */
+#define BEATS_PER_LEASE 4
+#define LOOK_MS         1000  /* how often jobs of other processes are looked for */
+#define SHARING_MS      200   /* how often one looks whether another process is done */
+#define SWEEP_S         3600  /* how often files are looked for that nobody needs */
+#define UNUSED_S        86400 /* after which a file without an image is one: an upload may go on */
 
 /* A job on its way. */
 struct work {
@@ -29,38 +30,65 @@ struct work {
     const struct ica_monitor *monitor; /* of who waits; may be NULL */
     const atomic_bool *is_over;        /* the process ends; may be NULL */
     atomic_bool is_cancelled;
-    bool is_lost; /* it is another's, or was cancelled elsewhere */
+    atomic_bool is_lost;   /* it is another's, or was cancelled elsewhere */
+    struct ica_jobs *jobs; /* whose listener is told; may be NULL */
     double reported_s;
-    pthread_mutex_t *mutex; /* of the job; may be NULL */
-    struct ica_jobs *jobs;  /* whose listener is told; may be NULL */
+    pthread_mutex_t *mutex; /* of what follows */
+    bool has_progress;      /* since the last report */
     struct ica_job job;
 };
 
+static unsigned lease_ms(const struct ica_jobs_config *config)
+{
+    return 1000 * (config->lease_s ? config->lease_s : ICA_DEFAULT_LEASE_S);
+}
+
 static void lock(const struct work *work)
 {
-    if (work->mutex) {
-        (void)pthread_mutex_lock(work->mutex);
-    }
+    (void)pthread_mutex_lock(work->mutex);
 }
 
 static void unlock(const struct work *work)
 {
-    if (work->mutex) {
-        (void)pthread_mutex_unlock(work->mutex);
-    }
+    (void)pthread_mutex_unlock(work->mutex);
 }
 
 static void tell(struct ica_jobs *jobs, const struct ica_job *job);
 
+/* Store the job's state, which renews its lease. */
 static void report(struct work *work)
 {
     struct ica_error error = {0};
     struct ica_job_store *store = work->config->store;
+    bool is_lost = false;
+    lock(work);
+    const struct ica_job job = work->job;
+    work->has_progress = false;
+    unlock(work);
     work->reported_s = ica_now_s();
-    if (store->ops->report(store, work->owner, LEASE_MS, &work->job, &work->is_lost, &error)) {
+    if (store->ops->report(store, work->owner, lease_ms(work->config), &job, &is_lost, &error)) {
         ica_log(ICA_LOG_WARNING, AREA, "%s", error.text); /* it is tried again soon */
     }
-    tell(work->jobs, &work->job);
+    if (is_lost) {
+        atomic_store(&work->is_lost, true);
+    }
+    tell(work->jobs, &job);
+}
+
+/* The heartbeat has its own thread, because a stage may go long without reporting progress. */
+static unsigned beat(void *context, const atomic_bool *stop)
+{
+    struct work *work = context;
+    double silent_ms = 1000 * (ica_now_s() - work->reported_s);
+    (void)stop;
+    lock(work);
+    bool has_progress = work->has_progress;
+    unlock(work);
+    if ((has_progress && silent_ms >= REPORT_MS) ||
+        silent_ms * BEATS_PER_LEASE >= lease_ms(work->config)) {
+        report(work);
+    }
+    return REPORT_MS;
 }
 
 static bool step(void *context, const char *stage, size_t done, size_t total)
@@ -70,13 +98,31 @@ static bool step(void *context, const char *stage, size_t done, size_t total)
     (void)snprintf(work->job.stage, sizeof work->job.stage, "%s", stage);
     work->job.done = done;
     work->job.total = total;
+    work->has_progress = true;
     unlock(work);
-    if (ica_now_s() - work->reported_s >= REPORT_S) {
-        report(work);
-    }
-    return !work->is_lost && !atomic_load(&work->is_cancelled) &&
+    return !atomic_load(&work->is_lost) && !atomic_load(&work->is_cancelled) &&
            !(work->is_over && atomic_load(work->is_over)) &&
            ica_monitor_step(work->monitor, stage, done, total);
+}
+
+static enum ica_status update_under_lease(struct work *work, struct ica_collection_summary *summary,
+                                          struct ica_error *err)
+{
+    const struct ica_monitor monitor = {.step = step, .context = work};
+    const struct ica_lease lease = {.job = work->job.id, .owner = work->owner};
+    struct ica_job_store *store = work->config->store;
+    struct ica_scheduler *heartbeat = NULL;
+    work->reported_s = ica_now_s();
+    enum ica_status status = ica_scheduler_start(&heartbeat, beat, work, err);
+    if (status) {
+        return status;
+    }
+    store->ops->bind(store, &lease);
+    status = ica_collection_update(work->config->collections, work->job.collection,
+                                   work->job.forgets_missing, &monitor, summary, err);
+    store->ops->bind(store, NULL);
+    ica_scheduler_stop(heartbeat);
+    return status;
 }
 
 /* What users want to know of an update that has succeeded. */
@@ -97,12 +143,8 @@ static void note_summary(struct ica_job *job, const struct ica_collection_summar
 static enum ica_status run(struct work *work, struct ica_collection_summary *summary,
                            struct ica_error *err)
 {
-    const struct ica_monitor monitor = {.step = step, .context = work};
     struct ica_error error = {0};
-    work->reported_s = ica_now_s();
-    enum ica_status status =
-        ica_collection_update(work->config->collections, work->job.collection,
-                              work->job.forgets_missing, &monitor, summary, &error);
+    enum ica_status status = update_under_lease(work, summary, &error);
     bool is_interrupted = status == ICA_ECANCELLED && !atomic_load(&work->is_cancelled) &&
                           work->is_over && atomic_load(work->is_over);
     lock(work);
@@ -152,7 +194,8 @@ enum ica_status ica_jobs_run_now(const struct ica_jobs_config *config, const cha
 {
     char owner[ICA_MAX_JOB_OWNER];
     struct ica_job_store *store = config->store;
-    struct work work = {.config = config, .owner = owner, .monitor = monitor};
+    pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+    struct work work = {.config = config, .owner = owner, .monitor = monitor, .mutex = &mutex};
     struct ica_job wanted;
     ica_job_owner_name(owner);
     *summary = (struct ica_collection_summary){0};
@@ -160,7 +203,7 @@ enum ica_status ica_jobs_run_now(const struct ica_jobs_config *config, const cha
     enum ica_status status =
         store->ops->add(store, collection, forgets_missing, ICA_MAX_WAITING_JOBS + 1, &wanted, err);
     while (!status && (wanted.state == ICA_JOB_WAITING || wanted.state == ICA_JOB_RUNNING)) {
-        status = store->ops->take(store, owner, LEASE_MS, collection, &work.job, err);
+        status = store->ops->take(store, owner, lease_ms(config), collection, &work.job, err);
         if (!status && *work.job.id) {
             return run(&work, summary, err);
         }
@@ -178,11 +221,10 @@ enum ica_status ica_jobs_run_now(const struct ica_jobs_config *config, const cha
 struct ica_jobs {
     struct ica_jobs_config config;
     char owner[ICA_MAX_JOB_OWNER];
-    pthread_t thread;
-    atomic_bool is_over;
-    pthread_mutex_t mutex;  /* of what follows */
-    pthread_cond_t changed; /* there is something to do */
-    struct work work;       /* at hand; without an id: none */
+    struct ica_scheduler *scheduler; /* NULL: this process runs no jobs */
+    bool has_resumed;
+    pthread_mutex_t mutex; /* of what follows */
+    struct work work;      /* at hand; without an id: none */
     pthread_mutex_t listening;
     ica_job_listener *listener;
     void *listener_context;
@@ -260,7 +302,7 @@ static void look_at_folders(struct ica_jobs *jobs)
 }
 
 /* Remove files that nobody needs, if it is time. */
-static void sweep(struct ica_jobs *jobs)
+static void sweep(struct ica_jobs *jobs, const atomic_bool *stop)
 {
     struct ica_files_room room;
     struct ica_error error = {0};
@@ -268,21 +310,21 @@ static void sweep(struct ica_jobs *jobs)
         return;
     }
     jobs->swept_s = ica_now_s();
-    enum ica_status status = ica_upkeep_sweep(
-        jobs->config.collections, (int64_t)time(NULL) - UNUSED_S, &jobs->is_over, &room, &error);
+    enum ica_status status = ica_upkeep_sweep(jobs->config.collections,
+                                              (int64_t)time(NULL) - UNUSED_S, stop, &room, &error);
     if (status && status != ICA_ECANCELLED) {
         ica_log(ICA_LOG_WARNING, AREA, "%s", error.text);
     }
 }
 
 /* Take and do a job, if there is one. */
-static bool do_next(struct ica_jobs *jobs)
+static bool do_next(struct ica_jobs *jobs, const atomic_bool *stop)
 {
     struct ica_job_store *store = jobs->config.store;
     struct ica_error error = {0};
     struct ica_job job;
     struct ica_collection_summary summary;
-    if (store->ops->take(store, jobs->owner, LEASE_MS, NULL, &job, &error)) {
+    if (store->ops->take(store, jobs->owner, lease_ms(&jobs->config), NULL, &job, &error)) {
         if (!jobs->has_failed) {
             ica_log(ICA_LOG_WARNING, AREA, "Jobs are waiting: %s", error.text);
         }
@@ -296,7 +338,7 @@ static bool do_next(struct ica_jobs *jobs)
     (void)pthread_mutex_lock(&jobs->mutex);
     jobs->work = (struct work){.config = &jobs->config,
                                .owner = jobs->owner,
-                               .is_over = &jobs->is_over,
+                               .is_over = stop,
                                .mutex = &jobs->mutex,
                                .jobs = jobs,
                                .job = job};
@@ -312,27 +354,29 @@ static bool do_next(struct ica_jobs *jobs)
     return true;
 }
 
-static void *work_on_jobs(void *context)
+/* Pick up what ended processes have left undone. */
+static void resume(struct ica_jobs *jobs)
 {
-    struct ica_jobs *jobs = context;
     struct ica_error error = {0};
+    jobs->has_resumed = true;
     release_dead(jobs->config.store);
     if (ica_upkeep_resume(jobs->config.collections, jobs->config.store, &error)) {
         ica_log(ICA_LOG_WARNING, AREA, "%s", error.text);
     }
-    while (!atomic_load(&jobs->is_over)) {
-        look_at_folders(jobs);
-        if (!do_next(jobs)) {
-            sweep(jobs);
-            struct timespec deadline = ica_deadline_after(LOOK_MS);
-            (void)pthread_mutex_lock(&jobs->mutex);
-            if (!atomic_load(&jobs->is_over)) {
-                (void)pthread_cond_timedwait(&jobs->changed, &jobs->mutex, &deadline);
-            }
-            (void)pthread_mutex_unlock(&jobs->mutex);
-        }
+}
+
+static unsigned work_on_jobs(void *context, const atomic_bool *stop)
+{
+    struct ica_jobs *jobs = context;
+    if (!jobs->has_resumed) {
+        resume(jobs);
     }
-    return NULL;
+    look_at_folders(jobs);
+    if (do_next(jobs, stop)) {
+        return 0;
+    }
+    sweep(jobs, stop);
+    return LOOK_MS;
 }
 
 enum ica_status ica_jobs_open(struct ica_jobs **out, const struct ica_jobs_config *config,
@@ -340,8 +384,7 @@ enum ica_status ica_jobs_open(struct ica_jobs **out, const struct ica_jobs_confi
 {
     *out = NULL;
     struct ica_jobs *jobs = calloc(1, sizeof *jobs);
-    if (!jobs || !ica_condition_init(&jobs->changed)) {
-        free(jobs);
+    if (!jobs) {
         return ica_error_nomem(err, "the jobs");
     }
     jobs->config = *config;
@@ -349,22 +392,15 @@ enum ica_status ica_jobs_open(struct ica_jobs **out, const struct ica_jobs_confi
     ica_job_owner_name(jobs->owner);
     (void)pthread_mutex_init(&jobs->mutex, NULL);
     (void)pthread_mutex_init(&jobs->listening, NULL);
-    if (pthread_create(&jobs->thread, NULL, work_on_jobs, jobs)) {
-        (void)pthread_cond_destroy(&jobs->changed);
-        (void)pthread_mutex_destroy(&jobs->mutex);
-        (void)pthread_mutex_destroy(&jobs->listening);
-        free(jobs);
-        return ica_error_nomem(err, "the jobs' thread");
+    enum ica_status status = config->only_queues
+                                 ? ICA_OK
+                                 : ica_scheduler_start(&jobs->scheduler, work_on_jobs, jobs, err);
+    if (status) {
+        ica_jobs_close(jobs);
+        return status;
     }
     *out = jobs;
     return ICA_OK;
-}
-
-static void wake(struct ica_jobs *jobs)
-{
-    (void)pthread_mutex_lock(&jobs->mutex);
-    (void)pthread_cond_broadcast(&jobs->changed);
-    (void)pthread_mutex_unlock(&jobs->mutex);
 }
 
 enum ica_status ica_jobs_request(struct ica_jobs *jobs, const char *collection,
@@ -373,7 +409,7 @@ enum ica_status ica_jobs_request(struct ica_jobs *jobs, const char *collection,
     struct ica_job_store *store = jobs->config.store;
     enum ica_status status =
         store->ops->add(store, collection, forgets_missing, ICA_MAX_WAITING_JOBS, out, err);
-    wake(jobs);
+    ica_scheduler_wake(jobs->scheduler);
     return status;
 }
 
@@ -417,10 +453,7 @@ void ica_jobs_close(struct ica_jobs *jobs)
     if (!jobs) {
         return;
     }
-    atomic_store(&jobs->is_over, true);
-    wake(jobs);
-    (void)pthread_join(jobs->thread, NULL);
-    (void)pthread_cond_destroy(&jobs->changed);
+    ica_scheduler_stop(jobs->scheduler);
     (void)pthread_mutex_destroy(&jobs->mutex);
     (void)pthread_mutex_destroy(&jobs->listening);
     free(jobs);

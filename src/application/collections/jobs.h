@@ -8,12 +8,15 @@
 #include "ports/job_store.h"
 
 #define ICA_MAX_WAITING_JOBS 10000
+#define ICA_DEFAULT_LEASE_S  15
 
 /* All borrowed. */
 struct ica_jobs_config {
     struct ica_collections *collections;
     struct ica_job_store *store;
     unsigned interval_s; /* between two looks at the folders; 0 = only when it is asked for */
+    unsigned lease_s;    /* after which others take over from a silent process; 0 = the default */
+    bool only_queues;    /* run no jobs: other processes do */
 };
 
 struct ica_jobs;

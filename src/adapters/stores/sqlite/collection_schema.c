@@ -4,6 +4,8 @@
  * other, vectors 32-bit floats, both with the low byte first. */
 #include "adapters/stores/sqlite/collection_schema.h"
 
+#include "adapters/stores/sqlite/job_lease.h"
+
 /* What users did cannot be made again, so each commit waits for the disk. */
 static const char settings[] = "PRAGMA page_size = 16384;"
                                "PRAGMA auto_vacuum = INCREMENTAL;"
@@ -220,4 +222,5 @@ const struct ica_schema ica_collection_schema = {
     .n_upgrades = sizeof upgrades / sizeof *upgrades,
     .version = 8,
     .adapt = adapt,
+    .check_write = ica_job_lease_check,
 };

@@ -39,6 +39,7 @@ static void bind_blob(struct binder *binder, const void *bytes, size_t size)
 /* ---- Images ---------------------------------------------------------------------------------- */
 
 enum image_statement {
+    TAKE_NUMBER,
     ADD_IMAGE,
     PUT_IMAGE,
     PUT_VECTOR,
@@ -67,6 +68,8 @@ enum image_statement {
 
 /* The vector goes with an image that nobody has seen (any more), and takes nothing else along. */
 static const char *const image_statements[N_STATEMENTS] = {
+    [TAKE_NUMBER] = ("UPDATE collections SET next_image = next_image + 1 WHERE id = ?1"
+                     " RETURNING next_image - 1"),
     [ADD_IMAGE] = (INSERT_IMAGE " RETURNING id"),
     [PUT_IMAGE] = (INSERT_IMAGE REPLACING_IMAGE " RETURNING id"),
     [PUT_VECTOR] = "INSERT OR REPLACE INTO vectors (image, model, vector) VALUES (?1, ?2, ?3)",
@@ -243,6 +246,19 @@ static enum ica_status find_model(struct image_writer *writer, struct ica_error 
     return status;
 }
 
+/* Give a new image the collection's next number. */
+static enum ica_status take_number(const struct image_writer *writer, int64_t *number,
+                                   struct ica_error *err)
+{
+    struct binder binder = {.statement = writer->statements[TAKE_NUMBER]};
+    bool has_row = false;
+    bind_text(&binder, writer->id);
+    enum ica_status status = ica_database_step(writer->database, binder.statement, &has_row, err);
+    *number = has_row ? sqlite3_column_int64(binder.statement, 0) : 0;
+    (void)sqlite3_reset(binder.statement);
+    return status;
+}
+
 static enum ica_status put_images(const struct ica_database *database, const char *id,
                                   const struct ica_collection_change *change, struct ica_error *err)
 {
@@ -252,7 +268,11 @@ static enum ica_status put_images(const struct ica_database *database, const cha
         status = ica_database_prepare(database, image_statements[i], &writer.statements[i], err);
     }
     for (size_t i = 0; i < change->n_images && !status; i++) {
-        status = put_entry(&writer, &change->images[i], err);
+        struct ica_image_entry entry = change->images[i];
+        if (entry.is_new && entry.image.number == 0) {
+            status = take_number(&writer, &entry.image.number, err);
+        }
+        status = status ? status : put_entry(&writer, &entry, err);
     }
     for (size_t i = 0; i < N_STATEMENTS; i++) {
         (void)sqlite3_finalize(writer.statements[i]);

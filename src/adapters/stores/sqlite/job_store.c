@@ -10,6 +10,7 @@
 
 #include "adapters/stores/sqlite/collection_schema.h"
 #include "adapters/stores/sqlite/connection.h"
+#include "adapters/stores/sqlite/job_lease.h"
 #include "base/file_io.h"
 #include "base/text.h"
 
@@ -272,6 +273,7 @@ static const struct ica_job_store_ops ops = {
     .add = add,
     .take = take,
     .report = report,
+    .bind = ica_job_lease_bind,
     .release = release,
     .cancel = cancel,
     .list = list,

@@ -100,7 +100,12 @@ enum ica_status ica_database_execute(const struct ica_database *database, sqlite
 
 enum ica_status ica_database_begin(const struct ica_database *database, struct ica_error *err)
 {
-    return ica_database_run(database, "BEGIN IMMEDIATE", err);
+    enum ica_status status = ica_database_run(database, "BEGIN IMMEDIATE", err);
+    if (status || !database->schema->check_write) {
+        return status;
+    }
+    status = database->schema->check_write(database, err);
+    return status ? ica_database_end(database, status, err) : ICA_OK;
 }
 
 enum ica_status ica_database_end(const struct ica_database *database, enum ica_status status,

@@ -36,6 +36,8 @@ struct ica_schema {
     /* Let the tables of an older version be read like those of this one, where they cannot be
      * brought up to date; NULL: they cannot be read then. */
     enum ica_status (*adapt)(const struct ica_database *database, struct ica_error *err);
+    /* Runs first in each write transaction, which is rolled back if it fails; may be NULL. */
+    enum ica_status (*check_write)(const struct ica_database *database, struct ica_error *err);
 };
 
 struct ica_database {

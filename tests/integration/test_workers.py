@@ -1,0 +1,112 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Worker processes on the store of a server that runs no jobs itself."""
+import contextlib
+import signal
+import socket
+import sqlite3
+import time
+
+import server as support
+from collection_server import PATIENCE_S, CollectionTest, Worker, photos
+
+MANY = photos(("red", 400), ("blue", 400))
+SHORT_LEASE = ("--job-lease", "2")
+
+
+def wait_until(condition):
+    end = time.monotonic() + PATIENCE_S
+    while not (found := condition()):
+        if time.monotonic() > end:
+            raise AssertionError("waited in vain")
+        time.sleep(0.005)
+    return found
+
+
+class Workers(CollectionTest):
+    def setUp(self):
+        super().setUp()
+        self.server = self.serve("--no-jobs").__enter__()
+        self.addCleanup(self.server.__exit__)
+
+    def sql(self, statement, *values, timeout=PATIENCE_S):
+        with contextlib.closing(sqlite3.connect(self.store / "collections.db", timeout=timeout,
+                                                isolation_level=None)) as database:
+            return database.execute(statement, values).fetchall()
+
+    def add_folder(self, files):
+        self.write(files)
+        return self.server.create("photos", folder=str(self.photos))
+
+    def count_images(self):
+        return self.sql("SELECT count(*) FROM images")[0][0]
+
+    def stall(self, worker, condition):
+        """SIGSTOP the worker when the condition holds and it has no database lock."""
+        def try_once():
+            if not condition():
+                return False
+            worker.process.send_signal(signal.SIGSTOP)
+            wait_until(lambda: support.state_of(worker.process.pid) == "T")
+            with contextlib.suppress(sqlite3.OperationalError):
+                self.sql("BEGIN IMMEDIATE", timeout=1)
+                if condition():
+                    return True
+            worker.process.send_signal(signal.SIGCONT)
+            return False
+        wait_until(try_once)
+
+    def assert_complete(self, collection, files):
+        self.assertEqual({job["state"] for job in self.server.wait()}, {"done"})
+        self.assertEqual(sorted(self.server.names(collection).values()), sorted(name for name, _ in files))
+        self.assertEqual(self.sql("SELECT count(*), max(number) FROM images"), [(len(files), len(files))])
+        self.assertEqual(self.sql("SELECT n_images FROM collections"), [(len(files),)])
+        self.assertEqual(sum(map(len, self.server.groups(collection).values())), len(files))
+
+    def test_the_worker_runs_what_the_server_queues(self):
+        files = photos(("red", 3), ("blue", 3))
+        collection = self.server.create("sent")
+        self.assertEqual(self.server.send(collection, files).status, 202)
+        with Worker(self.store) as worker:
+            self.assert_complete(collection, files)
+            self.assertEqual({int(owner.split()[1]) for owner, in self.sql("SELECT owner FROM jobs")},
+                             {worker.process.pid})
+            self.assertEqual(worker.stop(), 0)
+
+    def test_sigterm_hands_the_job_back(self):
+        collection = self.add_folder(MANY)
+        with Worker(self.store) as worker:
+            self.stall(worker, self.count_images)
+            self.assertEqual(worker.stop(), 0)
+        self.assertEqual({job["state"] for job in self.server.get("/v1/jobs")["jobs"]}, {"waiting"})
+        with Worker(self.store):
+            self.assert_complete(collection, MANY)
+
+    def test_a_stalled_worker_writes_nothing(self):
+        collection = self.add_folder(MANY)
+        with Worker(self.store, *SHORT_LEASE) as stalled:
+            self.stall(stalled, self.count_images)
+            self.assertLess(self.count_images(), len(MANY))
+            with Worker(self.store):
+                self.assert_complete(collection, MANY)
+            before = self.sql("SELECT * FROM collections")
+            stalled.process.send_signal(signal.SIGCONT)
+            later = self.server.create("later")  # once it has done this, it is past the lost job
+            self.server.send(later, photos(("green", 1)))
+            self.server.wait()
+            self.assertEqual(self.sql("SELECT * FROM collections WHERE name = 'photos'"), before)
+            self.assertEqual(self.count_images(), len(MANY) + 1)
+
+    def test_the_same_host_name_does_not_make_an_owner_local(self):
+        """The owner is a container with our host name, and a process id that does not exist here."""
+        self.add_folder(photos(("red", 2)))
+        owner = f"{socket.gethostname()[:20]}/0123456789ab 4194999 1"
+        self.sql("UPDATE jobs SET state = 'running', owner = ?, lease_ms = 1 << 60", owner)
+        other = self.server.create("other")
+        self.server.send(other, photos(("green", 1)))
+        with Worker(self.store):
+            self.server.wait(other)
+        self.assertEqual(self.sql("SELECT owner FROM jobs WHERE state = 'running'"), [(owner,)])
+
+
+if __name__ == "__main__":
+    support.main()
