@@ -521,7 +521,7 @@ class CliTest(unittest.TestCase):
         self.assertIn(b"efficientnet-lite2", models.stdout)
 
     def test_help_is_the_recorded_text(self):
-        for command in ("", "cluster", "search", "index", "collections", "serve", "health",
+        for command in ("", "cluster", "search", "index", "collections", "serve", "worker", "health",
                         "doctor", "models", "concepts", "keys"):
             text = run(*command.split(), "--help").stdout.decode()
             # Some distributions lack some libraries.
