@@ -82,7 +82,7 @@ def vectors(n: int, dim: int) -> Iterator[bytes]:
 def fill_store(folder: str, collection: str, n: int) -> int:
     """Have `n` images more, like the one that is there; returns the bytes of a vector."""
     database = sqlite3.connect(os.path.join(folder, "collections.db"))
-    [(row, size)] = database.execute("SELECT image, length(vector) FROM vectors").fetchall()
+    [(row, size, n_numbers)] = database.execute("SELECT image, length(vector), n_numbers FROM vectors").fetchall()
     columns = [name for _, name, *_ in database.execute("PRAGMA table_info(images)")
                if name not in ("id", "number")]
     database.execute("CREATE TEMP TABLE wanted AS WITH RECURSIVE new (n) AS"
@@ -90,11 +90,11 @@ def fill_store(folder: str, collection: str, n: int) -> int:
     names = ", ".join(columns)
     database.execute(f"INSERT INTO images (id, number, {names})"
                      f" SELECT n, n, {names} FROM wanted, images WHERE id = ?", (row,))
-    database.execute("INSERT INTO looks SELECT n, classes, colours FROM wanted, looks WHERE image = ?",
+    database.execute("INSERT INTO looks SELECT n, model, classes, colours FROM wanted, looks WHERE image = ?",
                      (row,))
     [(model,)] = database.execute("SELECT id FROM models").fetchall()
-    database.executemany("INSERT INTO vectors VALUES (?, ?, ?)",
-                         ((i + 2, model, vector) for i, vector in enumerate(vectors(n, size // 4))))
+    database.executemany("INSERT INTO vectors (image, model, n_numbers, vector) VALUES (?, ?, ?, ?)",
+                         ((i + 2, model, n_numbers, vector) for i, vector in enumerate(vectors(n, size // 4))))
     places = array.array("q", (part for i in range(1, n + 2)
                                for part in (i, i // GROUP, i % GROUP)))
     database.execute("UPDATE groupings SET places = ?, is_due = 0", (places.tobytes(),))

@@ -17,13 +17,15 @@
 #include "domain/collection/collection.h"
 #include "domain/collection/decision.h"
 #include "domain/model.h"
+#include "ports/derived_store.h"
 #include "ports/feature_cache.h"
+#include "ports/vector_store.h"
 
 /* An image as it is put: what is known of its file, and what a model has seen. All borrowed. */
 struct ica_image_entry {
     struct ica_collection_image image;
     /* With miniature, colours and `model`'s numbers; NULL: what is there stays, unless the image
-     * says that nobody has seen it. */
+     * says that nobody has seen it. Other models' embeddings stay unless the content differs. */
     const struct ica_image_features *features;
     const struct ica_buffer *preview; /* a small JPEG; likewise */
     bool is_new;                      /* there is none of its number yet; 0 takes the next one */
@@ -68,8 +70,6 @@ typedef enum ica_status ica_visit_image(void *context, const struct ica_collecti
 typedef enum ica_status ica_visit_features(void *context, int64_t image,
                                            const struct ica_image_features *features,
                                            struct ica_error *err);
-typedef enum ica_status ica_visit_vector(void *context, int64_t image, const float *vector,
-                                         struct ica_error *err);
 typedef enum ica_status ica_visit_grouping(void *context, const struct ica_grouping *grouping,
                                            struct ica_error *err);
 typedef enum ica_status ica_visit_map_place(void *context, const struct ica_map_place *place,
@@ -108,11 +108,6 @@ struct ica_collection_store_ops {
                                 const struct ica_model *model, const int64_t which[], size_t n,
                                 ica_visit_features *visit, void *context, struct ica_error *err);
 
-    /* Of the features the vectors alone: model.dim numbers each, by number. */
-    enum ica_status (*vectors)(struct ica_collection_store *self, const char *id,
-                               const struct ica_model *model, ica_visit_vector *visit,
-                               void *context, struct ica_error *err);
-
     /* Append the JPEG to `out`, and nothing if there is none. */
     enum ica_status (*preview)(struct ica_collection_store *self, const char *id, int64_t image,
                                struct ica_buffer *out, struct ica_error *err);
@@ -149,7 +144,9 @@ struct ica_collection_store_ops {
 
 struct ica_collection_store {
     const struct ica_collection_store_ops *ops;
-    const char *path; /* of the store itself, as its messages have it */
+    const char *path;                  /* of the store itself, as its messages have it */
+    struct ica_vector_store *vectors;  /* the embeddings of its images */
+    struct ica_derived_store *derived; /* what was computed from them */
 };
 
 static inline void ica_collection_store_destroy(struct ica_collection_store *self)

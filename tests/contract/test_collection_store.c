@@ -199,7 +199,8 @@ static void assert_features(struct fixture *f, const struct ica_model *of, const
 static void assert_vectors(struct fixture *f, const char *expected)
 {
     struct notes notes = {0};
-    assert_int_equal(f->store->ops->vectors(f->store, ID, &model, note_vector, &notes, &f->err),
+    assert_int_equal(f->store->vectors->ops->scan(f->store->vectors, ID, &model, NULL, 0,
+                                                  note_vector, &notes, &f->err),
                      ICA_OK);
     assert_string_equal(notes.text, expected);
 }

@@ -17,18 +17,12 @@ struct ica_collection_query {
     double threshold; /* the least score, -1 to 1 */
 };
 
-struct ica_collection_hit {
-    size_t image; /* index in the snapshot */
-    double score; /* cosine, -1 to 1 */
-};
-
 /* Put up to `limit` hits, the best first, into `hits`, which has room for them. Equal scores go by
  * number. ICA_EINVALID (no words, the model reads none, a vector of another length), ICA_ENOTFOUND
  * (there is no such image), ICA_EMODEL, ICA_ENOMEM, and what the store fails with. */
-enum ica_status ica_collection_search(struct ica_collections *collections,
-                                      const struct ica_snapshot *snapshot,
+enum ica_status ica_collection_search(struct ica_collections *collections, const char *id,
                                       const struct ica_collection_query *query,
-                                      struct ica_collection_hit hits[], size_t *n,
+                                      struct ica_vector_hit hits[], size_t *n,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

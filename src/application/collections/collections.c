@@ -19,7 +19,6 @@ struct ica_collections {
     struct ica_collections_config config;
     struct ica_engine engine;
     pthread_mutex_t mutex;                         /* of what follows */
-    struct ica_vector_table *vectors;              /* that were asked for last */
     struct ica_snapshot *snapshots[MAX_SNAPSHOTS]; /* the one that was used last comes first */
 };
 
@@ -51,7 +50,6 @@ void ica_collections_close(struct ica_collections *self)
     for (size_t i = 0; i < MAX_SNAPSHOTS; i++) {
         ica_snapshot_release(self->snapshots[i]);
     }
-    ica_vector_table_release(self->vectors);
     (void)pthread_mutex_destroy(&self->mutex);
     free(self);
 }
@@ -129,39 +127,12 @@ enum ica_status ica_collections_snapshot(struct ica_collections *self, const cha
 
 /* ---- Vectors --------------------------------------------------------------------------------- */
 
-/* Whether they are those of the snapshot's images. */
-static bool are_of(const struct ica_vector_table *table, const struct ica_snapshot *snapshot)
-{
-    return table && strcmp(table->collection, snapshot->collection.id) == 0 &&
-           table->revision == snapshot->images->revision;
-}
-
 enum ica_status ica_collections_vectors(struct ica_collections *self,
                                         const struct ica_snapshot *snapshot,
                                         struct ica_vector_table **out, struct ica_error *err)
 {
-    *out = NULL;
-    (void)pthread_mutex_lock(&self->mutex);
-    if (are_of(self->vectors, snapshot)) {
-        *out = self->vectors;
-        atomic_fetch_add(&self->vectors->n_users, 1);
-    }
-    (void)pthread_mutex_unlock(&self->mutex);
-    if (*out) {
-        return ICA_OK;
-    }
-    enum ica_status status = ica_vector_table_load(out, self->config.store, snapshot,
-                                                   &self->engine.embedder->model, err);
-    if (status) {
-        return status;
-    }
-    atomic_fetch_add(&(*out)->n_users, 1);
-    (void)pthread_mutex_lock(&self->mutex);
-    struct ica_vector_table *dropped = self->vectors;
-    self->vectors = *out;
-    (void)pthread_mutex_unlock(&self->mutex);
-    ica_vector_table_release(dropped);
-    return ICA_OK;
+    return ica_vector_table_load(out, self->config.store, snapshot, &self->engine.embedder->model,
+                                 err);
 }
 
 /* ---- Collections ----------------------------------------------------------------------------- */

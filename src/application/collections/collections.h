@@ -55,8 +55,8 @@ enum ica_status ica_collections_snapshot(struct ica_collections *self, const cha
                                          struct ica_snapshot **out,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* The vectors of the snapshot's images by the engine's model; to be released. Those that were asked
- * for last are kept for the next time. Fails like ica_vector_table_load(). */
+/* The vectors of the snapshot's images by the engine's model; to be released. Fails like
+ * ica_vector_table_load(). */
 enum ica_status ica_collections_vectors(struct ica_collections *self,
                                         const struct ica_snapshot *snapshot,
                                         struct ica_vector_table **out,

@@ -2,28 +2,42 @@
 #include "application/collections/vector_table.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/memory.h"
-#include "domain/vectors/unit_length.h"
 
-struct loading {
-    struct ica_vector_table *table;
-    const struct ica_snapshot *snapshot;
-};
-
-static enum ica_status add_vector(void *context, int64_t number, const float *vector,
-                                  struct ica_error *err)
+/* Keep only the rows of the snapshot's images, when the store has others between them. */
+static enum ica_status compact(struct ica_vector_table *table, const struct ica_vector_key keys[],
+                               struct ica_error *err)
 {
-    const struct loading *loading = context;
-    struct ica_vector_table *table = loading->table;
-    size_t image = ica_snapshot_find_image(loading->snapshot, number);
-    (void)err;
-    if (image != SIZE_MAX) { /* else it came or went meanwhile */
-        (void)ica_unit_length(vector, table->dim, table->rows + table->n * table->dim);
-        table->images[table->n++] = image;
+    const struct ica_vector_source source = {keys, table->n, table->dim, NULL, NULL};
+    struct ica_vector_matrix *all = table->matrix;
+    enum ica_status status = ica_vector_matrix_make(&table->matrix, &source, all, err);
+    ica_vector_matrix_release(all);
+    return status;
+}
+
+static enum ica_status match_rows(struct ica_vector_table *table,
+                                  const struct ica_snapshot *snapshot, struct ica_error *err)
+{
+    const struct ica_vector_matrix *matrix = table->matrix;
+    struct ica_vector_key *keys = ica_array_new(matrix->n, sizeof *keys);
+    table->images = ica_array_new(matrix->n, sizeof *table->images);
+    if (!keys || !table->images) {
+        free(keys);
+        return ica_error_nomem(err, "the embeddings");
     }
-    return ICA_OK;
+    bool has_gaps = false;
+    for (size_t row = 0; row < matrix->n; row++) {
+        size_t image = ica_snapshot_find_image(snapshot, matrix->keys[row].image);
+        if (image != SIZE_MAX) { /* else it came after the snapshot was taken */
+            has_gaps |= table->n != row;
+            keys[table->n] = matrix->keys[row];
+            table->images[table->n++] = image;
+        }
+    }
+    enum ica_status status = has_gaps ? compact(table, keys, err) : ICA_OK;
+    free(keys);
+    return status;
 }
 
 enum ica_status ica_vector_table_load(struct ica_vector_table **out,
@@ -31,26 +45,22 @@ enum ica_status ica_vector_table_load(struct ica_vector_table **out,
                                       const struct ica_snapshot *snapshot,
                                       const struct ica_model *model, struct ica_error *err)
 {
-    struct ica_vector_table *table = *out = calloc(1, sizeof *table);
+    struct ica_vector_table *table = calloc(1, sizeof *table);
+    *out = NULL;
     if (!table) {
-        return ica_error_nomem(err, "the vectors");
+        return ica_error_nomem(err, "the embeddings");
     }
-    table->n_users = 1;
-    table->revision = snapshot->images->revision;
     table->dim = model->dim;
-    memcpy(table->collection, snapshot->collection.id, sizeof table->collection);
-    table->images = ica_array_new(snapshot->images->n, sizeof *table->images);
-    table->rows = ica_array_new(snapshot->images->n * model->dim, sizeof *table->rows);
-    struct loading loading = {.table = table, .snapshot = snapshot};
-    enum ica_status status =
-        table->images && table->rows
-            ? store->ops->vectors(store, snapshot->collection.id, model, add_vector, &loading, err)
-            : ica_error_nomem(err, "the vectors");
+    enum ica_status status = store->vectors->ops->matrix(store->vectors, snapshot->collection.id,
+                                                         model, &table->matrix, err);
+    status = status ? status : match_rows(table, snapshot, err);
     if (status) {
         ica_vector_table_release(table);
-        *out = NULL;
+        return status;
     }
-    return status;
+    table->rows = table->matrix->rows;
+    *out = table;
+    return ICA_OK;
 }
 
 const float *ica_vector_table_find(const struct ica_vector_table *table, size_t image)
@@ -70,9 +80,9 @@ const float *ica_vector_table_find(const struct ica_vector_table *table, size_t 
 
 void ica_vector_table_release(struct ica_vector_table *table)
 {
-    if (table && atomic_fetch_sub(&table->n_users, 1) == 1) {
+    if (table) {
         free(table->images);
-        free(table->rows);
+        ica_vector_matrix_release(table->matrix);
         free(table);
     }
 }

@@ -10,6 +10,7 @@
 #include "application/search/index_generation.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "base/top_k.h"
 #include "domain/vectors/dot.h"
 
 #define ROUNDING 0.001 /* of a scalar product of rows of length one */
@@ -39,48 +40,12 @@ static int by_rank(const void *a, const void *b)
     return compare_hits(a, b);
 }
 
-static void swap(struct ica_search_hit *a, struct ica_search_hit *b)
-{
-    struct ica_search_hit kept = *a;
-    *a = *b;
-    *b = kept;
-}
-
-/* Put the last item where it belongs. */
-static void sift_up(struct ica_search_hits *hits)
-{
-    for (size_t i = hits->n_items - 1; i > 0;) {
-        size_t parent = (i - 1) / 2;
-        if (compare_hits(&hits->items[i], &hits->items[parent]) <= 0) {
-            return;
-        }
-        swap(&hits->items[i], &hits->items[parent]);
-        i = parent;
-    }
-}
-
-/* Put the first item where it belongs. */
-static void sift_down(struct ica_search_hits *hits)
-{
-    for (size_t i = 0;;) {
-        size_t worst = i;
-        for (size_t child = 2 * i + 1; child <= 2 * i + 2 && child < hits->n_items; child++) {
-            worst = compare_hits(&hits->items[child], &hits->items[worst]) > 0 ? child : worst;
-        }
-        if (worst == i) {
-            return;
-        }
-        swap(&hits->items[i], &hits->items[worst]);
-        i = worst;
-    }
-}
-
 /* Keep a copy of `hit`, whose path is borrowed, if it is among the best. */
 static enum ica_status offer(struct ica_search_hits *hits, size_t limit,
                              const struct ica_search_hit *hit, struct ica_error *err)
 {
-    bool is_full = hits->n_items >= limit;
-    if (is_full && compare_hits(hit, &hits->items[0]) >= 0) {
+    struct ica_top_k top = {hits->items, hits->n_items, limit, sizeof *hit, by_rank};
+    if (!ica_top_k_accepts(&top, hit)) {
         return ICA_OK;
     }
     struct ica_search_hit kept = *hit;
@@ -90,14 +55,12 @@ static enum ica_status offer(struct ica_search_hits *hits, size_t limit,
         free(kept.path);
         return ica_error_nomem(err, "the images that were found");
     }
-    if (is_full) {
-        free(hits->items[0].path);
-        hits->items[0] = kept;
-        sift_down(hits);
-    } else {
-        hits->items[hits->n_items++] = kept;
-        sift_up(hits);
+    if (hits->n_items >= limit) {
+        free(hits->items[0].path); /* the worst hit, which is replaced */
     }
+    top.items = hits->items;
+    ica_top_k_offer(&top, &kept);
+    hits->n_items = top.n;
     return ICA_OK;
 }
 

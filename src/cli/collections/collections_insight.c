@@ -65,14 +65,17 @@ enum ica_status ica_collections_search_verb(const struct ica_collection_command 
     struct ica_collection_query query = make_query(snapshot, command->arguments[1], &image);
     query.limit = (size_t)command->settings->limit;
     query.threshold = command->settings->threshold;
-    struct ica_collection_hit *hits = ica_array_new(query.limit, sizeof *hits);
-    status =
-        hits ? ica_collection_search(command->tools.collections, snapshot, &query, hits, &n, err)
-             : ica_error_nomem(err, "the images that were found");
+    struct ica_vector_hit *hits = ica_array_new(query.limit, sizeof *hits);
+    status = hits ? ica_collection_search(command->tools.collections, snapshot->collection.id,
+                                          &query, hits, &n, err)
+                  : ica_error_nomem(err, "the images that were found");
     ica_buffer_init(&text, MAX_TEXT_BYTES);
     for (size_t i = 0; i < n && !status; i++) {
-        status =
-            append_line(&text, hits[i].score, snapshot->images->items[hits[i].image].path, "", err);
+        size_t found = ica_snapshot_find_image(snapshot, hits[i].image);
+        if (found != SIZE_MAX) { /* else it was added meanwhile */
+            status =
+                append_line(&text, hits[i].score, snapshot->images->items[found].path, "", err);
+        }
     }
     status = print(&text, status, err);
     free(hits);

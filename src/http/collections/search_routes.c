@@ -39,12 +39,16 @@ static enum MHD_Result reply_hits(struct ica_http_request *request, struct ica_s
     struct ica_error error = {0};
     size_t n = 0;
     json_t *list = json_array();
-    struct ica_collection_hit *hits = ica_array_new(query->limit, sizeof *hits);
-    enum ica_status status = hits ? ica_collection_search(request->service->config.collections,
-                                                          snapshot, query, hits, &n, &error)
-                                  : ica_error_nomem(&error, "the answer");
+    struct ica_vector_hit *hits = ica_array_new(query->limit, sizeof *hits);
+    enum ica_status status =
+        hits ? ica_collection_search(request->service->config.collections, snapshot->collection.id,
+                                     query, hits, &n, &error)
+             : ica_error_nomem(&error, "the answer");
     for (size_t i = 0; i < n; i++) {
-        list = ica_http_json_append(list, hit_json(snapshot, 0, hits[i].image, hits[i].score));
+        size_t image = ica_snapshot_find_image(snapshot, hits[i].image);
+        if (image != SIZE_MAX) {
+            list = ica_http_json_append(list, hit_json(snapshot, 0, image, hits[i].score));
+        }
     }
     free(hits);
     ica_snapshot_release(snapshot);

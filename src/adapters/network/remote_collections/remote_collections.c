@@ -159,17 +159,6 @@ static enum ica_status features(struct ica_collection_store *self, const char *i
     return ica_remote_refuse(self, err);
 }
 
-static enum ica_status vectors(struct ica_collection_store *self, const char *id,
-                               const struct ica_model *model, ica_visit_vector *visit,
-                               void *context, struct ica_error *err)
-{
-    (void)id;
-    (void)model;
-    (void)visit;
-    (void)context;
-    return ica_remote_refuse(self, err);
-}
-
 static enum ica_status map(struct ica_collection_store *self, const char *id,
                            ica_visit_map_place *visit, void *context, struct ica_error *err)
 {
@@ -253,7 +242,6 @@ static const struct ica_collection_store_ops ops = {
     .remove = remove_collection,
     .images = images,
     .features = features,
-    .vectors = vectors,
     .preview = preview,
     .groupings = ica_remote_groupings,
     .map = map,

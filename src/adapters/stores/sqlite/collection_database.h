@@ -21,10 +21,6 @@ enum ica_status ica_collection_read_features(const struct ica_database *database
                                              ica_visit_features *visit, void *context,
                                              struct ica_error *err) ICA_MUST_CHECK;
 
-enum ica_status ica_collection_read_vectors(const struct ica_database *database, const char *id,
-                                            const struct ica_model *model, ica_visit_vector *visit,
-                                            void *context, struct ica_error *err) ICA_MUST_CHECK;
-
 enum ica_status ica_collection_read_groupings(const struct ica_database *database, const char *id,
                                               ica_visit_grouping *visit, void *context,
                                               struct ica_error *err) ICA_MUST_CHECK;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "adapters/stores/sqlite/collection_database.h"
+#include "adapters/stores/sqlite/vector_rows.h"
 #include "base/memory.h"
 #include "domain/image/format.h"
 
@@ -14,23 +15,10 @@ enum ica_status ica_collection_damaged(const struct ica_database *database, stru
                          database->schema->what, database->path);
 }
 
-/* The first parameters of every query: a collection, and the model that is asked for, if one is. */
-static void bind_model(sqlite3_stmt *statement, const char *id, const struct ica_model *model)
-{
-    (void)sqlite3_bind_text(statement, 1, id, -1, SQLITE_STATIC);
-    if (model) {
-        (void)sqlite3_bind_text(statement, 2, model->name, -1, SQLITE_STATIC);
-        (void)sqlite3_bind_text(statement, 3, model->version, -1, SQLITE_STATIC);
-        (void)sqlite3_bind_text(statement, 4, model->weights_sha256, -1, SQLITE_STATIC);
-        (void)sqlite3_bind_int64(statement, 5, (sqlite3_int64)model->dim * 4);
-        (void)sqlite3_bind_int64(statement, 6, (sqlite3_int64)model->n_classes * 4);
-    }
-}
-
-/* What the model saw, as it sees it now. */
+/* The model has embedded the image. `seen_by`, the last model that did, mostly saves the lookup. */
 #define OF_MODEL                                                                                   \
-    " n_seen * 4 = ?5 + ?6 AND seen_by = (SELECT id FROM models"                                   \
-    "  WHERE name = ?2 AND version = ?3 AND weights_sha256 = ?4)"
+    " ((n_seen = ?5 AND seen_by = " ICA_SQL_MODEL                                                  \
+    ") OR EXISTS (SELECT 1 FROM vectors WHERE" ICA_SQL_VECTOR_OF_IMAGE "))"
 
 static enum ica_status visit_rows(const struct ica_database *database, const char *sql,
                                   const char *id, const struct ica_model *model,
@@ -42,7 +30,7 @@ static enum ica_status visit_rows(const struct ica_database *database, const cha
     bool row = true;
     enum ica_status status = ica_database_prepare(database, sql, &statement, err);
     if (!status) {
-        bind_model(statement, id, model);
+        ica_vector_rows_bind(statement, id, model);
     }
     while (!status && row) {
         status = ica_database_step(database, statement, &row, err);
@@ -195,7 +183,7 @@ static enum ica_status visit_features(struct features_visit *visit, sqlite3_stmt
     bool good =
         copy_column(row, 2, visit->numbers, model->dim * sizeof(float)) &&
         copy_column(row, 3, visit->numbers + model->dim, model->n_classes * sizeof(float)) &&
-        copy_column(row, 4, &features.colours, sizeof features.colours);
+        (model->dim == 0 || copy_column(row, 4, &features.colours, sizeof features.colours));
     if (!copy_column(row, 7, features.miniature.colours, sizeof features.miniature.colours)) {
         features.miniature = (struct ica_miniature){0};
     }
@@ -206,13 +194,13 @@ static enum ica_status visit_features(struct features_visit *visit, sqlite3_stmt
 #define SELECT_FEATURES                                                                            \
     "SELECT number, images.id, vector, classes, looks.colours, miniatures.width,"                  \
     "  miniatures.height, miniatures.colours, sharpness FROM images"                               \
-    " CROSS JOIN vectors ON vectors.image = images.id CROSS JOIN looks ON looks.image = images.id" \
-    " LEFT JOIN miniatures ON miniatures.image = images.id"                                        \
-    " WHERE collection = ?1 AND" OF_MODEL
+    " CROSS JOIN vectors ON" ICA_SQL_VECTOR_OF_IMAGE                                               \
+    " CROSS JOIN looks ON looks.image = images.id AND looks.model = vectors.model"                 \
+    " LEFT JOIN miniatures ON miniatures.image = images.id WHERE collection = ?1"
 
 #define SELECT_MINIATURE                                                                           \
-    "SELECT number, images.id, NULL, NULL, looks.colours, miniatures.width, miniatures.height,"    \
-    "  miniatures.colours, sharpness FROM images CROSS JOIN looks ON looks.image = images.id"      \
+    "SELECT number, images.id, NULL, NULL, NULL, miniatures.width, miniatures.height,"             \
+    "  miniatures.colours, sharpness FROM images"                                                  \
     " CROSS JOIN miniatures ON miniatures.image = images.id WHERE collection = ?1 AND number = ?7"
 
 /* All rows from the one that the statement is ready for. */
@@ -251,7 +239,7 @@ enum ica_status ica_collection_read_features(const struct ica_database *database
         status = ica_error_nomem(err, "what was seen in images");
     }
     if (!status) {
-        bind_model(statement, id, model);
+        ica_vector_rows_bind(statement, id, model);
     }
     for (size_t i = 0; i < n && which && !status; i++) {
         (void)sqlite3_bind_int64(statement, 7, which[i]);
@@ -262,36 +250,6 @@ enum ica_status ica_collection_read_features(const struct ica_database *database
     }
     (void)sqlite3_finalize(statement);
     free(rows.numbers);
-    return status;
-}
-
-enum ica_status ica_collection_read_vectors(const struct ica_database *database, const char *id,
-                                            const struct ica_model *model, ica_visit_vector *visit,
-                                            void *context, struct ica_error *err)
-{
-    float *vector = ica_array_new(model->dim, sizeof *vector);
-    sqlite3_stmt *statement = NULL;
-    bool row = true;
-    enum ica_status status =
-        ica_database_prepare(database,
-                             "SELECT number, vector FROM images"
-                             " CROSS JOIN vectors ON vectors.image = images.id"
-                             " WHERE collection = ?1 AND" OF_MODEL " ORDER BY number",
-                             &statement, err);
-    if (!status && !vector) {
-        status = ica_error_nomem(err, "a vector");
-    }
-    if (!status) {
-        bind_model(statement, id, model);
-    }
-    while (!status && row) {
-        status = ica_database_step(database, statement, &row, err);
-        if (!status && row && copy_column(statement, 1, vector, model->dim * sizeof *vector)) {
-            status = visit(context, sqlite3_column_int64(statement, 0), vector, err);
-        }
-    }
-    (void)sqlite3_finalize(statement);
-    free(vector);
     return status;
 }
 

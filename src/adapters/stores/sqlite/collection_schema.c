@@ -184,11 +184,49 @@ static const struct ica_upgrade upgrades[] = {
             "  can_write INTEGER NOT NULL,"
             "  PRIMARY KEY (collection, key));"},
 
-    /* Embeddings by image and model. */
-    {.version = 8, .sql = ""},
+    /* Embeddings by image and model. An id is never reused, so it tells a cached row from its
+     * replacement. The index answers which images have one without reading the vectors. */
+    {.version = 8,
+     .sql = "ALTER TABLE vectors RENAME TO old_vectors;"
+            "ALTER TABLE looks RENAME TO old_looks;"
+            "CREATE TABLE vectors ("
+            "  id INTEGER PRIMARY KEY AUTOINCREMENT,"
+            "  image INTEGER NOT NULL REFERENCES images (id) ON DELETE CASCADE,"
+            "  model INTEGER NOT NULL REFERENCES models (id),"
+            "  n_numbers INTEGER NOT NULL," /* of the vector and the classes together */
+            "  vector BLOB NOT NULL,"
+            "  UNIQUE (image, model));"
+            "CREATE INDEX vectors_by_model ON vectors (model, image, n_numbers);"
+            "INSERT INTO vectors SELECT image, image, model, ifnull(n_seen, 0), vector"
+            "  FROM old_vectors JOIN images ON images.id = image;"
+            "DROP TABLE old_vectors;"
+            "CREATE TABLE looks ("
+            "  image INTEGER NOT NULL,"
+            "  model INTEGER NOT NULL,"
+            "  classes BLOB NOT NULL,"
+            "  colours BLOB NOT NULL,"
+            "  UNIQUE (image, model),"
+            "  FOREIGN KEY (image, model) REFERENCES vectors (image, model) ON DELETE CASCADE);"
+            "INSERT INTO looks SELECT image, model, classes, colours"
+            "  FROM old_looks JOIN vectors USING (image);"
+            "DROP TABLE old_looks;"
+            "CREATE TABLE collection_models ("
+            "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"
+            "  model INTEGER NOT NULL REFERENCES models (id),"
+            "  revision INTEGER NOT NULL," /* grows with each change of images, also a quiet one */
+            "  PRIMARY KEY (collection, model));"
+            "INSERT INTO collection_models SELECT DISTINCT collection, model, 1"
+            "  FROM vectors JOIN images ON images.id = image;"},
 
     /* Derived results. */
-    {.version = 8, .sql = ""},
+    {.version = 8,
+     .sql = "CREATE TABLE derived_results ("
+            "  id INTEGER PRIMARY KEY," /* the newest has the highest */
+            "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"
+            "  name TEXT NOT NULL,"
+            "  inputs TEXT NOT NULL,"
+            "  content BLOB NOT NULL,"
+            "  UNIQUE (collection, name));"},
 
     /* Jobs. */
     {.version = 8, .sql = ""},
@@ -201,6 +239,18 @@ static const struct ica_upgrade upgrades[] = {
 
 };
 
+/* Before format 8 an image had one embedding, and nothing derived was stored. */
+static const char vector_views[] =
+    "CREATE TEMP VIEW vectors AS SELECT id, id AS image, seen_by AS model, n_seen AS n_numbers,"
+    "  (SELECT vector FROM main.vectors WHERE image = images.id) AS vector"
+    "  FROM main.images WHERE seen_by IS NOT NULL;"
+    "CREATE TEMP VIEW looks AS SELECT id AS image, seen_by AS model, classes, old.colours"
+    "  FROM main.images JOIN main.looks AS old ON old.image = id;"
+    "CREATE TEMP VIEW collection_models AS SELECT DISTINCT collection, seen_by AS model,"
+    "  1 AS revision FROM main.images WHERE seen_by IS NOT NULL;"
+    "CREATE TEMP VIEW derived_results (collection, name, inputs, content)"
+    "  AS SELECT '', '', '', '' WHERE 0;";
+
 /* Formats 5 and 6 have the same tables; views add what format 7 has. */
 static enum ica_status adapt(const struct ica_database *database, struct ica_error *err)
 {
@@ -208,9 +258,11 @@ static enum ica_status adapt(const struct ica_database *database, struct ica_err
     static const char views[] =
         "CREATE TEMP VIEW images AS SELECT *, 0 AS ctime_ns, 0 AS facts_stamp FROM main.images;"
         "CREATE TEMP VIEW grants (collection, key, can_write) AS SELECT '', '', 0 WHERE 0;";
-    return sqlite3_exec(database->handle, format_5, NULL, NULL, NULL) == SQLITE_OK
-               ? ica_database_run(database, views, err)
-               : ica_database_refuse_write(database, err);
+    if (sqlite3_exec(database->handle, format_5, NULL, NULL, NULL) != SQLITE_OK) {
+        return ica_database_refuse_write(database, err);
+    }
+    enum ica_status status = ica_database_run(database, views, err);
+    return status ? status : ica_database_run(database, vector_views, err);
 }
 
 const struct ica_schema ica_collection_schema = {

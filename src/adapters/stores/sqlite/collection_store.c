@@ -12,7 +12,9 @@
 #include "adapters/stores/sqlite/collection_removal.h"
 #include "adapters/stores/sqlite/collection_schema.h"
 #include "adapters/stores/sqlite/connection.h"
+#include "adapters/stores/sqlite/derived_store.h"
 #include "adapters/stores/sqlite/reserve.h"
+#include "adapters/stores/sqlite/vector_store.h"
 #include "base/file_io.h"
 #include "base/locked_files.h"
 #include "base/text.h"
@@ -26,7 +28,10 @@ struct collection_store {
     struct ica_collection_store base;
     struct connection main;
     struct connection features;
-    struct connection shelf; /* asked while features are visited */
+    struct connection shelf;  /* asked while features are visited */
+    struct connection matrix; /* searches must not wait for a grouping that reads features */
+    struct ica_sqlite_vector_store vectors;
+    struct ica_sqlite_derived_store derived;
     struct ica_miniature_source miniatures;
     struct ica_locked_file locked;
 };
@@ -177,14 +182,6 @@ static enum ica_status features(struct ica_collection_store *self, const char *i
                                                visit, context, err));
 }
 
-static enum ica_status vectors(struct ica_collection_store *self, const char *id,
-                               const struct ica_model *model, ica_visit_vector *visit,
-                               void *context, struct ica_error *err)
-{
-    return unlock(features_of(self), ica_collection_read_vectors(lock(features_of(self)), id, model,
-                                                                 visit, context, err));
-}
-
 static enum ica_status groupings(struct ica_collection_store *self, const char *id,
                                  ica_visit_grouping *visit, void *context, struct ica_error *err)
 {
@@ -309,6 +306,11 @@ static bool read_miniature(const struct ica_miniature_source *self, uint64_t pla
 
 /* ---- Opening --------------------------------------------------------------------------------- */
 
+static struct ica_shared_connection share(struct connection *connection)
+{
+    return (struct ica_shared_connection){&connection->database, &connection->mutex};
+}
+
 static void close_connection(struct connection *connection)
 {
     ica_database_close(&connection->database);
@@ -318,6 +320,8 @@ static void close_connection(struct connection *connection)
 static void destroy(struct ica_collection_store *self)
 {
     struct collection_store *store = (struct collection_store *)self;
+    ica_sqlite_vector_store_clear(&store->vectors);
+    close_connection(&store->matrix);
     close_connection(&store->shelf);
     close_connection(&store->features);
     close_connection(&store->main);
@@ -332,7 +336,6 @@ static const struct ica_collection_store_ops ops = {
     .remove = remove_collection,
     .images = images,
     .features = features,
-    .vectors = vectors,
     .preview = preview,
     .groupings = groupings,
     .map = map,
@@ -355,8 +358,13 @@ enum ica_status ica_sqlite_collection_store_open(struct ica_collection_store **o
         return ica_error_nomem(err, "the store of collections");
     }
     store->base = (struct ica_collection_store){.ops = &ops, .path = copy};
+    ica_sqlite_vector_store_init(&store->vectors, share(&store->main), share(&store->matrix));
+    ica_sqlite_derived_store_init(&store->derived, share(&store->main));
+    store->base.vectors = &store->vectors.base;
+    store->base.derived = &store->derived.base;
     store->miniatures.read = read_miniature;
-    struct connection *const connections[] = {&store->main, &store->features, &store->shelf};
+    struct connection *const connections[] = {&store->main, &store->features, &store->shelf,
+                                              &store->matrix};
     ica_file_make_folders(copy);
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < sizeof connections / sizeof *connections; i++) {

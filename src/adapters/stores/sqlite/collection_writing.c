@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "adapters/stores/sqlite/collection_database.h"
+#include "adapters/stores/sqlite/vector_rows.h"
 #include "base/memory.h"
 
 /* ---- Statements with many parameters --------------------------------------------------------- */
@@ -42,8 +43,6 @@ enum image_statement {
     TAKE_NUMBER,
     ADD_IMAGE,
     PUT_IMAGE,
-    PUT_VECTOR,
-    PUT_LOOK,
     PUT_MINIATURE,
     PUT_PREVIEW,
     N_STATEMENTS
@@ -66,14 +65,11 @@ enum image_statement {
     "  facts_stamp = ?28, seen_by = iif(?31, seen_by, ?29),"                                       \
     "  n_seen = iif(?31, n_seen, ?30)"
 
-/* The vector goes with an image that nobody has seen (any more), and takes nothing else along. */
 static const char *const image_statements[N_STATEMENTS] = {
     [TAKE_NUMBER] = ("UPDATE collections SET next_image = next_image + 1 WHERE id = ?1"
                      " RETURNING next_image - 1"),
     [ADD_IMAGE] = (INSERT_IMAGE " RETURNING id"),
     [PUT_IMAGE] = (INSERT_IMAGE REPLACING_IMAGE " RETURNING id"),
-    [PUT_VECTOR] = "INSERT OR REPLACE INTO vectors (image, model, vector) VALUES (?1, ?2, ?3)",
-    [PUT_LOOK] = "INSERT OR REPLACE INTO looks (image, classes, colours) VALUES (?1, ?2, ?3)",
     [PUT_MINIATURE] = "INSERT OR REPLACE INTO miniatures (image, width, height, colours, samples)"
                       " VALUES (?1, ?2, ?3, ?4, ?5)",
     [PUT_PREVIEW] = "INSERT OR REPLACE INTO previews (image, jpeg) VALUES (?1, ?2)",
@@ -82,8 +78,7 @@ static const char *const image_statements[N_STATEMENTS] = {
 struct image_writer {
     const struct ica_database *database;
     const char *id; /* of the collection */
-    const struct ica_model *model;
-    int64_t model_row;
+    struct ica_vector_writer vectors;
     sqlite3_stmt *statements[N_STATEMENTS];
 };
 
@@ -107,7 +102,7 @@ static void bind_seen(struct binder *binder, const struct image_writer *writer,
                       const struct ica_image_entry *entry)
 {
     if (entry->features) {
-        bind_number(binder, writer->model_row);
+        bind_number(binder, writer->vectors.model_row);
         bind_number(binder, (int64_t)entry->features->n_numbers);
     } else {
         binder->next += 2; /* NULL, as bindings are cleared */
@@ -176,72 +171,32 @@ static enum ica_status put_miniature(struct image_writer *writer, int64_t row,
     return status;
 }
 
-static enum ica_status put_features(struct image_writer *writer, int64_t row,
-                                    const struct ica_image_features *features,
-                                    struct ica_error *err)
+/* Embeddings of all models go when the content changes, or the image is said to have none. */
+static enum ica_status drop_stale(struct image_writer *writer, const struct ica_image_entry *entry,
+                                  struct ica_error *err)
 {
-    size_t dim = writer->model->dim;
-    struct binder binder = {.statement = writer->statements[PUT_VECTOR]};
-    bind_number(&binder, row);
-    bind_number(&binder, writer->model_row);
-    bind_blob(&binder, features->numbers, dim * sizeof *features->numbers);
-    enum ica_status status =
-        ica_database_execute(writer->database, writer->statements[PUT_VECTOR], err);
-    if (!status) {
-        binder = (struct binder){.statement = writer->statements[PUT_LOOK]};
-        bind_number(&binder, row);
-        bind_blob(&binder, features->numbers + dim,
-                  (features->n_numbers - dim) * sizeof *features->numbers);
-        bind_blob(&binder, &features->colours, sizeof features->colours);
-        status = ica_database_execute(writer->database, writer->statements[PUT_LOOK], err);
+    if (entry->is_new || (!entry->features && entry->image.is_embedded)) {
+        return ICA_OK;
     }
-    return status ? status : put_miniature(writer, row, &features->miniature, err);
+    return ica_vector_writer_drop(&writer->vectors, entry->image.number,
+                                  entry->features ? entry->image.sha256 : NULL, err);
 }
 
 static enum ica_status put_entry(struct image_writer *writer, const struct ica_image_entry *entry,
                                  struct ica_error *err)
 {
-    int64_t row;
-    enum ica_status status = put_image(writer, entry, &row, err);
+    int64_t row = 0;
+    enum ica_status status = drop_stale(writer, entry, err);
+    status = status ? status : put_image(writer, entry, &row, err);
     if (!status && entry->features) {
-        status = put_features(writer, row, entry->features, err);
+        status = ica_vector_writer_put(&writer->vectors, row, entry->features, err);
+        status = status ? status : put_miniature(writer, row, &entry->features->miniature, err);
     }
     if (!status && entry->preview) {
         struct binder binder = {.statement = writer->statements[PUT_PREVIEW]};
         bind_number(&binder, row);
         bind_blob(&binder, entry->preview->data, entry->preview->size);
         status = ica_database_execute(writer->database, writer->statements[PUT_PREVIEW], err);
-    }
-    if (!status && !entry->features && !entry->image.is_embedded) {
-        sqlite3_stmt *statement = NULL;
-        status = ica_database_prepare(writer->database, "DELETE FROM vectors WHERE image = ?1",
-                                      &statement, err);
-        (void)sqlite3_bind_int64(statement, 1, row);
-        status = status ? status : ica_database_execute(writer->database, statement, err);
-        (void)sqlite3_finalize(statement);
-    }
-    return status;
-}
-
-static enum ica_status find_model(struct image_writer *writer, struct ica_error *err)
-{
-    static const char *const steps[] = {
-        "INSERT OR IGNORE INTO models (name, version, weights_sha256) VALUES (?1, ?2, ?3)",
-        "SELECT id FROM models WHERE name = ?1 AND version = ?2 AND weights_sha256 = ?3",
-    };
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < sizeof steps / sizeof *steps && !status && writer->model; i++) {
-        struct binder binder = {0};
-        bool row = false;
-        status = ica_database_prepare(writer->database, steps[i], &binder.statement, err);
-        if (!status) {
-            bind_text(&binder, writer->model->name);
-            bind_text(&binder, writer->model->version);
-            bind_text(&binder, writer->model->weights_sha256);
-            status = ica_database_step(writer->database, binder.statement, &row, err);
-        }
-        writer->model_row = row ? sqlite3_column_int64(binder.statement, 0) : 0;
-        (void)sqlite3_finalize(binder.statement);
     }
     return status;
 }
@@ -262,8 +217,9 @@ static enum ica_status take_number(const struct image_writer *writer, int64_t *n
 static enum ica_status put_images(const struct ica_database *database, const char *id,
                                   const struct ica_collection_change *change, struct ica_error *err)
 {
-    struct image_writer writer = {.database = database, .id = id, .model = change->model};
-    enum ica_status status = find_model(&writer, err);
+    struct image_writer writer = {.database = database, .id = id};
+    enum ica_status status =
+        ica_vector_writer_open(&writer.vectors, database, id, change->model, err);
     for (size_t i = 0; i < N_STATEMENTS && !status; i++) {
         status = ica_database_prepare(database, image_statements[i], &writer.statements[i], err);
     }
@@ -277,6 +233,7 @@ static enum ica_status put_images(const struct ica_database *database, const cha
     for (size_t i = 0; i < N_STATEMENTS; i++) {
         (void)sqlite3_finalize(writer.statements[i]);
     }
+    ica_vector_writer_close(&writer.vectors);
     return status;
 }
 
@@ -502,7 +459,7 @@ enum ica_status ica_collection_write(const struct ica_database *database, const 
     if (!status && change->folder) {
         status = put_folder(database, id, change->folder, err);
     }
-    if (!status && change->n_images > 0) {
+    if (!status && (change->n_images > 0 || change->n_gone > 0)) {
         status = put_images(database, id, change, err);
     }
     if (!status) {
