@@ -26,6 +26,8 @@ static void close_program(struct ica_program *self)
     ica_http_server_close(program->server);
     ica_model_change_close(program->model_change);
     ica_tracer_destroy(program->tracer);
+    ica_server_state_close(&program->server_state);
+    ica_event_log_destroy(program->events);
     ica_key_store_destroy(program->keys);
     ica_fetcher_destroy(program->fetcher);
     ica_jobs_close(program->jobs);

@@ -71,7 +71,7 @@ target_compile_definitions(contract_florence PRIVATE ICA_TEST_FLORENCE="${ICA_TE
 
 add_library(ica_test_served STATIC support/http/served.c)
 target_link_libraries(ica_test_served PRIVATE ica_options
-  PUBLIC ica_test_support ica_http ica_adapter_system_clock)
+  PUBLIC ica_test_support ica_http ica_adapter_system_clock ica_adapter_sqlite)
 ica_tests(http ica_test_served)
 
 # Fuzzing: one libFuzzer target per entry for bytes from outside, and the folder where it begins: that of

@@ -6,6 +6,8 @@
 #include "adapters/network/fetch/curl_fetcher.h"
 #include "adapters/reports/json/json_report.h"
 #include "adapters/reports/json/json_search_report.h"
+#include "adapters/stores/sqlite/event_log.h"
+#include "adapters/stores/sqlite/server_state.h"
 #include "program/program.h"
 
 struct ica_http_config ica_program_server_config(const struct program *program,
@@ -27,6 +29,8 @@ struct ica_http_config ica_program_server_config(const struct program *program,
         .search_json = &ica_json_search_report,
         .collections = program->jobs ? program->collections : NULL,
         .jobs = program->jobs,
+        .events = program->events,
+        .state = program->server_state,
         .keys = program->keys,
         .needs_key = settings->require_key,
         .is_shared = settings->share_collections,
@@ -47,6 +51,17 @@ static enum ica_status open_keys(struct program *program, const struct ica_setti
     struct ica_key_store *store;
     enum ica_status status = ica_program_open_keys(&program->base, settings, &store, err);
     return status == ICA_EINVALID && !*settings->keys ? ICA_OK : status;
+}
+
+/* What the servers of one store share. Without a store, the state is this server's alone. */
+static enum ica_status open_shared_state(struct program *program, struct ica_error *err)
+{
+    const struct ica_store_folder *folder = program->jobs ? &program->store_folder : NULL;
+    enum ica_status status =
+        folder ? ica_sqlite_event_log_open(&program->events, folder->database, err) : ICA_OK;
+    return status ? status
+                  : ica_sqlite_server_state_open(&program->server_state,
+                                                 folder ? folder->state : NULL, NULL, err);
 }
 
 /* Images are fetched from where the settings say; from nowhere if they are silent. */
@@ -101,6 +116,9 @@ static enum ica_status open_parts(struct program *program, const struct ica_sett
     }
     if (!status) {
         status = ica_program_open_jobs(program, settings, engine, err);
+    }
+    if (!status) {
+        status = open_shared_state(program, err);
     }
     if (!status) {
         status = open_model_change(program, settings, err);

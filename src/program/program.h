@@ -54,7 +54,9 @@ struct program {
     struct ica_blob_store *blobs;
     struct ica_job_store *job_store;
     struct ica_collections *collections;
-    struct ica_jobs *jobs; /* of the server */
+    struct ica_jobs *jobs;        /* of the server */
+    struct ica_event_log *events; /* likewise */
+    struct ica_server_state server_state;
     struct ica_key_store *keys;
     struct ica_fetcher *fetcher;
     struct ica_tracer *tracer;             /* NULL: nobody follows requests */

@@ -17,10 +17,14 @@
 #define A_LOT   (2 * ICA_MAX_FEED_EVENTS)
 #define MAX_GOT ((size_t)32 << 20)
 
+static struct ica_http_feed *_Atomic feed; /* known once a client has listened */
+static uint64_t next_id;
+
 static enum MHD_Result listen_to_job(struct ica_http_request *request)
 {
     char topic[ICA_MAX_FEED_TOPIC];
     (void)snprintf(topic, sizeof topic, "jobs/%s", ica_http_path_part(&request->parts, "id"));
+    feed = request->service->feed;
     return ica_http_feed_reply(request->service->feed, request, topic);
 }
 
@@ -31,6 +35,7 @@ static const struct ica_http_route routes[] = {
 
 static int open_server(void **state)
 {
+    next_id = 1;
     *state = served_open(routes);
     return 0;
 }
@@ -91,9 +96,9 @@ static uint64_t last_id(void)
     return strtoull(last + 4, NULL, 10);
 }
 
-static void tell(struct ica_http_server *server, const char *topic, const char *data)
+static void tell(const char *topic, const char *data)
 {
-    assert_int_equal(ica_http_server_tell(server, topic, "progress", data, NULL), ICA_OK);
+    assert_int_equal(ica_http_feed_add(feed, next_id++, topic, "progress", data, NULL), ICA_OK);
 }
 
 static void test_each_hears_its_topic(void **state)
@@ -103,8 +108,8 @@ static void test_each_hears_its_topic(void **state)
     read_until(first, "\n\n");
     read_until(second, "\n\n");
     assert_non_null(strstr(got, "Content-Type: text/event-stream"));
-    tell(*state, "jobs/2", "{\"for\":2}");
-    tell(*state, "jobs/1", "{\"for\":1}");
+    tell("jobs/2", "{\"for\":2}");
+    tell("jobs/1", "{\"for\":1}");
     read_until(first, "event: progress\ndata: {\"for\":1}\n\n");
     assert_null(strstr(got, "{\"for\":2}"));
     read_until(second, "event: progress\ndata: {\"for\":2}\n\n");
@@ -118,15 +123,15 @@ static void test_goes_on_where_it_broke(void **state)
     read_until(fd, "id: ");
     read_until(fd, "\n\n");
     (void)close(fd);
-    tell(*state, "jobs/1", "1");
-    tell(*state, "jobs/1", "2");
-    fd = start_listening(*state, 1, 1);
+    tell("jobs/1", "1");
+    tell("jobs/1", "2");
+    fd = start_listening(*state, 1, 999);
     read_until(fd, "data: 2\n\n"); /* an id that is none of ours, so all that there is */
     assert_non_null(strstr(got, "event: missed\ndata: {}\n\n"));
     assert_non_null(strstr(got, "data: 1\n\n"));
     uint64_t last = last_id();
     (void)close(fd);
-    tell(*state, "jobs/1", "3");
+    tell("jobs/1", "3");
     fd = start_listening(*state, 1, last - 1);
     read_until(fd, "data: 3\n\n");
     assert_null(strstr(got, "missed"));
@@ -143,9 +148,9 @@ static void test_a_slow_client_is_told(void **state)
     read_until(fd, "id: ");
     memset(data, '1', sizeof data - 1);
     for (size_t i = 0; i < A_LOT; i++) {
-        tell(*state, "jobs/1", data);
+        tell("jobs/1", data);
     }
-    tell(*state, "jobs/1", DONE);
+    tell("jobs/1", DONE);
     read_until(fd, DONE);
     assert_non_null(strstr(got, "event: missed"));
     (void)close(fd);
@@ -166,8 +171,22 @@ static void test_what_is_too_large(void **state)
     assert_non_null(data);
     memset(data, '1', ICA_MAX_FEED_EVENT);
     data[ICA_MAX_FEED_EVENT] = 0;
-    assert_int_equal(ica_http_server_tell(*state, "jobs/1", "progress", data, NULL), ICA_ETOOLARGE);
+    int fd = start_listening(*state, 1, 0);
+    read_until(fd, "id: ");
+    assert_int_equal(ica_http_feed_add(feed, 1, "jobs/1", "progress", data, NULL), ICA_ETOOLARGE);
+    read_until(fd, "id: 1\nevent: missed");
+    (void)close(fd);
     free(data);
+}
+
+static void test_a_gap_in_the_ids(void **state)
+{
+    int fd = start_listening(*state, 1, 0);
+    read_until(fd, "id: ");
+    next_id = 50;
+    tell("jobs/2", DONE);
+    read_until(fd, "id: 49\nevent: missed");
+    (void)close(fd);
 }
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, open_server, close_server)
@@ -177,7 +196,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(test_each_hears_its_topic),  TEST(test_goes_on_where_it_broke),
         TEST(test_a_slow_client_is_told), TEST(test_ends_with_the_server),
-        TEST(test_what_is_too_large),
+        TEST(test_what_is_too_large),     TEST(test_a_gap_in_the_ids),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

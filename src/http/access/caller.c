@@ -17,7 +17,9 @@
 #include "http/replies/reply.h"
 #include "http/routes/routes.h"
 
-#define SCHEME "Bearer "
+#define SCHEME   "Bearer "
+#define MINUTE_S 60
+#define DAY_S    86400
 
 /* ---- Who it is ------------------------------------------------------------------------------- */
 
@@ -68,7 +70,7 @@ static bool find_key(const struct ica_http_request *request, struct ica_access_k
     }
     const char *token = *session = ica_http_session_token(request);
     return token && ica_http_is_same_origin(request) &&
-           ica_http_sessions_find(service->sessions, token, sha256) &&
+           ica_http_sessions_find(service->config.state.logins, token, sha256) &&
            ica_http_keyring_find_hash(service->keyring, sha256, key);
 }
 
@@ -80,8 +82,17 @@ struct ica_http_caller ica_http_caller_of(const struct ica_http_request *request
     if (caller.rights == ICA_RIGHTS_ADMIN) {
         return caller;
     }
-    if (find_key(request, &key, &caller.is_stranger, &session)) {
-        caller = (struct ica_http_caller){.rights = key.rights, .has_collections = true};
+    bool is_known = find_key(request, &key, &caller.is_stranger, &session);
+    /* Another server may have rotated the key a moment ago. This costs a stat() if none has. */
+    if (!is_known && (caller.is_stranger || session) &&
+        !ica_http_keyring_refresh(request->service->keyring, NULL)) {
+        is_known = find_key(request, &key, &caller.is_stranger, &session);
+    }
+    if (is_known) {
+        caller = (struct ica_http_caller){.rights = key.rights,
+                                          .has_collections = true,
+                                          .max_requests = key.max_requests,
+                                          .max_images = key.max_images};
         memcpy(caller.key, key.id, sizeof caller.key);
         memcpy(caller.name, key.name, sizeof caller.name);
         memcpy(caller.sha256, key.sha256, sizeof caller.sha256);
@@ -102,7 +113,8 @@ bool ica_http_caller_renew(const struct ica_http_service *service, struct ica_ht
         return false;
     }
     caller->rights = key.rights;
-    return !*caller->session || ica_http_sessions_find(service->sessions, caller->session, sha256);
+    return !*caller->session ||
+           ica_http_sessions_find(service->config.state.logins, caller->session, sha256);
 }
 
 /* ---- What it may do -------------------------------------------------------------------------- */
@@ -127,13 +139,17 @@ uint64_t ica_http_caller_number(const struct ica_http_request *request)
     return *key ? strtoull(key, NULL, 16) : ica_http_address_number(address_of(request));
 }
 
-static double take_request(const struct ica_http_request *request)
+static enum ica_status take_request(const struct ica_http_request *request, double *wait_s,
+                                    struct ica_error *err)
 {
-    const struct ica_http_service *service = request->service;
-    if (*request->caller.key) {
-        return ica_http_keyring_take_request(service->keyring, request->caller.key);
+    const struct ica_http_caller *caller = &request->caller;
+    struct ica_quota_store *quotas = request->service->config.state.quotas;
+    const struct ica_quota quota = {caller->key, "requests", caller->max_requests, MINUTE_S};
+    if (*caller->key) {
+        return quotas->ops->take(quotas, &quota, wait_s, err);
     }
-    return ica_http_address_rates_take(service->address_rates, address_of(request));
+    *wait_s = ica_http_address_rates_take(request->service->address_rates, address_of(request));
+    return ICA_OK;
 }
 
 static enum ica_rights needed(const struct ica_http_route *route)
@@ -149,8 +165,13 @@ bool ica_http_caller_may(struct ica_http_request *request)
     if (request->route->is_open) {
         return true;
     }
-    double wait_s = take_request(request);
-    if (wait_s > 0) {
+    struct ica_error error = {0};
+    double wait_s = 0;
+    if (take_request(request, &wait_s, &error)) {
+        ica_log(ICA_LOG_WARNING, "http", "%s", error.text);
+        ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0,
+                        "The key's rate limit cannot be checked now: try again soon.");
+    } else if (wait_s > 0) {
         put_off(request, wait_s);
     } else if (caller->is_stranger) {
         ica_http_refuse(request, MHD_HTTP_UNAUTHORIZED, 0,
@@ -189,9 +210,14 @@ enum ica_role ica_http_needed_role(const struct ica_http_request *request)
 
 enum ica_status ica_http_caller_take_image(struct ica_http_request *request, struct ica_error *err)
 {
-    double wait_s = *request->caller.key ? ica_http_keyring_take_image(request->service->keyring,
-                                                                       request->caller.key)
-                                         : 0;
+    const struct ica_http_caller *caller = &request->caller;
+    struct ica_quota_store *quotas = request->service->config.state.quotas;
+    const struct ica_quota quota = {caller->key, "images", caller->max_images, DAY_S};
+    double wait_s = 0;
+    enum ica_status status = quotas->ops->take(quotas, &quota, &wait_s, err);
+    if (status) {
+        return status;
+    }
     request->retry_after_s = (unsigned)ceil(wait_s);
     return wait_s > 0 ? ica_error_set(err, ICA_EQUOTA,
                                       "More images came than this key may send in a day. They come "

@@ -19,6 +19,8 @@ struct ica_http_caller {
     char name[ICA_MAX_ACCESS_KEY_NAME];  /* of the key */
     char sha256[ICA_SHA256_TEXT_SIZE];   /* of its secret */
     char session[ICA_HTTP_SESSION_SIZE]; /* the cookie that stood for it; "": none did */
+    uint64_t max_requests;               /* of the key, a minute; 0 = any number */
+    uint64_t max_images;                 /* likewise, a day */
     bool has_collections;                /* there are some for callers like this one */
     bool is_stranger;                    /* showed a key that is none, or not any more */
 };
@@ -49,7 +51,8 @@ enum ica_role ica_http_caller_role(const struct ica_http_service *service,
 /* The role that the request's route needs in a collection. */
 enum ica_role ica_http_needed_role(const struct ica_http_request *request);
 
-/* Count an image that the caller sends. ICA_EQUOTA: the key's images of the day are used up. */
+/* Count an image that the caller sends. ICA_EQUOTA: the key's images of the day are used up.
+ * Also fails like the quota store. */
 enum ica_status ica_http_caller_take_image(struct ica_http_request *request,
                                            struct ica_error *err) ICA_MUST_CHECK;
 

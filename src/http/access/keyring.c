@@ -5,25 +5,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/memory.h"
-#include "domain/access/allowance.h"
-
-#define MINUTE_S 60
-#define DAY_S    86400
-
-struct usage {
-    struct ica_allowance requests;
-    struct ica_allowance images;
-};
-
 struct ica_http_keyring {
     struct ica_key_store *store;
-    struct ica_clock *clock;
     pthread_mutex_t refreshing; /* of the version; held while the store is read */
     uint64_t version;           /* of the store, when it was read */
     pthread_mutex_t mutex;      /* of all that follows */
     struct ica_access_keys keys;
-    struct usage *usage; /* one for each key */
 };
 
 /* The place of the key with that id; the number of keys if there is none. */
@@ -36,22 +23,6 @@ static size_t place_of(const struct ica_access_keys *keys, const char *id)
     return i;
 }
 
-/* Take the new keys; those that were there before keep what they have used. */
-static void replace(struct ica_http_keyring *keyring, struct ica_access_keys *keys,
-                    struct usage *usage)
-{
-    for (size_t i = 0; i < keys->n; i++) {
-        size_t before = place_of(&keyring->keys, keys->items[i].id);
-        if (before < keyring->keys.n) {
-            usage[i] = keyring->usage[before];
-        }
-    }
-    ica_access_keys_clear(&keyring->keys);
-    free(keyring->usage);
-    keyring->keys = *keys;
-    keyring->usage = usage;
-}
-
 static enum ica_status refresh(struct ica_http_keyring *keyring, struct ica_error *err)
 {
     struct ica_key_store *store = keyring->store;
@@ -61,16 +32,12 @@ static enum ica_status refresh(struct ica_http_keyring *keyring, struct ica_erro
         return ICA_OK;
     }
     enum ica_status status = store->ops->load(store, &keys, err);
-    struct usage *usage = status ? NULL : ica_array_new(keys.n, sizeof *usage);
-    if (!status && !usage) {
-        ica_access_keys_clear(&keys);
-        status = ica_error_nomem(err, "the keys");
-    }
     if (status) {
         return status;
     }
     (void)pthread_mutex_lock(&keyring->mutex);
-    replace(keyring, &keys, usage);
+    ica_access_keys_clear(&keyring->keys);
+    keyring->keys = keys;
     keyring->version = version;
     (void)pthread_mutex_unlock(&keyring->mutex);
     return ICA_OK;
@@ -85,14 +52,13 @@ enum ica_status ica_http_keyring_refresh(struct ica_http_keyring *keyring, struc
 }
 
 enum ica_status ica_http_keyring_open(struct ica_http_keyring **out, struct ica_key_store *store,
-                                      struct ica_clock *clock, struct ica_error *err)
+                                      struct ica_error *err)
 {
     struct ica_http_keyring *keyring = *out = calloc(1, sizeof *keyring);
     if (!keyring) {
         return ica_error_nomem(err, "the keys");
     }
     keyring->store = store;
-    keyring->clock = clock;
     (void)pthread_mutex_init(&keyring->refreshing, NULL);
     (void)pthread_mutex_init(&keyring->mutex, NULL);
     return ica_http_keyring_refresh(keyring, err);
@@ -158,39 +124,10 @@ enum ica_status ica_http_keyring_copy(struct ica_http_keyring *keyring, struct i
     return good ? ICA_OK : ica_error_nomem(err, "the keys");
 }
 
-/* Take an image, or else a request, of what the key may have. */
-static double take(struct ica_http_keyring *keyring, const char *id, bool is_image)
-{
-    double now_s = ica_clock_now_s(keyring->clock);
-    double wait_s = 0;
-    (void)pthread_mutex_lock(&keyring->mutex);
-    size_t i = place_of(&keyring->keys, id);
-    if (i < keyring->keys.n) {
-        const struct ica_access_key *key = &keyring->keys.items[i];
-        struct usage *usage = &keyring->usage[i];
-        wait_s = is_image
-                     ? ica_allowance_take(&usage->images, key->max_images, DAY_S, now_s)
-                     : ica_allowance_take(&usage->requests, key->max_requests, MINUTE_S, now_s);
-    }
-    (void)pthread_mutex_unlock(&keyring->mutex);
-    return wait_s;
-}
-
-double ica_http_keyring_take_request(struct ica_http_keyring *keyring, const char *id)
-{
-    return take(keyring, id, false);
-}
-
-double ica_http_keyring_take_image(struct ica_http_keyring *keyring, const char *id)
-{
-    return take(keyring, id, true);
-}
-
 void ica_http_keyring_close(struct ica_http_keyring *keyring)
 {
     if (keyring) {
         ica_access_keys_clear(&keyring->keys);
-        free(keyring->usage);
         (void)pthread_mutex_destroy(&keyring->refreshing);
         (void)pthread_mutex_destroy(&keyring->mutex);
         free(keyring);

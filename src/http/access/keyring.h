@@ -1,18 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The keys of those who may use the server, as they were read last, and what each has used of its
- * limits. Thread-safe. */
+/* The keys of those who may use the server, as they were read last. Thread-safe. */
 #ifndef ICA_HTTP_ACCESS_KEYRING_H
 #define ICA_HTTP_ACCESS_KEYRING_H
 
-#include "ports/clock.h"
 #include "ports/key_store.h"
 
 struct ica_http_keyring;
 
-/* Read the keys. Borrows the clock, and the store, which may be NULL: there are no keys then. What
+/* Read the keys. Borrows the store, which may be NULL: there are no keys then. What
  * the store fails with: a server must not open its doors because it cannot read who may enter. */
 enum ica_status ica_http_keyring_open(struct ica_http_keyring **out, struct ica_key_store *store,
-                                      struct ica_clock *clock,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
 /* Read them again if they have changed. On failure they stay as they were. */
@@ -34,11 +31,6 @@ bool ica_http_keyring_find_hash(struct ica_http_keyring *keyring, const char *sh
 /* Fill the all-zero `out`, which the caller owns, with all keys. ICA_ENOMEM. */
 enum ica_status ica_http_keyring_copy(struct ica_http_keyring *keyring, struct ica_access_keys *out,
                                       struct ica_error *err) ICA_MUST_CHECK;
-
-/* Count a request, or an image, of the key with that id. Returns 0, or after how many seconds it
- * may come again: it is not counted then. */
-double ica_http_keyring_take_request(struct ica_http_keyring *keyring, const char *id);
-double ica_http_keyring_take_image(struct ica_http_keyring *keyring, const char *id);
 
 void ica_http_keyring_close(struct ica_http_keyring *keyring);
 

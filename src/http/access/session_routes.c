@@ -6,15 +6,16 @@
 
 #include "http/access/keyring.h"
 #include "http/access/sessions.h"
+#include "http/replies/failure.h"
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
 
 #define MAX_KEY_BYTES 64
 
-/* Cookies are the same for all ports of a machine, where two servers may run. */
+/* Cookies are the same for all ports of a machine, where servers of two stores may run. */
 static void write_cookie_name(const struct ica_http_request *request, char name[40])
 {
-    (void)snprintf(name, 40, "image-cluster-ai-%u", (unsigned)request->service->config.web_port);
+    (void)snprintf(name, 40, "image-cluster-ai-%s", request->service->config.state.logins->realm);
 }
 
 const char *ica_http_session_token(const struct ica_http_request *request)
@@ -63,26 +64,32 @@ enum MHD_Result ica_http_session_begin_reply(struct ica_http_request *request)
     char secret[MAX_KEY_BYTES] = "";
     char token[ICA_HTTP_SESSION_SIZE];
     struct ica_access_key key;
+    struct ica_error error = {0};
     struct ica_http_members members = ica_http_members_of(request);
     ica_http_members_need(&members, "key");
     (void)ica_http_member_text(&members, "key", secret, sizeof secret);
     if (!ica_http_members_end(&members)) {
         return ica_http_reply_problem(request);
     }
+    /* Another server may have rotated the key; after a failure the known keys count. */
+    (void)!ica_http_keyring_refresh(request->service->keyring, NULL);
     if (!ica_http_keyring_find(request->service->keyring, secret, &key)) {
         ica_http_refuse(request, MHD_HTTP_UNAUTHORIZED, 0, "The server does not know this key.");
         return ica_http_reply_problem(request);
     }
-    ica_http_sessions_begin(request->service->sessions, key.sha256, token);
-    set_cookie(request, token, ICA_HTTP_SESSION_S);
+    if (ica_http_sessions_begin(request->service->config.state.logins, key.sha256, token, &error)) {
+        return ica_http_reply_failure(request, &error);
+    }
+    set_cookie(request, token, ICA_LOGIN_S);
     return reply_caller(request, &key);
 }
 
 enum MHD_Result ica_http_session_end_reply(struct ica_http_request *request)
 {
     const char *token = ica_http_session_token(request);
-    if (token) {
-        ica_http_sessions_end(request->service->sessions, token);
+    struct ica_error error = {0};
+    if (token && ica_http_sessions_end(request->service->config.state.logins, token, &error)) {
+        return ica_http_reply_failure(request, &error);
     }
     set_cookie(request, "", 0);
     return ica_http_reply_empty(request, MHD_HTTP_NO_CONTENT);

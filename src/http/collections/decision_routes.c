@@ -3,7 +3,6 @@
 #include <stdlib.h>
 
 #include "base/memory.h"
-#include "http/collections/collection_events.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/collection_routes.h"
@@ -101,7 +100,6 @@ static enum MHD_Result reply_revision(struct ica_http_request *request, const ch
         return ica_http_reply_collection_failure(request, &error);
     }
     (void)ica_http_is_known(request, (uint64_t)snapshot->collection.revision);
-    ica_http_tell_change(request->service, id, snapshot->collection.revision);
     json_t *json = json_pack("{s:I, s:o}", "revision", (json_int_t)snapshot->collection.revision,
                              "group", group >= 0 ? json_integer(group) : json_null());
     ica_snapshot_release(snapshot);

@@ -6,7 +6,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include "base/memory.h"
 #include "base/text.h"
@@ -60,13 +59,13 @@ static void drop_first(struct ica_http_feed *feed)
     memmove(feed->events, feed->events + 1, feed->n * sizeof *feed->events);
 }
 
-/* Nothing is kept, and one event more is missed. */
-static void lose_all(struct ica_http_feed *feed)
+/* Events before `id` are lost. */
+static void restart_at(struct ica_http_feed *feed, uint64_t id)
 {
     while (feed->n > 0) {
         drop_first(feed);
     }
-    feed->first_id++;
+    feed->first_id = id;
 }
 
 static enum ica_status add(struct ica_http_feed *feed, const char *topic, const char *name,
@@ -103,15 +102,19 @@ static void wake(const struct ica_http_feed *feed, const char *topic)
     }
 }
 
-enum ica_status ica_http_feed_tell(struct ica_http_feed *feed, const char *topic, const char *name,
-                                   const char *data, struct ica_error *err)
+enum ica_status ica_http_feed_add(struct ica_http_feed *feed, uint64_t id, const char *topic,
+                                  const char *name, const char *data, struct ica_error *err)
 {
     (void)pthread_mutex_lock(&feed->mutex);
-    enum ica_status status = add(feed, topic, name, data, err);
-    if (status == ICA_ENOMEM) {
-        lose_all(feed);
+    bool has_gap = id != feed->first_id + feed->n;
+    if (has_gap) {
+        restart_at(feed, id);
     }
-    wake(feed, status ? NULL : topic);
+    enum ica_status status = add(feed, topic, name, data, err);
+    if (status) {
+        restart_at(feed, id + 1);
+    }
+    wake(feed, status || has_gap ? NULL : topic);
     (void)pthread_mutex_unlock(&feed->mutex);
     return status;
 }
@@ -303,8 +306,7 @@ enum ica_status ica_http_feed_open(struct ica_http_feed **out, struct ica_http_u
     }
     feed->upkeep = upkeep;
     feed->clock = clock;
-    /* No server tells a million events a second, so the next one begins with a higher number. */
-    feed->first_id = (uint64_t)time(NULL) * 1000000;
+    feed->first_id = 1;
     feed->reminder = (struct ica_http_reminder){.call = show_life, .context = feed};
     (void)pthread_mutex_init(&feed->mutex, NULL);
     ica_http_upkeep_start(upkeep, &feed->reminder);

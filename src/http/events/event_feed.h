@@ -4,8 +4,8 @@
  * in Last-Event-ID. No thread waits for a client: each reads from the same list when it can.
  *
  * Who wants to know how things are opens the stream first, and asks then. A client that missed
- * events which are not kept any more gets one called "missed", and has to ask again. Ids grow, also
- * over a restart. */
+ * events which are not kept any more gets one called "missed", and has to ask again. Ids are those
+ * of the store's event log (event_relay.h), so they hold on every server and over a restart. */
 #ifndef ICA_HTTP_EVENTS_EVENT_FEED_H
 #define ICA_HTTP_EVENTS_EVENT_FEED_H
 
@@ -24,10 +24,12 @@ struct ica_http_feed;
 enum ica_status ica_http_feed_open(struct ica_http_feed **out, struct ica_http_upkeep *upkeep,
                                    struct ica_clock *clock, struct ica_error *err) ICA_MUST_CHECK;
 
-/* Tell all who listen to `topic`, "jobs/7". `data` is a line of JSON without its end. From any
- * thread; never waits. ICA_ETOOLARGE; ICA_ENOMEM (clients are told that they missed something). */
-enum ica_status ica_http_feed_tell(struct ica_http_feed *feed, const char *topic, const char *name,
-                                   const char *data, struct ica_error *err) ICA_MUST_CHECK;
+/* Send an event to all who listen to `topic`, "jobs/7". Ids ascend; after a gap, or a failure,
+ * clients get "missed". `data` is a line of JSON without its end. From any thread; never waits.
+ * ICA_ETOOLARGE, ICA_ENOMEM. */
+enum ica_status ica_http_feed_add(struct ica_http_feed *feed, uint64_t id, const char *topic,
+                                  const char *name, const char *data,
+                                  struct ica_error *err) ICA_MUST_CHECK;
 
 /* Reply with the events of `topic` from now on, or after Last-Event-ID, until the client goes. */
 enum MHD_Result ica_http_feed_reply(struct ica_http_feed *feed, struct ica_http_request *request,

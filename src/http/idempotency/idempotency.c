@@ -5,9 +5,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "http/replies/failure.h"
 #include "http/routes/routes.h"
 
-#define HEADER "Idempotency-Key"
+#define HEADER        "Idempotency-Key"
+#define MAX_KEY_BYTES 255
 
 static void add_text(struct ica_sha256 *hash, const char *text)
 {
@@ -62,7 +64,8 @@ static enum MHD_Result reply_first(struct ica_http_request *request, const char 
     return result;
 }
 
-static enum MHD_Result reply_again(struct ica_http_request *request, struct ica_kept_answer *answer)
+static enum MHD_Result reply_again(struct ica_http_request *request,
+                                   struct ica_stored_response *answer)
 {
     request->reply_status = answer->status;
     (void)snprintf(request->location, sizeof request->location, "%s", answer->location);
@@ -72,37 +75,42 @@ static enum MHD_Result reply_again(struct ica_http_request *request, struct ica_
 
 enum MHD_Result ica_http_reply_once(struct ica_http_request *request)
 {
-    struct ica_answer_store *store = request->service->answers;
+    struct ica_idempotency_store *store = request->service->config.state.idempotency;
     const char *given = ica_http_header(request, HEADER);
     char key[ICA_SHA256_TEXT_SIZE];
     char hash[ICA_SHA256_TEXT_SIZE];
-    struct ica_kept_answer answer;
+    struct ica_stored_response answer;
+    struct ica_error error = {0};
+    enum ica_claim claim;
     if (!given) {
         return request->route->reply(request);
     }
-    if (!*given || strlen(given) >= ICA_MAX_ANSWER_KEY) {
+    if (!*given || strlen(given) > MAX_KEY_BYTES) {
         ica_http_refuse_field(request, HEADER, "It must have 1 to 255 bytes.");
         return ica_http_reply_problem(request);
     }
     name_answer(request, given, key);
-    enum ica_answer_state state = hash_request(request, hash)
-                                      ? store->ops->begin(store, key, hash, &answer)
-                                      : ICA_ANSWER_NO_ROOM;
-    switch (state) {
-    case ICA_ANSWER_NEW:
+    if (!hash_request(request, hash)) {
+        return MHD_NO;
+    }
+    if (store->ops->claim(store, key, hash, &claim, &answer, &error)) {
+        return ica_http_reply_failure(request, &error);
+    }
+    switch (claim) {
+    case ICA_CLAIM_GRANTED:
         return reply_first(request, key);
-    case ICA_ANSWER_KNOWN:
+    case ICA_CLAIM_ANSWERED:
         return reply_again(request, &answer);
-    case ICA_ANSWER_OF_ANOTHER:
+    case ICA_CLAIM_MISMATCH:
         ica_http_refuse_field(request, HEADER,
                               "This key came with another request already: take a new one.");
         break;
-    case ICA_ANSWER_AWAITED:
+    case ICA_CLAIM_PENDING:
         ica_http_refuse(request, MHD_HTTP_CONFLICT, 0,
                         "The first request with this Idempotency-Key is not answered yet: ask "
                         "again soon.");
         break;
-    case ICA_ANSWER_NO_ROOM:
+    case ICA_CLAIM_NO_ROOM:
         ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0,
                         "No more answers can be kept at the moment: try again soon.");
         break;

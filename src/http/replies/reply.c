@@ -7,6 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/log.h"
 #include "base/text.h"
 #include "http/routes/routes.h"
 
@@ -88,13 +89,21 @@ static void add_notes(const struct ica_http_request *request, struct MHD_Respons
     }
 }
 
+/* The work is done, so a failure is only logged; the claim then expires. */
+static void finish_claim(struct ica_http_request *request,
+                         const struct ica_stored_response *response)
+{
+    struct ica_idempotency_store *store = request->service->config.state.idempotency;
+    struct ica_error error = {0};
+    if (request->kept_key[0] && store->ops->finish(store, request->kept_key, response, &error)) {
+        ica_log(ICA_LOG_WARNING, "http", "%s", error.text);
+    }
+    request->kept_key[0] = 0;
+}
+
 void ica_http_free_key(struct ica_http_request *request)
 {
-    struct ica_answer_store *store = request->service->answers;
-    if (request->kept_key[0]) {
-        store->ops->forget(store, request->kept_key);
-        request->kept_key[0] = 0;
-    }
+    finish_claim(request, NULL);
 }
 
 enum MHD_Result ica_http_reply(struct ica_http_request *request, unsigned status,
@@ -153,13 +162,11 @@ enum MHD_Result ica_http_reply_empty(struct ica_http_request *request, unsigned 
 /* For who repeats the request with its Idempotency-Key, if it has one. */
 static void keep_answer(struct ica_http_request *request, const struct ica_buffer *body)
 {
-    struct ica_answer_store *store = request->service->answers;
     if (request->kept_key[0]) {
-        struct ica_kept_answer answer = {.status = request->reply_status, .body = *body};
+        struct ica_stored_response answer = {.status = request->reply_status, .body = *body};
         (void)snprintf(answer.location, sizeof answer.location, "%s", request->location);
         (void)snprintf(answer.etag, sizeof answer.etag, "%s", request->etag);
-        store->ops->keep(store, request->kept_key, &answer);
-        request->kept_key[0] = 0;
+        finish_claim(request, &answer);
     }
 }
 

@@ -152,7 +152,6 @@ enum ica_status ica_http_server_open(struct ica_http_server **out,
         ica_http_server_close(server);
         return status;
     }
-    ica_http_jobs_listen(&server->service);
     ica_http_caller_warn(&server->service);
     ica_http_origins_warn(server->service.config.origins);
     *out = server;
@@ -167,12 +166,6 @@ uint16_t ica_http_server_port(const struct ica_http_server *server)
 uint16_t ica_http_server_web_port(const struct ica_http_server *server)
 {
     return server->web.number;
-}
-
-enum ica_status ica_http_server_tell(struct ica_http_server *server, const char *topic,
-                                     const char *name, const char *data, struct ica_error *err)
-{
-    return ica_http_feed_tell(server->service.feed, topic, name, data, err);
 }
 
 enum ica_status ica_http_server_limit(struct ica_http_server *server,
@@ -228,7 +221,6 @@ void ica_http_server_close(struct ica_http_server *server)
     if (!server) {
         return;
     }
-    ica_http_jobs_leave(&server->service);
     const struct timespec pause = {.tv_nsec = CLOSE_POLL_MS * 1000000L};
     ica_http_server_drain(server);
     atomic_store(&server->service.closing, true);

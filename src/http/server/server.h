@@ -16,10 +16,12 @@
 #include "application/runs/cluster_images.h"
 #include "application/search/library.h"
 #include "base/error.h"
+#include "ports/event_log.h"
 #include "ports/fetcher.h"
 #include "ports/key_store.h"
 #include "ports/report.h"
 #include "ports/search_report.h"
+#include "ports/server_state.h"
 #include "ports/tracer.h"
 
 #define ICA_DEFAULT_HTTP_IDLE_TIMEOUT_S 30
@@ -49,6 +51,8 @@ struct ica_http_config {
      */
     struct ica_collections *collections;
     struct ica_jobs *jobs;
+    struct ica_event_log *events;
+    struct ica_server_state state;         /* borrowed; all three stores are required */
     struct ica_model_change *model_change; /* NULL: models stay as they are */
     struct ica_fetcher *fetcher; /* of images that requests name by address; NULL: none are */
     struct ica_tracer *tracer;   /* NULL: nobody follows requests */
@@ -77,11 +81,6 @@ enum ica_status ica_http_server_open(struct ica_http_server **out,
 /* The ports that are really used. */
 uint16_t ica_http_server_port(const struct ica_http_server *server);
 uint16_t ica_http_server_web_port(const struct ica_http_server *server);
-
-/* Tell clients that listen to `topic` of an event: ica_http_feed_tell(). From any thread. */
-enum ica_status ica_http_server_tell(struct ica_http_server *server, const char *topic,
-                                     const char *name, const char *data,
-                                     struct ica_error *err) ICA_MUST_CHECK;
 
 /* Have these limits of `config` from now on: images and bytes of a request, requests at work, and
  * those from one address. Nothing else of it counts. ICA_EINVALID as above. */

@@ -2,17 +2,17 @@
 /* Opening and closing what all requests of a server share. */
 #include "http/server/service.h"
 
+#include "base/log.h"
 #include "base/memory_limit.h"
 #include "http/access/address_rates.h"
 #include "http/access/keyring.h"
-#include "http/access/sessions.h"
 #include "http/capacity/admission.h"
 #include "http/capacity/connections.h"
 #include "http/capacity/memory_budget.h"
 #include "http/capacity/semaphore.h"
 #include "http/capacity/thread_pool.h"
 #include "http/events/event_feed.h"
-#include "http/idempotency/answer_memory.h"
+#include "http/events/event_relay.h"
 #include "http/metrics/metrics.h"
 #include "http/routes/api_document.h"
 #include "http/routes/routes.h"
@@ -55,11 +55,7 @@ static void set_limits(struct ica_http_service *service, const struct ica_http_c
 static enum ica_status open_access(struct ica_http_service *service, struct ica_error *err)
 {
     struct ica_clock *clock = service->engine.clock;
-    enum ica_status status =
-        ica_http_keyring_open(&service->keyring, service->config.keys, clock, err);
-    if (!status) {
-        status = ica_http_sessions_open(&service->sessions, clock, err);
-    }
+    enum ica_status status = ica_http_keyring_open(&service->keyring, service->config.keys, err);
     return status ? status
                   : ica_http_address_rates_open(&service->address_rates,
                                                 service->config.address_rate, clock, err);
@@ -108,14 +104,23 @@ static enum ica_status open_parts(struct ica_http_service *service, struct ica_e
     if (!status) {
         status = ica_http_feed_open(&service->feed, service->upkeep, service->engine.clock, err);
     }
-    if (!status) {
-        status = ica_http_answer_memory_open(&service->answers, service->engine.clock, err);
+    if (!status && service->config.events) {
+        status = ica_http_relay_open(&service->relay, service, err);
     }
     if (!status) {
         status = ica_http_memory_budget_open(
             &service->budget, (size_t)least(memory / IMAGE_MEMORY_SHARE, IMAGE_MEMORY_BYTES), err);
     }
     return status ? status : open_access(service, err);
+}
+
+static void renew_claims(void *context)
+{
+    struct ica_idempotency_store *store = context;
+    struct ica_error error = {0};
+    if (store->ops->renew(store, &error)) {
+        ica_log(ICA_LOG_WARNING, "http", "%s", error.text);
+    }
 }
 
 /* What the config leaves open gets its default. */
@@ -151,7 +156,13 @@ enum ica_status ica_http_service_open(struct ica_http_service *service,
     set_config(service, config);
     service->engine = *engine;
     service->json = json;
-    return open_parts(service, err);
+    status = open_parts(service, err);
+    if (!status) {
+        service->heartbeat =
+            (struct ica_http_reminder){.call = renew_claims, .context = config->state.idempotency};
+        ica_http_upkeep_start(service->upkeep, &service->heartbeat);
+    }
+    return status;
 }
 
 enum ica_status ica_http_service_limit(struct ica_http_service *service,
@@ -168,11 +179,13 @@ enum ica_status ica_http_service_limit(struct ica_http_service *service,
 
 void ica_http_service_close(struct ica_http_service *service)
 {
+    if (service->heartbeat.call) {
+        ica_http_upkeep_stop(service->upkeep, &service->heartbeat);
+    }
     ica_http_address_rates_close(service->address_rates);
-    ica_http_sessions_close(service->sessions);
     ica_http_keyring_close(service->keyring);
     ica_http_memory_budget_close(service->budget);
-    ica_answer_store_destroy(service->answers);
+    ica_http_relay_close(service->relay);
     ica_http_feed_close(service->feed);
     ica_http_metrics_close(service->metrics);
     ica_http_semaphore_close(service->semaphore);

@@ -7,7 +7,7 @@
 
 #include "http/routes/embedded.h"
 #include "http/server/server.h"
-#include "ports/answer_store.h"
+#include "http/server/upkeep.h"
 
 /* What may change while the server runs: see ica_http_server_limit(). */
 struct ica_http_limits {
@@ -31,12 +31,12 @@ struct ica_http_service {
     struct ica_http_memory_budget *budget;        /* for the images of all requests */
     atomic_size_t json_bytes;                     /* held by the JSON bodies of all requests */
     size_t max_json_bytes;
-    struct ica_answer_store *answers; /* to requests with an Idempotency-Key */
+    struct ica_http_reminder heartbeat; /* of the claims of idempotency keys */
     struct ica_http_metrics *metrics;
     struct ica_http_keyring *keyring;
-    struct ica_http_sessions *sessions;
     struct ica_http_address_rates *address_rates;
     struct ica_http_feed *feed;            /* of events that all may listen to */
+    struct ica_http_relay *relay;          /* fills the feed; NULL without an event log */
     atomic_bool is_leaving;                /* no more requests should come */
     atomic_bool draining;                  /* nothing new is begun */
     struct ica_embedded_file api_document; /* owned; see api_document.h */

@@ -9,6 +9,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "adapters/stores/sqlite/server_state.h"
 #include "adapters/system/system_clock/system_clock.h"
 #include "support/cmocka_all.h"
 #include "support/serial_executor.h"
@@ -77,6 +78,8 @@ struct ica_engine served_engine = {
     .describers = no_describers,
 };
 
+static struct ica_server_state state;
+
 struct ica_http_config served_config(void)
 {
     struct ica_http_config config = {
@@ -104,15 +107,19 @@ struct ica_http_server *served_open(const struct ica_http_route *routes)
 struct ica_http_server *served_open_with(const struct ica_http_config *config)
 {
     struct ica_http_server *server = NULL;
+    struct ica_http_config with_state = *config;
+    assert_int_equal(ica_sqlite_server_state_open(&state, NULL, NULL, NULL), ICA_OK);
+    with_state.state = state;
     assert_int_equal(ica_serial_executor_open(&served_engine.executor, NULL), ICA_OK);
-    assert_int_equal(ica_http_server_open(&server, config, &served_engine, &served_report, NULL),
-                     ICA_OK);
+    assert_int_equal(
+        ica_http_server_open(&server, &with_state, &served_engine, &served_report, NULL), ICA_OK);
     return server;
 }
 
 void served_close(struct ica_http_server *server)
 {
     ica_http_server_close(server);
+    ica_server_state_close(&state);
     ica_executor_destroy(served_engine.executor);
 }
 

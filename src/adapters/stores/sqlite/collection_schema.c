@@ -231,8 +231,34 @@ static const struct ica_upgrade upgrades[] = {
     /* Jobs. */
     {.version = 8, .sql = ""},
 
-    /* Events. */
-    {.version = 8, .sql = ""},
+    /* The event log. Triggers write it, so that each change has its event in its own transaction.
+     * The newest row is never deleted, so ids are consecutive. */
+    {.version = 8,
+     .sql = "CREATE TABLE events ("
+            "  id INTEGER PRIMARY KEY,"
+            "  kind TEXT NOT NULL," /* changed, deleted or job */
+            "  collection TEXT NOT NULL,"
+            "  revision INTEGER,"
+            "  job TEXT, state TEXT, stage TEXT, done INTEGER, total INTEGER, message TEXT,"
+            "  created_ms INTEGER, changed_ms INTEGER);"
+            "CREATE TRIGGER events_pruned AFTER INSERT ON events BEGIN"
+            "  DELETE FROM events WHERE id <= new.id - 1000; END;" /* ICA_MAX_LOGGED_EVENTS */
+            "CREATE TRIGGER collection_changed AFTER UPDATE OF revision ON collections"
+            " WHEN new.revision != old.revision BEGIN"
+            "  INSERT INTO events (kind, collection, revision)"
+            "  VALUES ('changed', new.id, new.revision); END;"
+            "CREATE TRIGGER collection_deleted BEFORE DELETE ON collections BEGIN"
+            "  UPDATE jobs SET state = 'cancelled', changed_ms = strftime('%s', 'now') * 1000"
+            "  WHERE collection = old.id AND state IN ('waiting', 'running');"
+            "  INSERT INTO events (kind, collection, revision)"
+            "  VALUES ('deleted', old.id, old.revision); END;"
+            "CREATE TRIGGER job_changed AFTER UPDATE OF state, stage, done, total ON jobs"
+            " WHEN (new.state, new.stage, new.done, new.total)"
+            "  != (old.state, old.stage, old.done, old.total) BEGIN"
+            "  INSERT INTO events (kind, collection, job, state, stage, done, total, message,"
+            "   created_ms, changed_ms)"
+            "  VALUES ('job', new.collection, new.id, new.state, new.stage, new.done, new.total,"
+            "   new.message, new.created_ms, new.changed_ms); END;"},
 
     /* Effective assignments and groups. */
     {.version = 8, .sql = ""},

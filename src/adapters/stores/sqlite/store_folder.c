@@ -140,8 +140,10 @@ enum ica_status ica_store_folder_verify(const struct ica_store_folder *folder,
 static enum ica_status set_previous_aside(const struct ica_store_folder *folder,
                                           struct ica_error *err)
 {
-    static const char *const names[] = {ICA_STORE_DATABASE, ICA_STORE_LOG, ICA_STORE_LOG_INDEX,
-                                        ICA_STORE_CHECKSUM, ICA_STORE_FILES};
+    static const char *const names[] = {
+        ICA_STORE_DATABASE, ICA_STORE_LOG, ICA_STORE_LOG_INDEX, ICA_STORE_CHECKSUM, ICA_STORE_FILES,
+        /* Stored responses would name what is gone. */
+        ICA_STORE_STATE, ICA_STORE_STATE "-wal", ICA_STORE_STATE "-shm"};
     enum ica_status status = mkdirat(folder->fd, PREVIOUS, 0700) == 0 || errno == EEXIST
                                  ? ICA_OK
                                  : fail(folder, PREVIOUS, err);
@@ -267,6 +269,7 @@ enum ica_status ica_store_folder_open(struct ica_store_folder *folder, const cha
     }
     join(folder, ICA_STORE_DATABASE, folder->database);
     join(folder, ICA_STORE_FILES, folder->files);
+    join(folder, ICA_STORE_STATE, folder->state);
     if (access != ICA_STORE_INSPECT) {
         ica_file_make_folders(folder->database);
     }

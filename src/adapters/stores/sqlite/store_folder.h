@@ -13,6 +13,7 @@
 #define ICA_STORE_LOG_INDEX  ICA_STORE_DATABASE "-shm"
 #define ICA_STORE_CHECKSUM   ICA_STORE_DATABASE ".sha256"     /* of a backup that nobody has used */
 #define ICA_STORE_INCOMPLETE ICA_STORE_DATABASE ".incomplete" /* while files are copied */
+#define ICA_STORE_STATE      "server-state.db"                /* disposable: see server_state.h */
 #define ICA_STORE_STAGING    ".restoring"
 
 enum ica_store_access {
@@ -26,6 +27,7 @@ struct ica_store_folder {
     char path[ICA_MAX_COLLECTION_PATH - 64];
     char database[ICA_MAX_COLLECTION_PATH];
     char files[ICA_MAX_COLLECTION_PATH];
+    char state[ICA_MAX_COLLECTION_PATH];
 };
 
 /* Lock the folder, and finish a restore that was interrupted. Must be called before this process

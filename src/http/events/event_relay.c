@@ -1,0 +1,144 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "http/events/event_relay.h"
+
+#include <pthread.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/deadline.h"
+#include "base/log.h"
+#include "http/collections/collection_json.h"
+#include "http/events/event_feed.h"
+#include "http/server/server_paths.h"
+
+#define POLL_MS 100
+
+struct ica_http_relay {
+    struct ica_http_service *service;
+    pthread_t thread;
+    pthread_mutex_t mutex; /* of all that follows */
+    pthread_cond_t closing;
+    bool is_closing;
+    bool is_live;     /* the events from before the start are copied */
+    bool has_failed;  /* the last read did; that is logged once */
+    uint64_t last_id; /* that was copied */
+};
+
+static bool is_over(const struct ica_job *job)
+{
+    return job->state != ICA_JOB_WAITING && job->state != ICA_JOB_RUNNING;
+}
+
+static const char *name_of(const struct ica_event *event)
+{
+    if (event->kind == ICA_EVENT_JOB) {
+        return is_over(&event->job) ? "end" : "progress";
+    }
+    return event->kind == ICA_EVENT_COLLECTION_DELETED ? "deleted" : "changed";
+}
+
+/* Clients get messages without the store's paths, so the log must have the whole text. */
+static void log_hidden_message(const struct ica_http_service *service, const struct ica_job *job)
+{
+    char shown[ICA_MAX_ERROR_TEXT];
+    if (is_over(job) && ica_http_hide_paths(service, ICA_HTTP_HIDE_STORE, job->message, shown)) {
+        ica_log(ICA_LOG_ERROR, "http", "job %s: %s", job->id, job->message);
+    }
+}
+
+/* An event that cannot be copied leaves a gap, which the feed reports to clients as "missed". */
+static enum ica_status copy_event(void *context, const struct ica_event *event,
+                                  struct ica_error *err)
+{
+    struct ica_http_relay *relay = context;
+    bool is_job = event->kind == ICA_EVENT_JOB;
+    char topic[ICA_MAX_FEED_TOPIC];
+    json_t *data = is_job ? ica_http_job_json(relay->service, &event->job)
+                          : json_pack("{s:I}", "revision", (json_int_t)event->revision);
+    char *text = data ? json_dumps(data, JSON_COMPACT) : NULL;
+    (void)snprintf(topic, sizeof topic, "%s/%s", is_job ? "jobs" : "collections",
+                   is_job ? event->job.id : event->collection);
+    enum ica_status status =
+        text ? ica_http_feed_add(relay->service->feed, event->id, topic, name_of(event), text, err)
+             : ica_error_nomem(err, "an event");
+    if (is_job && relay->is_live) {
+        log_hidden_message(relay->service, &event->job);
+    }
+    relay->last_id = event->id;
+    free(text);
+    json_decref(data);
+    return status;
+}
+
+/* The mutex is locked. */
+static void copy_new_events(struct ica_http_relay *relay)
+{
+    struct ica_event_log *log = relay->service->config.events;
+    struct ica_error error = {0};
+    enum ica_status status = log->ops->read(log, relay->last_id, copy_event, relay, &error);
+    if (status && !relay->has_failed) {
+        ica_log(ICA_LOG_WARNING, "http", "events are delayed: %s", error.text);
+    }
+    relay->has_failed = status != ICA_OK;
+}
+
+void ica_http_relay_sync(struct ica_http_relay *relay)
+{
+    (void)pthread_mutex_lock(&relay->mutex);
+    copy_new_events(relay);
+    (void)pthread_mutex_unlock(&relay->mutex);
+}
+
+static void *poll_log(void *context)
+{
+    struct ica_http_relay *relay = context;
+    (void)pthread_mutex_lock(&relay->mutex);
+    while (!relay->is_closing) {
+        const struct timespec deadline = ica_deadline_after(POLL_MS);
+        (void)pthread_cond_timedwait(&relay->closing, &relay->mutex, &deadline);
+        copy_new_events(relay);
+    }
+    (void)pthread_mutex_unlock(&relay->mutex);
+    return NULL;
+}
+
+static void release(struct ica_http_relay *relay)
+{
+    (void)pthread_cond_destroy(&relay->closing);
+    (void)pthread_mutex_destroy(&relay->mutex);
+    free(relay);
+}
+
+enum ica_status ica_http_relay_open(struct ica_http_relay **out, struct ica_http_service *service,
+                                    struct ica_error *err)
+{
+    *out = NULL;
+    struct ica_http_relay *relay = calloc(1, sizeof *relay);
+    if (!relay || !ica_condition_init(&relay->closing)) {
+        free(relay);
+        return ica_error_nomem(err, "the event relay");
+    }
+    relay->service = service;
+    (void)pthread_mutex_init(&relay->mutex, NULL);
+    ica_http_relay_sync(relay);
+    relay->is_live = true;
+    if (pthread_create(&relay->thread, NULL, poll_log, relay)) {
+        release(relay);
+        return ica_error_nomem(err, "the event relay's thread");
+    }
+    *out = relay;
+    return ICA_OK;
+}
+
+void ica_http_relay_close(struct ica_http_relay *relay)
+{
+    if (!relay) {
+        return;
+    }
+    (void)pthread_mutex_lock(&relay->mutex);
+    relay->is_closing = true;
+    (void)pthread_cond_signal(&relay->closing);
+    (void)pthread_mutex_unlock(&relay->mutex);
+    (void)pthread_join(relay->thread, NULL);
+    release(relay);
+}

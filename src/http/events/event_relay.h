@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Copies the store's event log into this server's feed, in a thread of its own, so that clients
+ * hear of the work of all processes. */
+#ifndef ICA_HTTP_EVENTS_EVENT_RELAY_H
+#define ICA_HTTP_EVENTS_EVENT_RELAY_H
+
+#include "http/server/service.h"
+
+/* Borrows the service, whose config has an event log. ICA_ENOMEM. */
+enum ica_status ica_http_relay_open(struct ica_http_relay **out, struct ica_http_service *service,
+                                    struct ica_error *err) ICA_MUST_CHECK;
+
+/* Copy all that is committed by now. May wait. */
+void ica_http_relay_sync(struct ica_http_relay *relay);
+
+/* Accepts NULL. */
+void ica_http_relay_close(struct ica_http_relay *relay);
+
+#endif
