@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/search/image_content.h"
+#include "application/ingest/image_content.h"
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "base/path_bytes.h"
@@ -129,7 +129,8 @@ static enum ica_status recall(struct ica_run *run, const struct ica_found *found
     const struct ica_file_identity file = {
         .path = path, .size_bytes = found->size_bytes, .mtime_ns = found->mtime_ns};
     enum ica_status status =
-        path ? ica_run_recall(run, found->path, strlen(found->path), &file, known, err) : ICA_OK;
+        path ? ica_run_add_cached(run, found->path, strlen(found->path), &file, known, err)
+             : ICA_OK;
     free(path);
     return status;
 }

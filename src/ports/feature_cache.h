@@ -44,6 +44,9 @@ struct ica_feature_cache_ops {
     void (*keep)(struct ica_feature_cache *self, const struct ica_feature_key *key,
                  const struct ica_image_features *features);
 
+    /* Make what was kept so far findable, also by other processes. */
+    void (*flush)(struct ica_feature_cache *self);
+
     /* Releases everything, `self` included. */
     void (*destroy)(struct ica_feature_cache *self);
 };

@@ -46,7 +46,7 @@ enum ica_status ica_program_open_engine(struct ica_program *self,
     if (!status) {
         status = ica_program_choose_model(program, settings, err);
     }
-    if (!status && (settings->command != ICA_COMMAND_SERVE || *settings->library)) {
+    if (!status) {
         ica_program_open_features(program, settings);
     }
     if (!status) {

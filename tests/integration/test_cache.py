@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Nothing is looked at twice: what one command has found out about images, the next one knows."""
+import contextlib
 import json
 import os
 import pathlib
@@ -11,6 +12,8 @@ import time
 import unittest
 
 import server as support
+from collection_server import Keeper
+from drawn_pictures import draw, encode
 
 SAMPLES = sorted((pathlib.Path(__file__).resolve().parents[2] / "samples").glob("*.jpg"))[:8]
 
@@ -116,6 +119,49 @@ class Cache(unittest.TestCase):
         self.assertEqual(self.loads("index", "update", "photos", "--index", "index.db"), 0)
         os.utime(self.photos / SAMPLES[-1].name)
         self.assertEqual(self.loads("cluster", "photos"), 1)
+
+    def count_embedded(self):
+        """Each embedding inserts a row, and row ids are never reused."""
+        with contextlib.closing(sqlite3.connect(self.database)) as database:
+            return database.execute("SELECT seq FROM sqlite_sequence").fetchone()[0]
+
+    def test_an_image_is_embedded_once_whichever_command_is_first(self):
+        commands = [("cluster", "photos"), ("collections", "add", "photos", "--collections", "store"),
+                    ("index", "update", "photos", "--index", "index.db")]
+        previews = set()
+        for first in range(len(commands)):
+            self.run_program(*commands[first])
+            for command in commands[first + 1:] + commands[:first]:
+                loads = self.loads(*command)
+                if command[0] != "collections":  # which loads its model in any case
+                    self.assertEqual(loads, 0, command)
+                self.assertEqual(self.count_embedded(), len(SAMPLES), command)
+            with contextlib.closing(sqlite3.connect(self.folder / "store/collections.db")) as database:
+                previews.add(tuple(database.execute(
+                    "SELECT jpeg, samples, sharpness, tags FROM images JOIN previews ON previews.image = id"
+                    " JOIN miniatures ON miniatures.image = id ORDER BY number")))
+            shutil.rmtree(self.folder / "store")
+            for path in [*self.folder.glob("index.db*"), *self.folder.glob("cache/images.db*")]:
+                path.unlink()
+        self.assertEqual([len(rows) for rows in previews], [len(SAMPLES)])
+
+    def test_a_running_server_shares_its_embeddings(self):
+        environment = {"ICA_COLLECTIONS": str(self.folder / "store"), "ICA_NO_CACHE": "0",
+                       "ICA_KEYS": str(self.folder / "keys.json")}
+        with Keeper("--cache-dir", str(self.folder / "cache"), environment=environment) as server:
+            server.wait(server.create("photos", folder=str(self.photos)))
+            self.assertEqual((self.loads("cluster", "photos"), self.count_embedded()), (0, len(SAMPLES)))
+
+    def test_a_collection_notices_other_bytes_behind_the_same_size_and_time(self):
+        path = self.photos / "drawn.png"
+        path.write_bytes(encode(draw(1)))
+        self.cluster()
+        facts = path.stat()
+        path.write_bytes(encode(draw(2)))
+        os.utime(path, ns=(facts.st_atime_ns, facts.st_mtime_ns))
+        self.assertEqual(path.stat().st_size, facts.st_size)
+        self.run_program("collections", "add", "photos", "--collections", "store")
+        self.assertEqual(self.count_embedded(), len(SAMPLES) + 2)
 
     def test_a_model_that_cannot_be_loaded_is_one_error(self):
         for command in ("cluster", "embed"):

@@ -10,6 +10,7 @@
 #include "application/collections/image_identity.h"
 #include "application/collections/image_work.h"
 #include "application/folders/folder_files.h"
+#include "application/ingest/folder_diff.h"
 #include "base/memory.h"
 
 struct update {
@@ -100,7 +101,8 @@ static enum ica_status note_files(struct update *update, struct ica_error *err)
     for (size_t i = 0; i < work->n_lost; i++) {
         n_lost += ica_image_counts(work->lost[i]);
     }
-    bool is_loss = !update->forgets_missing && work->n_there * 4 < n_lost + work->n_there;
+    bool is_loss = !update->forgets_missing &&
+                   ica_disk_seems_unmounted(n_lost + work->n_there, n_lost, work->n_there);
     for (size_t i = 0; i < work->n_lost && !is_loss; i++) {
         if (!work->lost[i]->is_gone) {
             entries[change.n_images].image = *work->lost[i];

@@ -6,10 +6,8 @@
 #include <string.h>
 
 #include "application/folders/outside_facts.h"
-#include "application/search/image_content.h"
 #include "base/memory.h"
 #include "base/text.h"
-#include "ports/codec.h"
 #include "ports/sidecar.h"
 
 #define MAX_PREVIEW_BYTES ((size_t)256 << 10)
@@ -18,6 +16,8 @@
 /* What is to be kept of one image. */
 struct slot {
     const struct ica_image_task *task;
+    struct ica_image_entry *entry;
+    bool is_unreadable; /* nothing is stored, so the next update tries again */
     struct ica_image_features features;
     struct ica_buffer preview;
     char problem[ICA_MAX_ERROR_TEXT];
@@ -31,16 +31,7 @@ struct chunk {
     struct ica_image_entry entries[ICA_IMAGE_CHUNK];
     struct slot slots[ICA_IMAGE_CHUNK]; /* of the entries */
     size_t n;
-    size_t in_run[ICA_IMAGE_CHUNK]; /* entries whose files the run was given, in its order */
-    size_t n_in_run;
 };
-
-static bool step(void *context, const char *stage, size_t done, size_t total)
-{
-    const struct ica_image_intake *intake = ((const struct chunk *)context)->intake;
-    (void)total;
-    return ica_monitor_step(intake->monitor, stage, intake->done + done, intake->total);
-}
 
 /* Count an image that cannot be read; of the first one it is said why. */
 static void note_failure(struct ica_image_intake *intake, const char *path, const char *why)
@@ -104,37 +95,47 @@ static void add_outside_facts(const struct chunk *chunk, struct ica_image_entry 
     entry->image.facts_stamp = slot->task->facts_stamp;
 }
 
-static enum ica_status take_finding(void *context, const struct ica_run_finding *finding,
-                                    struct ica_error *err)
+static enum ica_status take_features(struct chunk *chunk, struct slot *slot,
+                                     const struct ica_batch_result *result, struct ica_error *err)
 {
-    struct chunk *chunk = context;
-    struct ica_image_entry *entry = &chunk->entries[chunk->in_run[finding->file]];
-    struct slot *slot = &chunk->slots[chunk->in_run[finding->file]];
-    const struct ica_error *failure = finding->failure;
-    if (!finding->features && ends_all(failure->status)) {
-        return ica_error_set(err, failure->status, "%s", failure->text);
-    }
-    if (!finding->features) {
-        note_failure(chunk->intake, entry->image.path, failure->text);
-        (void)snprintf(slot->problem, sizeof slot->problem, "%s", failure->text);
-        entry->image.problem = slot->problem;
-        return ICA_OK;
-    }
-    enum ica_status status = copy_features(slot, finding->features, err);
+    struct ica_image_entry *entry = slot->entry;
+    const struct ica_image_features *features = result->features;
+    enum ica_status status = copy_features(slot, features, err);
     if (!status) {
-        status = ica_buffer_append(&slot->preview, finding->thumbnail->data,
-                                   finding->thumbnail->size, err);
+        status =
+            ica_buffer_append(&slot->preview, result->preview->data, result->preview->size, err);
     }
-    memcpy(entry->image.sha256, finding->features->sha256, sizeof entry->image.sha256);
-    entry->image.info = finding->features->info;
+    memcpy(entry->image.sha256, features->sha256, sizeof entry->image.sha256);
+    entry->image.info = features->info;
     add_outside_facts(chunk, entry, slot);
-    entry->image.sharpness = finding->features->sharpness;
-    entry->image.colours = ica_colour_shares_shown(&finding->features->colours);
+    entry->image.sharpness = features->sharpness;
+    entry->image.colours = ica_colour_shares_shown(&features->colours);
     entry->image.is_embedded = true;
     entry->features = &slot->features;
     entry->preview = slot->preview.size ? &slot->preview : NULL;
     chunk->intake->n_seen++;
     return status;
+}
+
+static enum ica_status take_result(void *context, const struct ica_batch_result *result,
+                                   struct ica_error *err)
+{
+    struct chunk *chunk = context;
+    struct slot *slot = result->item->tag;
+    const struct ica_error *failure = result->failure;
+    if (result->outcome == ICA_BATCH_EMBEDDED) {
+        return take_features(chunk, slot, result, err);
+    }
+    if (result->outcome == ICA_BATCH_FAILED && ends_all(failure->status)) {
+        return ica_error_set(err, failure->status, "%s", failure->text);
+    }
+    if (result->outcome != ICA_BATCH_NO_IMAGE) {
+        note_failure(chunk->intake, slot->entry->image.path, failure->text);
+        (void)snprintf(slot->problem, sizeof slot->problem, "%s", failure->text);
+    }
+    slot->entry->image.problem = slot->problem;
+    slot->is_unreadable = result->outcome == ICA_BATCH_UNREADABLE;
+    return ICA_OK;
 }
 
 /* "dog, outdoors" */
@@ -190,6 +191,7 @@ static struct ica_image_entry *add_entry(struct chunk *chunk, const struct ica_i
     struct ica_image_entry *entry = &chunk->entries[chunk->n];
     struct slot *slot = &chunk->slots[chunk->n++];
     slot->task = task;
+    slot->entry = entry;
     ica_buffer_init(&slot->preview, MAX_PREVIEW_BYTES);
     entry->is_new = task->known == NULL;
     entry->image = task->known ? *task->known
@@ -205,34 +207,6 @@ static struct ica_image_entry *add_entry(struct chunk *chunk, const struct ica_i
         entry->image.ctime_ns = task->file->ctime_ns;
     }
     return entry;
-}
-
-bool ica_image_intake_ignores(const struct ica_image_intake *intake,
-                              const struct ica_folder_file *file)
-{
-    const struct ica_engine *engine = ica_collections_config(intake->collections)->engine;
-    struct ica_buffer head;
-    ica_buffer_init(&head, ICA_CODEC_SNIFF_BYTES);
-    bool other =
-        !file->named && !file->failure &&
-        !ica_image_folder_read(intake->folder, file->path, ICA_CODEC_SNIFF_BYTES, &head, NULL) &&
-        ica_is_no_image(engine, (const uint8_t *)ica_buffer_text(&head), head.size, NULL);
-    ica_buffer_clear(&head);
-    return other;
-}
-
-static enum ica_status read_content(const struct ica_image_intake *intake,
-                                    const struct ica_image_task *task, struct ica_buffer *content,
-                                    struct ica_error *err)
-{
-    struct ica_blob_store *blobs = ica_collections_config(intake->collections)->blobs;
-    if (!task->file) {
-        return blobs->ops->read(blobs, task->known->sha256, content, err);
-    }
-    if (task->file->failure) {
-        return ica_error_set(err, task->file->failure->status, "%s", task->file->failure->text);
-    }
-    return ica_image_folder_read(intake->folder, task->file->path, 0, content, err);
 }
 
 /* Whether what is stored suffices. Facts that older sidecars have overridden are in the file alone.
@@ -263,61 +237,63 @@ static enum ica_status add_unchanged(struct chunk *chunk, const struct ica_image
     return ICA_OK;
 }
 
-/* A file that cannot be had is tried again by the next update. */
-static enum ica_status add_task(struct chunk *chunk, struct ica_run *run,
-                                const struct ica_image_task *task, struct ica_error *err)
+static void add_to_batch(struct chunk *chunk, struct ica_batch *batch,
+                         const struct ica_image_task *task)
 {
-    const struct ica_collections_config *config =
-        ica_collections_config(chunk->intake->collections);
-    if (needs_no_look(task)) {
-        return add_unchanged(chunk, task, err);
-    }
-    if (task->file && ica_image_intake_ignores(chunk->intake, task->file)) {
-        add_entry(chunk, task)->image.problem = "";
-        return ICA_OK;
-    }
-    struct ica_buffer content;
-    ica_buffer_init(&content,
-                    task->file ? chunk->intake->folder->max_file_bytes : config->max_file_bytes);
-    struct ica_error failure = {0};
-    if (read_content(chunk->intake, task, &content, &failure)) {
-        note_failure(chunk->intake, task->file ? task->file->path : task->known->path,
-                     failure.text);
-        ica_buffer_clear(&content);
-        return ICA_OK;
-    }
-    struct ica_image_entry *entry = add_entry(chunk, task);
-    entry->image.is_embedded = false;
-    entry->image.problem = NULL;
-    chunk->in_run[chunk->n_in_run++] = chunk->n - 1;
-    enum ica_status status =
-        ica_run_add(run, entry->image.path, strlen(entry->image.path), &content, err);
-    ica_buffer_clear(&content);
-    return status;
+    struct slot *slot = &chunk->slots[chunk->n];
+    struct ica_collection_image *image = &add_entry(chunk, task)->image;
+    image->is_embedded = false;
+    image->problem = NULL;
+    batch->items[batch->n_items++] = (struct ica_batch_item){
+        .file = task->file, .name = image->path, .sha256 = image->sha256, .tag = slot};
 }
 
 /* ---- All of it ------------------------------------------------------------------------------- */
 
-static enum ica_status look(struct chunk *chunk, const struct ica_image_task tasks[], size_t n,
-                            struct ica_error *err)
+static enum ica_status embed(struct chunk *chunk, const struct ica_image_task tasks[], size_t n,
+                             struct ica_error *err)
 {
-    const struct ica_monitor monitor = {.step = step, .context = chunk};
-    const struct ica_run_options options = {
-        .max_images = ICA_IMAGE_CHUNK,
-        .miniature_pixels = ICA_MINIATURE_PIXELS,
-        .thumbnails = ICA_THUMBNAILS_ALL,
-        .thumbnail_side = ICA_PREVIEW_SIDE,
+    const struct ica_image_intake *intake = chunk->intake;
+    const struct ica_collections_config *config = ica_collections_config(intake->collections);
+    struct ica_batch batch = {
+        .engine = chunk->engine,
+        .folder = intake->folder,
+        .blobs = config->blobs,
+        .max_upload_bytes = config->max_file_bytes,
+        .preview_side = ICA_PREVIEW_SIDE,
+        .monitor = intake->monitor,
+        .done = intake->done,
+        .total = intake->total,
+        .sink = take_result,
+        .context = chunk,
     };
-    struct ica_run *run = NULL;
-    enum ica_status status = ica_run_open(&run, chunk->engine, &options, &monitor, err);
+    enum ica_status status = ICA_OK;
     for (size_t i = 0; i < n && !status; i++) {
-        status = add_task(chunk, run, &tasks[i], err);
+        if (needs_no_look(&tasks[i])) {
+            status = add_unchanged(chunk, &tasks[i], err);
+        } else {
+            add_to_batch(chunk, &batch, &tasks[i]);
+        }
     }
     if (!status) {
-        status = ica_run_embed(run, take_finding, chunk, err);
+        status = ica_batch_embed(&batch, err);
     }
-    ica_run_close(run);
     return status ? status : tag(chunk, err);
+}
+
+static enum ica_status store_entries(struct chunk *chunk, struct ica_error *err)
+{
+    const struct ica_image_intake *intake = chunk->intake;
+    struct ica_collection_store *store = ica_collections_config(intake->collections)->store;
+    struct ica_collection_change change = {
+        .model = chunk->model, .images = chunk->entries, .is_quiet = true};
+    for (size_t i = 0; i < chunk->n; i++) {
+        if (!chunk->slots[i].is_unreadable) {
+            chunk->entries[change.n_images++] = chunk->entries[i];
+        }
+    }
+    return change.n_images > 0 ? store->ops->change(store, intake->id, 0, &change, NULL, err)
+                               : ICA_OK;
 }
 
 enum ica_status ica_image_chunk_take(struct ica_image_intake *intake,
@@ -332,15 +308,9 @@ enum ica_status ica_image_chunk_take(struct ica_image_intake *intake,
     chunk->intake = intake;
     chunk->engine = config->engine;
     chunk->model = &config->engine->embedder->model;
-    enum ica_status status = look(chunk, tasks, n, err);
-    if (!status && chunk->n > 0) {
-        const struct ica_collection_change change = {
-            .model = chunk->model,
-            .images = chunk->entries,
-            .n_images = chunk->n,
-            .is_quiet = true,
-        };
-        status = config->store->ops->change(config->store, intake->id, 0, &change, NULL, err);
+    enum ica_status status = embed(chunk, tasks, n, err);
+    if (!status) {
+        status = store_entries(chunk, err);
     }
     intake->done += n;
     for (size_t i = 0; i < chunk->n; i++) {

@@ -5,8 +5,9 @@
 
 #include "application/collections/collections.h"
 #include "application/collections/image_work.h"
+#include "application/ingest/batch_embedder.h"
 
-/* So many are looked at again at most when the process is killed: a few seconds of work. */
+/* Images per batch: half of the most, because previews wait in memory. */
 #define ICA_IMAGE_CHUNK 64
 
 #define ICA_PREVIEW_SIDE 320
@@ -23,10 +24,6 @@ struct ica_image_intake {
     size_t n_failed;                  /* that cannot be read */
     char failure[ICA_MAX_ERROR_TEXT]; /* the first of them, and why */
 };
-
-/* Whether a file without an image suffix turned out not to be an image. */
-bool ica_image_intake_ignores(const struct ica_image_intake *intake,
-                              const struct ica_folder_file *file);
 
 /* Add what its name and sidecars say to the facts of a task's image. */
 void ica_image_intake_read_facts(const struct ica_image_intake *intake,

@@ -215,7 +215,9 @@ static size_t read_batch(struct comparison *comparison, const struct ica_unmatch
         *probe = (struct probe){.task = unmatched->tasks[(*next)++]};
         const struct ica_folder_file *file = probe->task->file;
         ica_buffer_init(&probe->content, folder->max_file_bytes);
-        if (comparison->n_miniatures > 0 && !ica_image_intake_ignores(comparison->intake, file) &&
+        if (comparison->n_miniatures > 0 &&
+            !ica_file_is_no_image(ica_collections_config(comparison->intake->collections)->engine,
+                                  comparison->intake->folder, file, NULL) &&
             ica_image_folder_read(folder, file->path, 0, &probe->content, NULL)) {
             ica_buffer_clear(&probe->content);
         }

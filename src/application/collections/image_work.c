@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Both lists are looked at in the order of their paths' bytes, so one pass over them is enough. */
 #include "application/collections/image_work.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/folders/folder_files.h"
 #include "application/folders/outside_facts.h"
+#include "application/ingest/folder_diff.h"
 #include "base/memory.h"
 #include "domain/clustering/index_sort.h"
 
@@ -26,8 +25,7 @@ static int compare_paths(const void *context, size_t a, size_t b)
 /* What one comparison works with. */
 struct comparison {
     struct ica_image_work *work;
-    const struct ica_image_folder *folder;
-    struct ica_unread_folders unread;
+    struct ica_folder_diff diff;
     struct ica_fact_files fact_files;
 };
 
@@ -61,29 +59,25 @@ static void compare_file(struct comparison *comparison, const struct ica_collect
     }
 }
 
+static void add_new_file(void *context, const struct ica_folder_file *file)
+{
+    compare_file(context, NULL, file);
+}
+
 static void compare_folder(struct comparison *comparison, const struct ica_snapshot_images *images,
-                           const size_t order[], const struct ica_folder_files *files)
+                           const size_t order[])
 {
     struct ica_image_work *work = comparison->work;
-    size_t next = 0;
     for (size_t i = 0; i < images->n; i++) {
         const struct ica_collection_image *image = &images->items[order[i]];
-        int difference = 1;
-        for (; next < files->n_items &&
-               (difference = strcmp(files->items[next].path, image->path)) < 0;
-             next++) {
-            compare_file(comparison, NULL, &files->items[next]);
-        }
-        if (next < files->n_items && difference == 0) {
-            compare_file(comparison, image, &files->items[next++]);
-        } else if (image->is_gone ||
-                   !ica_is_out_of_sight(&comparison->unread, comparison->folder, image->path)) {
+        const struct ica_folder_file *file = ica_folder_diff_match(&comparison->diff, image->path);
+        if (file) {
+            compare_file(comparison, image, file);
+        } else if (image->is_gone || !ica_folder_diff_hides(&comparison->diff, image->path)) {
             work->lost[work->n_lost++] = image;
         }
     }
-    for (; next < files->n_items; next++) {
-        compare_file(comparison, NULL, &files->items[next]);
-    }
+    ica_folder_diff_finish(&comparison->diff);
 }
 
 static enum ica_status find_in_folder(struct comparison *comparison,
@@ -96,16 +90,16 @@ static enum ica_status find_in_folder(struct comparison *comparison,
     }
     ica_index_fill(order, images->n);
     enum ica_status status = ica_index_sort(order, images->n, compare_paths, images->items)
-                                 ? ica_unread_folders_find(&comparison->unread, files, err)
+                                 ? ica_folder_diff_begin(&comparison->diff, err)
                                  : ica_error_nomem(err, "the list of images");
     if (!status) {
         status = ica_fact_files_index(&comparison->fact_files, files, err);
     }
     if (!status) {
-        compare_folder(comparison, images, order, files);
+        compare_folder(comparison, images, order);
     }
     ica_fact_files_clear(&comparison->fact_files);
-    ica_unread_folders_clear(&comparison->unread);
+    ica_folder_diff_clear(&comparison->diff);
     free(order);
     return status;
 }
@@ -115,7 +109,10 @@ enum ica_status ica_image_work_find(struct ica_image_work *work,
                                     const struct ica_image_folder *folder,
                                     const struct ica_folder_files *files, struct ica_error *err)
 {
-    struct comparison comparison = {.work = work, .folder = folder};
+    struct comparison comparison = {
+        .work = work,
+        .diff = {.folder = folder, .files = files, .on_new = add_new_file, .context = &comparison},
+    };
     work->tasks = ica_array_new(images->n + (files ? files->n_items : 0), sizeof *work->tasks);
     work->lost = ica_array_new(images->n, sizeof *work->lost);
     if (!work->tasks || !work->lost) {

@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "application/describing/describe_result.h"
+#include "application/runs/cache_lookup.h"
 #include "application/runs/class_roots.h"
-#include "application/runs/recall.h"
 #include "application/runs/run_features.h"
 #include "application/runs/run_item.h"
 #include "application/runs/run_pictures.h"
@@ -175,7 +175,7 @@ static enum ica_status append(struct ica_run *run, const char *name, size_t name
     item->miniature_file = run->n_items >= ICA_SMALL_RUN ? &run->context.miniatures : NULL;
     item->miniature_pixels = run->n_items < ICA_MAX_MINIATURES ? run->context.miniature_pixels : 0;
     item->key = run->next_key;
-    ica_recall_into(item, &run->next_is);
+    ica_cache_lookup_apply(item, &run->next_is);
     forget_next(run, false);
     run->items[run->n_items++] = item;
     *out = item;
@@ -231,9 +231,9 @@ static enum ica_status append_done(struct ica_run *run, const char *name, size_t
     return status;
 }
 
-enum ica_status ica_run_recall(struct ica_run *run, const char *name, size_t name_size,
-                               const struct ica_file_identity *file, bool *known,
-                               struct ica_error *err)
+enum ica_status ica_run_add_cached(struct ica_run *run, const char *name, size_t name_size,
+                                   const struct ica_file_identity *file, bool *known,
+                                   struct ica_error *err)
 {
     struct ica_run_item *item = NULL;
     *known = false;
@@ -241,11 +241,10 @@ enum ica_status ica_run_recall(struct ica_run *run, const char *name, size_t nam
     if (!run->context.engine.features) {
         return ICA_OK;
     }
-    ica_recall_key(&run->context, file, &run->next_key);
-    if (!ica_recall_find(&run->context, &run->next_key, &run->next_is)) {
+    ica_cache_lookup_key(&run->context, file, &run->next_key);
+    if (!ica_cache_lookup(&run->context, &run->next_key, &run->next_is)) {
         return ICA_OK;
     }
-    run->next_key.text[0] = 0;
     if (ica_wants_thumbnails(&run->context)) {
         return ICA_OK; /* that is left to do */
     }

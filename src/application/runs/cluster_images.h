@@ -129,9 +129,9 @@ enum ica_status ica_run_add(struct ica_run *run, const char *name, size_t name_s
 
 /* Add a file without its content, if an earlier run has looked at it: `*known`. If not, its content
  * is to come with the next call, an add, which remembers what it finds. Fails like add. */
-enum ica_status ica_run_recall(struct ica_run *run, const char *name, size_t name_size,
-                               const struct ica_file_identity *file, bool *known,
-                               struct ica_error *err) ICA_MUST_CHECK;
+enum ica_status ica_run_add_cached(struct ica_run *run, const char *name, size_t name_size,
+                                   const struct ica_file_identity *file, bool *known,
+                                   struct ica_error *err) ICA_MUST_CHECK;
 
 /* Add an image of which everything is known; numbers and notes move out of `*features`, the rest is
  * copied. Fails like add. */

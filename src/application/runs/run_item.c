@@ -75,15 +75,23 @@ static void choose_thumbnail(const struct ica_run_context *context,
     request->thumbnail_side = ica_wants_thumbnails(context) ? context->thumbnail_side : 0;
 }
 
-/* What was remembered of the file has its hash. */
+/* A file can change and keep its size and time: cached features count only if the hash matches. */
 static void hash_file(struct ica_run_item *item)
 {
-    if (!item->image.sha256[0]) {
-        struct ica_sha256 hash;
-        ica_sha256_init(&hash);
-        ica_sha256_add(&hash, item->file.data, item->file.size);
-        ica_sha256_text(&hash, item->image.sha256);
+    char sha256[ICA_SHA256_TEXT_SIZE];
+    struct ica_sha256 hash;
+    ica_sha256_init(&hash);
+    ica_sha256_add(&hash, item->file.data, item->file.size);
+    ica_sha256_text(&hash, sha256);
+    if (item->features && strcmp(sha256, item->image.sha256) != 0) {
+        free(item->features);
+        free(item->image.notes);
+        item->features = NULL;
+        item->image.notes = NULL;
+        item->colours = (struct ica_colour_shares){0};
+        ica_miniature_clear(&item->miniature);
     }
+    memcpy(item->image.sha256, sha256, sizeof sha256);
 }
 
 static enum ica_status decode(struct ica_run_item *item, struct ica_decoded *decoded)
@@ -101,9 +109,6 @@ static enum ica_status decode(struct ica_run_item *item, struct ica_decoded *dec
     choose_thumbnail(item->context, &request);
     enum ica_status status = ica_decoder_decode(engine->decoder, &request, decoded, &item->error);
     item->image.file_bytes = item->file.size;
-    if (!status) {
-        hash_file(item);
-    }
     ica_buffer_clear(&item->file);
     if (!status && decoded->thumbnail.samples) {
         status = engine->encoder->encode(&decoded->thumbnail, &item->image.thumbnail, &item->error);
@@ -133,8 +138,10 @@ static void remember(const struct ica_run_item *item, const struct ica_miniature
 static enum ica_status process(struct ica_run_item *item)
 {
     struct ica_decoded decoded = {0};
+    hash_file(item);
+    bool is_cached = item->features != NULL;
     enum ica_status status = decode(item, &decoded);
-    if (!status && !item->features) {
+    if (!status && !is_cached) {
         item->image.info = decoded.info;
         item->image.notes = decoded.notes;
         decoded.notes = NULL;
@@ -144,13 +151,13 @@ static enum ica_status process(struct ica_run_item *item)
         measure_colours(&decoded.model, &item->colours);
         status = embed(item, &decoded.model);
     }
-    if (!status && item->key.text[0]) {
+    if (!status && !is_cached && item->key.text[0]) {
         remember(item, &decoded.miniature);
     }
     if (!status && decoded.miniature.samples && item->miniature_pixels) {
         take_miniature(item, &decoded.miniature);
     }
-    if (status) { /* it has changed since it was remembered */
+    if (status) {
         free(item->features);
         item->features = NULL;
     }

@@ -1,24 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What differs between a folder and its index: both lists are in the order of their paths' bytes,
- * so one pass over them is enough. */
 #include "application/search/index_changes.h"
 
 #include <stdint.h>
 #include <stdlib.h>
-#include <string.h>
 
-#include "application/folders/folder_files.h"
+#include "application/ingest/folder_diff.h"
 #include "application/search/index_reading.h"
 #include "base/memory.h"
 #include "base/text.h"
 
 struct comparison {
     struct ica_index_changes *changes;
-    const struct ica_folder_files *files;
-    const struct ica_image_folder *folder;
+    struct ica_folder_diff diff;
     bool is_final; /* the index cannot be written: what an older reading gave has to do */
-    size_t next;   /* of the files: those before have been passed */
-    struct ica_unread_folders unread;
 };
 
 static enum ica_status note_gone(struct ica_index_changes *changes, const char *path,
@@ -38,50 +32,41 @@ static enum ica_status compare(void *context, const struct ica_index_file *known
                                struct ica_error *err)
 {
     struct comparison *c = context;
-    int order = -1;
-    while (c->next < c->files->n_items &&
-           (order = strcmp(c->files->items[c->next].path, known->path)) < 0) {
-        c->next++;
-    }
-    if (order == 0) {
+    const struct ica_folder_file *file = ica_folder_diff_match(&c->diff, known->path);
+    if (file) {
+        size_t i = (size_t)(file - c->diff.files->items);
         c->changes->n_there++;
-        const struct ica_folder_file *file = &c->files->items[c->next];
         bool is_same = !file->failure && file->size_bytes == known->size_bytes &&
                        file->mtime_ns == known->mtime_ns;
         int reading = known->reason ? ica_reading_of_failures() : ICA_INDEX_READING;
         bool is_kept = is_same && (c->is_final || known->reading == reading);
-        c->changes->is_kept[c->next] = is_kept;
-        c->changes->is_old[c->next] = is_same && !is_kept && !known->reason;
+        c->changes->is_kept[i] = is_kept;
+        c->changes->is_old[i] = is_same && !is_kept && !known->reason;
         c->changes->n_kept += is_kept;
         return ICA_OK;
     }
-    return ica_is_out_of_sight(&c->unread, c->folder, known->path)
-               ? ICA_OK
-               : note_gone(c->changes, known->path, err);
+    return ica_folder_diff_hides(&c->diff, known->path) ? ICA_OK
+                                                        : note_gone(c->changes, known->path, err);
 }
 
 enum ica_status ica_index_changes_find(struct ica_index_changes *out, struct ica_image_index *index,
                                        int64_t generation, const struct ica_folder_files *files,
                                        const struct ica_image_folder *folder, struct ica_error *err)
 {
-    struct comparison comparison = {
-        .changes = out, .files = files, .folder = folder, .is_final = index->is_read_only};
+    struct comparison comparison = {.changes = out,
+                                    .diff = {.folder = folder, .files = files},
+                                    .is_final = index->is_read_only};
     out->is_kept = ica_array_new(files->n_items, sizeof *out->is_kept);
     out->is_old = ica_array_new(files->n_items, sizeof *out->is_old);
     if (!out->is_kept || !out->is_old) {
         return ica_error_nomem(err, "the list of files");
     }
-    enum ica_status status = ica_unread_folders_find(&comparison.unread, files, err);
+    enum ica_status status = ica_folder_diff_begin(&comparison.diff, err);
     if (!status) {
         status = ica_image_index_files(index, generation, compare, &comparison, err);
     }
-    ica_unread_folders_clear(&comparison.unread);
+    ica_folder_diff_clear(&comparison.diff);
     return status;
-}
-
-bool ica_index_changes_are_a_loss(const struct ica_index_changes *changes, size_t n_files)
-{
-    return changes->n_gone > 0 && n_files * 4 < changes->n_gone + changes->n_there;
 }
 
 void ica_index_changes_clear(struct ica_index_changes *changes)

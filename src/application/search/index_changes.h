@@ -20,10 +20,6 @@ struct ica_index_changes {
     size_t n_there; /* files of the index that the folder still has, changed ones too */
 };
 
-/* Whether so many are gone at once that a disk is rather not mounted than the files deleted: fewer
- * than a quarter of what the index knows of the folder is there, new files included. */
-bool ica_index_changes_are_a_loss(const struct ica_index_changes *changes, size_t n_files);
-
 /* Fill the all-zero `out` for `files`, which are those that `folder` has listed. What it would not
  * have listed, as it lies deeper or is excluded, is not gone, nor what is below a folder that
  * cannot be read. To be cleared whatever is returned. ICA_ENOMEM, and what the index fails with. */

@@ -7,17 +7,15 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "application/ingest/batch_embedder.h"
 #include "application/search/index_update.h"
-
-/* So many are lost at most when the process is killed: a few seconds of work. */
-#define ICA_INDEX_CHUNK_FILES 128
 
 struct ica_chunk_file {
     const struct ica_folder_file *file;
     bool is_old; /* the index has a vector of it, which may do (index_reading.h) */
 };
 
-/* Embed the `n` files (at most ICA_INDEX_CHUNK_FILES) and write them to the generation. `done` of
+/* Embed the `n` files (at most ICA_BATCH_FILES) and write them to the generation. `done` of
  * the `total` files of the update were embedded before, for its monitor. Adds to `summary`.
  * `*model_failure` gets the reason if the model failed on a file. Fails like the update. */
 enum ica_status ica_index_chunk_run(const struct ica_index_update *update, int64_t generation,

@@ -3,6 +3,7 @@
 #include "application/search/index_update.h"
 
 #include "application/folders/folder_files.h"
+#include "application/ingest/folder_diff.h"
 #include "application/search/index_changes.h"
 #include "application/search/index_chunk.h"
 #include "application/search/index_generation.h"
@@ -51,9 +52,10 @@ enum ica_status ica_index_tell_missing(const struct ica_index_summary *summary, 
 
 static void note_loss(struct work *work, const struct ica_index_changes *changes)
 {
-    if (ica_index_changes_are_a_loss(changes, work->files.n_items)) {
+    size_t n_known = changes->n_gone + changes->n_there;
+    if (ica_disk_seems_unmounted(n_known, changes->n_gone, work->files.n_items)) {
         work->summary->n_missing = changes->n_gone;
-        work->summary->n_known = changes->n_gone + changes->n_there;
+        work->summary->n_known = n_known;
     }
 }
 
@@ -95,13 +97,13 @@ static enum ica_status forget_gone(struct work *work, struct ica_error *err)
 /* Embed all that is not kept, one chunk after the other. */
 static enum ica_status embed_changed(struct work *work, struct ica_error *err)
 {
-    struct ica_chunk_file chunk[ICA_INDEX_CHUNK_FILES];
+    struct ica_chunk_file chunk[ICA_BATCH_FILES];
     size_t total = work->files.n_items - work->changes.n_kept;
     size_t done = 0;
     enum ica_status status = ICA_OK;
     for (size_t i = 0; done < total && !status;) {
         size_t n = 0;
-        for (; i < work->files.n_items && n < ICA_INDEX_CHUNK_FILES; i++) {
+        for (; i < work->files.n_items && n < ICA_BATCH_FILES; i++) {
             if (!work->changes.is_kept[i]) {
                 chunk[n++] = (struct ica_chunk_file){
                     .file = &work->files.items[i],

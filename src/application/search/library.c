@@ -6,10 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/ingest/scheduler.h"
 #include "application/models/model_set.h"
 #include "application/search/index_generation.h"
 #include "application/search/index_update.h"
-#include "base/deadline.h"
 #include "base/log.h"
 
 #define AREA         "library"
@@ -18,11 +18,9 @@
 struct ica_library {
     struct ica_library_config config;
     struct ica_engine engine;
-    pthread_t thread;
-    pthread_mutex_t mutex; /* of all that follows */
-    pthread_cond_t changed;
-    bool is_closing;
-    bool is_wanted; /* an update */
+    struct ica_scheduler *scheduler;
+    const atomic_bool *stop; /* the scheduler's; NULL before the first update */
+    pthread_mutex_t mutex;   /* of all that follows */
     bool forgets_missing;
     bool is_updating;
     size_t done;
@@ -41,9 +39,8 @@ static bool step(void *context, const char *stage, size_t done, size_t total)
     (void)pthread_mutex_lock(&library->mutex);
     library->done = total > 0 ? done : 0;
     library->total = total;
-    bool goes_on = !library->is_closing;
     (void)pthread_mutex_unlock(&library->mutex);
-    return goes_on;
+    return !atomic_load(library->stop);
 }
 
 static void tell(void *context, const char *path, const struct ica_error *reason)
@@ -95,51 +92,33 @@ static void note_end(struct ica_library *library, enum ica_status status,
     memcpy(library->error, told.text, sizeof library->error);
 }
 
-/* Wait until there is something to do; the mutex is locked. */
-static void wait_for_work(struct ica_library *library, unsigned seconds)
-{
-    const struct timespec until = ica_deadline_after(seconds * 1000);
-    int code = 0;
-    while (!library->is_closing && !library->is_wanted && code == 0) {
-        code = pthread_cond_timedwait(&library->changed, &library->mutex, &until);
-    }
-}
-
-static void *keep_indexed(void *context)
+static unsigned keep_indexed(void *context, const atomic_bool *stop)
 {
     struct ica_library *library = context;
+    struct ica_error error = {0};
+    struct ica_index_summary summary = {0};
+    struct ica_index_update work = {.verifies = !library->stop};
+    library->stop = stop;
     (void)pthread_mutex_lock(&library->mutex);
-    bool is_first = true;
-    while (!library->is_closing) {
-        struct ica_error error = {0};
-        struct ica_index_summary summary = {0};
-        struct ica_index_update work = {
-            .forgets_missing = library->forgets_missing,
-            .verifies = is_first,
-        };
-        library->is_wanted = false;
-        library->forgets_missing = false;
-        is_first = false;
-        library->is_updating = true;
-        library->done = 0;
-        library->total = 0;
-        (void)pthread_mutex_unlock(&library->mutex);
-        enum ica_status status = update(library, &work, &summary, &error);
-        (void)pthread_mutex_lock(&library->mutex);
-        note_end(library, status, &summary, &error);
-        wait_for_work(library, status == ICA_EBUSY ? BUSY_PAUSE_S : library->config.interval_s);
-    }
+    work.forgets_missing = library->forgets_missing;
+    library->forgets_missing = false;
+    library->is_updating = true;
+    library->done = 0;
+    library->total = 0;
     (void)pthread_mutex_unlock(&library->mutex);
-    return NULL;
+    enum ica_status status = update(library, &work, &summary, &error);
+    (void)pthread_mutex_lock(&library->mutex);
+    note_end(library, status, &summary, &error);
+    (void)pthread_mutex_unlock(&library->mutex);
+    return 1000 * (status == ICA_EBUSY ? BUSY_PAUSE_S : library->config.interval_s);
 }
 
 void ica_library_request_update(struct ica_library *library, bool forgets_missing)
 {
     (void)pthread_mutex_lock(&library->mutex);
     library->forgets_missing |= forgets_missing;
-    library->is_wanted = true;
-    (void)pthread_cond_signal(&library->changed);
     (void)pthread_mutex_unlock(&library->mutex);
+    ica_scheduler_wake(library->scheduler);
 }
 
 /* ---- Which vectors answer ---------------------------------------------------------------------
@@ -278,20 +257,14 @@ enum ica_status ica_library_open(struct ica_library **out, const struct ica_libr
     library->config = *config;
     library->engine = *config->engine;
     library->config.engine = &library->engine;
-    bool has_mutex = pthread_mutex_init(&library->mutex, NULL) == 0;
-    bool has_condition = has_mutex && ica_condition_init(&library->changed);
-    if (has_condition && pthread_create(&library->thread, NULL, keep_indexed, library) == 0) {
-        *out = library;
-        return ICA_OK;
+    (void)pthread_mutex_init(&library->mutex, NULL);
+    enum ica_status status = ica_scheduler_start(&library->scheduler, keep_indexed, library, err);
+    if (status) {
+        ica_library_close(library);
+        return status;
     }
-    if (has_condition) {
-        (void)pthread_cond_destroy(&library->changed);
-    }
-    if (has_mutex) {
-        (void)pthread_mutex_destroy(&library->mutex);
-    }
-    free(library);
-    return ica_error_nomem(err, "the library's thread");
+    *out = library;
+    return ICA_OK;
 }
 
 void ica_library_close(struct ica_library *library)
@@ -299,12 +272,7 @@ void ica_library_close(struct ica_library *library)
     if (!library) {
         return;
     }
-    (void)pthread_mutex_lock(&library->mutex);
-    library->is_closing = true;
-    (void)pthread_cond_signal(&library->changed);
-    (void)pthread_mutex_unlock(&library->mutex);
-    (void)pthread_join(library->thread, NULL);
-    (void)pthread_cond_destroy(&library->changed);
+    ica_scheduler_stop(library->scheduler);
     (void)pthread_mutex_destroy(&library->mutex);
     free(library);
 }

@@ -41,12 +41,19 @@ static void bind_blob(struct binder *binder, const void *bytes, size_t size)
 
 enum image_statement {
     TAKE_NUMBER,
+    COUNT_IMAGE,
     ADD_IMAGE,
     PUT_IMAGE,
     PUT_MINIATURE,
     PUT_PREVIEW,
     N_STATEMENTS
 };
+
+/* Adjusts n_images before image ?2 is replaced or removed; ?3 says whether it counts afterwards. */
+static const char recount_image[] =
+    "UPDATE collections SET n_images = n_images + ifnull(?3, 0) - (SELECT count(*) FROM images"
+    "  WHERE collection = ?1 AND number = ?2 AND NOT is_gone AND problem IS NOT '')"
+    " WHERE id = ?1";
 
 #define INSERT_IMAGE                                                                               \
     "INSERT INTO images (collection, number, path, sha256, size, mtime_ns, problem, is_gone,"      \
@@ -68,6 +75,7 @@ enum image_statement {
 static const char *const image_statements[N_STATEMENTS] = {
     [TAKE_NUMBER] = ("UPDATE collections SET next_image = next_image + 1 WHERE id = ?1"
                      " RETURNING next_image - 1"),
+    [COUNT_IMAGE] = recount_image,
     [ADD_IMAGE] = (INSERT_IMAGE " RETURNING id"),
     [PUT_IMAGE] = (INSERT_IMAGE REPLACING_IMAGE " RETURNING id"),
     [PUT_MINIATURE] = "INSERT OR REPLACE INTO miniatures (image, width, height, colours, samples)"
@@ -214,6 +222,16 @@ static enum ica_status take_number(const struct image_writer *writer, int64_t *n
     return status;
 }
 
+static enum ica_status count_image(const struct image_writer *writer,
+                                   const struct ica_collection_image *image, struct ica_error *err)
+{
+    struct binder binder = {.statement = writer->statements[COUNT_IMAGE]};
+    bind_text(&binder, writer->id);
+    bind_number(&binder, image->number);
+    bind_number(&binder, !image->is_gone && (!image->problem || *image->problem));
+    return ica_database_execute(writer->database, binder.statement, err);
+}
+
 static enum ica_status put_images(const struct ica_database *database, const char *id,
                                   const struct ica_collection_change *change, struct ica_error *err)
 {
@@ -228,6 +246,7 @@ static enum ica_status put_images(const struct ica_database *database, const cha
         if (entry.is_new && entry.image.number == 0) {
             status = take_number(&writer, &entry.image.number, err);
         }
+        status = status ? status : count_image(&writer, &entry.image, err);
         status = status ? status : put_entry(&writer, &entry, err);
     }
     for (size_t i = 0; i < N_STATEMENTS; i++) {
@@ -410,10 +429,7 @@ static enum ica_status put_head(const struct ica_database *database, const char 
                              "  groupings_revision = iif(?5, ?3, groupings_revision),"
                              "  decisions_revision = iif(?6, ?3, decisions_revision),"
                              "  next_image = max(next_image, ?7), next_group = max(next_group, ?8),"
-                             "  has_news = iif(?4, 0, has_news OR ?9),"
-                             "  n_images = iif(?9, (SELECT count(*) FROM images"
-                             "   WHERE collection = ?1 AND NOT is_gone"
-                             "   AND problem IS NOT ''), n_images)"
+                             "  has_news = iif(?4, 0, has_news OR ?9)"
                              " WHERE id = ?1",
                              &binder.statement, err);
     if (!status) {
@@ -461,6 +477,9 @@ enum ica_status ica_collection_write(const struct ica_database *database, const 
     }
     if (!status && (change->n_images > 0 || change->n_gone > 0)) {
         status = put_images(database, id, change, err);
+    }
+    if (!status) {
+        status = run_for_each(database, recount_image, id, change->gone, change->n_gone, err);
     }
     if (!status) {
         status = run_for_each(database, "DELETE FROM images WHERE collection = ?1 AND number = ?2",

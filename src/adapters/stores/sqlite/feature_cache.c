@@ -303,6 +303,14 @@ static void keep(struct ica_feature_cache *self, const struct ica_feature_key *k
     (void)pthread_mutex_unlock(&cache->mutex);
 }
 
+static void flush(struct ica_feature_cache *self)
+{
+    struct feature_cache *cache = (struct feature_cache *)self;
+    (void)pthread_mutex_lock(&cache->mutex);
+    write_waiting(cache);
+    (void)pthread_mutex_unlock(&cache->mutex);
+}
+
 /* ---- Opening and closing --------------------------------------------------------------------- */
 
 static void remove_files(const char *path)
@@ -368,7 +376,8 @@ static void make_file(const char *path)
     }
 }
 
-static const struct ica_feature_cache_ops ops = {.find = find, .keep = keep, .destroy = destroy};
+static const struct ica_feature_cache_ops ops = {
+    .find = find, .keep = keep, .flush = flush, .destroy = destroy};
 
 enum ica_status ica_sqlite_feature_cache_open(struct ica_feature_cache **out, const char *path,
                                               uint64_t max_bytes,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "application/runs/recall.h"
+#include "application/runs/cache_lookup.h"
 
 #include <string.h>
 
@@ -10,8 +10,8 @@ static void add_text(struct ica_sha256 *hash, const char *text)
     ica_sha256_add(hash, text, strlen(text) + 1); /* with its end: "a", "bc" is not "ab", "c" */
 }
 
-void ica_recall_key(const struct ica_run_context *context, const struct ica_file_identity *file,
-                    struct ica_feature_key *key)
+void ica_cache_lookup_key(const struct ica_run_context *context,
+                          const struct ica_file_identity *file, struct ica_feature_key *key)
 {
     const struct ica_model *model = &context->engine.embedder->model;
     const uint64_t numbers[] = {file->size_bytes, (uint64_t)file->mtime_ns, context->exact_pixels};
@@ -32,13 +32,13 @@ static size_t count_numbers(const struct ica_run_context *context)
     return model->dim + model->n_classes;
 }
 
-bool ica_recall_find(const struct ica_run_context *context, const struct ica_feature_key *key,
-                     struct ica_image_features *out)
+bool ica_cache_lookup(const struct ica_run_context *context, const struct ica_feature_key *key,
+                      struct ica_image_features *out)
 {
     return ica_feature_cache_find(context->engine.features, key, count_numbers(context), out);
 }
 
-void ica_recall_into(struct ica_run_item *item, const struct ica_image_features *found)
+void ica_cache_lookup_apply(struct ica_run_item *item, const struct ica_image_features *found)
 {
     item->image.info = found->info;
     item->image.notes = found->notes;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Telling images from other files: the decoder says whether it knows such files. */
-#include "application/search/image_content.h"
+#include "application/ingest/image_content.h"
 
 bool ica_is_no_image(const struct ica_engine *engine, const uint8_t *head, size_t size,
                      struct ica_error *why)

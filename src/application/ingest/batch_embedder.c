@@ -1,0 +1,138 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "application/ingest/batch_embedder.h"
+
+#include <limits.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "application/ingest/image_content.h"
+#include "ports/codec.h"
+
+struct embedding {
+    const struct ica_batch *batch;
+    struct ica_run *run;
+    struct ica_batch_result in_run[ICA_BATCH_FILES]; /* in the run's order, with a failure's kind */
+    size_t n_in_run;
+};
+
+bool ica_file_is_no_image(const struct ica_engine *engine, struct ica_image_folder *folder,
+                          const struct ica_folder_file *file, const struct ica_format **format)
+{
+    struct ica_buffer head;
+    ica_buffer_init(&head, ICA_CODEC_SNIFF_BYTES);
+    bool is_read = !file->named && !file->failure &&
+                   !ica_image_folder_read(folder, file->path, ICA_CODEC_SNIFF_BYTES, &head, NULL);
+    const uint8_t *bytes = (const uint8_t *)ica_buffer_text(&head);
+    bool is_other = is_read && ica_is_no_image(engine, bytes, head.size, NULL);
+    if (is_other && format) {
+        *format = ica_format_unread(file->path, bytes, head.size);
+    }
+    ica_buffer_clear(&head);
+    return is_other;
+}
+
+static bool step(void *context, const char *stage, size_t done, size_t total)
+{
+    const struct ica_batch *batch = ((const struct embedding *)context)->batch;
+    (void)total;
+    return ica_monitor_step(batch->monitor, stage, batch->done + done, batch->total);
+}
+
+static enum ica_status add_cached(const struct embedding *embedding,
+                                  const struct ica_folder_file *file, bool *is_added,
+                                  struct ica_error *err)
+{
+    char path[PATH_MAX];
+    int length = snprintf(path, sizeof path, "%s/%s", embedding->batch->folder->path, file->path);
+    const struct ica_file_identity identity = {
+        .path = path, .size_bytes = file->size_bytes, .mtime_ns = file->mtime_ns};
+    return length > 0 && (size_t)length < sizeof path
+               ? ica_run_add_cached(embedding->run, file->path, strlen(file->path), &identity,
+                                    is_added, err)
+               : ICA_OK;
+}
+
+static enum ica_status read_content(const struct ica_batch *batch,
+                                    const struct ica_batch_item *item, struct ica_buffer *content,
+                                    struct ica_error *err)
+{
+    const struct ica_folder_file *file = item->file;
+    ica_buffer_init(content, file ? batch->folder->max_file_bytes : batch->max_upload_bytes);
+    if (!file) {
+        return batch->blobs->ops->read(batch->blobs, item->sha256, content, err);
+    }
+    return file->failure ? ica_error_set(err, file->failure->status, "%s", file->failure->text)
+                         : ica_image_folder_read(batch->folder, file->path, 0, content, err);
+}
+
+static enum ica_status add_content(const struct embedding *embedding,
+                                   struct ica_batch_result *result, struct ica_error *err)
+{
+    const struct ica_batch_item *item = result->item;
+    const char *name = item->file ? item->file->path : item->name;
+    struct ica_error failure = {0};
+    struct ica_buffer content;
+    failure.status = read_content(embedding->batch, item, &content, &failure);
+    result->outcome = failure.status ? ICA_BATCH_UNREADABLE : ICA_BATCH_FAILED;
+    enum ica_status status = failure.status
+                                 ? ica_run_reject(embedding->run, name, strlen(name), &failure, err)
+                                 : ica_run_add(embedding->run, name, strlen(name), &content, err);
+    ica_buffer_clear(&content);
+    return status;
+}
+
+static enum ica_status add_item(struct embedding *embedding, const struct ica_batch_item *item,
+                                struct ica_error *err)
+{
+    const struct ica_batch *batch = embedding->batch;
+    const struct ica_folder_file *file = item->file;
+    struct ica_batch_result other = {.item = item, .outcome = ICA_BATCH_NO_IMAGE};
+    if (file && ica_file_is_no_image(batch->engine, batch->folder, file, &other.format)) {
+        return batch->sink(batch->context, &other, err);
+    }
+    struct ica_batch_result *result = &embedding->in_run[embedding->n_in_run++];
+    bool is_added = false;
+    result->item = item;
+    enum ica_status status =
+        file && !file->failure ? add_cached(embedding, file, &is_added, err) : ICA_OK;
+    return status || is_added ? status : add_content(embedding, result, err);
+}
+
+static enum ica_status pass_on(void *context, const struct ica_run_finding *finding,
+                               struct ica_error *err)
+{
+    const struct embedding *embedding = context;
+    struct ica_batch_result result = embedding->in_run[finding->file];
+    if (finding->features) {
+        result.outcome = ICA_BATCH_EMBEDDED;
+        result.features = finding->features;
+        result.preview = finding->thumbnail;
+    } else {
+        result.failure = finding->failure;
+    }
+    return embedding->batch->sink(embedding->batch->context, &result, err);
+}
+
+enum ica_status ica_batch_embed(const struct ica_batch *batch, struct ica_error *err)
+{
+    struct embedding embedding = {.batch = batch};
+    const struct ica_monitor monitor = {.step = step, .context = &embedding};
+    const struct ica_run_options options = {
+        .max_images = ICA_BATCH_FILES,
+        .miniature_pixels = batch->preview_side ? ICA_MINIATURE_PIXELS : 0,
+        .thumbnails = batch->preview_side ? ICA_THUMBNAILS_ALL : ICA_THUMBNAILS_NONE,
+        .thumbnail_side = batch->preview_side,
+    };
+    enum ica_status status = ica_run_open(&embedding.run, batch->engine, &options, &monitor, err);
+    for (size_t i = 0; i < batch->n_items && !status; i++) {
+        status = add_item(&embedding, &batch->items[i], err);
+    }
+    if (!status) {
+        status = ica_run_embed(embedding.run, pass_on, &embedding, err);
+    }
+    ica_run_close(embedding.run);
+    if (batch->engine->features) { /* a server stays, and other commands should find them now */
+        batch->engine->features->ops->flush(batch->engine->features);
+    }
+    return status;
+}

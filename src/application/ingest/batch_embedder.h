@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Embeds a batch of files for a sink: the search index or a collection. Files of a folder are
+ * looked up in the feature cache, and added to it, so each is embedded once per model. */
+#ifndef ICA_APPLICATION_INGEST_BATCH_EMBEDDER_H
+#define ICA_APPLICATION_INGEST_BATCH_EMBEDDER_H
+
+#include "application/runs/cluster_images.h"
+#include "domain/image/format.h"
+#include "ports/blob_store.h"
+#include "ports/image_folder.h"
+
+/* At most. A killed process loses one batch: a few seconds of work. */
+#define ICA_BATCH_FILES 128
+
+/* All borrowed. */
+struct ica_batch_item {
+    const struct ica_folder_file *file; /* NULL for an upload, which has: */
+    const char *name;
+    const char *sha256;
+    void *tag; /* the sink's own */
+};
+
+enum ica_batch_outcome {
+    ICA_BATCH_EMBEDDED,
+    ICA_BATCH_NO_IMAGE,   /* neither its name nor its content is an image's */
+    ICA_BATCH_UNREADABLE, /* its bytes could not be read */
+    ICA_BATCH_FAILED,     /* decoding or embedding failed */
+};
+
+/* Borrowed for the call. */
+struct ica_batch_result {
+    const struct ica_batch_item *item;
+    enum ica_batch_outcome outcome;
+    const struct ica_image_features *features; /* if embedded */
+    const struct ica_buffer *preview;          /* if embedded; empty unless asked for */
+    const struct ica_error *failure;           /* if unreadable or failed */
+    const struct ica_format *format;           /* if no image; NULL: unknown */
+};
+
+/* All borrowed. */
+struct ica_batch {
+    const struct ica_engine *engine;
+    struct ica_image_folder *folder; /* of items with a file */
+    struct ica_blob_store *blobs;    /* of uploads */
+    size_t max_upload_bytes;
+    uint32_t preview_side; /* 0: neither previews nor miniatures are wanted */
+
+    const struct ica_monitor *monitor; /* may be NULL */
+    size_t done;                       /* of the whole update, before this batch */
+    size_t total;
+
+    /* Called once per item, in no fixed order. A failure ends the batch. */
+    enum ica_status (*sink)(void *context, const struct ica_batch_result *result,
+                            struct ica_error *err);
+    void *context;
+
+    struct ica_batch_item items[ICA_BATCH_FILES];
+    size_t n_items;
+};
+
+/* A bad file affects no other. ICA_ECANCELLED, ICA_EBUSY, ICA_ENOMEM, and what the sink returns. */
+enum ica_status ica_batch_embed(const struct ica_batch *batch,
+                                struct ica_error *err) ICA_MUST_CHECK;
+
+/* Whether a file without an image suffix has no image content either. `*format` is then what it is
+ * instead, or NULL; `format` may be NULL. */
+bool ica_file_is_no_image(const struct ica_engine *engine, struct ica_image_folder *folder,
+                          const struct ica_folder_file *file, const struct ica_format **format);
+
+#endif
