@@ -8,6 +8,7 @@
 #include "adapters/reports/gallery/gallery_search_report.h"
 #include "adapters/reports/json/json_search_report.h"
 #include "ports/colour.h"
+#include "program/backend.h"
 #include "program/codecs/codecs.h"
 #include "program/program.h"
 #include "program/reports.h"
@@ -28,6 +29,7 @@ static void close_program(struct ica_program *self)
     ica_tracer_destroy(program->tracer);
     ica_server_state_close(&program->server_state);
     ica_event_log_destroy(program->events);
+    ica_backend_close(program->backend);
     ica_key_store_destroy(program->keys);
     ica_fetcher_destroy(program->fetcher);
     ica_jobs_close(program->jobs);

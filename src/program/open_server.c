@@ -1,18 +1,27 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The server with all that it needs. */
-#include <signal.h>
-#include <unistd.h>
-
 #include "adapters/network/fetch/curl_fetcher.h"
 #include "adapters/reports/json/json_report.h"
 #include "adapters/reports/json/json_search_report.h"
 #include "adapters/stores/sqlite/event_log.h"
 #include "adapters/stores/sqlite/server_state.h"
-#include "program/program.h"
+#include "program/backend.h"
+
+struct ica_http_backend ica_program_http_backend(const struct ica_backend *backend)
+{
+    const struct program *parts = &backend->parts;
+    return (struct ica_http_backend){
+        .library = parts->library,
+        .collections = parts->jobs ? parts->collections : NULL,
+        .jobs = parts->jobs,
+        .model_change = parts->model_change,
+    };
+}
 
 struct ica_http_config ica_program_server_config(const struct program *program,
                                                  const struct ica_settings *settings)
 {
+    const struct ica_http_backend backend = ica_program_http_backend(program->backend);
     return (struct ica_http_config){
         .listen = settings->listen,
         .port = (uint16_t)settings->port,
@@ -25,10 +34,10 @@ struct ica_http_config ica_program_server_config(const struct program *program,
         .version = ICA_VERSION,
         .max_pixels = settings->max_pixels,
         .max_requests = (size_t)settings->max_requests,
-        .library = program->library,
+        .library = backend.library,
         .search_json = &ica_json_search_report,
-        .collections = program->jobs ? program->collections : NULL,
-        .jobs = program->jobs,
+        .collections = backend.collections,
+        .jobs = backend.jobs,
         .events = program->events,
         .state = program->server_state,
         .keys = program->keys,
@@ -38,7 +47,7 @@ struct ica_http_config ica_program_server_config(const struct program *program,
         .certificate = settings->tls_certificate,
         .private_key = settings->tls_key,
         .address_rate = settings->rate,
-        .model_change = program->model_change,
+        .model_change = backend.model_change,
         .fetcher = program->fetcher,
         .tracer = program->tracer,
     };
@@ -56,7 +65,8 @@ static enum ica_status open_keys(struct program *program, const struct ica_setti
 /* What the servers of one store share. Without a store, the state is this server's alone. */
 static enum ica_status open_shared_state(struct program *program, struct ica_error *err)
 {
-    const struct ica_store_folder *folder = program->jobs ? &program->store_folder : NULL;
+    const struct program *parts = &program->backend->parts;
+    const struct ica_store_folder *folder = parts->jobs ? &parts->store_folder : NULL;
     enum ica_status status =
         folder ? ica_sqlite_event_log_open(&program->events, folder->database, err) : ICA_OK;
     return status ? status
@@ -80,60 +90,24 @@ static enum ica_status open_fetcher(struct program *program, const struct ica_se
     return status ? ica_error_prefix(err, status, "--url-hosts: ") : ICA_OK;
 }
 
-/* The thread that waits for signals is to look. */
-static void wake(void *context)
-{
-    (void)context;
-    (void)kill(getpid(), SIGUSR1);
-}
-
-/* Models can be brought where there is a place for them. */
-static enum ica_status open_model_change(struct program *program,
-                                         const struct ica_settings *settings, struct ica_error *err)
-{
-    struct ica_models models;
-    if (!program->store) {
-        return ICA_OK;
-    }
-    enum ica_status status = ica_program_open_models(&program->base, settings, true, &models, err);
-    const struct ica_model_change_config config = {
-        .catalogue = models.catalogue, .tools = models.tools, .tell_ready = wake};
-    return status ? status : ica_model_change_open(&program->model_change, &config, err);
-}
-
 static enum ica_status open_parts(struct program *program, const struct ica_settings *settings,
-                                  struct ica_engine *engine, struct ica_error *err)
+                                  struct ica_error *err)
 {
     enum ica_status status = open_fetcher(program, settings, err);
-    if (!status) {
-        status = ica_program_open_tracer(program, err);
-    }
-    if (!status) {
-        status = ica_program_open_engine(&program->base, settings, engine, err);
-    }
-    if (!status) {
-        status = ica_program_open_library(program, settings, engine, err);
-    }
-    if (!status) {
-        status = ica_program_open_jobs(program, settings, engine, err);
-    }
-    if (!status) {
-        status = open_shared_state(program, err);
-    }
-    if (!status) {
-        status = open_model_change(program, settings, err);
-    }
+    status = status ? status : ica_program_open_tracer(program, err);
+    status = status ? status : ica_backend_open_first(program, settings, err);
+    status = status ? status : open_shared_state(program, err);
     return status ? status : open_keys(program, settings, err);
 }
 
 enum ica_status ica_program_open_server(struct program *program,
                                         const struct ica_settings *settings, struct ica_error *err)
 {
-    struct ica_engine engine;
-    enum ica_status status = open_parts(program, settings, &engine, err);
+    enum ica_status status = open_parts(program, settings, err);
     if (status) {
         return status;
     }
     const struct ica_http_config config = ica_program_server_config(program, settings);
-    return ica_http_server_open(&program->server, &config, &engine, &ica_json_report, err);
+    return ica_http_server_open(&program->server, &config, &program->backend->engine,
+                                &ica_json_report, err);
 }

@@ -61,6 +61,8 @@ struct program {
     struct ica_fetcher *fetcher;
     struct ica_tracer *tracer;             /* NULL: nobody follows requests */
     struct ica_model_change *model_change; /* of the server */
+    struct ica_backend
+        *backend; /* of the server, which has the parts above that depend on the model there */
     struct ica_http_server *server;
 };
 
@@ -179,6 +181,8 @@ enum ica_status ica_program_open_library(struct program *program,
 /* The server's collections and the thread that works on them. */
 enum ica_status ica_program_open_jobs(struct program *program, const struct ica_settings *settings,
                                       const struct ica_engine *engine, struct ica_error *err);
+
+struct ica_http_backend ica_program_http_backend(const struct ica_backend *backend);
 
 /* What the settings say of the server, and the parts of it that are open. */
 struct ica_http_config ica_program_server_config(const struct program *program,

@@ -9,7 +9,7 @@
 #include "adapters/system/system_clock/system_clock.h"
 #include "base/log.h"
 #include "cli/phone.h"
-#include "program/program.h"
+#include "program/backend.h"
 
 #define IDLE_PAUSE_S 5
 
@@ -84,34 +84,29 @@ static bool is_end(int signal_number)
     return signal_number == SIGINT || signal_number == SIGTERM;
 }
 
-static bool has_other_model(const struct program *program)
+/* Until a signal says that it is time to end: change the model when another one is ready, unload
+ * what is idle, and see who may use the server. Fails if no model can be opened any more. */
+static enum ica_status wait_for_end(struct program *program, const sigset_t *signals,
+                                    struct ica_error *err)
 {
-    struct ica_model_change_state change = {0};
-    if (program->model_change) {
-        ica_model_change_read(program->model_change, &change);
-    }
-    return change.stage == ICA_MODEL_CHANGE_READY;
-}
-
-/* Until a signal says that it is time to end, or another model is there to begin anew with (0),
- * unload now and then what is idle, and see who may use the server. */
-static int wait_for_end(struct program *program, const sigset_t *signals)
-{
-    static const struct timespec pause = {.tv_sec = IDLE_PAUSE_S};
-    int signal_number = -1;
-    while (!is_end(signal_number)) {
-        if (has_other_model(program)) {
-            return 0;
+    enum ica_status status = ICA_OK;
+    while (!status) {
+        const struct timespec pause = {.tv_sec = program->backend->previous ? 1 : IDLE_PAUSE_S};
+        int signal_number = sigtimedwait(signals, NULL, &pause);
+        if (is_end(signal_number)) {
+            ica_log(ICA_LOG_INFO, "serve", "signal %d: finishing what is in work", signal_number);
+            break;
         }
-        signal_number = sigtimedwait(signals, NULL, &pause);
-        ica_model_set_unload_idle(program->models);
+        status = ica_backend_follow_model_change(program, err);
+        ica_backend_close_unused(program);
+        ica_model_set_unload_idle(program->backend->parts.models);
         if (signal_number == SIGHUP) {
             reload(program);
         } else {
             (void)refresh_keys(program);
         }
     }
-    return signal_number;
+    return status;
 }
 
 /* Let load balancers see that they should send nobody any more; another signal to end ends that. */
@@ -128,9 +123,8 @@ static void announce_end(const struct program *program, uint64_t delay_s)
     }
 }
 
-/* Give requests in progress time to finish, unless a signal says that it is enough; whether one
- * did. */
-static bool finish_requests(const struct program *program, const sigset_t *signals,
+/* Give requests in progress time to finish, unless a signal says that it is enough. */
+static void finish_requests(const struct program *program, const sigset_t *signals,
                             uint64_t timeout_s)
 {
     static const struct timespec pause = {.tv_nsec = 50000000};
@@ -144,67 +138,12 @@ static bool finish_requests(const struct program *program, const sigset_t *signa
     if (!ica_http_server_is_done(program->server)) {
         ica_log(ICA_LOG_WARNING, "serve", "requests that are not finished are cancelled");
     }
-    return is_end(signal_number);
-}
-
-/* Release all that was opened, so that it can be opened anew. */
-static void close_all(struct program *program)
-{
-    const struct ica_program base = program->base;
-    program->base.close(&program->base);
-    *program = (struct program){.base = base};
-}
-
-/* What a server begins anew with. */
-struct renewal {
-    struct ica_settings settings;
-    char model[ICA_MAX_MODEL_NAME]; /* that `settings` names, once one was taken up */
-};
-
-/* The next start is to have the model, too. */
-static void keep_default(const struct program *program, const char *name)
-{
-    struct ica_error error = {0};
-    if (ica_model_store_save_default(program->store, name, &error)) {
-        ica_log(ICA_LOG_WARNING, "serve", "%s is used until the server ends: %s", name, error.text);
-    }
-}
-
-/* Begin anew with the model that has come, on the same ports. If it fails here after all, the one
- * before it comes back. */
-static enum ica_status take_up(struct program *program, struct renewal *renewal,
-                               struct ica_error *err)
-{
-    struct ica_settings *settings = &renewal->settings;
-    struct ica_model_change_state change;
-    struct ica_error failure = {0};
-    char before[ICA_MAX_MODEL_NAME];
-    ica_model_change_read(program->model_change, &change);
-    bool looks =
-        !ica_model_is_captioner(&ica_catalogue_find(program->catalogue, change.name)->model);
-    (void)snprintf(before, sizeof before, "%s", settings->model);
-    settings->port = ica_http_server_port(program->server);
-    settings->web_port = ica_http_server_web_port(program->server);
-    settings->model = renewal->model;
-    (void)snprintf(renewal->model, sizeof renewal->model, "%s", looks ? change.name : before);
-    close_all(program);
-    if (ica_program_open_server(program, settings, &failure) == ICA_OK) {
-        if (looks) {
-            keep_default(program, change.name);
-        }
-        return ICA_OK;
-    }
-    ica_log(ICA_LOG_ERROR, "serve", "%s is not taken up: %s", change.name, failure.text);
-    close_all(program);
-    (void)snprintf(renewal->model, sizeof renewal->model, "%s", before);
-    return ica_program_open_server(program, settings, err);
 }
 
 enum ica_status ica_program_serve(struct ica_program *self, const struct ica_settings *settings,
                                   struct ica_error *err)
 {
     struct program *program = (struct program *)self;
-    struct renewal renewal = {.settings = *settings};
     /* Threads inherit the mask: the signals are left to sigwait below. */
     sigset_t signals;
     (void)sigemptyset(&signals);
@@ -214,22 +153,13 @@ enum ica_status ica_program_serve(struct ica_program *self, const struct ica_set
     (void)sigaddset(&signals, SIGUSR1);
     (void)pthread_sigmask(SIG_BLOCK, &signals, NULL);
 
-    enum ica_status status = ica_program_open_server(program, &renewal.settings, err);
-    if (!status) {
-        print_addresses(settings, program->server);
+    enum ica_status status = ica_program_open_server(program, settings, err);
+    if (status) {
+        return status;
     }
-    for (bool goes_on = true; goes_on && !status;) {
-        int signal_number = wait_for_end(program, &signals);
-        if (signal_number) {
-            ica_log(ICA_LOG_INFO, "serve", "signal %d: finishing what is in work", signal_number);
-            announce_end(program, settings->stop_delay_s);
-        }
-        goes_on = !finish_requests(program, &signals, settings->stop_timeout_s) && !signal_number;
-        status = goes_on ? take_up(program, &renewal, err) : ICA_OK;
-        if (goes_on && !status) {
-            (void)refresh_limits(program); /* the settings are those of the start */
-        }
-    }
-    close_all(program); /* what is open may read the settings */
+    print_addresses(settings, program->server);
+    status = wait_for_end(program, &signals, err);
+    announce_end(program, settings->stop_delay_s);
+    finish_requests(program, &signals, settings->stop_timeout_s);
     return status;
 }

@@ -77,6 +77,7 @@ static const struct ica_report report = {.name = "test", .write = write_report};
 static const struct ica_http_route no_routes[] = {{0}};
 
 struct fixture {
+    struct ica_http_shared shared;
     struct ica_http_service service;
     atomic_bool client_is_there;
     struct ica_http_upload *upload;
@@ -91,10 +92,11 @@ static int set_up(void **state)
     assert_non_null(f);
     f->service = (struct ica_http_service){
         .config = {.max_file_bytes = 1000, .grouping = ica_grouping_options_default()},
-        .limits = {.max_images = 100},
+        .shared = &f->shared,
         .engine = {.clock = &ica_system_clock, .encoder = &encoder, .describers = describers},
         .json = &report,
     };
+    f->shared.limits.max_images = 100;
     f->service.config.grouping.describer = "slow";
     assert_int_equal(ica_memory_decoder_open(&f->service.engine.decoder, NULL), ICA_OK);
     assert_int_equal(ica_memory_embedder_open(&f->service.engine.embedder, SIDE, NULL), ICA_OK);
@@ -300,7 +302,7 @@ static void test_end_of_the_server_is_told(void **state)
     struct fixture *f = *state;
     describer_waits = true;
     begin_answer(f, 5, true);
-    atomic_store(&f->service.closing, true);
+    atomic_store(&f->shared.closing, true);
     assert_error(f, "\"status\":503", "shutting down");
 }
 

@@ -133,6 +133,45 @@ class Worker:
         return self.process.returncode
 
 
+class Stream:
+    """An event stream, read event by event."""
+
+    def __init__(self, test, server, path, last_id=None):
+        connection = server.connect()
+        connection.timeout = PATIENCE_S
+        test.addCleanup(connection.close)
+        headers = {} if last_id is None else {"Last-Event-ID": str(last_id)}
+        connection.request("GET", path + "/events", headers=headers)
+        self.response = connection.getresponse()
+        test.assertEqual(self.response.status, 200)
+        self.last_id = self.block()["id"] if last_id is None else last_id
+
+    def block(self):
+        fields = {}
+        while (line := self.response.readline()) != b"\n":
+            if not line:
+                raise AssertionError("the stream has ended")
+            name, _, value = line.decode().rstrip("\n").partition(": ")
+            fields[name] = value
+        return fields
+
+    def next(self):
+        """(name, data) of the next event."""
+        for _ in range(PATIENCE_S // 10):  # a keep-alive comes every ten seconds
+            if "event" in (fields := self.block()):
+                self.last_id = fields["id"]
+                return fields["event"], json.loads(fields["data"])
+        raise AssertionError("no event came")
+
+    def end(self):
+        """The job, when it is over."""
+        name, job = self.next()
+        while name == "progress":
+            name, job = self.next()
+        assert name == "end", name
+        return job
+
+
 class CollectionTest(unittest.TestCase):
     def setUp(self):
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="ica-collections-"))

@@ -1,8 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A server that takes up another model: who may ask for it, and what happens when it fails. That it
-goes well, tests/browser/models.test.mjs shows."""
+"""A server that takes up another model: who may ask for it, what happens when it fails, and that
+connections and requests survive. tests/browser/models.test.mjs shows it on the page."""
 import functools
-import http.client
 import http.server
 import json
 import os
@@ -15,6 +14,7 @@ import time
 
 import api
 import server as support
+from collection_server import Keeper, Stream, photos
 from server import Server
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -64,17 +64,51 @@ class ModelChange(api.TestCase):
         return server.request(method, path, headers={"Authorization": f"Bearer {key}"})
 
     def change_end(self, server, key):
-        """The models, once none is on its way; the server may be away meanwhile."""
+        """The models, once none is on its way. The server answers all the time."""
         while True:
-            try:
-                answer = self.ask(server, "GET", "/v1/models", key)
-                models = answer.json
-                self.assertIn(answer.status, (200, 503), models)  # 503: while it drains
-                if answer.status == 200 and (models["change"] is None or models["change"]["state"] == "failed"):
-                    return models
-            except (OSError, http.client.HTTPException):
-                pass
+            answer = self.ask(server, "GET", "/v1/models", key)
+            self.assertEqual(answer.status, 200, answer.body)
+            if answer.json["change"] is None or answer.json["change"]["state"] == "failed":
+                return answer.json
             time.sleep(0.01)
+
+    def wait_until(self, condition):
+        end = time.monotonic() + support.ANSWER_TIMEOUT_S
+        while not condition():
+            self.assertLess(time.monotonic(), end)
+            time.sleep(0.05)
+
+    def test_connections_and_requests_survive(self):
+        with Keeper("--models-dir", os.fspath(self.store), "--model", SMALL, "--describer", "none",
+                    "--log-level", "info") as server:
+            shop = server.create("Shop")
+            server.send(shop, photos(("red", 2), ("blue", 2)))
+            server.wait()
+            stream = Stream(self, server, shop)
+            idle, slow = server.connect(), server.connect()
+            self.addCleanup(idle.close)
+            self.addCleanup(slow.close)
+            idle.request("GET", "/health")
+            idle.getresponse().read()
+            body, content_type = support.form(photos(("red", 1)))
+            slow.request("POST", "/v1/embed", None, {"Content-Type": content_type, "Content-Length": len(body),
+                                                     "Expect": "100-continue"})
+            self.assertIn(b" 100 ", slow.sock.recv(100))  # the request has begun
+
+            self.assertEqual(server.request("POST", f"/v1/models/{READS_WORDS}/use").status, 202)
+            self.assertEqual(self.change_end(server, "")["data"][0]["name"], READS_WORDS)
+            idle.request("POST", "/v1/embed", body, {"Content-Type": content_type})
+            self.assertEqual(support.Answer(idle.getresponse()).json["model"]["name"], READS_WORDS)
+            self.assertNotIn("previous model is unloaded", server.read_log())
+            slow.send(body)
+            self.assertEqual(support.Answer(slow.getresponse()).json["model"]["name"], SMALL)
+
+            # The open stream does not hold the old model, and tells of the collection's new embeddings.
+            self.wait_until(lambda: "previous model is unloaded" in server.read_log())
+            self.assertEqual(stream.next()[0], "changed")
+            server.wait()
+            self.assertEqual(len(server.get(shop + "/search?text=red")["images"]), 4)
+            self.assertEqual(server.stop(), 0)
 
     def test_who_may_ask_and_what_fails(self):
         chief, other = (self.run_program("keys", "create", rights, "--rights", rights, "--quiet",

@@ -448,6 +448,11 @@ enum ica_status ica_jobs_cancel(struct ica_jobs *jobs, const char *id, struct ic
     return store->ops->cancel(store, id, err);
 }
 
+void ica_jobs_halt(struct ica_jobs *jobs)
+{
+    ica_scheduler_halt(jobs ? jobs->scheduler : NULL);
+}
+
 void ica_jobs_close(struct ica_jobs *jobs)
 {
     if (!jobs) {

@@ -48,6 +48,9 @@ enum ica_status ica_jobs_list(struct ica_jobs *jobs, const char *collection, ica
 enum ica_status ica_jobs_cancel(struct ica_jobs *jobs, const char *id,
                                 struct ica_error *err) ICA_MUST_CHECK;
 
+/* End the background work for good; all other calls still work. Accepts NULL. */
+void ica_jobs_halt(struct ica_jobs *jobs);
+
 /* End the job at hand, which goes on after the next start, and the thread. `jobs` may be NULL. */
 void ica_jobs_close(struct ica_jobs *jobs);
 

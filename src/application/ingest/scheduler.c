@@ -76,12 +76,18 @@ void ica_scheduler_wake(struct ica_scheduler *self)
     }
 }
 
+void ica_scheduler_halt(struct ica_scheduler *self)
+{
+    if (self && !atomic_exchange(&self->stop, true)) {
+        ica_scheduler_wake(self);
+        (void)pthread_join(self->thread, NULL);
+    }
+}
+
 void ica_scheduler_stop(struct ica_scheduler *self)
 {
     if (self) {
-        atomic_store(&self->stop, true);
-        ica_scheduler_wake(self);
-        (void)pthread_join(self->thread, NULL);
+        ica_scheduler_halt(self);
         destroy(self);
     }
 }

@@ -20,6 +20,9 @@ enum ica_status ica_scheduler_start(struct ica_scheduler **out, ica_scheduled_ta
 /* End the current pause, or skip the next one if the task is running. Thread-safe. Accepts NULL. */
 void ica_scheduler_wake(struct ica_scheduler *self);
 
+/* Wait for the task to return; it never runs again, but may still be woken. Accepts NULL. */
+void ica_scheduler_halt(struct ica_scheduler *self);
+
 /* Wait for the task to return, and free the scheduler. Accepts NULL. */
 void ica_scheduler_stop(struct ica_scheduler *self);
 

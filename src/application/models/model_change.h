@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Use case: a server takes up another model. A thread brings what is missing of it while the server
- * goes on; then whoever runs the server is told, to begin anew with the model. Thread-safe. */
+ * goes on; then whoever runs the server is told, to switch to the model. Thread-safe. */
 #ifndef ICA_APPLICATION_MODELS_MODEL_CHANGE_H
 #define ICA_APPLICATION_MODELS_MODEL_CHANGE_H
 
@@ -14,7 +14,7 @@
 enum ica_model_change_stage {
     ICA_MODEL_CHANGE_NONE,   /* nobody wants another model, or not any more */
     ICA_MODEL_CHANGE_COMING, /* its files are brought */
-    ICA_MODEL_CHANGE_READY,  /* it is there, and the server is about to begin anew */
+    ICA_MODEL_CHANGE_READY,  /* it is there, and the server is about to switch */
     ICA_MODEL_CHANGE_FAILED,
 };
 

@@ -267,6 +267,11 @@ enum ica_status ica_library_open(struct ica_library **out, const struct ica_libr
     return ICA_OK;
 }
 
+void ica_library_halt(struct ica_library *library)
+{
+    ica_scheduler_halt(library ? library->scheduler : NULL);
+}
+
 void ica_library_close(struct ica_library *library)
 {
     if (!library) {

@@ -69,6 +69,9 @@ enum ica_status ica_library_search(struct ica_library *library,
                                    struct ica_search_hits *hits, struct ica_model *model,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
+/* End the background work for good; all other calls still work. Accepts NULL. */
+void ica_library_halt(struct ica_library *library);
+
 /* Cancel what is being done and release everything. `library` may be NULL. */
 void ica_library_close(struct ica_library *library);
 

@@ -44,7 +44,8 @@ void ica_http_review_streams(struct ica_http_service *service)
 /* The client may name an event that another server has sent and this one has not yet read. */
 static enum MHD_Result reply_events(struct ica_http_request *request, const char *topic)
 {
-    ica_http_relay_sync(request->service->relay);
+    ica_http_relay_sync(request->service->shared->relay);
+    ica_http_release_backend(request);
     return ica_http_feed_reply(request->service->feed, request, topic);
 }
 

@@ -54,7 +54,7 @@ static enum ica_status part_begin(void *context, const struct ica_multipart_part
     upload->is_file = ica_slice_is(part->field, FIELD);
     upload->is_url = ica_slice_is(part->field, URL_FIELD);
     upload->is_sidecar = ica_slice_is(part->field, XMP_FIELD);
-    size_t max_images = upload->request->service->limits.max_images;
+    size_t max_images = upload->request->service->shared->limits.max_images;
     if ((upload->is_file || upload->is_url) && ++upload->n_images > max_images) {
         return ica_error_set(err, ICA_EINVALID, "Too many images: the limit is %zu in one request.",
                              max_images);
@@ -147,7 +147,7 @@ static bool wait_for_memory(struct ica_http_image_upload *upload, size_t bytes)
     const struct timespec pause = {.tv_nsec = ASK_AGAIN_MS * 1000000L};
     struct ica_http_service *service = upload->request->service;
     while (!ica_http_memory_budget_note(service->budget, &upload->share, bytes, true)) {
-        if (atomic_load(&service->closing) ||
+        if (atomic_load(&service->shared->closing) ||
             !ica_http_exchange_is_wanted(&upload->request->exchange)) {
             return false;
         }
@@ -197,7 +197,7 @@ static enum ica_status fetch_images(struct ica_http_image_upload *upload, struct
 static enum ica_status read_body(struct ica_http_image_upload *upload, struct ica_error *err)
 {
     struct ica_http_exchange *exchange = &upload->request->exchange;
-    uint64_t limit = upload->request->service->limits.max_request_bytes;
+    uint64_t limit = upload->request->service->shared->limits.max_request_bytes;
     uint64_t received = 0;
     const uint8_t *bytes;
     size_t size;
@@ -315,7 +315,7 @@ void ica_http_images_begin(struct ica_http_request *request)
 {
     const char *type = ica_http_header(request, MHD_HTTP_HEADER_CONTENT_TYPE);
     const struct ica_slice value = {type ? type : "", type ? strlen(type) : 0};
-    uint64_t limit = request->service->limits.max_request_bytes;
+    uint64_t limit = request->service->shared->limits.max_request_bytes;
     struct ica_error error = {0};
     if (!ica_http_has_collections(request)) {
         return;

@@ -14,10 +14,11 @@
 #define POLL_MS 100
 
 struct ica_http_relay {
-    struct ica_http_service *service;
+    struct ica_http_shared *shared;
     pthread_t thread;
     pthread_mutex_t mutex; /* of all that follows */
     pthread_cond_t closing;
+    struct ica_http_service *service; /* acquired for one read */
     bool is_closing;
     bool is_live;     /* the events from before the start are copied */
     bool has_failed;  /* the last read did; that is logged once */
@@ -73,6 +74,7 @@ static enum ica_status copy_event(void *context, const struct ica_event *event,
 /* The mutex is locked. */
 static void copy_new_events(struct ica_http_relay *relay)
 {
+    relay->service = ica_http_service_acquire(relay->shared);
     struct ica_event_log *log = relay->service->config.events;
     struct ica_error error = {0};
     enum ica_status status = log->ops->read(log, relay->last_id, copy_event, relay, &error);
@@ -80,6 +82,7 @@ static void copy_new_events(struct ica_http_relay *relay)
         ica_log(ICA_LOG_WARNING, "http", "events are delayed: %s", error.text);
     }
     relay->has_failed = status != ICA_OK;
+    ica_http_service_release(relay->service);
 }
 
 void ica_http_relay_sync(struct ica_http_relay *relay)
@@ -109,7 +112,7 @@ static void release(struct ica_http_relay *relay)
     free(relay);
 }
 
-enum ica_status ica_http_relay_open(struct ica_http_relay **out, struct ica_http_service *service,
+enum ica_status ica_http_relay_open(struct ica_http_relay **out, struct ica_http_shared *shared,
                                     struct ica_error *err)
 {
     *out = NULL;
@@ -118,7 +121,7 @@ enum ica_status ica_http_relay_open(struct ica_http_relay **out, struct ica_http
         free(relay);
         return ica_error_nomem(err, "the event relay");
     }
-    relay->service = service;
+    relay->shared = shared;
     (void)pthread_mutex_init(&relay->mutex, NULL);
     ica_http_relay_sync(relay);
     relay->is_live = true;

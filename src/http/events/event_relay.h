@@ -6,8 +6,8 @@
 
 #include "http/server/service.h"
 
-/* Borrows the service, whose config has an event log. ICA_ENOMEM. */
-enum ica_status ica_http_relay_open(struct ica_http_relay **out, struct ica_http_service *service,
+/* Borrows `shared`, whose services have an event log. ICA_ENOMEM. */
+enum ica_status ica_http_relay_open(struct ica_http_relay **out, struct ica_http_shared *shared,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
 /* Copy all that is committed by now. May wait. */

@@ -29,7 +29,7 @@ static void write_requests(struct ica_metrics_text *text, const struct ica_http_
         {"grouping", ica_http_semaphore_waiting(service->semaphore)},
     };
     gauge(text, PREFIX "requests_active", "Requests that are not over yet.",
-          (double)atomic_load(&service->n_active));
+          (double)atomic_load(&service->shared->n_active));
     ica_metrics_head(
         text, name, "gauge",
         "Those of them that wait: for a thread, by what they bring, or for their turn to "
@@ -82,7 +82,7 @@ void ica_metrics_write_state(struct ica_metrics_text *text, const struct ica_htt
     ICA_METRICS_WRITE(text, PREFIX "info{version=\"%s\",model=\"%s\"} 1\n", service->config.version,
                       service->engine.embedder->model.name);
     gauge(text, PREFIX "ready", "1 if GET /readyz says so.",
-          !atomic_load(&service->model_fails) && !atomic_load(&service->is_leaving));
+          !atomic_load(&service->model_fails) && !atomic_load(&service->shared->is_leaving));
     write_requests(text, service);
     write_caches(text, &service->engine);
     write_memory(text, service);

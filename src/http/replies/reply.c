@@ -89,6 +89,14 @@ static void add_notes(const struct ica_http_request *request, struct MHD_Respons
     }
 }
 
+void ica_http_release_backend(struct ica_http_request *request)
+{
+    if (!request->has_released_backend) {
+        request->has_released_backend = true;
+        ica_http_service_release(request->service);
+    }
+}
+
 /* The work is done, so a failure is only logged; the claim then expires. */
 static void finish_claim(struct ica_http_request *request,
                          const struct ica_stored_response *response)

@@ -55,7 +55,8 @@ struct ica_http_request {
     bool body_is_wanted;
     bool answered_early; /* before the body was read */
     uint64_t received_bytes;
-    bool is_assigned;                     /* somebody makes the reply */
+    bool is_assigned; /* somebody makes the reply */
+    bool has_released_backend;
     bool is_last;                         /* of its connection */
     struct ica_http_upload *upload;       /* owned; NULL = the body, if any, is not wanted */
     struct ica_http_image_upload *images; /* owned; NULL = no images come to a collection */
@@ -107,6 +108,10 @@ enum MHD_Result ica_http_reply_text(struct ica_http_request *request, struct ica
 
 /* Reply with the request's problem as application/problem+json. */
 enum MHD_Result ica_http_reply_problem(struct ica_http_request *request);
+
+/* The request needs the engine and the collections no more (service.h). A stream that may last for
+ * days calls this, so that it does not keep a replaced model in memory. */
+void ica_http_release_backend(struct ica_http_request *request);
 
 /* Unless an answer was kept under the request's Idempotency-Key, that is free again. Each reply
  * does this itself. */

@@ -65,9 +65,9 @@ static bool reserve(struct ica_http_request *request, size_t bytes)
         return true;
     }
     size_t more = bytes - request->json_bytes;
-    size_t total = atomic_fetch_add(&service->json_bytes, more) + more;
+    size_t total = atomic_fetch_add(&service->shared->json_bytes, more) + more;
     if (total > service->max_json_bytes && total > bytes) {
-        atomic_fetch_sub(&service->json_bytes, more);
+        atomic_fetch_sub(&service->shared->json_bytes, more);
         return false;
     }
     request->json_bytes = bytes;
@@ -150,6 +150,6 @@ void ica_http_json_release(struct ica_http_request *request)
         (void)malloc_trim(0); /* or each thread's arena keeps its largest tree */
     }
 #endif
-    atomic_fetch_sub(&request->service->json_bytes, request->json_bytes);
+    atomic_fetch_sub(&request->service->shared->json_bytes, request->json_bytes);
     request->json_bytes = 0;
 }

@@ -10,7 +10,7 @@
 
 void ica_http_refuse_size(struct ica_http_request *request)
 {
-    uint64_t limit = request->service->limits.max_request_bytes;
+    uint64_t limit = request->service->shared->limits.max_request_bytes;
     struct ica_error error = {0};
     ica_error_set(&error, ICA_ETOOLARGE, "The request is larger than the limit of %s.",
                   ica_size_text(limit).text);
@@ -52,7 +52,7 @@ static void begin(struct ica_http_request *request, struct ica_http_form form)
                         "Send the images as multipart/form-data, in parts named \"files\".");
         return;
     }
-    if (ica_http_announced_bytes(request) > request->service->limits.max_request_bytes) {
+    if (ica_http_announced_bytes(request) > request->service->shared->limits.max_request_bytes) {
         ica_http_refuse_size(request);
         return;
     }
@@ -86,7 +86,7 @@ void ica_http_embed_begin(struct ica_http_request *request)
 /* Take the body as it comes. False if the request is refused. */
 static bool read_body(struct ica_http_request *request)
 {
-    const uint64_t limit = request->service->limits.max_request_bytes;
+    const uint64_t limit = request->service->shared->limits.max_request_bytes;
     const uint8_t *bytes;
     size_t size;
     uint64_t received = 0;

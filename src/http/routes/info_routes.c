@@ -83,7 +83,7 @@ static json_t *file_types(void)
 
 static json_t *limits(const struct ica_http_service *service)
 {
-    const struct ica_http_limits *limits = &service->limits;
+    const struct ica_http_limits *limits = &service->shared->limits;
     return json_pack("{s:I, s:I, s:I, s:I, s:I}",                                              //
                      "max_images", (json_int_t)atomic_load(&limits->max_images),               //
                      "max_file_bytes", (json_int_t)service->config.max_file_bytes,             //
@@ -144,7 +144,7 @@ enum MHD_Result ica_http_live_reply(struct ica_http_request *request)
 
 enum MHD_Result ica_http_ready_reply(struct ica_http_request *request)
 {
-    if (atomic_load(&request->service->is_leaving)) {
+    if (atomic_load(&request->service->shared->is_leaving)) {
         ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0, "The server is shutting down.");
         return ica_http_reply_problem(request);
     }

@@ -65,8 +65,9 @@ static void release(struct ica_http_request *request)
     ica_http_images_close(request->images);
     ica_http_exchange_clear(&request->exchange);
     ica_http_admission_leave(service->admission, &request->ticket);
+    ica_http_release_backend(request);
     free(request);
-    atomic_fetch_sub(&service->n_active, 1);
+    atomic_fetch_sub(&service->shared->n_active, 1);
 }
 
 static void make_reply(struct ica_http_request *request)
@@ -147,20 +148,20 @@ static struct ica_http_request *begin(struct MHD_Connection *connection,
                                       const struct ica_http_endpoint *endpoint, const char *path,
                                       const char *method)
 {
-    struct ica_http_service *service = endpoint->service;
     struct ica_http_request *request = calloc(1, sizeof *request);
-    bool has_room = ica_http_connections_begin(service->connections, connection);
+    bool has_room = ica_http_connections_begin(endpoint->service->connections, connection);
     if (!request) {
         return NULL;
     }
-    atomic_fetch_add(&service->n_active, 1);
+    struct ica_http_service *service = ica_http_service_acquire(endpoint->service->shared);
+    atomic_fetch_add(&service->shared->n_active, 1);
     atomic_store(&request->n_users, 1);
     request->service = service;
     request->connection = connection;
     ica_http_request_identify(connection, &request->trace, request->id);
     request->started_s = ica_clock_now_s(service->engine.clock);
     ica_http_exchange_init(&request->exchange, connection, service->config.idle_timeout_s,
-                           &service->closing);
+                           &service->shared->closing);
     (void)snprintf(request->method, sizeof request->method, "%s", method);
     (void)snprintf(request->path, sizeof request->path, "%s", path);
     request->has_body = ica_http_announced_bytes(request) ||
@@ -171,7 +172,7 @@ static struct ica_http_request *begin(struct MHD_Connection *connection,
     if (!ica_http_has_clear_size(request)) {
         request->is_last = true;
         ica_http_refuse(request, MHD_HTTP_BAD_REQUEST, 0, unclear_size);
-    } else if (atomic_load(&service->draining) && ica_http_routes_may_wait(request)) {
+    } else if (atomic_load(&service->shared->draining) && ica_http_routes_may_wait(request)) {
         ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0, shutting_down);
     } else if (!has_room && !(request->route && request->route->is_instant)) {
         request->is_last = true;
@@ -198,7 +199,7 @@ static enum MHD_Result finish(struct ica_http_request *request)
 /* A piece of the body came. MHD_NO cuts the connection. */
 static enum MHD_Result take(struct ica_http_request *request, const char *bytes, size_t *size)
 {
-    uint64_t limit = request->service->limits.max_request_bytes;
+    uint64_t limit = request->service->shared->limits.max_request_bytes;
     bool good = !request->body_is_wanted || ica_http_exchange_add(&request->exchange, bytes, *size);
     request->received_bytes += *size;
     *size = 0;

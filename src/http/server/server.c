@@ -168,6 +168,19 @@ uint16_t ica_http_server_web_port(const struct ica_http_server *server)
     return server->web.number;
 }
 
+enum ica_status ica_http_server_switch(struct ica_http_server *server,
+                                       const struct ica_http_backend *backend,
+                                       const struct ica_engine *engine, unsigned *number,
+                                       struct ica_error *err)
+{
+    return ica_http_service_switch(&server->service, backend, engine, number, err);
+}
+
+bool ica_http_server_is_using(struct ica_http_server *server, unsigned number)
+{
+    return ica_http_service_is_using(server->service.shared, number);
+}
+
 enum ica_status ica_http_server_limit(struct ica_http_server *server,
                                       const struct ica_http_config *config, struct ica_error *err)
 {
@@ -176,13 +189,14 @@ enum ica_status ica_http_server_limit(struct ica_http_server *server,
 
 enum ica_status ica_http_server_refresh_keys(struct ica_http_server *server, struct ica_error *err)
 {
-    struct ica_http_service *service = &server->service;
+    struct ica_http_service *service = ica_http_service_acquire(server->service.shared);
     bool had_keys = !ica_http_keyring_is_empty(service->keyring);
     enum ica_status status = ica_http_keyring_refresh(service->keyring, err);
     if (had_keys && ica_http_keyring_is_empty(service->keyring)) {
         ica_http_caller_warn(service);
     }
     ica_http_review_streams(service);
+    ica_http_service_release(service);
     return status;
 }
 
@@ -194,13 +208,13 @@ enum ica_status ica_http_server_refresh_certificate(struct ica_http_server *serv
 
 void ica_http_server_announce_end(struct ica_http_server *server)
 {
-    atomic_store(&server->service.is_leaving, true);
+    atomic_store(&server->service.shared->is_leaving, true);
 }
 
 void ica_http_server_drain(struct ica_http_server *server)
 {
     ica_http_server_announce_end(server);
-    atomic_store(&server->service.draining, true);
+    atomic_store(&server->service.shared->draining, true);
     port_quiesce(&server->api);
     port_quiesce(&server->web);
     if (server->service.feed) {
@@ -213,17 +227,18 @@ void ica_http_server_drain(struct ica_http_server *server)
 
 bool ica_http_server_is_done(const struct ica_http_server *server)
 {
-    return atomic_load(&server->service.n_active) == 0;
+    return atomic_load(&server->service.shared->n_active) == 0;
 }
 
 void ica_http_server_close(struct ica_http_server *server)
 {
-    if (!server) {
+    if (!server || !server->service.shared) { /* nothing was opened */
+        free(server);
         return;
     }
     const struct timespec pause = {.tv_nsec = CLOSE_POLL_MS * 1000000L};
     ica_http_server_drain(server);
-    atomic_store(&server->service.closing, true);
+    atomic_store(&server->service.shared->closing, true);
     ica_http_thread_pool_stop(server->service.upload_threads);
     ica_http_thread_pool_stop(server->service.json_threads);
     ica_http_thread_pool_stop(server->service.request_threads);

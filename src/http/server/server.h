@@ -68,6 +68,14 @@ struct ica_http_config {
     const struct ica_http_route *routes;
 };
 
+/* The members of the config that depend on the model. */
+struct ica_http_backend {
+    struct ica_library *library;
+    struct ica_collections *collections;
+    struct ica_jobs *jobs;
+    struct ica_model_change *model_change;
+};
+
 struct ica_http_server;
 
 /* Start to serve, on threads of the server's own. Borrows the engine's ports and `json`.
@@ -81,6 +89,16 @@ enum ica_status ica_http_server_open(struct ica_http_server **out,
 /* The ports that are really used. */
 uint16_t ica_http_server_port(const struct ica_http_server *server);
 uint16_t ica_http_server_web_port(const struct ica_http_server *server);
+
+/* Let new requests use `backend` and `engine`; those in progress keep theirs. `*number` gets the
+ * backend's number; the one that the server was opened with has 0. From one thread. ICA_ENOMEM. */
+enum ica_status ica_http_server_switch(struct ica_http_server *server,
+                                       const struct ica_http_backend *backend,
+                                       const struct ica_engine *engine, unsigned *number,
+                                       struct ica_error *err) ICA_MUST_CHECK;
+
+/* False once the backend of that number is replaced and no request uses it: it may be closed. */
+bool ica_http_server_is_using(struct ica_http_server *server, unsigned number);
 
 /* Have these limits of `config` from now on: images and bytes of a request, requests at work, and
  * those from one address. Nothing else of it counts. ICA_EINVALID as above. */

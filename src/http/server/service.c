@@ -2,6 +2,8 @@
 /* Opening and closing what all requests of a server share. */
 #include "http/server/service.h"
 
+#include <stdlib.h>
+
 #include "base/log.h"
 #include "base/memory_limit.h"
 #include "http/access/address_rates.h"
@@ -45,7 +47,7 @@ static enum ica_status check_config(const struct ica_http_config *config, struct
 
 static void set_limits(struct ica_http_service *service, const struct ica_http_config *config)
 {
-    struct ica_http_limits *limits = &service->limits;
+    struct ica_http_limits *limits = &service->shared->limits;
     atomic_store(&limits->max_images, config->max_images);
     atomic_store(&limits->max_request_bytes, config->max_request_bytes);
     atomic_store(&limits->max_requests, config->max_requests);
@@ -104,9 +106,6 @@ static enum ica_status open_parts(struct ica_http_service *service, struct ica_e
     if (!status) {
         status = ica_http_feed_open(&service->feed, service->upkeep, service->engine.clock, err);
     }
-    if (!status && service->config.events) {
-        status = ica_http_relay_open(&service->relay, service, err);
-    }
     if (!status) {
         status = ica_http_memory_budget_open(
             &service->budget, (size_t)least(memory / IMAGE_MEMORY_SHARE, IMAGE_MEMORY_BYTES), err);
@@ -139,6 +138,79 @@ static void set_config(struct ica_http_service *service, const struct ica_http_c
     set_limits(service, config);
 }
 
+/* ---- Backends ---- */
+
+enum ica_status ica_http_service_switch(const struct ica_http_service *template,
+                                        const struct ica_http_backend *backend,
+                                        const struct ica_engine *engine, unsigned *number,
+                                        struct ica_error *err)
+{
+    struct ica_http_shared *shared = template->shared;
+    struct ica_http_service *next = malloc(sizeof *next);
+    if (!next) {
+        return ica_error_nomem(err, "the HTTP server");
+    }
+    *next = *template;
+    next->engine = *engine;
+    next->config.library = backend->library;
+    next->config.collections = backend->collections;
+    next->config.jobs = backend->jobs;
+    next->config.model_change = backend->model_change;
+    (void)pthread_mutex_lock(&shared->mutex);
+    next->previous = shared->current;
+    next->number = next->previous ? next->previous->number + 1 : 0;
+    shared->current = next;
+    (void)pthread_mutex_unlock(&shared->mutex);
+    *number = next->number;
+    return ICA_OK;
+}
+
+struct ica_http_service *ica_http_service_acquire(struct ica_http_shared *shared)
+{
+    (void)pthread_mutex_lock(&shared->mutex);
+    struct ica_http_service *service = shared->current;
+    service->n_users++;
+    (void)pthread_mutex_unlock(&shared->mutex);
+    return service;
+}
+
+void ica_http_service_release(struct ica_http_service *service)
+{
+    (void)pthread_mutex_lock(&service->shared->mutex);
+    service->n_users--;
+    (void)pthread_mutex_unlock(&service->shared->mutex);
+}
+
+bool ica_http_service_is_using(struct ica_http_shared *shared, unsigned number)
+{
+    (void)pthread_mutex_lock(&shared->mutex);
+    const struct ica_http_service *service = shared->current;
+    while (service && service->number != number) {
+        service = service->previous;
+    }
+    bool is_used = service && (service == shared->current || service->n_users > 0);
+    (void)pthread_mutex_unlock(&shared->mutex);
+    return is_used;
+}
+
+/* ---- Opening and closing ---- */
+
+/* The first backend, and what runs in the background. */
+static enum ica_status start(struct ica_http_service *service, struct ica_error *err)
+{
+    const struct ica_http_config *config = &service->config;
+    struct ica_http_shared *shared = service->shared;
+    const struct ica_http_backend first = {config->library, config->collections, config->jobs,
+                                           config->model_change};
+    unsigned number;
+    shared->heartbeat =
+        (struct ica_http_reminder){.call = renew_claims, .context = config->state.idempotency};
+    ica_http_upkeep_start(service->upkeep, &shared->heartbeat);
+    enum ica_status status =
+        ica_http_service_switch(service, &first, &service->engine, &number, err);
+    return status || !config->events ? status : ica_http_relay_open(&shared->relay, shared, err);
+}
+
 enum ica_status ica_http_service_open(struct ica_http_service *service,
                                       const struct ica_http_config *config,
                                       const struct ica_engine *engine,
@@ -153,16 +225,16 @@ enum ica_status ica_http_service_open(struct ica_http_service *service,
     if (status) {
         return status;
     }
+    service->shared = calloc(1, sizeof *service->shared);
+    if (!service->shared) {
+        return ica_error_nomem(err, "the HTTP server");
+    }
+    (void)pthread_mutex_init(&service->shared->mutex, NULL);
     set_config(service, config);
     service->engine = *engine;
     service->json = json;
     status = open_parts(service, err);
-    if (!status) {
-        service->heartbeat =
-            (struct ica_http_reminder){.call = renew_claims, .context = config->state.idempotency};
-        ica_http_upkeep_start(service->upkeep, &service->heartbeat);
-    }
-    return status;
+    return status ? status : start(service, err);
 }
 
 enum ica_status ica_http_service_limit(struct ica_http_service *service,
@@ -177,15 +249,29 @@ enum ica_status ica_http_service_limit(struct ica_http_service *service,
     return status;
 }
 
+static void free_shared(struct ica_http_shared *shared)
+{
+    while (shared->current) {
+        struct ica_http_service *previous = shared->current->previous;
+        free(shared->current);
+        shared->current = previous;
+    }
+    (void)pthread_mutex_destroy(&shared->mutex);
+    free(shared);
+}
+
 void ica_http_service_close(struct ica_http_service *service)
 {
-    if (service->heartbeat.call) {
-        ica_http_upkeep_stop(service->upkeep, &service->heartbeat);
+    if (!service->shared) {
+        return;
+    }
+    ica_http_relay_close(service->shared->relay);
+    if (service->shared->heartbeat.call) {
+        ica_http_upkeep_stop(service->upkeep, &service->shared->heartbeat);
     }
     ica_http_address_rates_close(service->address_rates);
     ica_http_keyring_close(service->keyring);
     ica_http_memory_budget_close(service->budget);
-    ica_http_relay_close(service->relay);
     ica_http_feed_close(service->feed);
     ica_http_metrics_close(service->metrics);
     ica_http_semaphore_close(service->semaphore);
@@ -196,4 +282,5 @@ void ica_http_service_close(struct ica_http_service *service)
     ica_http_connections_close(service->connections);
     ica_http_upkeep_close(service->upkeep);
     ica_http_api_document_clear(&service->api_document);
+    free_shared(service->shared);
 }

@@ -3,6 +3,7 @@
 #ifndef ICA_HTTP_SERVER_SERVICE_H
 #define ICA_HTTP_SERVER_SERVICE_H
 
+#include <pthread.h>
 #include <stdatomic.h>
 
 #include "http/routes/embedded.h"
@@ -16,9 +17,27 @@ struct ica_http_limits {
     atomic_size_t max_requests; /* at work at once; as GET /v1/info says it */
 };
 
-struct ica_http_service {
-    struct ica_http_config config; /* with its `routes`; what `limits` has counts as it is there */
+/* What exists once, however often the model changes. */
+struct ica_http_shared {
     struct ica_http_limits limits;
+    atomic_size_t json_bytes;           /* held by the JSON bodies of all requests */
+    atomic_bool is_leaving;             /* no more requests should come */
+    atomic_bool draining;               /* nothing new is begun */
+    atomic_bool closing;                /* work in progress is to be cancelled */
+    atomic_size_t n_active;             /* requests that are not answered yet */
+    struct ica_http_reminder heartbeat; /* of the claims of idempotency keys */
+    struct ica_http_relay *relay;       /* fills the feed; NULL without an event log */
+    pthread_mutex_t mutex;              /* of `current`, and of each service's `n_users` */
+    struct ica_http_service *current;
+};
+
+/* The server as a request sees it from start to end. Each backend has a copy, which differs in the
+ * engine, the config's library, collections, jobs and model change, and the last four members.
+ * These parts may be used only between acquire and release; all others until the server is closed.
+ */
+struct ica_http_service {
+    struct ica_http_config config; /* with its `routes`; the limits of `shared` override it */
+    struct ica_http_shared *shared;
     struct ica_engine engine;
     const struct ica_report *json;
     struct ica_http_connections *connections;
@@ -29,23 +48,20 @@ struct ica_http_service {
     struct ica_http_admission *admission;         /* those of requests that bring images */
     struct ica_http_semaphore *semaphore;         /* of requests that group */
     struct ica_http_memory_budget *budget;        /* for the images of all requests */
-    atomic_size_t json_bytes;                     /* held by the JSON bodies of all requests */
     size_t max_json_bytes;
-    struct ica_http_reminder heartbeat; /* of the claims of idempotency keys */
     struct ica_http_metrics *metrics;
     struct ica_http_keyring *keyring;
     struct ica_http_address_rates *address_rates;
     struct ica_http_feed *feed;            /* of events that all may listen to */
-    struct ica_http_relay *relay;          /* fills the feed; NULL without an event log */
-    atomic_bool is_leaving;                /* no more requests should come */
-    atomic_bool draining;                  /* nothing new is begun */
     struct ica_embedded_file api_document; /* owned; see api_document.h */
-    atomic_bool closing;                   /* work in progress is to be cancelled */
     atomic_bool model_fails;               /* the last run that reached the model failed in it */
-    atomic_size_t n_active;                /* requests that are not answered yet */
+    unsigned number;                       /* of the backend */
+    size_t n_users;
+    struct ica_http_service *previous;
 };
 
-/* Make the parts that requests need; `*service` is all zero. Borrows what `config` and `engine`
+/* Make the parts that requests need; `*service` is all zero, and stays the template that
+ * the backends' services are copied from. Borrows what `config` and `engine`
  * name, and `json`. To be closed even if it fails. ICA_EINVALID (a value out of range, no such
  * describer), ICA_EIO, ICA_ENOMEM. */
 enum ica_status ica_http_service_open(struct ica_http_service *service,
@@ -53,6 +69,17 @@ enum ica_status ica_http_service_open(struct ica_http_service *service,
                                       const struct ica_engine *engine,
                                       const struct ica_report *json,
                                       struct ica_error *err) ICA_MUST_CHECK;
+
+/* The service of the newest backend, which stays open until this is released. Thread-safe. */
+struct ica_http_service *ica_http_service_acquire(struct ica_http_shared *shared);
+void ica_http_service_release(struct ica_http_service *service);
+
+/* See ica_http_server_switch() and ica_http_server_is_using(). */
+enum ica_status ica_http_service_switch(const struct ica_http_service *template,
+                                        const struct ica_http_backend *backend,
+                                        const struct ica_engine *engine, unsigned *number,
+                                        struct ica_error *err) ICA_MUST_CHECK;
+bool ica_http_service_is_using(struct ica_http_shared *shared, unsigned number);
 
 /* See ica_http_server_limit(). */
 enum ica_status ica_http_service_limit(struct ica_http_service *service,

@@ -19,7 +19,7 @@
 static bool is_wanted(void *context)
 {
     const struct ica_http_upload *upload = context;
-    return !atomic_load(&upload->service->closing) &&
+    return !atomic_load(&upload->service->shared->closing) &&
            upload->client.is_there(upload->client.context);
 }
 
@@ -90,7 +90,7 @@ static enum ica_status open_run(struct ica_http_upload *upload, struct ica_error
     const bool may_show = upload->form.has_options && !upload->form.has_vectors;
     const struct ica_run_options options = {
         .miniature_pixels = upload->form.has_vectors ? 0 : ICA_MINIATURE_PIXELS,
-        .max_images = service->limits.max_images,
+        .max_images = service->shared->limits.max_images,
         .ids_are_lines = true,
         .max_waiting_bytes = upload->form.is_ahead ? MAX_BYTES_AHEAD : 0,
         .exact_pixels = service->config.exact_pixels,

@@ -107,7 +107,7 @@ void ica_http_upload_explain(const struct ica_http_upload *upload, const struct 
         .error = *error,
     };
     (void)snprintf(problem->field, sizeof problem->field, "%s", upload->field);
-    if (error->status == ICA_ECANCELLED && atomic_load(&upload->service->closing)) {
+    if (error->status == ICA_ECANCELLED && atomic_load(&upload->service->shared->closing)) {
         problem->status = MHD_HTTP_SERVICE_UNAVAILABLE;
         ica_error_set(&problem->error, ICA_ECANCELLED, "The server is shutting down.");
     }

@@ -17,7 +17,7 @@
 static enum ica_status begin_image(struct ica_http_upload *upload, enum ica_http_part part,
                                    struct ica_error *err)
 {
-    size_t max_images = upload->service->limits.max_images;
+    size_t max_images = upload->service->shared->limits.max_images;
     if (ica_run_counts(upload->run).received + upload->urls.n >= max_images) {
         upload->limit = max_images;
         return ica_error_set(err, ICA_EINVALID, "Too many images: the limit is %zu in one request.",

@@ -20,7 +20,7 @@ static enum ica_status take(void *context, const char *url, struct ica_buffer *c
 {
     struct fetching *fetching = context;
     struct ica_http_upload *upload = fetching->upload;
-    uint64_t limit = upload->service->limits.max_request_bytes;
+    uint64_t limit = upload->service->shared->limits.max_request_bytes;
     fetching->taken_bytes += content->size;
     if (fetching->taken_bytes > limit) {
         upload->limit = limit;

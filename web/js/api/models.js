@@ -60,7 +60,7 @@ export async function modelIsTaken(first, { onProgress = () => {}, signal } = {}
       if (signal?.aborted || !["connection", "busy"].includes(code) || Date.now() - seen > AWAY_MS) {
         throw error;
       }
-      change = { ...change, state: "ready" }; // it begins anew
+      change = { ...change, state: "ready" }; // a proxy or the network may be away for a moment
     }
   }
   return false;
