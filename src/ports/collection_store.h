@@ -31,6 +31,15 @@ struct ica_image_entry {
     bool is_new;                      /* there is none of its number yet; 0 takes the next one */
 };
 
+/* Finishes a batch of a job (ports/job_store.h) in the transaction that writes its images, so that
+ * they are written exactly once. */
+struct ica_batch_report {
+    int64_t batch;
+    size_t n_embedded;
+    size_t n_failed;
+    const char *failure; /* the first one; "" without */
+};
+
 /* Changes of one collection, made at a stroke. */
 struct ica_collection_change {
     const char *name;   /* NULL: as it is */
@@ -42,6 +51,7 @@ struct ica_collection_change {
     const struct ica_model *model;        /* of the features below */
     const struct ica_image_entry *images; /* put, or replaced by number */
     size_t n_images;
+    const struct ica_batch_report *batch; /* NULL: none */
     const int64_t *gone; /* numbers of images that are forgotten */
     size_t n_gone;
     const struct ica_grouping *grouping;  /* put, or replaced by id; NULL: none */

@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Port: job store, a task queue that outlives processes. A job brings one collection up to date;
  * whoever takes it has it for a while and says now and then that it goes on. One that nobody speaks
- * for any more is taken by somebody else, and goes on where it was. Thread-safe. */
+ * for any more is taken by somebody else, and goes on where it was. Thread-safe.
+ *
+ * A job's owner can publish its embedding work as batches, which any process can take. They are
+ * internal, and disappear when the job stops running or changes its owner. */
 #ifndef ICA_PORTS_JOB_STORE_H
 #define ICA_PORTS_JOB_STORE_H
 
@@ -9,9 +12,11 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/buffer.h"
 #include "base/error.h"
 #include "domain/collection/collection.h"
 #include "domain/collection/job_state.h"
+#include "domain/model.h"
 
 #define ICA_MAX_JOB_OWNER 64
 #define ICA_MAX_JOB_STAGE 16
@@ -34,6 +39,37 @@ struct ica_job {
 struct ica_lease {
     const char *job;
     const char *owner;
+    int64_t batch; /* 0: the lease is on the job itself */
+};
+
+/* A batch that was taken. It ends with the write of its images: struct ica_batch_report. */
+struct ica_job_batch {
+    int64_t id; /* 0: there was none; never reused */
+    char job[ICA_COLLECTION_ID_SIZE];
+    char collection[ICA_COLLECTION_ID_SIZE];
+    struct ica_buffer tasks; /* initialised and cleared by the caller */
+};
+
+struct ica_batch_request {
+    const char *owner;
+    unsigned lease_ms;
+    const struct ica_model *model; /* only batches for this model */
+    const char *job;               /* only of this job; NULL: of any */
+    const char *except_job;        /* may be NULL */
+};
+
+/* The batches of one job, summed up. */
+struct ica_batch_totals {
+    size_t n_done; /* tasks of the finished ones */
+    size_t n_embedded;
+    size_t n_failed;
+    char failure[ICA_MAX_ERROR_TEXT]; /* the first one */
+};
+
+/* A batch to be published. */
+struct ica_new_batch {
+    size_t n_tasks;
+    struct ica_buffer tasks; /* opaque to the store */
 };
 
 struct ica_job_store;
@@ -59,11 +95,35 @@ struct ica_job_store_ops {
                               const struct ica_job *job, bool *lost, struct ica_error *err);
 
     /* From now on, each write of the calling thread to any store of this database checks `lease`
-     * in its transaction, and fails with ICA_ECANCELLED if the job is over or has another owner.
+     * in its transaction, and fails with ICA_ECANCELLED if the job is over, or the job or batch has another owner.
      * The lease is borrowed until the next call; NULL ends the checks. */
     void (*bind)(struct ica_job_store *self, const struct ica_lease *lease);
 
-    /* Let the jobs that `owner` has wait again: it is known to be gone. */
+    /* Publish batches of a running job, all or none. */
+    enum ica_status (*add_batches)(struct ica_job_store *self, const char *job,
+                                   const struct ica_model *model,
+                                   const struct ica_new_batch batches[], size_t n,
+                                   struct ica_error *err);
+
+    /* Take the oldest unfinished batch that has no valid lease. */
+    enum ica_status (*take_batch)(struct ica_job_store *self, const struct ica_batch_request *request,
+                                  struct ica_job_batch *out, struct ica_error *err);
+
+    /* Keep the batch of `lease` for another `lease_ms`; 0 hands it back. `*lost` if it is finished,
+     * gone or another owner's. */
+    enum ica_status (*renew_batch)(struct ica_job_store *self, const struct ica_lease *lease,
+                                   unsigned lease_ms, bool *lost, struct ica_error *err);
+
+    enum ica_status (*sum_batches)(struct ica_job_store *self, const char *job,
+                                   struct ica_batch_totals *out, struct ica_error *err);
+
+    /* Take or renew the lock `name` for `lease_ms`, unless another owner's lease on it is valid.
+     * `holder` gets the owner that has it afterwards. */
+    enum ica_status (*lock)(struct ica_job_store *self, const char *name, const char *owner,
+                            unsigned lease_ms, char holder[ICA_MAX_JOB_OWNER],
+                            struct ica_error *err);
+
+    /* Let the jobs that `owner` has wait again, and free its locks: it has ended. */
     enum ica_status (*release)(struct ica_job_store *self, const char *owner,
                                struct ica_error *err);
 

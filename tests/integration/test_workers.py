@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Worker processes on the store of a server that runs no jobs itself."""
 import contextlib
+import pathlib
 import signal
 import socket
 import sqlite3
@@ -11,6 +12,8 @@ from collection_server import PATIENCE_S, CollectionTest, Worker, photos
 
 MANY = photos(("red", 400), ("blue", 400))
 SHORT_LEASE = ("--job-lease", "2")
+LONG_LEASE = ("--job-lease", "3600")
+SIDECAR = pathlib.Path(support.HERE).parent / "data/xmp/exiftool.xmp"
 
 
 def wait_until(condition):
@@ -95,6 +98,67 @@ class Workers(CollectionTest):
             self.server.wait()
             self.assertEqual(self.sql("SELECT * FROM collections WHERE name = 'photos'"), before)
             self.assertEqual(self.count_images(), len(MANY) + 1)
+
+    def batches_of(self, worker, is_done):
+        return self.sql("SELECT id FROM job_batches WHERE owner LIKE ? AND is_done = ?",
+                        f"% {worker.process.pid} %", is_done)
+
+    def test_two_workers_share_one_job(self):
+        files = [*MANY, ("zz-broken.png", b"no picture")]
+        collection = self.add_folder(files)
+        (self.photos / "red-399.png.xmp").write_bytes(SIDECAR.read_bytes())
+        with Worker(self.store, *LONG_LEASE) as owner:
+            self.stall(owner, lambda: self.batches_of(owner, False))
+            with Worker(self.store) as helper:
+                wait_until(lambda: self.sql("SELECT count(*) FROM job_batches WHERE NOT is_done") == [(1,)])
+                self.assertTrue(self.batches_of(helper, True))
+                owner.process.send_signal(signal.SIGCONT)
+                job, = self.server.wait()
+        self.assertEqual(job["state"], "done")
+        self.assertIn("zz-broken.png", self.sql("SELECT message FROM jobs")[0][0])
+        self.assertEqual(sorted(self.server.names(collection).values()), sorted(name for name, _ in files))
+        self.assertIn("Anna & Ben", self.sql("SELECT notes FROM images WHERE path = ?", b"red-399.png")[0][0])
+        self.assertEqual(self.sql("SELECT count(*) FROM job_batches"), [(0,)])
+
+    def test_the_batch_of_a_stalled_helper_is_written_once(self):
+        collection = self.add_folder(MANY)
+        with Worker(self.store, *LONG_LEASE) as owner:
+            self.stall(owner, lambda: self.batches_of(owner, False))
+            with Worker(self.store, *SHORT_LEASE) as helper:
+                self.stall(helper, lambda: self.batches_of(helper, False))
+                with Worker(self.store):
+                    wait_until(lambda: self.sql("SELECT count(*) FROM job_batches WHERE NOT is_done") == [(1,)])
+                helper.process.send_signal(signal.SIGCONT)  # the job still runs, but its batch is done
+                later = self.server.create("later")
+                self.server.send(later, photos(("green", 1)))  # done once it is past the lost batch
+                self.server.wait(later)
+                self.assertEqual(self.server.request("DELETE", later).status, 204)
+                wait_until(lambda: self.sql("SELECT count(*) FROM collections") == [(1,)])
+                owner.process.send_signal(signal.SIGCONT)
+                self.assert_complete(collection, MANY)
+
+    def test_uploads_are_shared_too(self):
+        collection = self.server.create("sent")
+        self.assertEqual(self.server.send(collection, MANY[:200]).status, 202)
+        with Worker(self.store), Worker(self.store):
+            self.assert_complete(collection, MANY[:200])
+
+    def test_one_process_sweeps(self):
+        def sweeper():
+            return [int(owner.split()[1]) for owner, in self.sql("SELECT owner FROM locks")]
+        with Worker(self.store) as first:
+            self.assertEqual(wait_until(sweeper), [first.process.pid])
+            self.stall(first, sweeper)
+            with Worker(self.store):
+                for name in ("one", "two"):  # between them it is idle, and tries to sweep
+                    self.server.send(self.server.create(name), photos(("red", 1)))
+                    self.server.wait()
+                self.assertEqual(sweeper(), [first.process.pid])
+            first.process.kill()
+            first.process.wait()
+        with Worker(self.store) as heir:
+            wait_until(lambda: sweeper() == [heir.process.pid])
+        self.assertEqual(sweeper(), [])
 
     def test_the_same_host_name_does_not_make_an_owner_local(self):
         """The owner is a container with our host name, and a process id that does not exist here."""

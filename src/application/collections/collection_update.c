@@ -9,13 +9,16 @@
 #include "application/collections/image_chunk.h"
 #include "application/collections/image_identity.h"
 #include "application/collections/image_work.h"
+#include "application/collections/shared_batches.h"
 #include "application/folders/folder_files.h"
 #include "application/ingest/folder_diff.h"
 #include "base/memory.h"
 
 struct update {
     struct ica_collections *collections;
-    struct ica_snapshot *snapshot;
+    struct ica_job_store *jobs; /* NULL: the update is no job */
+    const struct ica_lease *lease;
+    struct ica_collection collection;
     bool forgets_missing;
     const struct ica_monitor *monitor;
     struct ica_collection_summary *summary;
@@ -28,7 +31,7 @@ struct update {
 static enum ica_status open_folder(struct update *update, struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(update->collections);
-    const struct ica_collection *collection = &update->snapshot->collection;
+    const struct ica_collection *collection = &update->collection;
     struct ica_error failure = {0};
     enum ica_status status =
         config->open_folder(config->context, collection->folder, &update->folder, &failure);
@@ -45,7 +48,7 @@ static enum ica_status open_folder(struct update *update, struct ica_error *err)
 static enum ica_status find_work(struct update *update, struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(update->collections);
-    const struct ica_collection *collection = &update->snapshot->collection;
+    const struct ica_collection *collection = &update->collection;
     enum ica_status status = ICA_OK;
     if (*collection->folder) {
         status = open_folder(update, err);
@@ -62,13 +65,12 @@ static enum ica_status find_work(struct update *update, struct ica_error *err)
                                         update->folder ? &update->files : NULL, err);
 }
 
-/* Look at one chunk after the other. */
 static enum ica_status take_images(struct update *update, struct ica_error *err)
 {
     struct ica_image_work *work = &update->work;
     struct ica_image_intake intake = {
         .collections = update->collections,
-        .id = update->snapshot->collection.id,
+        .id = update->collection.id,
         .folder = update->folder,
         .monitor = update->monitor,
         .total = work->n_tasks,
@@ -76,9 +78,9 @@ static enum ica_status take_images(struct update *update, struct ica_error *err)
     enum ica_status status = update->folder ? ica_image_identity_settle(&intake, update->images,
                                                                         work, update->summary, err)
                                             : ICA_OK;
-    while (intake.done < work->n_tasks && !status) {
-        size_t n = ica_size_min(ICA_IMAGE_CHUNK, work->n_tasks - intake.done);
-        status = ica_image_chunk_take(&intake, work->tasks + intake.done, n, err);
+    if (!status) {
+        status = update->jobs ? ica_shared_batches_run(&intake, update->jobs, update->lease, work, err)
+                              : ica_image_chunks_take(&intake, work->tasks, work->n_tasks, err);
     }
     update->summary->n_seen = intake.n_seen;
     update->summary->n_failed = intake.n_failed;
@@ -113,9 +115,9 @@ static enum ica_status note_files(struct update *update, struct ica_error *err)
     update->summary->n_missing = is_loss ? n_lost : 0;
     /* Also of an update that was killed before it came to this point. */
     bool has_news =
-        change.n_images > 0 || work->n_tasks > 0 || update->snapshot->collection.has_news;
+        change.n_images > 0 || work->n_tasks > 0 || update->collection.has_news;
     enum ica_status status =
-        has_news ? store->ops->change(store, update->snapshot->collection.id, 0, &change, NULL, err)
+        has_news ? store->ops->change(store, update->collection.id, 0, &change, NULL, err)
                  : ICA_OK;
     free(entries);
     return status;
@@ -127,36 +129,82 @@ static void update_clear(struct update *update)
     ica_snapshot_images_release(update->images);
     ica_folder_files_clear(&update->files);
     ica_image_folder_destroy(update->folder);
-    ica_snapshot_release(update->snapshot);
+}
+
+static enum ica_status update_images(struct update *update, struct ica_error *err)
+{
+    enum ica_status status = find_work(update, err);
+    if (!status) {
+        status = take_images(update, err);
+    }
+    if (!status) {
+        status = note_files(update, err);
+    }
+    update_clear(update);
+    return status;
+}
+
+struct grouping_ids {
+    int64_t *items;
+    size_t n;
+    size_t capacity;
+};
+
+static enum ica_status add_grouping_id(void *context, const struct ica_grouping *grouping,
+                                       struct ica_error *err)
+{
+    struct grouping_ids *ids = context;
+    if (!ica_array_reserve((void **)&ids->items, &ids->capacity, ids->n + 1, SIZE_MAX, sizeof *ids->items)) {
+        return ica_error_nomem(err, "the groupings");
+    }
+    ids->items[ids->n++] = grouping->id;
+    return ICA_OK;
+}
+
+static enum ica_status update_groupings(struct ica_collections *collections, const char *id,
+                                        const struct ica_monitor *monitor, struct ica_error *err)
+{
+    struct ica_collection_store *store = ica_collections_config(collections)->store;
+    struct grouping_ids ids = {0};
+    enum ica_status status = store->ops->groupings(store, id, add_grouping_id, &ids, err);
+    for (size_t i = 0; i < ids.n && !status; i++) {
+        status = ica_grouping_update(collections, id, ids.items[i], monitor, err);
+    }
+    free(ids.items);
+    return status;
+}
+
+enum ica_status ica_collection_update_as_job(struct ica_collections *collections,
+                                             struct ica_job_store *jobs, const struct ica_lease *lease,
+                                             const char *id, bool forgets_missing,
+                                             const struct ica_monitor *monitor,
+                                             struct ica_collection_summary *summary,
+                                             struct ica_error *err)
+{
+    struct ica_collection_store *store = ica_collections_config(collections)->store;
+    struct update update = {.collections = collections,
+                            .jobs = jobs,
+                            .lease = lease,
+                            .forgets_missing = forgets_missing,
+                            .monitor = monitor,
+                            .summary = summary};
+    *summary = (struct ica_collection_summary){0};
+    enum ica_status status = ica_collection_read(store, id, &update.collection, err);
+    if (!status) {
+        status = update_images(&update, err);
+    }
+    if (!status) {
+        status = update_groupings(collections, id, monitor, err);
+    }
+    if (!status) {
+        status = ica_collection_map_update(collections, id, monitor, err);
+    }
+    return status;
 }
 
 enum ica_status ica_collection_update(struct ica_collections *collections, const char *id,
                                       bool forgets_missing, const struct ica_monitor *monitor,
                                       struct ica_collection_summary *summary, struct ica_error *err)
 {
-    struct update update = {.collections = collections,
-                            .forgets_missing = forgets_missing,
-                            .monitor = monitor,
-                            .summary = summary};
-    *summary = (struct ica_collection_summary){0};
-    enum ica_status status = ica_collections_snapshot(collections, id, &update.snapshot, err);
-    if (status) {
-        return status;
-    }
-    status = find_work(&update, err);
-    if (!status) {
-        status = take_images(&update, err);
-    }
-    if (!status) {
-        status = note_files(&update, err);
-    }
-    for (size_t i = 0; i < update.snapshot->groupings->n && !status; i++) {
-        status = ica_grouping_update(collections, id, update.snapshot->groupings->items[i].id,
-                                     monitor, err);
-    }
-    if (!status) {
-        status = ica_collection_map_update(collections, id, monitor, err);
-    }
-    update_clear(&update);
-    return status;
+    return ica_collection_update_as_job(collections, NULL, NULL, id, forgets_missing, monitor, summary, err);
 }

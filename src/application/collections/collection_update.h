@@ -5,6 +5,7 @@
 #define ICA_APPLICATION_COLLECTIONS_COLLECTION_UPDATE_H
 
 #include "application/collections/collections.h"
+#include "ports/job_store.h"
 
 struct ica_collection_summary {
     size_t n_seen;                    /* images that were looked at */
@@ -24,5 +25,14 @@ enum ica_status ica_collection_update(struct ica_collections *collections, const
                                       bool forgets_missing, const struct ica_monitor *monitor,
                                       struct ica_collection_summary *summary,
                                       struct ica_error *err) ICA_MUST_CHECK;
+
+/* The same for the owner of a job, whose `lease` is bound to the calling thread. Other processes
+ * can take over batches of the embedding. */
+enum ica_status ica_collection_update_as_job(struct ica_collections *collections,
+                                             struct ica_job_store *jobs, const struct ica_lease *lease,
+                                             const char *id, bool forgets_missing,
+                                             const struct ica_monitor *monitor,
+                                             struct ica_collection_summary *summary,
+                                             struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

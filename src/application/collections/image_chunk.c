@@ -285,18 +285,19 @@ static enum ica_status store_entries(struct chunk *chunk, struct ica_error *err)
 {
     const struct ica_image_intake *intake = chunk->intake;
     struct ica_collection_store *store = ica_collections_config(intake->collections)->store;
+    const struct ica_batch_report report = {.batch = intake->batch, .n_embedded = intake->n_seen, .n_failed = intake->n_failed, .failure = intake->failure};
     struct ica_collection_change change = {
-        .model = chunk->model, .images = chunk->entries, .is_quiet = true};
+        .batch = intake->batch ? &report : NULL, .model = chunk->model, .images = chunk->entries, .is_quiet = true};
     for (size_t i = 0; i < chunk->n; i++) {
         if (!chunk->slots[i].is_unreadable) {
             chunk->entries[change.n_images++] = chunk->entries[i];
         }
     }
-    return change.n_images > 0 ? store->ops->change(store, intake->id, 0, &change, NULL, err)
+    return change.n_images > 0 || change.batch ? store->ops->change(store, intake->id, 0, &change, NULL, err)
                                : ICA_OK;
 }
 
-enum ica_status ica_image_chunk_take(struct ica_image_intake *intake,
+static enum ica_status take_chunk(struct ica_image_intake *intake,
                                      const struct ica_image_task tasks[], size_t n,
                                      struct ica_error *err)
 {
@@ -320,5 +321,16 @@ enum ica_status ica_image_chunk_take(struct ica_image_intake *intake,
         ica_buffer_clear(&chunk->slots[i].preview);
     }
     free(chunk);
+    return status;
+}
+
+enum ica_status ica_image_chunks_take(struct ica_image_intake *intake,
+                                      const struct ica_image_task tasks[], size_t n,
+                                      struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < n && !status; i += ICA_IMAGE_CHUNK) {
+        status = take_chunk(intake, tasks + i, ica_size_min(ICA_IMAGE_CHUNK, n - i), err);
+    }
     return status;
 }

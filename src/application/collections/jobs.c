@@ -9,6 +9,7 @@
 #include <time.h>
 
 #include "application/collections/job_owner.h"
+#include "application/collections/shared_batches.h"
 #include "application/collections/upkeep.h"
 #include "application/ingest/scheduler.h"
 #include "base/deadline.h"
@@ -21,6 +22,7 @@
 #define LOOK_MS         1000  /* how often jobs of other processes are looked for */
 #define SHARING_MS      200   /* how often one looks whether another process is done */
 #define SWEEP_S         3600  /* how often files are looked for that nobody needs */
+#define SWEEP_LOCK_MS (2 * SWEEP_S * 1000)
 #define UNUSED_S        86400 /* after which a file without an image is one: an upload may go on */
 
 /* A job on its way. */
@@ -118,7 +120,7 @@ static enum ica_status update_under_lease(struct work *work, struct ica_collecti
         return status;
     }
     store->ops->bind(store, &lease);
-    status = ica_collection_update(work->config->collections, work->job.collection,
+    status = ica_collection_update_as_job(work->config->collections, store, &lease, work->job.collection,
                                    work->job.forgets_missing, &monitor, summary, err);
     store->ops->bind(store, NULL);
     ica_scheduler_stop(heartbeat);
@@ -222,6 +224,7 @@ struct ica_jobs {
     struct ica_jobs_config config;
     char owner[ICA_MAX_JOB_OWNER];
     struct ica_scheduler *scheduler; /* NULL: this process runs no jobs */
+    struct ica_batch_worker batches;
     bool has_resumed;
     pthread_mutex_t mutex; /* of what follows */
     struct work work;      /* at hand; without an id: none */
@@ -301,6 +304,19 @@ static void look_at_folders(struct ica_jobs *jobs)
     }
 }
 
+/* The lock outlasts the interval, so one process stays the sweeper until it ends. */
+static bool is_sweeper(const struct ica_jobs *jobs)
+{
+    struct ica_job_store *store = jobs->config.store;
+    char holder[ICA_MAX_JOB_OWNER];
+    enum ica_status status = store->ops->lock(store, "sweep", jobs->owner, SWEEP_LOCK_MS, holder, NULL);
+    if (!status && ica_job_owner_is_gone(holder) && !store->ops->release(store, holder, NULL)) {
+        status = store->ops->lock(store, "sweep", jobs->owner, SWEEP_LOCK_MS, holder, NULL);
+    }
+    /* A full disk has no room for the lock, and needs the sweep most. */
+    return status ? status == ICA_EFULL : strcmp(holder, jobs->owner) == 0;
+}
+
 /* Remove files that nobody needs, if it is time. */
 static void sweep(struct ica_jobs *jobs, const atomic_bool *stop)
 {
@@ -310,6 +326,9 @@ static void sweep(struct ica_jobs *jobs, const atomic_bool *stop)
         return;
     }
     jobs->swept_s = ica_now_s();
+    if (!is_sweeper(jobs)) {
+        return;
+    }
     enum ica_status status = ica_upkeep_sweep(jobs->config.collections,
                                               (int64_t)time(NULL) - UNUSED_S, stop, &room, &error);
     if (status && status != ICA_ECANCELLED) {
@@ -372,7 +391,7 @@ static unsigned work_on_jobs(void *context, const atomic_bool *stop)
         resume(jobs);
     }
     look_at_folders(jobs);
-    if (do_next(jobs, stop)) {
+    if (do_next(jobs, stop) || (!jobs->has_failed && ica_shared_batches_help(&jobs->batches, stop))) {
         return 0;
     }
     sweep(jobs, stop);
@@ -390,6 +409,7 @@ enum ica_status ica_jobs_open(struct ica_jobs **out, const struct ica_jobs_confi
     jobs->config = *config;
     jobs->looked_s = jobs->swept_s = -1e9; /* at once */
     ica_job_owner_name(jobs->owner);
+    jobs->batches = (struct ica_batch_worker){.collections = config->collections, .store = config->store, .owner = jobs->owner, .lease_ms = lease_ms(config)};
     (void)pthread_mutex_init(&jobs->mutex, NULL);
     (void)pthread_mutex_init(&jobs->listening, NULL);
     enum ica_status status = config->only_queues
@@ -458,7 +478,10 @@ void ica_jobs_close(struct ica_jobs *jobs)
     if (!jobs) {
         return;
     }
-    ica_scheduler_stop(jobs->scheduler);
+    if (jobs->scheduler) {
+        ica_scheduler_stop(jobs->scheduler);
+        (void)jobs->config.store->ops->release(jobs->config.store, jobs->owner, NULL);
+    }
     (void)pthread_mutex_destroy(&jobs->mutex);
     (void)pthread_mutex_destroy(&jobs->listening);
     free(jobs);

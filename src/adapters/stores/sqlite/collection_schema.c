@@ -228,8 +228,31 @@ static const struct ica_upgrade upgrades[] = {
             "  content BLOB NOT NULL,"
             "  UNIQUE (collection, name));"},
 
-    /* Jobs. */
-    {.version = 8, .sql = ""},
+    /* Batches, by which processes share a job, and locks for what only one of them should do. */
+    {.version = 8,
+     .sql = "CREATE TABLE job_batches ("
+            "  id INTEGER PRIMARY KEY AUTOINCREMENT,"
+            "  job TEXT NOT NULL REFERENCES jobs (id) ON DELETE CASCADE,"
+            "  model TEXT NOT NULL,"
+            "  n_tasks INTEGER NOT NULL,"
+            "  owner TEXT NOT NULL DEFAULT '',"
+            "  lease_ms INTEGER NOT NULL DEFAULT 0,"
+            "  is_done INTEGER NOT NULL DEFAULT 0,"
+            "  n_embedded INTEGER NOT NULL DEFAULT 0,"
+            "  n_failed INTEGER NOT NULL DEFAULT 0,"
+            "  failure TEXT NOT NULL DEFAULT '',"
+            "  tasks BLOB NOT NULL);"
+            "CREATE INDEX job_batches_by_state ON job_batches (is_done, id);"
+            "CREATE INDEX job_batches_by_job"
+            "  ON job_batches (job, is_done, n_tasks, n_embedded, n_failed);"
+            /* A new owner plans anew, so the old plan must not be written any more. */
+            "CREATE TRIGGER drop_job_batches AFTER UPDATE OF state, owner ON jobs"
+            "  WHEN new.state <> 'running' OR new.owner <> old.owner"
+            "  BEGIN DELETE FROM job_batches WHERE job = old.id; END;"
+            "CREATE TABLE locks ("
+            "  name TEXT PRIMARY KEY NOT NULL,"
+            "  owner TEXT NOT NULL,"
+            "  lease_ms INTEGER NOT NULL);"},
 
     /* The event log. Triggers write it, so that each change has its event in its own transaction.
      * The newest row is never deleted, so ids are consecutive. */

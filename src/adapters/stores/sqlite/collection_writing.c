@@ -5,6 +5,7 @@
 
 #include "adapters/stores/sqlite/collection_database.h"
 #include "adapters/stores/sqlite/vector_rows.h"
+#include "adapters/stores/sqlite/job_batches.h"
 #include "base/memory.h"
 
 /* ---- Statements with many parameters --------------------------------------------------------- */
@@ -472,6 +473,9 @@ enum ica_status ica_collection_write(const struct ica_database *database, const 
                                      int64_t *now, struct ica_error *err)
 {
     enum ica_status status = check_revision(database, id, revision, now, err);
+    if (!status && change->batch) {
+        status = ica_job_batches_finish(database, change->batch, err);
+    }
     if (!status && change->folder) {
         status = put_folder(database, id, change->folder, err);
     }

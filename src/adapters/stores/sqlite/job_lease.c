@@ -14,7 +14,8 @@ void ica_job_lease_bind(struct ica_job_store *self, const struct ica_lease *leas
 enum ica_status ica_job_lease_check(const struct ica_database *database, struct ica_error *err)
 {
     static const char sql[] =
-        "SELECT 1 FROM jobs WHERE id = ?1 AND owner = ?2 AND state = 'running'";
+        "SELECT 1 FROM jobs WHERE id = ?1 AND state = 'running' AND iif(?3 = 0, owner = ?2,"
+        "  EXISTS (SELECT 1 FROM job_batches WHERE id = ?3 AND owner = ?2 AND NOT is_done))";
     sqlite3_stmt *statement = NULL;
     bool is_held = false;
     if (!bound) {
@@ -24,6 +25,7 @@ enum ica_status ica_job_lease_check(const struct ica_database *database, struct 
     if (!status) {
         (void)sqlite3_bind_text(statement, 1, bound->job, -1, SQLITE_STATIC);
         (void)sqlite3_bind_text(statement, 2, bound->owner, -1, SQLITE_STATIC);
+        (void)sqlite3_bind_int64(statement, 3, bound->batch);
         status = ica_database_step(database, statement, &is_held, err);
     }
     (void)sqlite3_finalize(statement);

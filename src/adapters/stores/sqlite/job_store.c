@@ -10,6 +10,7 @@
 
 #include "adapters/stores/sqlite/collection_schema.h"
 #include "adapters/stores/sqlite/connection.h"
+#include "adapters/stores/sqlite/job_batches.h"
 #include "adapters/stores/sqlite/job_lease.h"
 #include "base/file_io.h"
 #include "base/text.h"
@@ -214,7 +215,10 @@ static enum ica_status release(struct ica_job_store *self, const char *owner, st
         .sql = "UPDATE jobs SET state = 'waiting' WHERE owner = ?1 AND state = 'running'",
         .texts = {owner},
     };
-    return unlock(self, ask(lock(self), &question, NULL, err));
+    const struct question free_locks = {.sql = "DELETE FROM locks WHERE owner = ?1", .texts = {owner}};
+    const struct ica_database *database = lock(self);
+    enum ica_status status = ask(database, &question, NULL, err);
+    return unlock(self, status ? status : ask(database, &free_locks, NULL, err));
 }
 
 static enum ica_status cancel(struct ica_job_store *self, const char *id, struct ica_error *err)
@@ -258,6 +262,64 @@ static enum ica_status list(struct ica_job_store *self, const char *collection, 
     return unlock(self, status);
 }
 
+/* ---- Batches and locks ----------------------------------------------------------------------- */
+
+static enum ica_status add_batches(struct ica_job_store *self, const char *job,
+                                   const struct ica_model *model,
+                                   const struct ica_new_batch batches[], size_t n,
+                                   struct ica_error *err)
+{
+    const struct ica_database *database = lock(self);
+    enum ica_status status = ica_database_begin(database, err);
+    if (!status) {
+        status = ica_database_end(database, ica_job_batches_add(database, job, model, batches, n, err), err);
+    }
+    return unlock(self, status);
+}
+
+static enum ica_status take_batch(struct ica_job_store *self, const struct ica_batch_request *request,
+                                  struct ica_job_batch *out, struct ica_error *err)
+{
+    const struct ica_database *database = lock(self);
+    enum ica_status status = ica_database_begin(database, err);
+    out->id = 0;
+    if (!status) {
+        status = ica_database_end(database, ica_job_batches_take(database, request, now_ms(), out, err), err);
+    }
+    return unlock(self, status);
+}
+
+static enum ica_status renew_batch(struct ica_job_store *self, const struct ica_lease *lease,
+                                   unsigned lease_ms, bool *lost, struct ica_error *err)
+{
+    const struct ica_database *database = lock(self);
+    return unlock(self, ica_job_batches_renew(database, lease, lease_ms ? now_ms() + lease_ms : 0, lost, err));
+}
+
+static enum ica_status sum_batches(struct ica_job_store *self, const char *job,
+                                   struct ica_batch_totals *out, struct ica_error *err)
+{
+    return unlock(self, ica_job_batches_sum(lock(self), job, out, err));
+}
+
+static enum ica_status take_lock(struct ica_job_store *self, const char *name, const char *owner,
+                                 unsigned lease_ms, char holder[ICA_MAX_JOB_OWNER],
+                                 struct ica_error *err)
+{
+    const struct question question = {
+        .sql = "INSERT INTO locks (name, owner, lease_ms) VALUES (?1, ?2, ?6 + ?5)"
+               " ON CONFLICT (name) DO UPDATE SET owner = iif(lease_ms < ?6, ?2, owner),"
+               "  lease_ms = iif(lease_ms < ?6 OR owner = ?2, ?6 + ?5, lease_ms)"
+               " RETURNING '', '', '', 0, 0, 0, '', 0, 0, '', owner",
+        .texts = {name, owner},
+        .number = lease_ms,
+    };
+    struct ica_job row = {0};
+    enum ica_status status = unlock(self, ask(lock(self), &question, &row, err));
+    memcpy(holder, row.owner, sizeof row.owner);
+    return status;
+}
+
 /* ---- Opening --------------------------------------------------------------------------------- */
 
 static void destroy(struct ica_job_store *self)
@@ -274,6 +336,11 @@ static const struct ica_job_store_ops ops = {
     .take = take,
     .report = report,
     .bind = ica_job_lease_bind,
+    .add_batches = add_batches,
+    .take_batch = take_batch,
+    .renew_batch = renew_batch,
+    .sum_batches = sum_batches,
+    .lock = take_lock,
     .release = release,
     .cancel = cancel,
     .list = list,
