@@ -171,12 +171,112 @@ static void test_many(void **state)
     assert_int_equal(f->store->ops->cancel(f->store, last.id, &f->err), ICA_OK);
 }
 
+/* Add one image to collection 1 under `lease`, finishing its batch if it has one. */
+static enum ica_status write_image(struct fixture *f, const struct ica_lease *lease)
+{
+    const struct ica_image_entry entry = {.is_new = true, .image = {.path = "a.jpg"}};
+    const struct ica_batch_report batch = {.batch = lease->batch, .n_embedded = 1, .failure = ""};
+    const struct ica_collection_change change = {
+        .images = &entry, .n_images = 1, .batch = lease->batch ? &batch : NULL};
+    f->store->ops->bind(f->store, lease);
+    enum ica_status status =
+        f->collections->ops->change(f->collections, id_of(1), 0, &change, NULL, &f->err);
+    f->store->ops->bind(f->store, NULL);
+    return status;
+}
+
+static enum ica_status copy_collection(void *context, const struct ica_collection *collection,
+                                       struct ica_error *err)
+{
+    (void)err;
+    *(struct ica_collection *)context = *collection;
+    return ICA_OK;
+}
+
+static void assert_images(struct fixture *f, size_t n)
+{
+    struct ica_collection found = {0};
+    assert_int_equal(
+        f->collections->ops->list(f->collections, id_of(1), copy_collection, &found, &f->err),
+        ICA_OK);
+    assert_int_equal(found.n_images, n);
+    assert_int_equal(found.next_image, n + 1);
+}
+
+static void test_writes_need_the_lease(void **state)
+{
+    struct fixture *f = *state;
+    struct ica_job job = add(f, 1);
+    const struct ica_lease a = {.job = job.id, .owner = "a"};
+    const struct ica_lease b = {.job = job.id, .owner = "b"};
+    (void)take(f, "a", NO_LEASE_MS);
+    assert_int_equal(write_image(f, &a), ICA_OK);
+    while (!*take(f, "b", LEASE_MS).id) { /* until the clock has moved on */
+    }
+    assert_int_equal(write_image(f, &a), ICA_ECANCELLED);
+    assert_int_equal(write_image(f, &b), ICA_OK);
+    assert_int_equal(f->store->ops->cancel(f->store, job.id, &f->err), ICA_OK);
+    assert_int_equal(write_image(f, &b), ICA_ECANCELLED);
+    assert_images(f, 2);
+}
+
+static int64_t take_batch(struct fixture *f, const char *owner, const struct ica_model *model)
+{
+    const struct ica_batch_request request = {.owner = owner, .lease_ms = LEASE_MS, .model = model};
+    struct ica_job_batch batch = {0};
+    ica_buffer_init(&batch.tasks, 16);
+    assert_int_equal(f->store->ops->take_batch(f->store, &request, &batch, &f->err), ICA_OK);
+    assert_string_equal(ica_buffer_text(&batch.tasks), batch.id ? "tasks" : "");
+    ica_buffer_clear(&batch.tasks);
+    return batch.id;
+}
+
+static void test_a_batch_is_written_once(void **state)
+{
+    static const struct ica_model model = {.name = "m"};
+    static const struct ica_model other_model = {.name = "n"};
+    struct fixture *f = *state;
+    struct ica_job job = add(f, 1);
+    struct ica_new_batch batches[2] = {{.n_tasks = 1}};
+    struct ica_batch_totals totals;
+    bool lost = true;
+    ica_buffer_init(&batches[0].tasks, 16);
+    assert_int_equal(ica_buffer_append(&batches[0].tasks, "tasks", 5, &f->err), ICA_OK);
+    batches[1] = batches[0];
+    (void)take(f, "owner", LEASE_MS);
+    assert_int_equal(f->store->ops->add_batches(f->store, job.id, &model, batches, 2, &f->err),
+                     ICA_OK);
+    ica_buffer_clear(&batches[0].tasks);
+    assert_int_equal(take_batch(f, "a", &other_model), 0);
+
+    const struct ica_lease a = {job.id, "a", take_batch(f, "a", &model)};
+    const struct ica_lease b = {job.id, "b", take_batch(f, "b", &model)};
+    assert_int_equal(take_batch(f, "c", &model), 0);
+    assert_int_equal(f->store->ops->renew_batch(f->store, &a, NO_LEASE_MS, &lost, &f->err), ICA_OK);
+    assert_false(lost);
+    const struct ica_lease c = {job.id, "c", take_batch(f, "c", &model)};
+    assert_int_equal(c.batch, a.batch);
+    assert_int_equal(write_image(f, &a), ICA_ECANCELLED);
+    assert_int_equal(write_image(f, &c), ICA_OK);
+    assert_int_equal(write_image(f, &c), ICA_ECANCELLED);
+    assert_int_equal(f->store->ops->sum_batches(f->store, job.id, &totals, &f->err), ICA_OK);
+    assert_int_equal(totals.n_done, 1);
+
+    /* The next owner plans anew. */
+    assert_int_equal(f->store->ops->release(f->store, "owner", &f->err), ICA_OK);
+    assert_string_equal(take(f, "heir", LEASE_MS).id, job.id);
+    assert_int_equal(write_image(f, &b), ICA_ECANCELLED);
+    assert_images(f, 1);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(test_one_at_a_time, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_owners_vanish, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_cancelled, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_writes_need_the_lease, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_a_batch_is_written_once, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_many, set_up, tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

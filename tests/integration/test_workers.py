@@ -113,9 +113,9 @@ class Workers(CollectionTest):
                 wait_until(lambda: self.sql("SELECT count(*) FROM job_batches WHERE NOT is_done") == [(1,)])
                 self.assertTrue(self.batches_of(helper, True))
                 owner.process.send_signal(signal.SIGCONT)
-                job, = self.server.wait()
+                job = self.server.wait()[-1]  # each worker that starts queues a check of the folder
         self.assertEqual(job["state"], "done")
-        self.assertIn("zz-broken.png", self.sql("SELECT message FROM jobs")[0][0])
+        self.assertIn("zz-broken.png", self.sql("SELECT message FROM jobs WHERE id = ?", job["id"])[0][0])
         self.assertEqual(sorted(self.server.names(collection).values()), sorted(name for name, _ in files))
         self.assertIn("Anna & Ben", self.sql("SELECT notes FROM images WHERE path = ?", b"red-399.png")[0][0])
         self.assertEqual(self.sql("SELECT count(*) FROM job_batches"), [(0,)])
