@@ -43,6 +43,7 @@ if(raw_FOUND) # the library alone: it brings its C++ and OpenMP, of which nothin
 endif()
 ica_pkg(microhttpd libmicrohttpd)
 ica_pkg(gnutls gnutls)
+ica_pkg(nettle nettle>=3.4)
 ica_pkg(jansson jansson)
 ica_pkg(curl libcurl)
 ica_pkg(utf8proc libutf8proc)

@@ -1,5 +1,5 @@
 # One library per layer; the lists say who may see whom.
-ica_layer(base        base        m ${CMAKE_DL_LIBS})
+ica_layer(base        base        m ${CMAKE_DL_LIBS} ica_pkg_nettle)
 ica_layer(domain      domain      ica_base)
 include(domain/vectors/Kernels.cmake)
 ica_layer(ports       ports       ica_domain)

@@ -13,6 +13,7 @@ count=0
 for source in src/base/*.c src/domain/*.c src/domain/*/*.c src/domain/*/*/*.c src/application/*.c \
               src/adapters/*/{threads,system_clock,bmp,concepts,csv,local_decoder,gallery}/*.c; do
     [[ $source == *_avx*.c ]] && continue # kernels of other processors
+    [[ $source == src/base/sha256.c ]] && continue # needs Nettle's headers for arm64
     "$compiler" -std=c17 -D_GNU_SOURCE -O2 -Wall -Wextra -Wpedantic -Wconversion -Wshadow -Werror \
                 -ffp-contract=off -include src/base/banned.h -Isrc -c "$source" -o "$out/object.o"
     count=$((count + 1))

@@ -3,15 +3,14 @@
 #ifndef ICA_BASE_SHA256_H
 #define ICA_BASE_SHA256_H
 
+#include <nettle/sha2.h>
 #include <stddef.h>
 #include <stdint.h>
 
 #define ICA_SHA256_TEXT_SIZE 65
 
 struct ica_sha256 {
-    uint32_t state[8];
-    uint64_t n_bytes;
-    uint8_t block[64]; /* what is not hashed yet */
+    struct sha256_ctx context;
 };
 
 void ica_sha256_init(struct ica_sha256 *hash);
