@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "cli/commands.h"
+#include "support/curl/defaults.h"
 
 #define TIMEOUT_MS     5000L
 #define MAX_ANSWER     1024
@@ -51,8 +52,7 @@ static enum ica_status ask(CURL *curl, const char *url, struct ica_error *err)
     char reason[CURL_ERROR_SIZE] = "";
     long http_status = 0;
     (void)curl_easy_setopt(curl, CURLOPT_URL, url);
-    (void)curl_easy_setopt(curl, CURLOPT_NOPROXY, "*");
-    (void)curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
+    (void)ica_curl_set_defaults(curl, true);
     /* This machine's own server, whose certificate is for the name that others know it by. */
     (void)curl_easy_setopt(curl, CURLOPT_SSL_VERIFYPEER, 0L);
     (void)curl_easy_setopt(curl, CURLOPT_SSL_VERIFYHOST, 0L);

@@ -10,7 +10,7 @@
 
 #include "base/text.h"
 #include "base/trace.h"
-#include "support/curl/authorities.h"
+#include "support/curl/defaults.h"
 #include "support/curl/near.h"
 
 #define CONNECT_TIMEOUT_MS 10000L
@@ -211,25 +211,9 @@ static bool set_options(const struct ica_http_client *client, CURL *curl,
 {
     long timeout_ms = (long)call->timeout_ms;
     long connect_ms = timeout_ms < CONNECT_TIMEOUT_MS ? timeout_ms : CONNECT_TIMEOUT_MS;
-#if LIBCURL_VERSION_NUM >= 0x075500
-    CURLcode code = curl_easy_setopt(curl, CURLOPT_PROTOCOLS_STR, "http,https");
-#else
-    CURLcode code = curl_easy_setopt(curl, CURLOPT_PROTOCOLS, CURLPROTO_HTTP | CURLPROTO_HTTPS);
-#endif
-#if LIBCURL_VERSION_NUM >= 0x075700
-    /* Else a cancellation waits until a host's name is found: the thread that looks is left alone.
-     */
-    code = code ? code : curl_easy_setopt(curl, CURLOPT_QUICK_EXIT, 1L);
-#endif
+    CURLcode code = ica_curl_set_defaults(curl, client->is_near);
     code = code ? code : curl_easy_setopt(curl, CURLOPT_URL, client->config.url);
     code = code ? code : curl_easy_setopt(curl, CURLOPT_FOLLOWLOCATION, 0L);
-    code = code ? code : curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
-    if (client->is_near) {
-        code = code ? code : curl_easy_setopt(curl, CURLOPT_PROXY, "");
-    }
-    if (ica_curl_authorities()) {
-        code = code ? code : curl_easy_setopt(curl, CURLOPT_CAINFO, ica_curl_authorities());
-    }
     code = code ? code : curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT_MS, connect_ms);
     code = code ? code : curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, timeout_ms);
     code = code ? code : curl_easy_setopt(curl, CURLOPT_HTTPHEADER, client->headers);

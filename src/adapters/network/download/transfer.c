@@ -8,7 +8,7 @@
 
 #include "base/loopback.h"
 #include "base/text.h"
-#include "support/curl/authorities.h"
+#include "support/curl/defaults.h"
 
 #define MAX_REDIRECTS 8
 #define MAX_URL_SHOWN 200
@@ -178,32 +178,16 @@ static int report(void *context, curl_off_t total, curl_off_t now, curl_off_t up
 
 static CURLcode set_limits(struct ica_transfer *transfer)
 {
-    CURLcode code = CURLE_OK;
-#if LIBCURL_VERSION_NUM >= 0x075500
-    SET(CURLOPT_PROTOCOLS_STR, "http,https");
-    SET(CURLOPT_REDIR_PROTOCOLS_STR, "http,https");
-#else
-    SET(CURLOPT_PROTOCOLS, CURLPROTO_HTTP | CURLPROTO_HTTPS);
-    SET(CURLOPT_REDIR_PROTOCOLS, CURLPROTO_HTTP | CURLPROTO_HTTPS);
-#endif
-#if LIBCURL_VERSION_NUM >= 0x075700
-    SET(CURLOPT_QUICK_EXIT, 1L); /* else Ctrl-C waits until a host's name is found */
-#endif
+    /* Plain HTTP is for this machine only, and to a proxy that is another one. */
+    CURLcode code = ica_curl_set_defaults(transfer->curl, strncmp(transfer->url, "http:", 5) == 0);
     SET(CURLOPT_FOLLOWLOCATION, 1L);
     SET(CURLOPT_MAXREDIRS, (long)MAX_REDIRECTS);
     SET(CURLOPT_FAILONERROR, 1L);
-    SET(CURLOPT_NOSIGNAL, 1L);
     SET(CURLOPT_CONNECTTIMEOUT, (long)transfer->config->connect_s);
     SET(CURLOPT_LOW_SPEED_LIMIT, 1L);
     SET(CURLOPT_LOW_SPEED_TIME, (long)transfer->config->silence_s);
     SET(CURLOPT_PREREQFUNCTION, check_connection);
     SET(CURLOPT_PREREQDATA, transfer);
-    if (ica_curl_authorities()) {
-        SET(CURLOPT_CAINFO, ica_curl_authorities());
-    }
-    if (strncmp(transfer->url, "http:", 5) == 0) {
-        SET(CURLOPT_PROXY, ""); /* a proxy's "this machine" is another */
-    }
     return code;
 }
 
@@ -233,7 +217,7 @@ CURLcode ica_transfer_open(struct ica_transfer *transfer)
 {
     transfer->http_status = 0;
     transfer->curl = curl_easy_init();
-    CURLcode code = transfer->curl ? set_limits(transfer) : CURLE_OUT_OF_MEMORY;
+    CURLcode code = set_limits(transfer);
     SET(CURLOPT_URL, transfer->url);
     SET(CURLOPT_USERAGENT, transfer->config->agent);
     return code ? code : set_token(transfer);

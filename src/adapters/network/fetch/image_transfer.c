@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "base/public_address.h"
-#include "support/curl/authorities.h"
+#include "support/curl/defaults.h"
 
 #define MAX_REDIRECTS 5
 
@@ -113,18 +113,9 @@ static size_t receive(char *bytes, size_t unit, size_t count, void *context)
 
 static CURLcode set_options(struct ica_image_transfer *transfer, const char *agent)
 {
-    CURLcode code = CURLE_OK;
-#if LIBCURL_VERSION_NUM >= 0x075500
-    SET(CURLOPT_PROTOCOLS_STR, "http,https");
-#else
-    SET(CURLOPT_PROTOCOLS, CURLPROTO_HTTP | CURLPROTO_HTTPS);
-#endif
-#if LIBCURL_VERSION_NUM >= 0x075700
-    SET(CURLOPT_QUICK_EXIT, 1L); /* else who gives up waits until a host's name is found */
-#endif
-    SET(CURLOPT_PROXY, ""); /* a proxy would connect for us, to wherever it likes */
+    /* A proxy would connect for us, to wherever it likes. */
+    CURLcode code = ica_curl_set_defaults(transfer->curl, true);
     SET(CURLOPT_FOLLOWLOCATION, 0L);
-    SET(CURLOPT_NOSIGNAL, 1L);
     SET(CURLOPT_OPENSOCKETFUNCTION, open_socket);
     SET(CURLOPT_OPENSOCKETDATA, transfer);
     SET(CURLOPT_MAXFILESIZE_LARGE, (curl_off_t)transfer->content.max_bytes);
@@ -133,9 +124,6 @@ static CURLcode set_options(struct ica_image_transfer *transfer, const char *age
     SET(CURLOPT_WRITEFUNCTION, receive);
     SET(CURLOPT_WRITEDATA, transfer);
     SET(CURLOPT_PRIVATE, transfer);
-    if (ica_curl_authorities()) {
-        SET(CURLOPT_CAINFO, ica_curl_authorities());
-    }
     return code;
 }
 

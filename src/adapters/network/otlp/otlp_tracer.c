@@ -12,7 +12,7 @@
 #include "base/deadline.h"
 #include "base/log.h"
 #include "base/text.h"
-#include "support/curl/authorities.h"
+#include "support/curl/defaults.h"
 #include "support/curl/near.h"
 #include "support/curl/retry.h"
 
@@ -89,19 +89,13 @@ static CURLcode post(const struct otlp_tracer *self, const struct ica_buffer *bo
     if (!curl) {
         return CURLE_OUT_OF_MEMORY;
     }
-    (void)curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
     (void)curl_easy_setopt(curl, CURLOPT_FAILONERROR, 1L);
     (void)curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, (long)timeout_ms);
     (void)curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, ignore);
     (void)curl_easy_setopt(curl, CURLOPT_HTTPHEADER, self->headers);
     (void)curl_easy_setopt(curl, CURLOPT_POSTFIELDSIZE_LARGE, (curl_off_t)body->size);
-    if (ica_curl_is_near(self->url)) {
-        (void)curl_easy_setopt(curl, CURLOPT_PROXY, "");
-    }
-    if (ica_curl_authorities()) {
-        (void)curl_easy_setopt(curl, CURLOPT_CAINFO, ica_curl_authorities());
-    }
-    CURLcode code = curl_easy_setopt(curl, CURLOPT_URL, self->url);
+    CURLcode code = ica_curl_set_defaults(curl, ica_curl_is_near(self->url));
+    code = code ? code : curl_easy_setopt(curl, CURLOPT_URL, self->url);
     code = code ? code : curl_easy_setopt(curl, CURLOPT_POSTFIELDS, ica_buffer_text(body));
     code = code ? code : curl_easy_perform(curl);
     (void)curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &answer->status);

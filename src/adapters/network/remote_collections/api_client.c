@@ -9,7 +9,7 @@
 
 #include "base/text.h"
 #include "domain/collection/collection.h"
-#include "support/curl/authorities.h"
+#include "support/curl/defaults.h"
 
 #define MAX_ANSWER_BYTES   ((size_t)1 << 30)
 #define CONNECT_TIMEOUT_MS 10000L
@@ -56,16 +56,13 @@ static void set_options(CURL *curl, const char *url, const char *method, const c
 {
     curl_easy_reset(curl); /* the connection stays */
     (void)curl_easy_setopt(curl, CURLOPT_URL, url);
-    (void)curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
+    (void)ica_curl_set_defaults(curl, false);
     (void)curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT_MS, CONNECT_TIMEOUT_MS);
     (void)curl_easy_setopt(curl, CURLOPT_LOW_SPEED_LIMIT, 1L);
     (void)curl_easy_setopt(curl, CURLOPT_LOW_SPEED_TIME, SILENCE_S);
     (void)curl_easy_setopt(curl, CURLOPT_HTTPHEADER, headers);
     (void)curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, receive);
     (void)curl_easy_setopt(curl, CURLOPT_WRITEDATA, answer);
-    if (ica_curl_authorities()) {
-        (void)curl_easy_setopt(curl, CURLOPT_CAINFO, ica_curl_authorities());
-    }
     if (body) {
         (void)curl_easy_setopt(curl, CURLOPT_POSTFIELDS, body);
     }

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What every transfer of the program has in common. */
+#ifndef ICA_SUPPORT_CURL_DEFAULTS_H
+#define ICA_SUPPORT_CURL_DEFAULTS_H
+
+#include <curl/curl.h>
+#include <stdbool.h>
+
+/* Set up a new or reset handle: only HTTP and HTTPS, also after a redirect; no signals; no waiting
+ * for a name lookup once it is cancelled; the certificate authorities of the environment; and, if
+ * `is_direct`, no proxy. A NULL handle gives CURLE_OUT_OF_MEMORY. */
+CURLcode ica_curl_set_defaults(CURL *curl, bool is_direct);
+
+#endif
