@@ -46,7 +46,7 @@ static void test_progress(void **state)
     ica_byte_progress_format(line, sizeof line, 0, 200, 100, 0.1);
     assert_string_equal(line, "200 B of 100 B (100 %)");
     ica_byte_progress_format(line, sizeof line, 0, 1, UINT64_MAX, 10);
-    assert_non_null(strstr(line, "5940:00 left"));
+    assert_non_null(strstr(line, "99:00:00 left"));
     ica_byte_progress_format(little, sizeof little, 0, 50000000, 100000000, 10);
     assert_string_equal(little, "50.0 MB");
 }

@@ -6,16 +6,11 @@
 
 #include "cli/console.h"
 #include "cli/interrupt.h"
+#include "cli/progress_line.h"
 #include "domain/stages.h"
 
-#define REDRAW_S        0.1
 #define TELL_S          10.0 /* where there is no terminal */
-#define SHOW_SPEED_S    0.5  /* before, a rate says little */
-#define MAX_LINE        256
-#define BAR_COLUMNS     24
 #define BAR_MIN_COLUMNS 100
-#define ERASE_LINE      "\r\033[K"
-#define LONGEST_LEFT_S  (99.0 * 3600)
 #define NAME_COLUMNS    24
 
 void ica_bytes_format(char *text, size_t size, uint64_t bytes)
@@ -51,7 +46,7 @@ void ica_byte_progress_format(char *line, size_t size, uint64_t first, uint64_t 
         total ? snprintf(line, size, "%s of %s (%u %%)", so_far, whole,
                          (unsigned)(100 * (double)(done < total ? done : total) / (double)total))
               : snprintf(line, size, "%s", so_far);
-    if (elapsed_s < SHOW_SPEED_S || done <= first || used < 0 || (size_t)used >= size) {
+    if (elapsed_s < ICA_PROGRESS_RATE_S || done <= first || used < 0 || (size_t)used >= size) {
         return;
     }
     double rate = (double)(done - first) / elapsed_s;
@@ -60,15 +55,14 @@ void ica_byte_progress_format(char *line, size_t size, uint64_t first, uint64_t 
     used += snprintf(line + used, size - (size_t)used, ", %s/s", speed);
     if (total > done && (size_t)used < size) {
         double left_s = (double)(total - done) / rate;
-        unsigned long s = (unsigned long)(left_s < LONGEST_LEFT_S ? left_s + 0.5 : LONGEST_LEFT_S);
-        (void)snprintf(line + used, size - (size_t)used, ", %lu:%02lu left", s / 60, s % 60);
+        (void)snprintf(line + used, size - (size_t)used, ", %s left",
+                       ica_progress_duration(left_s).text);
     }
 }
 
 static void draw(struct ica_byte_progress *progress, uint64_t done, uint64_t total, double now_s)
 {
-    char figures[MAX_LINE];
-    char bar[BAR_COLUMNS + 4] = "";
+    char figures[ICA_MAX_PROGRESS_LINE];
     size_t columns = ica_console_of(stderr).columns;
     ica_byte_progress_format(figures, sizeof figures, progress->first, done, total,
                              now_s - progress->began_s);
@@ -76,18 +70,11 @@ static void draw(struct ica_byte_progress *progress, uint64_t done, uint64_t tot
         (void)fprintf(stderr, "%s: %s\n", progress->name, figures);
         return;
     }
-    if (columns >= BAR_MIN_COLUMNS && total > 0) {
-        double share = (double)(done < total ? done : total) / (double)total;
-        size_t filled = (size_t)(BAR_COLUMNS * share);
-        (void)snprintf(bar, sizeof bar, "[%*s] ", BAR_COLUMNS, "");
-        memset(bar + 1, '#', filled);
-        memset(bar + 1 + filled, '-', BAR_COLUMNS - filled);
-    }
-    char line[MAX_LINE * 2];
-    (void)snprintf(line, sizeof line, "%s %s%s", progress->name, bar, figures);
-    (void)fprintf(stderr, ERASE_LINE "%.*s", (int)(columns - 1), line);
-    (void)fflush(stderr);
-    progress->on_screen = true;
+    const struct ica_progress_text bar =
+        ica_progress_bar(done, columns >= BAR_MIN_COLUMNS ? total : 0);
+    char line[ICA_MAX_PROGRESS_LINE * 2];
+    (void)snprintf(line, sizeof line, "%s %s%s", progress->name, bar.text, figures);
+    ica_progress_line_draw(line, &progress->on_screen);
 }
 
 static bool step(void *context, const char *stage, size_t done, size_t total)
@@ -106,7 +93,7 @@ static bool step(void *context, const char *stage, size_t done, size_t total)
         progress->began_s = now_s;
         progress->told_s = now_s;
     }
-    if (now_s - progress->told_s >= (progress->is_terminal ? REDRAW_S : TELL_S)) {
+    if (now_s - progress->told_s >= (progress->is_terminal ? ICA_PROGRESS_REDRAW_S : TELL_S)) {
         progress->told_s = now_s;
         draw(progress, done, total, now_s);
     }
@@ -138,9 +125,5 @@ void ica_byte_progress_begin(struct ica_byte_progress *progress, const char *nam
 
 void ica_byte_progress_erase(struct ica_byte_progress *progress)
 {
-    if (progress->on_screen) {
-        (void)fputs(ERASE_LINE, stderr);
-        (void)fflush(stderr);
-        progress->on_screen = false;
-    }
+    ica_progress_line_erase(&progress->on_screen);
 }
