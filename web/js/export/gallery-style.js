@@ -1,4 +1,4 @@
-// How an exported gallery looks: as the program's own `--gallery`.
+// How a gallery looks. The build compiles the text below into `--gallery`, too (cmake/GalleryStyle.cmake).
 
 export const GALLERY_STYLE = `
 :root{color-scheme:light dark;--page:#f5f4f0;--card:#fff;--ink:#1c1b19;--soft:#6b675f;
