@@ -147,6 +147,21 @@ static enum ica_status hash_bytes(int fd, struct ica_sha256 *hash, struct ica_er
     }
 }
 
+static int64_t nanoseconds(struct timespec time)
+{
+    return (int64_t)((uint64_t)time.tv_sec * 1000000000U + (uint64_t)time.tv_nsec);
+}
+
+struct ica_file_stamp ica_file_stamp(const char *path)
+{
+    struct stat facts;
+    if (stat(path, &facts) != 0) {
+        return (struct ica_file_stamp){0};
+    }
+    return (struct ica_file_stamp){facts.st_ino, (uint64_t)facts.st_size,
+                                   nanoseconds(facts.st_mtim), nanoseconds(facts.st_ctim)};
+}
+
 enum ica_status ica_file_hash(const char *path, char text[ICA_SHA256_TEXT_SIZE],
                               struct ica_error *err)
 {

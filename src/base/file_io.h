@@ -23,6 +23,17 @@ enum ica_status ica_file_read(const char *path, struct ica_buffer *out,
 enum ica_status ica_file_read_head(const char *path, size_t size, struct ica_buffer *out,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
+/* What changes when a file is written or replaced. Has no padding. */
+struct ica_file_stamp {
+    uint64_t inode;
+    uint64_t size_bytes;
+    int64_t mtime_ns; /* since the epoch */
+    int64_t ctime_ns;
+};
+
+/* All zero if there is no such file. Follows links. */
+struct ica_file_stamp ica_file_stamp(const char *path);
+
 /* The SHA-256 of a regular file, as ica_sha256_text() writes it. */
 enum ica_status ica_file_hash(const char *path, char text[ICA_SHA256_TEXT_SIZE],
                               struct ica_error *err) ICA_MUST_CHECK;

@@ -21,6 +21,8 @@ struct ica_features {
     const float *class_roots;
     /* n, to tell which images show the same picture; NULL: their vectors alone tell. */
     const struct ica_miniature *miniatures;
+    /* n, equal for near-duplicates and negative for other images; NULL: they are to be found. */
+    const int32_t *duplicate_sets;
 };
 
 /* ICA_EINVALID if a value is not finite; the message says which. */

@@ -23,8 +23,9 @@ struct ica_copy_facts {
     unsigned chroma; /* ica_miniature_chroma() */
     bool is_chosen;  /* a user has decided that it stays */
     /* From the disk, where there is one: */
-    bool is_changed; /* its file is missing, or not the one that was compared */
-    bool is_link;    /* its path leads through a symbolic link */
+    bool is_changed;   /* its file is missing, or not the one that was compared */
+    bool is_untouched; /* its size and times vouch for its content, so it is not read */
+    bool is_link;      /* its path leads through a symbolic link */
     uint64_t device;
     uint64_t inode; /* 0 = unknown */
     size_t n_companions;

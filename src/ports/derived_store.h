@@ -22,7 +22,8 @@ struct ica_derived_store;
 
 /* Both fail like the collection store. */
 struct ica_derived_store_ops {
-    /* Append the result to `out`; nothing if there is none, or if it had other inputs. */
+    /* Append the result to `out`; if there is none, or it had other inputs, `out` is not touched,
+     * while an empty result still allocates it. */
     enum ica_status (*get)(struct ica_derived_store *self, const struct ica_derived_key *key,
                            struct ica_buffer *out, struct ica_error *err);
 

@@ -7,6 +7,7 @@
 
 #include "application/collections/collection_run.h"
 #include "application/collections/copy_check.h"
+#include "application/collections/duplicate_sets.h"
 #include "application/collections/grouping_settings.h"
 #include "base/memory.h"
 #include "base/text.h"
@@ -16,6 +17,7 @@
 struct shown {
     int64_t *numbers; /* owned */
     int32_t *labels;  /* owned */
+    int32_t *sets;    /* owned: of near-duplicates; NULL: they are not wanted */
     size_t n;
 };
 
@@ -41,6 +43,9 @@ static enum ica_status find_shown(struct shown *shown, const struct ica_snapshot
     for (size_t i = 0; i < snapshot->images->n; i++) {
         bool is_hidden = label_of[i] != ICA_NOISE && groups->items[label_of[i]].is_hidden;
         if (snapshot->images->items[i].is_embedded && !is_hidden) {
+            if (shown->sets) {
+                shown->sets[shown->n] = shown->sets[i];
+            }
             shown->numbers[shown->n] = snapshot->images->numbers[i];
             shown->labels[shown->n++] = label_of[i];
         }
@@ -53,6 +58,67 @@ static void shown_clear(struct shown *shown)
 {
     free(shown->numbers);
     free(shown->labels);
+    free(shown->sets);
+}
+
+static void move_shown(struct shown *shown, size_t to, size_t from)
+{
+    shown->numbers[to] = shown->numbers[from];
+    shown->labels[to] = shown->labels[from];
+    if (shown->sets) {
+        shown->sets[to] = shown->sets[from];
+    }
+}
+
+/* Bytes of the path up to the first dot of its file name. */
+static size_t stem_length(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    const char *name = slash ? slash + 1 : path;
+    return (size_t)(name - path) + strcspn(name, ".");
+}
+
+static int compare_stems(const void *a, const void *b)
+{
+    const char *left = *(const char *const *)a;
+    const char *right = *(const char *const *)b;
+    size_t n_left = stem_length(left);
+    size_t n_right = stem_length(right);
+    int order = strncmp(left, right, ica_size_min(n_left, n_right));
+    return order ? order : (n_left > n_right) - (n_left < n_right);
+}
+
+static const char *path_of(const struct ica_snapshot *snapshot, int64_t number)
+{
+    return snapshot->images->items[ica_snapshot_find_image(snapshot, number)].path;
+}
+
+/* Keep the near-duplicates, and the images of the same stem: a raw file that is left out would be
+ * taken for a related file of its JPEG. */
+static enum ica_status keep_duplicates(struct shown *shown, const struct ica_snapshot *snapshot,
+                                       struct ica_error *err)
+{
+    const char **stems = ica_array_new(shown->n, sizeof *stems);
+    size_t n_stems = 0;
+    size_t n = 0;
+    if (!stems) {
+        return ica_error_nomem(err, "near-duplicates");
+    }
+    for (size_t i = 0; i < shown->n; i++) {
+        if (shown->sets[i] != ICA_NOISE) {
+            stems[n_stems++] = path_of(snapshot, shown->numbers[i]);
+        }
+    }
+    qsort(stems, n_stems, sizeof *stems, compare_stems);
+    for (size_t i = 0; i < shown->n; i++) {
+        const char *path = path_of(snapshot, shown->numbers[i]);
+        if (bsearch(&path, stems, n_stems, sizeof *stems, compare_stems)) {
+            move_shown(shown, n++, i);
+        }
+    }
+    shown->n = n;
+    free(stems);
+    return ICA_OK;
 }
 
 /* Leave out what the run does not have: the model has not seen it yet. */
@@ -61,7 +127,7 @@ static void match_run(struct shown *shown, const struct ica_collection_run *run)
     size_t n = 0;
     for (size_t i = 0; i < shown->n && n < run->n; i++) {
         if (shown->numbers[i] == run->images[n]->number) {
-            shown->labels[n++] = shown->labels[i];
+            move_shown(shown, n++, i);
         }
     }
     shown->n = n;
@@ -223,10 +289,14 @@ static enum ica_status make(struct ica_collection_result *out, struct ica_collec
     if (!status && !wish->finds_duplicates) {
         options.clustering.duplicate_threshold = 0;
     }
+    if (!status && wish->only_duplicates) {
+        options.describer = ICA_NO_DESCRIBER;
+        options.clustering.hierarchy = false;
+    }
     if (!status) {
         status = ica_run_finish_groups(run->run, shown->labels,
-                                       snapshot->groups[wish->grouping].n_groups, &options,
-                                       &out->result, err);
+                                       snapshot->groups[wish->grouping].n_groups, shown->sets,
+                                       &options, &out->result, err);
     }
     if (status) {
         return status;
@@ -245,6 +315,9 @@ static enum ica_status make(struct ica_collection_result *out, struct ica_collec
         ica_reason_write_corrected(&out->result.clustering, options.language, out->result.reason);
     }
     apply_distinct(out, snapshot);
+    if (wish->trusts_stamps) {
+        ica_copies_trust_stamps(config, &snapshot->collection, out->images, &out->result);
+    }
     status = ica_copies_check(config, &snapshot->collection, out->images, &out->result, err);
     status = status ? status : choose_copies(out, snapshot, err);
     return !status && wish->previews ? add_previews(out, config->store, snapshot, err) : status;
@@ -258,12 +331,21 @@ enum ica_status ica_collection_result_make(struct ica_collection_result *out,
 {
     struct ica_collection_run run = {0};
     struct shown shown = {0};
-    enum ica_status status = find_shown(&shown, snapshot, wish->grouping, err);
-    if (!status) {
+    enum ica_status status = wish->finds_duplicates
+                                 ? ica_duplicate_sets_find(collections, snapshot, wish->grouping,
+                                                           wish->monitor, &shown.sets, err)
+                                 : ICA_OK;
+    status = status ? status : find_shown(&shown, snapshot, wish->grouping, err);
+    bool is_narrowed = wish->only_duplicates && shown.sets && shown.n > 0;
+    if (!status && is_narrowed) {
+        status = keep_duplicates(&shown, snapshot, err);
+    }
+    bool has_work = !is_narrowed || shown.n > 0;
+    if (!status && has_work) {
         status = ica_collection_run_open(&run, collections, snapshot, shown.numbers, shown.n,
                                          wish->monitor, err);
     }
-    if (!status) {
+    if (!status && has_work) {
         match_run(&shown, &run);
         status = make(out, collections, snapshot, wish, &run, &shown, err);
     }

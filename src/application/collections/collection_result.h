@@ -23,6 +23,8 @@ struct ica_collection_result {
 struct ica_result_wish {
     size_t grouping; /* index in the snapshot */
     bool finds_duplicates;
+    bool only_duplicates; /* leave out the images that have no near-duplicate; may leave none */
+    bool trusts_stamps;   /* see ica_copies_trust_stamps() */
     bool previews;
     const struct ica_monitor *monitor;
 };

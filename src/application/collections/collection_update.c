@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "application/collections/collection_map.h"
+#include "application/collections/duplicate_sets.h"
 #include "application/collections/grouping_update.h"
 #include "application/collections/image_chunk.h"
 #include "application/collections/image_identity.h"
@@ -79,8 +80,9 @@ static enum ica_status take_images(struct update *update, struct ica_error *err)
                                                                         work, update->summary, err)
                                             : ICA_OK;
     if (!status) {
-        status = update->jobs ? ica_shared_batches_run(&intake, update->jobs, update->lease, work, err)
-                              : ica_image_chunks_take(&intake, work->tasks, work->n_tasks, err);
+        status = update->jobs
+                     ? ica_shared_batches_run(&intake, update->jobs, update->lease, work, err)
+                     : ica_image_chunks_take(&intake, work->tasks, work->n_tasks, err);
     }
     update->summary->n_seen = intake.n_seen;
     update->summary->n_failed = intake.n_failed;
@@ -114,11 +116,9 @@ static enum ica_status note_files(struct update *update, struct ica_error *err)
     update->summary->n_gone += is_loss ? 0 : n_lost;
     update->summary->n_missing = is_loss ? n_lost : 0;
     /* Also of an update that was killed before it came to this point. */
-    bool has_news =
-        change.n_images > 0 || work->n_tasks > 0 || update->collection.has_news;
+    bool has_news = change.n_images > 0 || work->n_tasks > 0 || update->collection.has_news;
     enum ica_status status =
-        has_news ? store->ops->change(store, update->collection.id, 0, &change, NULL, err)
-                 : ICA_OK;
+        has_news ? store->ops->change(store, update->collection.id, 0, &change, NULL, err) : ICA_OK;
     free(entries);
     return status;
 }
@@ -154,7 +154,8 @@ static enum ica_status add_grouping_id(void *context, const struct ica_grouping 
                                        struct ica_error *err)
 {
     struct grouping_ids *ids = context;
-    if (!ica_array_reserve((void **)&ids->items, &ids->capacity, ids->n + 1, SIZE_MAX, sizeof *ids->items)) {
+    if (!ica_array_reserve((void **)&ids->items, &ids->capacity, ids->n + 1, SIZE_MAX,
+                           sizeof *ids->items)) {
         return ica_error_nomem(err, "the groupings");
     }
     ids->items[ids->n++] = grouping->id;
@@ -174,12 +175,11 @@ static enum ica_status update_groupings(struct ica_collections *collections, con
     return status;
 }
 
-enum ica_status ica_collection_update_as_job(struct ica_collections *collections,
-                                             struct ica_job_store *jobs, const struct ica_lease *lease,
-                                             const char *id, bool forgets_missing,
-                                             const struct ica_monitor *monitor,
-                                             struct ica_collection_summary *summary,
-                                             struct ica_error *err)
+enum ica_status
+ica_collection_update_as_job(struct ica_collections *collections, struct ica_job_store *jobs,
+                             const struct ica_lease *lease, const char *id, bool forgets_missing,
+                             const struct ica_monitor *monitor,
+                             struct ica_collection_summary *summary, struct ica_error *err)
 {
     struct ica_collection_store *store = ica_collections_config(collections)->store;
     struct update update = {.collections = collections,
@@ -199,12 +199,13 @@ enum ica_status ica_collection_update_as_job(struct ica_collections *collections
     if (!status) {
         status = ica_collection_map_update(collections, id, monitor, err);
     }
-    return status;
+    return status ? status : ica_duplicate_sets_refresh(collections, id, monitor, err);
 }
 
 enum ica_status ica_collection_update(struct ica_collections *collections, const char *id,
                                       bool forgets_missing, const struct ica_monitor *monitor,
                                       struct ica_collection_summary *summary, struct ica_error *err)
 {
-    return ica_collection_update_as_job(collections, NULL, NULL, id, forgets_missing, monitor, summary, err);
+    return ica_collection_update_as_job(collections, NULL, NULL, id, forgets_missing, monitor,
+                                        summary, err);
 }

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/folders/folder_files.h"
 #include "base/file_io.h"
 #include "base/memory.h"
 
@@ -22,8 +21,8 @@ static enum ica_status check_upload(struct ica_blob_store *blobs,
                                     struct ica_copy_facts *out, struct ica_error *err)
 {
     const char *sidecar = image->sidecar.sha256;
-    out->is_changed =
-        !is_in_store(blobs, image->sha256) || (*sidecar && !is_in_store(blobs, sidecar));
+    out->is_changed = !(out->is_untouched || is_in_store(blobs, image->sha256)) ||
+                      (*sidecar && !is_in_store(blobs, sidecar));
     if (!*sidecar) {
         return ICA_OK;
     }
@@ -60,6 +59,41 @@ static enum ica_status check_folder(const struct ica_collections_config *config,
     return status;
 }
 
+char *ica_copy_path(const struct ica_collections_config *config,
+                    const struct ica_collection *collection,
+                    const struct ica_collection_image *image)
+{
+    if (*collection->folder) {
+        return ica_file_path(collection->folder, image->path);
+    }
+    return config->blobs ? config->blobs->ops->locate(config->blobs, image->sha256) : strdup("");
+}
+
+/* An upload is named by its hash and never rewritten; its times are not recorded. */
+static bool is_untouched(const struct ica_collections_config *config,
+                         const struct ica_collection *collection,
+                         const struct ica_collection_image *image)
+{
+    char *path = ica_copy_path(config, collection, image);
+    const struct ica_file_stamp stamp = ica_file_stamp(path ? path : "");
+    free(path);
+    return stamp.size_bytes > 0 && stamp.size_bytes == image->size_bytes &&
+           (!*collection->folder ||
+            (stamp.mtime_ns == image->mtime_ns && stamp.ctime_ns == image->ctime_ns));
+}
+
+void ica_copies_trust_stamps(const struct ica_collections_config *config,
+                             const struct ica_collection *collection,
+                             const struct ica_collection_image *const images[],
+                             struct ica_result *result)
+{
+    for (size_t row = 0; row < result->n_images; row++) {
+        result->images[row].copy.is_untouched =
+            result->clustering.memberships[row].duplicate_set != ICA_NOISE &&
+            is_untouched(config, collection, images[row]);
+    }
+}
+
 enum ica_status ica_copies_check(const struct ica_collections_config *config,
                                  const struct ica_collection *collection,
                                  const struct ica_collection_image *const images[],
@@ -80,35 +114,4 @@ enum ica_status ica_copies_check(const struct ica_collections_config *config,
         }
     }
     return status;
-}
-
-static int by_path(const void *path, const void *file)
-{
-    return strcmp(path, ((const struct ica_folder_file *)file)->path);
-}
-
-bool ica_snapshot_matches_folder(const struct ica_collections_config *config,
-                                 const struct ica_snapshot *snapshot)
-{
-    struct ica_image_folder *folder = NULL;
-    struct ica_folder_files files = {0};
-    struct ica_error error = {0};
-    if (!*snapshot->collection.folder) {
-        return true;
-    }
-    bool matches =
-        !config->open_folder(config->context, snapshot->collection.folder, &folder, &error) &&
-        !ica_image_folder_list(folder, NULL, &files, &error);
-    for (size_t i = 0; i < snapshot->images->n && matches; i++) {
-        const struct ica_collection_image *image = &snapshot->images->items[i];
-        const struct ica_folder_file *file =
-            files.n_items == 0
-                ? NULL
-                : bsearch(image->path, files.items, files.n_items, sizeof *files.items, by_path);
-        matches =
-            file && file->size_bytes == image->size_bytes && file->mtime_ns == image->mtime_ns;
-    }
-    ica_folder_files_clear(&files);
-    ica_image_folder_destroy(folder);
-    return matches;
 }

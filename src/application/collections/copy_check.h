@@ -12,8 +12,16 @@ enum ica_status ica_copies_check(const struct ica_collections_config *config,
                                  const struct ica_collection_image *const images[],
                                  struct ica_result *result, struct ica_error *err) ICA_MUST_CHECK;
 
-/* Whether the file of every image has the size and time that the snapshot knows. Reads no image. */
-bool ica_snapshot_matches_folder(const struct ica_collections_config *config,
-                                 const struct ica_snapshot *snapshot);
+/* Before that: mark the near-duplicates whose files have the stored size and times, which spares
+ * reading them. Enough for a listing, but not for moving files. */
+void ica_copies_trust_stamps(const struct ica_collections_config *config,
+                             const struct ica_collection *collection,
+                             const struct ica_collection_image *const images[],
+                             struct ica_result *result);
+
+/* Where the image's file is; owned. NULL when memory is short. */
+char *ica_copy_path(const struct ica_collections_config *config,
+                    const struct ica_collection *collection,
+                    const struct ica_collection_image *image);
 
 #endif

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/collections/derived_result.h"
 #include "base/memory.h"
 #include "domain/clustering/index_sort.h"
 
@@ -87,6 +88,41 @@ static enum ica_status find_doubts(struct ica_folder_labels *out,
     return status;
 }
 
+static bool are_valid(const struct ica_folder_labels *labels, size_t n_images)
+{
+    bool good = labels->doubts.items != NULL;
+    for (size_t i = 0; i < labels->doubts.n && good; i++) {
+        const struct ica_label_doubt *doubt = &labels->doubts.items[i];
+        good = doubt->image < n_images && (uint64_t)doubt->label < labels->n_names &&
+               (uint64_t)doubt->likely < labels->n_names;
+    }
+    return good;
+}
+
+/* The stored doubts, or else new ones. */
+static enum ica_status get_doubts(struct ica_folder_labels *out,
+                                  struct ica_collections *collections,
+                                  const struct ica_snapshot *snapshot, size_t grouping,
+                                  const struct ica_monitor *monitor, struct ica_error *err)
+{
+    const struct ica_derived_result stored =
+        ica_derived_result_of_groups(collections, snapshot, grouping, "label-doubts");
+    struct ica_label_doubts *doubts = &out->doubts;
+    void *items = NULL;
+    enum ica_status status =
+        ica_derived_result_load(&stored, sizeof *doubts->items, &items, &doubts->n, err);
+    doubts->items = items;
+    if (status || are_valid(out, snapshot->images->n)) {
+        return status;
+    }
+    ica_label_doubts_clear(doubts);
+    status = find_doubts(out, collections, snapshot, grouping, monitor, err);
+    if (!status) {
+        ica_derived_result_save(&stored, sizeof *doubts->items, doubts->items, doubts->n);
+    }
+    return status;
+}
+
 enum ica_status ica_folder_labels_find(struct ica_folder_labels *out,
                                        struct ica_collections *collections,
                                        const struct ica_snapshot *snapshot, size_t grouping,
@@ -97,7 +133,7 @@ enum ica_status ica_folder_labels_find(struct ica_folder_labels *out,
         status = ica_agreement_find(snapshot->groups[grouping].groups, out->labels,
                                     snapshot->images->n, &out->agreement, err);
     }
-    return status ? status : find_doubts(out, collections, snapshot, grouping, monitor, err);
+    return status ? status : get_doubts(out, collections, snapshot, grouping, monitor, err);
 }
 
 void ica_folder_labels_clear(struct ica_folder_labels *labels)

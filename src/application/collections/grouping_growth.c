@@ -234,7 +234,8 @@ static enum ica_status describe_born(struct ica_collections *collections,
     }
     if (!status && run.n == n) {
         options.clustering.duplicate_threshold = 0;
-        status = ica_run_finish_groups(run.run, labels, growth->n_born, &options, result, err);
+        status =
+            ica_run_finish_groups(run.run, labels, growth->n_born, NULL, &options, result, err);
     }
     for (size_t c = 0; c < result->clustering.n_clusters && !status; c++) {
         struct ica_cluster *cluster = &result->clustering.clusters[c];

@@ -4,14 +4,19 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "application/collections/derived_result.h"
 #include "base/memory.h"
+#include "base/top_k.h"
+#include "domain/clustering/cancellation.h"
 #include "domain/clustering/centroids.h"
 #include "domain/clustering/partition.h"
 #include "domain/clustering/rating.h"
 
+#define NOT_SEARCHED INT64_MIN /* the nearest group, until somebody asks for it */
+
 /* Rows are those of the table. */
 struct fit {
-    const struct ica_vector_table *table;
+    struct ica_vector_table *table; /* NULL until it is needed */
     const struct ica_decided_groups *groups;
     int32_t *labels; /* per row: index of its group, or ICA_NOISE */
     double *scores;  /* per row */
@@ -21,6 +26,7 @@ struct fit {
 
 static void fit_clear(struct fit *fit)
 {
+    ica_vector_table_release(fit->table);
     free(fit->labels);
     free(fit->scores);
     ica_centroids_clear(&fit->centroids);
@@ -111,53 +117,103 @@ static int64_t find_nearest(const struct fit *fit, size_t row)
     return nearest;
 }
 
-static bool is_wanted(const struct fit *fit, const struct ica_outlier_query *query, size_t row,
-                      int64_t number)
+/* ---- The stored ratings: one per image of the snapshot ---- */
+
+struct rating {
+    double score;     /* negative for an image without an embedding */
+    int64_t nearest;  /* or NOT_SEARCHED */
+    int64_t is_shown; /* it is in a group that is not hidden; as wide as this to avoid padding */
+};
+
+struct finder {
+    struct ica_collections *collections;
+    const struct ica_snapshot *snapshot;
+    const struct ica_outlier_query *query;
+    struct fit fit;
+    struct rating *ratings;
+};
+
+static enum ica_status need_fit(struct finder *finder, struct ica_error *err)
 {
-    bool is_listed = false;
-    for (size_t i = 0; i < query->n_images && !is_listed; i++) {
-        is_listed = query->images[i] == number;
+    struct fit *fit = &finder->fit;
+    enum ica_status status = ica_clustering_look(finder->query->monitor, 0, 1, err);
+    if (status || fit->table) {
+        return status;
     }
-    int32_t group = fit->labels[row];
-    return fit->scores[row] >= query->threshold &&
-           (query->images ? is_listed : group != ICA_NOISE && !fit->groups->items[group].is_hidden);
+    status = ica_collections_vectors(finder->collections, finder->snapshot, &fit->table, err);
+    return status || fit->table->n == 0 ? status : fit_init(fit, err);
 }
 
-struct candidate {
-    size_t row; /* ascending by image */
-    double score;
-};
+static enum ica_status rate(struct finder *finder, struct ica_error *err)
+{
+    const struct fit *fit = &finder->fit;
+    size_t n = finder->snapshot->images->n;
+    free(finder->ratings);
+    finder->ratings = ica_array_new(n, sizeof *finder->ratings);
+    if (!finder->ratings) {
+        return ica_error_nomem(err, "the scores of images");
+    }
+    for (size_t i = 0; i < n; i++) {
+        finder->ratings[i].score = -1;
+    }
+    enum ica_status status = need_fit(finder, err);
+    for (size_t row = 0; !status && row < fit->table->n; row++) {
+        int32_t group = fit->labels[row];
+        finder->ratings[fit->table->images[row]] =
+            (struct rating){fit->scores[row], NOT_SEARCHED,
+                            group != ICA_NOISE && !fit->groups->items[group].is_hidden};
+    }
+    return status;
+}
+
+static bool is_wanted(const struct finder *finder, size_t image)
+{
+    const struct ica_outlier_query *query = finder->query;
+    const struct rating *rating = &finder->ratings[image];
+    bool is_listed = false;
+    for (size_t i = 0; i < query->n_images && !is_listed; i++) {
+        is_listed = query->images[i] == finder->snapshot->images->numbers[image];
+    }
+    return rating->score >= fmax(query->threshold, 0) &&
+           (query->images ? is_listed : rating->is_shown != 0);
+}
 
 static int compare(const void *a, const void *b)
 {
-    const struct candidate *left = a;
-    const struct candidate *right = b;
-    return left->score != right->score ? (left->score < right->score ? 1 : -1)
-                                       : (left->row > right->row) - (left->row < right->row);
+    const struct ica_outlier *left = a;
+    const struct ica_outlier *right = b;
+    if (left->score != right->score) {
+        return left->score > right->score ? -1 : 1;
+    }
+    return (left->image > right->image) - (left->image < right->image);
 }
 
-static enum ica_status choose(const struct fit *fit, const struct ica_snapshot *snapshot,
-                              const struct ica_outlier_query *query, struct ica_outlier out[],
-                              size_t *n, struct ica_error *err)
+static size_t choose(const struct finder *finder, struct ica_outlier out[])
 {
-    struct candidate *candidates = ica_array_new(fit->table->n, sizeof *candidates);
-    size_t n_candidates = 0;
-    if (!candidates) {
-        return ica_error_nomem(err, "the outliers");
-    }
-    for (size_t row = 0; row < fit->table->n; row++) {
-        if (is_wanted(fit, query, row, snapshot->images->numbers[fit->table->images[row]])) {
-            candidates[n_candidates++] = (struct candidate){row, fit->scores[row]};
+    struct ica_top_k top = {out, 0, finder->query->limit, sizeof *out, compare};
+    for (size_t i = 0; i < finder->snapshot->images->n; i++) {
+        if (is_wanted(finder, i)) {
+            const struct rating *rating = &finder->ratings[i];
+            ica_top_k_offer(&top, &(struct ica_outlier){i, rating->score, rating->nearest});
         }
     }
-    qsort(candidates, n_candidates, sizeof *candidates, compare);
-    *n = ica_size_min(n_candidates, query->limit);
-    for (size_t i = 0; i < *n; i++) {
-        size_t row = candidates[i].row;
-        out[i] = (struct ica_outlier){fit->table->images[row], candidates[i].score,
-                                      find_nearest(fit, row)};
+    ica_top_k_sort(&top);
+    return top.n;
+}
+
+/* Searching all groups for all images would take far longer than the scores do. */
+static enum ica_status add_nearest(struct finder *finder, struct ica_outlier *outlier,
+                                   struct ica_error *err)
+{
+    enum ica_status status = need_fit(finder, err);
+    if (status) {
+        return status;
     }
-    free(candidates);
+    const struct ica_vector_table *table = finder->fit.table;
+    const float *row = ica_vector_table_find(table, outlier->image);
+    outlier->nearest =
+        row ? find_nearest(&finder->fit, (size_t)(row - table->rows) / table->dim) : ICA_NO_CLUSTER;
+    finder->ratings[outlier->image].nearest = outlier->nearest;
     return ICA_OK;
 }
 
@@ -166,19 +222,33 @@ enum ica_status ica_outliers_find(struct ica_collections *collections,
                                   const struct ica_outlier_query *query, struct ica_outlier out[],
                                   size_t *n, struct ica_error *err)
 {
-    struct ica_vector_table *table;
+    struct finder finder = {.collections = collections,
+                            .snapshot = snapshot,
+                            .query = query,
+                            .fit.groups = &snapshot->groups[query->grouping]};
     *n = 0;
-    enum ica_status status = ica_collections_vectors(collections, snapshot, &table, err);
-    if (status || table->n == 0 || snapshot->groups[query->grouping].n_groups == 0) {
-        ica_vector_table_release(table);
-        return status;
+    if (finder.fit.groups->n_groups == 0) {
+        return ICA_OK;
     }
-    struct fit fit = {.table = table, .groups = &snapshot->groups[query->grouping]};
-    status = fit_init(&fit, err);
-    if (!status) {
-        status = choose(&fit, snapshot, query, out, n, err);
+    const struct ica_derived_result stored =
+        ica_derived_result_of_groups(collections, snapshot, query->grouping, "outliers");
+    void *items = NULL;
+    size_t n_items = 0;
+    enum ica_status status =
+        ica_derived_result_load(&stored, sizeof *finder.ratings, &items, &n_items, err);
+    finder.ratings = items;
+    if (!status && (!items || n_items != snapshot->images->n)) {
+        status = rate(&finder, err);
     }
-    fit_clear(&fit);
-    ica_vector_table_release(table);
+    *n = status ? 0 : choose(&finder, out);
+    for (size_t i = 0; i < *n && !status; i++) {
+        status = out[i].nearest == NOT_SEARCHED ? add_nearest(&finder, &out[i], err) : ICA_OK;
+    }
+    if (!status && finder.fit.table) {
+        ica_derived_result_save(&stored, sizeof *finder.ratings, finder.ratings,
+                                snapshot->images->n);
+    }
+    fit_clear(&finder.fit);
+    free(finder.ratings);
     return status;
 }

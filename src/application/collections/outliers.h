@@ -20,11 +20,13 @@ struct ica_outlier_query {
     const int64_t *images; /* numbers; NULL: any that are in a group that is shown */
     size_t n_images;
     size_t limit;
+    const struct ica_monitor *monitor; /* may be NULL */
 };
 
 /* Put up to `limit` images into `out`, which has room for them: those of the highest score first,
- * of equal ones that of the lower number. Images that no model has seen are left out. ICA_ENOMEM,
- * and what the store fails with. */
+ * of equal ones that of the lower number. Images that no model has seen are left out. Scores are
+ * stored until images or groups change. ICA_ECANCELLED, ICA_ENOMEM, and what the store fails with.
+ */
 enum ica_status ica_outliers_find(struct ica_collections *collections,
                                   const struct ica_snapshot *snapshot,
                                   const struct ica_outlier_query *query, struct ica_outlier out[],

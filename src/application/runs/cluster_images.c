@@ -368,6 +368,7 @@ static enum ica_status tag_images(const struct ica_engine *engine,
 struct known_groups {
     const int32_t *of;
     size_t n;
+    const int32_t *duplicate_sets;
 };
 
 static enum ica_status cluster(struct ica_run *run, const struct ica_grouping_options *options,
@@ -376,6 +377,7 @@ static enum ica_status cluster(struct ica_run *run, const struct ica_grouping_op
 {
     const struct ica_work work = {&run->context.engine.executor->parallel, run->monitor};
     if (known.of) {
+        features->view.duplicate_sets = known.duplicate_sets;
         return ica_clustering_of_groups(&features->view, known.of, known.n, &options->clustering,
                                         work, &result->clustering, err);
     }
@@ -455,10 +457,12 @@ enum ica_status ica_run_finish(struct ica_run *run, const struct ica_grouping_op
 }
 
 enum ica_status ica_run_finish_groups(struct ica_run *run, const int32_t groups[], size_t n_groups,
+                                      const int32_t duplicate_sets[],
                                       const struct ica_grouping_options *options,
                                       struct ica_result *result, struct ica_error *err)
 {
-    return finish(run, (struct known_groups){.of = groups, .n = n_groups}, options, result, err);
+    return finish(run, (struct known_groups){groups, n_groups, duplicate_sets}, options, result,
+                  err);
 }
 
 enum ica_status ica_run_learn(struct ica_run *run, const char *name,

@@ -159,8 +159,10 @@ enum ica_status ica_run_finish(struct ica_run *run, const struct ica_grouping_op
                                struct ica_result *result, struct ica_error *err) ICA_MUST_CHECK;
 
 /* The same where the groups are known: see ica_clustering_of_groups(), whose rows are the images
- * that can be read, in the order in which they were added. */
+ * that can be read, in the order in which they were added. `duplicate_sets`, which may be NULL, are
+ * those of struct ica_features. */
 enum ica_status ica_run_finish_groups(struct ica_run *run, const int32_t groups[], size_t n_groups,
+                                      const int32_t duplicate_sets[],
                                       const struct ica_grouping_options *options,
                                       struct ica_result *result,
                                       struct ica_error *err) ICA_MUST_CHECK;

@@ -138,8 +138,11 @@ static enum ica_status judge(const struct ica_collection_command *command,
     struct ica_collection_result made = {0};
     struct ica_progress progress;
     ica_progress_init(&progress, command->tools.clock, snapshot->images->n, settings->quiet);
-    const struct ica_result_wish wish = {
-        .grouping = grouping, .finds_duplicates = true, .monitor = &progress.monitor};
+    const struct ica_result_wish wish = {.grouping = grouping,
+                                         .finds_duplicates = true,
+                                         .only_duplicates =
+                                             *snapshot->collection.folder && !*settings->move_rest,
+                                         .monitor = &progress.monitor};
     enum ica_status status =
         ica_collection_result_make(&made, command->tools.collections, snapshot, &wish, err);
     ica_progress_erase(&progress);

@@ -25,8 +25,8 @@ void ica_copy_inspect(const char *path, const char *sha256, struct ica_copy_fact
     out->device = facts.st_dev;
     out->inode = facts.st_ino;
     out->is_link = sha256 ? realpath(path, real) && strcmp(real, path) != 0 : is_link(path);
-    out->is_changed =
-        sha256 && (!is_there || ica_file_hash(path, found, NULL) || strcmp(found, sha256) != 0);
+    out->is_changed = sha256 && !out->is_untouched &&
+                      (!is_there || ica_file_hash(path, found, NULL) || strcmp(found, sha256) != 0);
 }
 
 static enum ica_status hash_companions(const struct ica_photo_set *set, struct ica_copy_facts *out,

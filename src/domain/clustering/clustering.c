@@ -205,9 +205,12 @@ static enum ica_status find_duplicates(const struct job *job, struct ica_error *
     struct ica_clustering *out = job->out;
     struct ica_near_duplicates *found = &out->near_duplicates;
     if (job->options->duplicate_threshold > 0) {
-        enum ica_status status = ica_near_duplicates_find(
-            found, &job->rows, job->order, job->options->duplicate_threshold,
-            job->features->miniatures, job->work, err);
+        const int32_t *known = job->features->duplicate_sets;
+        enum ica_status status =
+            known ? ica_near_duplicates_arrange(found, &job->rows, job->order, known, err)
+                  : ica_near_duplicates_find(found, &job->rows, job->order,
+                                             job->options->duplicate_threshold,
+                                             job->features->miniatures, job->work, err);
         if (status) {
             return status;
         }

@@ -1,13 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The groups of a collection, and its near-duplicates. */
+/* The groups of a collection. */
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "application/collections/collection_result.h"
-#include "application/collections/copy_check.h"
-#include "base/memory.h"
 #include "base/text.h"
-#include "domain/best_copy.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/collection_routes.h"
@@ -143,85 +139,4 @@ enum MHD_Result ica_http_group_reply(struct ica_http_request *request)
                    : ica_http_reply_missing(request, grouping == SIZE_MAX ? no_grouping : no_group);
     }
     return ica_http_reply_value(request, json);
-}
-
-/* ---- GET /v1/collections/{id}/duplicates ----------------------------------------------------- */
-
-/* The numbers of the copies that stay unless a user decides otherwise. */
-static json_t *list_suggested(const struct ica_collection_result *made, size_t s)
-{
-    const struct ica_duplicate_set *set = &made->result.clustering.near_duplicates.sets[s];
-    struct ica_copy_fate *fates = ica_array_new(set->n_members, sizeof *fates);
-    if (!fates) {
-        return NULL;
-    }
-    json_t *numbers = json_array();
-    ica_copy_fates(&made->result, s, false, fates);
-    for (size_t m = 0; m < set->n_members; m++) {
-        if (fates[m].verdict != ICA_COPY_SPARE) {
-            numbers =
-                ica_http_json_append(numbers, json_integer(made->images[set->members[m]]->number));
-        }
-    }
-    free(fates);
-    return numbers;
-}
-
-static json_t *set_json(const struct ica_collection_result *made, size_t s)
-{
-    const struct ica_duplicate_set *set = &made->result.clustering.near_duplicates.sets[s];
-    struct ica_best_copy best = ica_best_copy(&made->result, s);
-    json_t *images = json_array();
-    json_t *because = json_array();
-    json_t *kept = json_array();
-    json_t *changed = json_array();
-    for (size_t m = 0; m < set->n_members; m++) {
-        int64_t number = made->images[set->members[m]]->number;
-        enum ica_copy_verdict verdict = made->fates[set->members[m]].verdict;
-        images = ica_http_json_append(images, json_integer(number));
-        if (made->is_decided[s] && verdict != ICA_COPY_SPARE) {
-            kept = ica_http_json_append(kept, json_integer(number));
-        }
-        if (verdict == ICA_COPY_CHANGED) {
-            changed = ica_http_json_append(changed, json_integer(number));
-        }
-    }
-    for (size_t i = 0; i < ICA_N_MERITS; i++) {
-        if (best.because[i]) {
-            because = ica_http_json_append(because, json_string(ica_merit_names[i]));
-        }
-    }
-    return json_pack("{s:o, s:I, s:o, s:o, s:o, s:o}", "images", images, "best",
-                     (json_int_t)made->images[best.row]->number, "because", because, "kept", kept,
-                     "suggested", list_suggested(made, s), "changed", changed);
-}
-
-enum MHD_Result ica_http_duplicates_reply(struct ica_http_request *request)
-{
-    struct ica_collection_result made = {0};
-    struct ica_error error = {0};
-    struct ica_snapshot *snapshot = ica_http_find_snapshot(request);
-    if (!snapshot) {
-        return ica_http_reply_problem(request);
-    }
-    if (ica_http_is_known(request, (uint64_t)snapshot->collection.revision) &&
-        ica_snapshot_matches_folder(ica_collections_config(request->service->config.collections),
-                                    snapshot)) {
-        ica_snapshot_release(snapshot);
-        return ica_http_reply_unchanged(request);
-    }
-    const struct ica_result_wish wish = {.finds_duplicates = true};
-    enum ica_status status = ica_collection_result_make(&made, request->service->config.collections,
-                                                        snapshot, &wish, &error);
-    json_t *sets = json_array();
-    for (size_t s = 0; s < made.result.clustering.near_duplicates.n_sets && !status; s++) {
-        sets = ica_http_json_append(sets, set_json(&made, s));
-    }
-    ica_collection_result_clear(&made);
-    ica_snapshot_release(snapshot);
-    if (status && status != ICA_ENOTFOUND) {
-        json_decref(sets);
-        return ica_http_reply_collection_failure(request, &error);
-    }
-    return ica_http_reply_value(request, json_pack("{s:o}", "sets", sets));
 }

@@ -12,6 +12,7 @@
 #include "http/replies/json_reply.h"
 #include "http/request/parameters.h"
 #include "http/request/validators.h"
+#include "http/server/client_monitor.h"
 
 #define N_ROWS(table) (sizeof(table) / sizeof *(table))
 #define MAX_GROUPING  1000000
@@ -94,8 +95,9 @@ enum MHD_Result ica_http_labels_reply(struct ica_http_request *request)
         ica_snapshot_release(snapshot);
         return ica_http_reply_missing(request, no_grouping);
     }
+    const struct ica_monitor monitor = ica_http_client_monitor(request);
     enum ica_status status = ica_folder_labels_find(&labels, request->service->config.collections,
-                                                    snapshot, grouping, NULL, &error);
+                                                    snapshot, grouping, &monitor, &error);
     json_t *answer = status ? NULL : labels_json(snapshot, &labels, (size_t)wanted.limit);
     ica_folder_labels_clear(&labels);
     ica_snapshot_release(snapshot);

@@ -11,6 +11,7 @@
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
 #include "http/request/parameters.h"
+#include "http/server/client_monitor.h"
 
 #define N_ROWS(table) (sizeof(table) / sizeof *(table))
 #define MAX_HITS      10000
@@ -193,7 +194,9 @@ enum MHD_Result ica_http_outliers_reply(struct ica_http_request *request)
     if (!snapshot) {
         return ica_http_reply_problem(request);
     }
+    const struct ica_monitor monitor = ica_http_client_monitor(request);
     struct ica_outlier_query query = {
+        .monitor = &monitor,
         .grouping = ica_snapshot_find_grouping(snapshot, (int64_t)wanted.grouping),
         .threshold = wanted.threshold,
         .images = wanted.images ? images : NULL,

@@ -25,6 +25,7 @@ static void write_requests(struct ica_metrics_text *text, const struct ica_http_
     } queues[] = {
         {"images", ica_http_thread_pool_waiting(service->upload_threads)},
         {"json", ica_http_thread_pool_waiting(service->json_threads)},
+        {"long", ica_http_thread_pool_waiting(service->long_threads)},
         {"others", ica_http_thread_pool_waiting(service->request_threads)},
         {"grouping", ica_http_semaphore_waiting(service->semaphore)},
     };

@@ -24,6 +24,10 @@ struct ica_http_route {
     /* It is answered at once, whatever else there is to do, so it must not wait nor take a body. */
     bool is_instant;
 
+    /* It may compute for minutes, so it has a pool of its own, and is dropped if its client left.
+     */
+    bool is_long;
+
     bool is_private; /* it is not for pages of other origins: see access/same_origin.h */
 
     /* What a key must be for; unless it is said, reading needs ICA_RIGHTS_READ and all else

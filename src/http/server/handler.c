@@ -77,12 +77,21 @@ static void make_reply(struct ica_http_request *request)
     }
 }
 
+static bool is_long(const struct ica_http_request *request)
+{
+    return request->route && request->route->is_long;
+}
+
 /* Runs in a thread of a pool. */
 static void work(void *context)
 {
     struct ica_http_request *request = context;
     ica_trace_enter(&request->trace);
-    make_reply(request);
+    if (is_long(request) && !ica_http_exchange_is_wanted(&request->exchange)) {
+        ica_http_exchange_reply(&request->exchange, 0, NULL);
+    } else {
+        make_reply(request);
+    }
     ica_http_json_release(request);
     ica_trace_enter(NULL);
     release(request);
@@ -131,6 +140,7 @@ static bool assign(struct ica_http_request *request)
     bool brings_images = request->upload || request->images;
     struct ica_http_thread_pool *pool = brings_images          ? service->upload_threads
                                         : request->brings_json ? service->json_threads
+                                        : is_long(request)     ? service->long_threads
                                                                : service->request_threads;
     request->is_assigned = true;
     if (ica_http_routes_may_wait(request) && (!brings_images || let_in(request))) {

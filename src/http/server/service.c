@@ -26,6 +26,8 @@
 /* Requests that bring JSON too, so that slow clients keep nobody from searching. */
 #define MAX_JSON_THREADS     32
 #define MAX_WAITING_JSON     256
+#define MAX_LONG_THREADS     4
+#define MAX_WAITING_LONG     256
 #define MAX_REQUEST_THREADS  8
 #define MAX_WAITING_REQUESTS 1024
 #define IMAGE_MEMORY_BYTES   ((uint64_t)512 << 20) /* of all requests, or */
@@ -87,6 +89,10 @@ static enum ica_status open_parts(struct ica_http_service *service, struct ica_e
     if (!status) {
         status = ica_http_thread_pool_open(&service->json_threads, MAX_JSON_THREADS,
                                            MAX_WAITING_JSON, err);
+    }
+    if (!status) {
+        status = ica_http_thread_pool_open(&service->long_threads, MAX_LONG_THREADS,
+                                           MAX_WAITING_LONG, err);
     }
     if (!status) {
         status = ica_http_thread_pool_open(&service->request_threads, MAX_REQUEST_THREADS,
@@ -277,6 +283,7 @@ void ica_http_service_close(struct ica_http_service *service)
     ica_http_semaphore_close(service->semaphore);
     ica_http_admission_close(service->admission);
     ica_http_thread_pool_close(service->request_threads);
+    ica_http_thread_pool_close(service->long_threads);
     ica_http_thread_pool_close(service->json_threads);
     ica_http_thread_pool_close(service->upload_threads);
     ica_http_connections_close(service->connections);

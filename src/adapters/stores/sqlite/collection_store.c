@@ -28,8 +28,9 @@ struct collection_store {
     struct ica_collection_store base;
     struct connection main;
     struct connection features;
-    struct connection shelf;  /* asked while features are visited */
-    struct connection matrix; /* searches must not wait for a grouping that reads features */
+    struct connection shelf;   /* asked while features are visited */
+    struct connection matrix;  /* searches must not wait for a grouping that reads features */
+    struct connection results; /* saving one may wait for a writer, which reads must not */
     struct ica_sqlite_vector_store vectors;
     struct ica_sqlite_derived_store derived;
     struct ica_miniature_source miniatures;
@@ -322,6 +323,7 @@ static void destroy(struct ica_collection_store *self)
     struct collection_store *store = (struct collection_store *)self;
     ica_sqlite_vector_store_clear(&store->vectors);
     close_connection(&store->matrix);
+    close_connection(&store->results);
     close_connection(&store->shelf);
     close_connection(&store->features);
     close_connection(&store->main);
@@ -359,12 +361,12 @@ enum ica_status ica_sqlite_collection_store_open(struct ica_collection_store **o
     }
     store->base = (struct ica_collection_store){.ops = &ops, .path = copy};
     ica_sqlite_vector_store_init(&store->vectors, share(&store->main), share(&store->matrix));
-    ica_sqlite_derived_store_init(&store->derived, share(&store->main));
+    ica_sqlite_derived_store_init(&store->derived, share(&store->results));
     store->base.vectors = &store->vectors.base;
     store->base.derived = &store->derived.base;
     store->miniatures.read = read_miniature;
     struct connection *const connections[] = {&store->main, &store->features, &store->shelf,
-                                              &store->matrix};
+                                              &store->matrix, &store->results};
     ica_file_make_folders(copy);
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < sizeof connections / sizeof *connections; i++) {

@@ -32,7 +32,8 @@ static enum ica_status get(struct ica_derived_store *self, const struct ica_deri
     status = status ? status : ica_database_step(database, statement, &row, err);
     if (!status && row) {
         const void *bytes = sqlite3_column_blob(statement, 0);
-        status = ica_buffer_append(out, bytes, (size_t)sqlite3_column_bytes(statement, 0), err);
+        size_t size = (size_t)sqlite3_column_bytes(statement, 0);
+        status = ica_buffer_append(out, size ? bytes : "", size, err);
     }
     (void)sqlite3_finalize(statement);
     return ica_connection_unlock(connection_of(self), status);

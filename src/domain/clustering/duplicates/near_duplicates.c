@@ -43,20 +43,19 @@ struct finder {
     double *sum;       /* dim */
 };
 
+bool ica_near_duplicates_confirm(const struct ica_miniature *a, const struct ica_miniature *b,
+                                 double distance)
+{
+    return (a->samples || a->shelf) && (b->samples || b->shelf) ? ica_same_picture(a, b)
+                                                                : distance <= SAME_VECTOR;
+}
+
 static bool show_same(const void *context, size_t a, size_t b)
 {
     const struct finder *f = context;
-    if (!f->miniatures) {
-        return true;
-    }
-    const struct ica_miniature *first = &f->miniatures[f->order[a]];
-    const struct ica_miniature *second = &f->miniatures[f->order[b]];
-    if ((first->samples || first->shelf) && (second->samples || second->shelf)) {
-        return ica_same_picture(first, second);
-    }
-    double distance;
-    ica_distance_block(&f->rows->base, &a, 1, &b, 1, &distance);
-    return distance <= SAME_VECTOR;
+    return !f->miniatures ||
+           ica_near_duplicates_confirm(&f->miniatures[f->order[a]], &f->miniatures[f->order[b]],
+                                       ica_cosine_distance_pair(f->rows, a, b));
 }
 
 /* Join the rows that need no comparison; the others go into `points`. Returns how many. */
@@ -227,6 +226,53 @@ enum ica_status ica_near_duplicates_find(struct ica_near_duplicates *out,
         status = collect_sets(&f, out, err);
     }
 out:
+    free(f.numbers);
+    ica_disjoint_sets_clear(&f.sets);
+    if (status) {
+        ica_near_duplicates_clear(out);
+    }
+    return status;
+}
+
+static int compare_labels(const void *context, size_t a, size_t b)
+{
+    const int32_t *labels = context;
+    return (labels[a] > labels[b]) - (labels[a] < labels[b]);
+}
+
+/* Join the rows whose `labels` are equal and not negative. */
+static bool join_labelled(struct finder *f, const int32_t labels[])
+{
+    size_t n = f->sets.n;
+    ica_index_fill(f->numbers, n); /* borrowed until the sets are numbered */
+    bool is_sorted = ica_index_sort(f->numbers, n, compare_labels, labels);
+    for (size_t i = 1; i < n && is_sorted; i++) {
+        if (labels[f->numbers[i]] >= 0 && labels[f->numbers[i]] == labels[f->numbers[i - 1]]) {
+            (void)ica_disjoint_sets_join(&f->sets, f->numbers[i - 1], f->numbers[i]);
+        }
+    }
+    return is_sorted;
+}
+
+enum ica_status ica_near_duplicates_arrange(struct ica_near_duplicates *out,
+                                            const struct ica_cosine_distance *rows,
+                                            const size_t *order, const int32_t sets[],
+                                            struct ica_error *err)
+{
+    size_t n = rows->base.n;
+    struct finder f = {.rows = rows, .order = order, .numbers = ica_array_new(n, sizeof(size_t))};
+    int32_t *labels = ica_array_new(n, sizeof *labels);
+    *out = (struct ica_near_duplicates){0};
+    for (size_t i = 0; i < n && labels; i++) {
+        labels[i] = sets[order[i]];
+    }
+    enum ica_status status = ica_disjoint_sets_init(&f.sets, n, err);
+    if (!status) {
+        status = f.numbers && labels && join_labelled(&f, labels)
+                     ? collect_sets(&f, out, err)
+                     : ica_error_nomem(err, "near-duplicates");
+    }
+    free(labels);
     free(f.numbers);
     ica_disjoint_sets_clear(&f.sets);
     if (status) {

@@ -40,6 +40,18 @@ enum ica_status ica_near_duplicates_find(struct ica_near_duplicates *out,
                                          struct ica_work work,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
+/* The same where the sets are known: rows of `out` with equal `sets`, unless negative, belong
+ * together. ICA_ENOMEM. */
+enum ica_status ica_near_duplicates_arrange(struct ica_near_duplicates *out,
+                                            const struct ica_cosine_distance *rows,
+                                            const size_t *order, const int32_t sets[],
+                                            struct ica_error *err) ICA_MUST_CHECK;
+
+/* Whether two images within the threshold show the same picture. Without a miniature, only a
+ * `distance` near 0 counts. */
+bool ica_near_duplicates_confirm(const struct ica_miniature *a, const struct ica_miniature *b,
+                                 double distance);
+
 /* Free everything and return to all zero. */
 void ica_near_duplicates_clear(struct ica_near_duplicates *duplicates);
 

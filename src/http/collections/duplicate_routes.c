@@ -1,0 +1,90 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* GET /v1/collections/{id}/duplicates */
+#include <stdlib.h>
+
+#include "application/collections/duplicate_list.h"
+#include "domain/best_copy.h"
+#include "http/collections/collection_request.h"
+#include "http/collections/collection_routes.h"
+#include "http/replies/json_reply.h"
+#include "http/request/validators.h"
+#include "http/server/client_monitor.h"
+
+static json_t *merits_json(unsigned because)
+{
+    json_t *names = json_array();
+    for (size_t i = 0; i < ICA_N_MERITS; i++) {
+        if (because >> i & 1U) {
+            names = ica_http_json_append(names, json_string(ica_merit_names[i]));
+        }
+    }
+    return names;
+}
+
+static json_t *append_if(json_t *numbers, bool condition, int64_t number)
+{
+    return condition ? ica_http_json_append(numbers, json_integer(number)) : numbers;
+}
+
+static json_t *set_json(const struct ica_listed_copy copies[], size_t n)
+{
+    const struct ica_listed_copy *best = copies;
+    json_t *images = json_array();
+    json_t *kept = json_array();
+    json_t *suggested = json_array();
+    json_t *changed = json_array();
+    for (const struct ica_listed_copy *copy = copies; copy < copies + n; copy++) {
+        best = copy->is_best ? copy : best;
+        images = ica_http_json_append(images, json_integer(copy->image));
+        kept = append_if(kept, copy->is_kept, copy->image);
+        suggested = append_if(suggested, copy->is_suggested, copy->image);
+        changed = append_if(changed, copy->is_changed, copy->image);
+    }
+    return json_pack("{s:o, s:I, s:o, s:o, s:o, s:o}", "images", images, "best",
+                     (json_int_t)best->image, "because", merits_json(best->because), "kept", kept,
+                     "suggested", suggested, "changed", changed);
+}
+
+static json_t *list_json(const struct ica_duplicate_list *list)
+{
+    json_t *sets = json_array();
+    size_t first = 0;
+    for (size_t i = 1; i <= list->n; i++) {
+        if (i == list->n || list->copies[i].begins_set) {
+            sets = ica_http_json_append(sets, set_json(list->copies + first, i - first));
+            first = i;
+        }
+    }
+    return json_pack("{s:o}", "sets", sets);
+}
+
+/* The ETag is the collection's revision, which does not cover what happens to files. */
+static bool is_untouched(const struct ica_duplicate_list *list)
+{
+    size_t i = 0;
+    while (i < list->n && list->copies[i].is_untouched) {
+        i++;
+    }
+    return list->copies && i == list->n;
+}
+
+enum MHD_Result ica_http_duplicates_reply(struct ica_http_request *request)
+{
+    const char *id = ica_http_path_part(&request->parts, "id");
+    const struct ica_monitor monitor = ica_http_client_monitor(request);
+    struct ica_duplicate_list list;
+    struct ica_error error = {0};
+    if (!ica_http_knows_collection(request, id)) {
+        return ica_http_reply_problem(request);
+    }
+    enum MHD_Result answer;
+    if (ica_duplicate_list_get(&list, request->service->config.collections, id, &monitor, &error)) {
+        answer = ica_http_reply_collection_failure(request, &error);
+    } else if (ica_http_is_known(request, (uint64_t)list.revision) && is_untouched(&list)) {
+        answer = ica_http_reply_unchanged(request);
+    } else {
+        answer = ica_http_reply_value(request, list_json(&list));
+    }
+    free(list.copies);
+    return answer;
+}
