@@ -7,7 +7,7 @@ static bool step(void *context, const char *stage, size_t done, size_t total)
     (void)stage;
     (void)done;
     (void)total;
-    return !atomic_load(&request->service->closing) &&
+    return !atomic_load(&request->service->shared->closing) &&
            ica_http_exchange_is_wanted(&request->exchange);
 }
 
