@@ -8,7 +8,8 @@ void ica_vector_rows_bind(sqlite3_stmt *statement, const char *id, const struct 
         (void)sqlite3_bind_text(statement, 2, model->name, -1, SQLITE_STATIC);
         (void)sqlite3_bind_text(statement, 3, model->version, -1, SQLITE_STATIC);
         (void)sqlite3_bind_text(statement, 4, model->weights_sha256, -1, SQLITE_STATIC);
-        (void)sqlite3_bind_int64(statement, 5, (sqlite3_int64)(model->dim + model->n_classes));
+        (void)sqlite3_bind_int64(statement, 5,
+                                 (sqlite3_int64)model->dim + (sqlite3_int64)model->n_classes);
     }
 }
 
@@ -37,9 +38,9 @@ enum ica_status ica_vector_writer_open(struct ica_vector_writer *writer,
     static const char *const steps[] = {
         "UPDATE collection_models SET revision = revision + 1 WHERE collection = ?1",
         "INSERT OR IGNORE INTO models (name, version, weights_sha256) VALUES (?2, ?3, ?4)",
-        "INSERT OR IGNORE INTO collection_models (collection, model, revision)"
-        " SELECT id, " ICA_SQL_MODEL ", 1 FROM collections WHERE id = ?1",
-        "SELECT " ICA_SQL_MODEL,
+        ("INSERT OR IGNORE INTO collection_models (collection, model, revision)"
+         " SELECT id, " ICA_SQL_MODEL ", 1 FROM collections WHERE id = ?1"),
+        ("SELECT " ICA_SQL_MODEL),
     };
     const struct {
         const char *sql;

@@ -1,0 +1,41 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A collection holds the embeddings of several models."""
+import contextlib
+import sqlite3
+
+import server as support
+from collection_server import CollectionTest, Keeper, photo, photos
+
+
+class Models(CollectionTest):
+    def embeddings(self):
+        with contextlib.closing(sqlite3.connect(self.store / "collections.db")) as database:
+            return set(database.execute("SELECT vectors.id, CAST(path AS TEXT) FROM vectors"
+                                        " JOIN images ON images.id = image"))
+
+    def update(self, server, address):
+        self.assertEqual(server.send_json("POST", address + "/update", {}).status, 202)
+        server.wait()
+
+    def test_servers_with_different_models_keep_each_others_embeddings(self):
+        self.write(photos(("red", 2), ("blue", 2)))
+        self.command("add", self.photos)
+        first = self.embeddings()
+        with Keeper("--collections", str(self.store), *support.SMALL_MODEL[:2], "--model", "clip-tiny",
+                    "--describer", "none") as server:
+            address = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
+            self.update(server, address)
+            both = self.embeddings()
+            self.assertEqual((len(both), both & first), (8, first))
+            self.assertEqual(len(server.get(address + "/search?images=1")["images"]), 4)
+        self.command("update", "photos")
+        self.assertEqual(self.embeddings(), both)
+        self.assertEqual(len(self.command("search", "photos", "red-0.png").splitlines()), 4)
+
+        self.write([("red-0.png", photo("red", 20))])
+        self.command("update", "photos")
+        self.assertEqual([name for _, name in both - self.embeddings()], ["red-0.png"] * 2)
+
+
+if __name__ == "__main__":
+    support.main()
