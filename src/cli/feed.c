@@ -122,8 +122,8 @@ static enum ica_status with_limit(enum ica_status status, struct ica_error *err)
 }
 
 /* Give the run what an earlier one has found out about the file, if there was one. */
-static enum ica_status recall(struct ica_run *run, const struct ica_found *found, bool *known,
-                              struct ica_error *err)
+static enum ica_status add_cached(struct ica_run *run, const struct ica_found *found, bool *known,
+                                  struct ica_error *err)
 {
     char *path = realpath(found->path, NULL);
     const struct ica_file_identity file = {
@@ -154,7 +154,7 @@ static enum ica_status add_file(struct ica_feed *feed, const struct ica_engine *
         return status;
     }
     if (!failure.status) {
-        status = recall(run, found, &known, err);
+        status = add_cached(run, found, &known, err);
     }
     feed->names[feed->n_names++] = found->path;
     if (status || known) {

@@ -139,7 +139,7 @@ static bool report_embedding(struct ica_run *run)
                             run->n_items);
 }
 
-/* What was recalled is for one file; its numbers are freed unless an item has them. */
+/* A cache hit is for one file; its numbers are freed unless an item has them. */
 static void forget_next(struct ica_run *run, bool frees)
 {
     if (frees) {

@@ -116,7 +116,7 @@ enum ica_status ica_run_open(struct ica_run **out, const struct ica_engine *engi
 enum ica_status ica_run_set_embedder(struct ica_run *run, struct ica_embedder *embedder,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* Load the run's model now, unless the features of the next file were recalled. Called before
+/* Load the run's model now, unless the features of the next file were cached. Called before
  * ica_run_add(), it makes a broken model one error of the run instead of an error of each image.
  * Fails as ica_model_set_load() does. */
 enum ica_status ica_run_load_model(struct ica_run *run, struct ica_error *err) ICA_MUST_CHECK;
