@@ -3,12 +3,13 @@
 """How quickly a large collection answers.
 
 --images images with vectors of the default model are written straight into a store, in groups of
-100, and a server is started on it. Processor time is that of the server, which other work on the
+20, and a server is started on it. Processor time is that of the server, which other work on the
 machine hardly changes; waits are those of one client.
 """
 
 import argparse
 import array
+import functools
 import http.client
 import json
 import os
@@ -27,6 +28,13 @@ from bench_http import BOUNDARY, Server, form_data
 from measure import MB, machine, percentile
 
 GROUP = 20  # images
+COLD_REQUESTS = {
+    "a page of groups": "/groups",
+    "a filtered page": "/images?tag=scene+7&taken_from=2010",
+    "a page with all facets": "/images?facets=true",
+    "a preview": "/images/1/preview",
+    "stored duplicates": "/duplicates",
+}
 TICKS_PER_S = os.sysconf("SC_CLK_TCK")
 
 
@@ -41,9 +49,11 @@ class Client:
         names = {name.replace("_", "-"): value for name, value in headers.items()}
         self.connection.request(method, path, body, names)
         answer = self.connection.getresponse()
-        content = json.loads(answer.read())
+        content = answer.read()
+        if "json" in answer.headers["Content-Type"]:
+            content = json.loads(content)
         if answer.status >= 300:
-            raise RuntimeError(f"{method} {path}: {answer.status} {content}")
+            raise RuntimeError(f"{method} {path}: {answer.status} {content!r}")
         return content, str(answer.headers["ETag"])
 
     def processor_s(self) -> float:
@@ -71,41 +81,78 @@ def make_store(program: str, folder: str, photo: str) -> str:
 
 
 def vectors(n: int, dim: int) -> Iterator[bytes]:
-    """Vectors that lie together in groups: each is a piece of one long row of random numbers."""
-    noise = array.array("f", (random.gauss(0, 1) for _ in range(200_000))).tobytes()
-    for i in range(n):
-        start = 4 * (i // GROUP * 61 % (200_000 - dim - GROUP))
-        own = 4 * (i % GROUP)
-        yield noise[start:start + 4 * dim - own] + noise[own:2 * own]
+    """Pieces of one long row of random numbers: 60 % of a vector are its group's, the rest its own.
+    Every hundredth is a duplicate of the one before."""
+    size = 2_000_000
+    noise = array.array("f", (random.gauss(0, 1) for _ in range(size))).tobytes()
+    shared = dim * 6 // 10
+    for number in range(2, n + 2):
+        group = 4 * (number // GROUP * 61 % (size - dim))
+        own = 4 * ((number - (number % 100 == 50)) * 7919 % (size - dim))
+        yield noise[group:group + 4 * shared] + noise[own:own + 4 * (dim - shared)]
 
 
-def fill_store(folder: str, collection: str, n: int) -> int:
-    """Have `n` images more, like the one that is there; returns the bytes of a vector."""
-    database = sqlite3.connect(os.path.join(folder, "collections.db"))
-    [(row, size, n_numbers)] = database.execute("SELECT image, length(vector), n_numbers FROM vectors").fetchall()
-    columns = [name for _, name, *_ in database.execute("PRAGMA table_info(images)")
-               if name not in ("id", "number")]
+def fill_images(database: sqlite3.Connection, n: int) -> int:
+    """Add `n` images like the one that is there; returns the bytes of a vector."""
+    [(row, model, n_numbers, size)] = database.execute("SELECT image, model, n_numbers, length(vector) FROM vectors")
+    varied = {"id": "n", "number": "n", "path": "CAST(printf('%d/IMG_%06d.jpg', 2000 + n % 25, n) AS BLOB)",
+              "sha256": "printf('%064d', n)", "camera": "'Camera ' || (n % 7)",
+              "taken_at": "printf('%d:06:15 12:00:00', 2000 + n % 25)",
+              "tags": "printf('thing %d, scene %d, outdoors', n % 500, n % 30)"}
+    columns = [name for _, name, *_ in database.execute("PRAGMA table_info(images)")]
     database.execute("CREATE TEMP TABLE wanted AS WITH RECURSIVE new (n) AS"
                      f" (SELECT 2 UNION ALL SELECT n + 1 FROM new WHERE n <= {n}) SELECT n FROM new")
-    names = ", ".join(columns)
-    database.execute(f"INSERT INTO images (id, number, {names})"
-                     f" SELECT n, n, {names} FROM wanted, images WHERE id = ?", (row,))
-    database.execute("INSERT INTO looks SELECT n, model, classes, colours FROM wanted, looks WHERE image = ?",
-                     (row,))
-    [(model,)] = database.execute("SELECT id FROM models").fetchall()
+    database.execute(f"INSERT INTO images SELECT {', '.join(varied.get(name, name) for name in columns)}"
+                     " FROM wanted, images WHERE id = ?", (row,))
     database.executemany("INSERT INTO vectors (image, model, n_numbers, vector) VALUES (?, ?, ?, ?)",
                          ((i + 2, model, n_numbers, vector) for i, vector in enumerate(vectors(n, size // 4))))
-    places = array.array("q", (part for i in range(1, n + 2)
-                               for part in (i, i // GROUP, i % GROUP)))
+    database.execute("INSERT INTO looks SELECT n, model, classes, colours FROM wanted, looks WHERE image = ?", (row,))
+    return int(size)
+
+
+def fill_decisions(database: sqlite3.Connection, collection: str, n_groups: int, n: int) -> None:
+    """`n` names for groups, the last one undone."""
+    def decision(number: int) -> tuple[object, ...]:
+        group = 1 + number % (n_groups - 1)
+        members = array.array("q", range(group * GROUP, (group + 1) * GROUP)).tobytes()
+        return collection, number, int(number == n), group, n_groups * GROUP, GROUP, members, f"album {number}"
+
+    database.executemany("INSERT INTO decisions VALUES (?, ?, 'name', ?, 0, ?, ?, ?, ?, x'', ?)",
+                         map(decision, range(1, n + 1)))
+
+
+def fill_store(folder: str, collection: str, n: int, n_decisions: int) -> int:
+    """Write what updates and users would have; returns the bytes of a vector."""
+    database = sqlite3.connect(os.path.join(folder, "collections.db"))
+    size = fill_images(database, n)
+    fill_decisions(database, collection, n // GROUP, n_decisions)
+    places = array.array("q", (part for i in range(1, n + 2) for part in (i, i // GROUP, i % GROUP)))
     database.execute("UPDATE groupings SET places = ?, is_due = 0", (places.tobytes(),))
-    database.execute("UPDATE collections SET next_image = ?, next_group = ?, n_images = ? WHERE id = ?",
-                     (n + 2, n // GROUP + 1, n + 1, collection))
+    database.execute("UPDATE collections SET next_image = ?, next_group = ?, n_images = ?, revision = revision + 1,"
+                     " images_revision = revision + 1 WHERE id = ?", (n + 2, n // GROUP + 1, n + 1, collection))
+    database.execute("UPDATE collection_models SET revision = revision + 1")
     centres = [(random.uniform(-0.9, 0.9), random.uniform(-0.9, 0.9)) for _ in range(n // GROUP + 2)]
     points = (struct.pack("qdd", i, *(random.gauss(at, 0.005) for at in centres[i // GROUP])) for i in range(1, n + 2))
     database.execute("INSERT OR REPLACE INTO maps VALUES (?, ?)", (collection, b"".join(points)))
     database.commit()
     database.close()
-    return int(size)
+    return size
+
+
+def timed(work: Callable[[], object]) -> float:
+    begun = time.perf_counter()
+    work()
+    return time.perf_counter() - begun
+
+
+def upload(client: Client, path: str, photos: list[str]) -> None:
+    """Send photos, and wait until the collection is up to date."""
+    answer, _ = client.ask("POST", path + "/images", form_data(photos),
+                           Content_Type=f"multipart/form-data; boundary={BOUNDARY}")
+    while (state := client.ask("GET", f"/v1/jobs/{answer['job']['id']}")[0]["state"]) != "done":
+        if state not in ("waiting", "running"):
+            raise RuntimeError(f"the job is {state}")
+        time.sleep(0.02)
 
 
 def time_requests(client: Client, n: int, request: Callable[[int], object]) -> str:
@@ -120,53 +167,77 @@ def time_requests(client: Client, n: int, request: Callable[[int], object]) -> s
     return f"{statistics.median(waits):.1f}; {percentile(waits, 0.99):.1f}; {used:.1f} ms"
 
 
-def measure(client: Client, path: str, n: int) -> None:
-    used = client.processor_s()
-    begun = time.perf_counter()
-    groups, _ = client.ask("GET", path + "/groups")
-    print(f"open: {time.perf_counter() - begun:.2f} s, {client.processor_s() - used:.2f} s of work")
-    numbers = [group["id"] for group in groups["groups"]]
-    print("a page of groups:", time_requests(
-        client, 300, lambda _: client.ask("GET", path + "/groups")))
-    used = client.processor_s()
-    client.ask("GET", path + "/search?images=2")
-    print(f"the first search: {client.processor_s() - used:.2f} s of work")
+def measure_cold(program: str, folder: str, path: str) -> None:
+    """Each request is the first one of a new server; the system has the file in its cache."""
+    for name, rest in COLD_REQUESTS.items():
+        waits = []
+        for _ in range(3):
+            with Server(program, folder, "--collections", folder) as server:
+                waits.append(timed(functools.partial(Client(server).ask, "GET", path + rest)))
+        print(f"{name}, cold: {1e3 * statistics.median(waits):.1f} ms", flush=True)
+
+
+def measure_warm(client: Client, path: str, n: int) -> None:
+    numbers = [group["id"] for group in client.ask("GET", path + "/groups")[0]["groups"]]
+    etag = client.ask("GET", path)[1]
+
+    def change(rest: str, body: dict[str, object]) -> None:
+        nonlocal etag
+        _, etag = client.ask("POST", path + rest, json.dumps(body).encode(), If_Match=etag,
+                             Content_Type="application/json")
+
+    for name, rest in COLD_REQUESTS.items():
+        print(f"{name}:", time_requests(client, 20, functools.partial(lambda to, _: client.ask("GET", to), path + rest)))
+    print("naming a group:", time_requests(
+        client, 20, lambda i: change("/decisions", {"kind": "name", "group": numbers[i], "text": f"name {i}"})))
+    print("merging two groups:", time_requests(
+        client, 20, lambda i: change("/decisions", {"kind": "gather", "group": numbers[i], "groups": [numbers[i + 20]]})))
+    print("undo:", time_requests(client, 5, lambda _: change("/undo", {})))
+    print(f"memory before any search: {client.memory() / MB:.0f} MB")
+    print(f"the first search: {timed(lambda: client.ask('GET', path + '/search?images=2')):.2f} s")
     print("neighbours of one image:", time_requests(
-        client, 100, lambda i: client.ask("GET", f"{path}/search?images={i * 97 % n + 1}")))
+        client, 50, lambda i: client.ask("GET", f"{path}/search?images={i * 97 % n + 1}")))
 
-    def decide(i: int) -> None:
-        """Until the new name is in the list."""
-        _, etag = client.ask("GET", path + "/groups?limit=1")
-        body = {"kind": "name", "group": numbers[i], "text": f"name {i}"}
-        client.ask("POST", path + "/decisions", json.dumps(body).encode(), If_Match=etag,
-                   Content_Type="application/json")
-        shown, _ = client.ask("GET", path + "/groups")
-        if f"name {i}" not in [group["name"] for group in shown["groups"]]:
-            raise RuntimeError("the decision is not visible")
 
-    print("a decision, until it is visible:", time_requests(client, 20, decide))
+def measure_adding(client: Client, path: str, photos: list[str]) -> None:
+    """The embedding's share is what a one-off run takes for the same photos."""
+    def embed() -> None:
+        client.ask("POST", "/v1/embed", form_data(photos), Content_Type=f"multipart/form-data; boundary={BOUNDARY}")
+
+    embed()
+    embedding_s = timed(embed)
+    total_s = timed(lambda: upload(client, path, photos))
+    print(f"adding {len(photos)} photos: {total_s - embedding_s:.2f} s beside {embedding_s:.2f} s of embedding")
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("program")
-    parser.add_argument("photo")
+    parser.add_argument("photo", nargs="+", help="the first is the pattern of all images; the others are added last")
     parser.add_argument("--images", type=int, default=100_000)
+    parser.add_argument("--decisions", type=int, default=10_000)
     parser.add_argument("--folder", help="where the store is made, 1.1 GB")
     parser.add_argument("--page", action="store_true", help="then measure the web page with it")
     options = parser.parse_args()
     print(machine(), file=sys.stderr)
+    os.environ["ICA_NO_CACHE"] = "1"
     with tempfile.TemporaryDirectory(dir=options.folder) as folder:
-        collection = make_store(options.program, folder, options.photo)
-        size = fill_store(folder, collection, options.images)
+        collection = make_store(options.program, folder, options.photo[0])
+        path = f"/v1/collections/{collection}"
+        size = fill_store(folder, collection, options.images, options.decisions)
         with Server(options.program, folder, "--collections", folder) as server:
             client = Client(server)
-            time.sleep(3)  # what it does at the start
-            first = client.memory()
-            measure(client, f"/v1/collections/{collection}", options.images)
-            print(f"memory: {client.memory() / MB:.0f} MB, {first / MB:.0f} MB before,"
-                  f" {options.images * size / MB:.0f} MB are vectors", flush=True)
+            client.ask("POST", path + "/redo", If_Match=client.ask("GET", path)[1])  # derives the assignments
+            print(f"duplicates of all images, once: {timed(lambda: client.ask('GET', path + '/duplicates')):.1f} s")
+        measure_cold(options.program, folder, path)
+        with Server(options.program, folder, "--collections", folder) as server:
+            client = Client(server)
+            measure_warm(client, path, options.images)
+            print(f"memory: {client.memory() / MB:.0f} MB, of which {options.images * size / MB:.0f} MB are vectors",
+                  flush=True)
+            if options.photo[1:]:
+                measure_adding(client, path, options.photo[1:])
         if options.page:
             here = os.path.dirname(os.path.abspath(__file__))
             subprocess.run([f"{here}/../tests/browser/run.sh", "browser", f"{here}/bench_collection_page.mjs"], check=True,

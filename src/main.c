@@ -32,6 +32,7 @@ static void close_program(struct ica_program *self)
     ica_backend_close(program->backend);
     ica_key_store_destroy(program->keys);
     ica_fetcher_destroy(program->fetcher);
+    ica_collection_client_destroy(program->collection_client);
     ica_jobs_close(program->jobs);
     ica_collections_close(program->collections);
     ica_job_store_destroy(program->job_store);

@@ -4,7 +4,7 @@
 #define ICA_CLI_PROGRAM_H
 
 #include "application/access/new_key.h"
-#include "application/collections/jobs.h"
+#include "application/collections/collections.h"
 #include "application/models/model_tools.h"
 #include "application/runs/cluster_images.h"
 #include "base/error.h"
@@ -12,6 +12,7 @@
 #include "cli/settings.h"
 #include "ports/backup.h"
 #include "ports/clock.h"
+#include "ports/collection_client.h"
 #include "ports/group_list.h"
 #include "ports/image_folder.h"
 #include "ports/image_index.h"
@@ -40,9 +41,10 @@ struct ica_models {
 
 /* What the command `collections` works on. */
 struct ica_collection_tools {
-    struct ica_collections *collections;
+    struct ica_collection_client *client;
+    struct ica_collections *collections;        /* NULL with --server */
     char store_folder[ICA_MAX_COLLECTION_PATH]; /* "" with --server */
-    struct ica_jobs_config jobs;
+
     struct ica_clock *clock;
     /* Append the file at a path of the API of --server to `out`; NULL without that option. */
     enum ica_status (*fetch)(struct ica_program *program, const char *path, struct ica_buffer *out,

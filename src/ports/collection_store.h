@@ -17,6 +17,7 @@
 #include "domain/collection/collection.h"
 #include "domain/collection/decision.h"
 #include "domain/model.h"
+#include "ports/collection_queries.h"
 #include "ports/derived_store.h"
 #include "ports/feature_cache.h"
 #include "ports/vector_store.h"
@@ -45,20 +46,19 @@ struct ica_collection_change {
     const char *name;   /* NULL: as it is */
     const char *folder; /* likewise; ICA_EINVALID if another collection has it */
     /* A key's new role; NULL: none. A new owner replaces the old one, who keeps no role.
-     * ICA_EINVALID: too many grants. A remote store takes the key by its `name`, which may be an
-     * id. */
+     * ICA_EINVALID: too many grants. */
     const struct ica_grant *grant;
     const struct ica_model *model;        /* of the features below */
     const struct ica_image_entry *images; /* put, or replaced by number */
     size_t n_images;
     const struct ica_batch_report *batch; /* NULL: none */
-    const int64_t *gone; /* numbers of images that are forgotten */
+    const int64_t *gone;                  /* numbers of images that are forgotten */
     size_t n_gone;
-    const struct ica_grouping *grouping;  /* put, or replaced by id; NULL: none */
-    int64_t removed_grouping;             /* 0: none */
-    const struct ica_decision *decisions; /* put, or replaced by number */
-    size_t n_decisions;
-    bool closes_undone;              /* decisions that are undone now are past */
+    const struct ica_grouping *grouping;          /* put, or replaced by id; NULL: none */
+    const struct ica_grouping *grouping_settings; /* only its name, settings and is_due change */
+    int64_t removed_grouping;                     /* 0: none */
+    const struct ica_decision *decision; /* a new one; those that are undone now are past */
+    int64_t toggled_decision; /* the number of one that is undone, or redone if it was; 0: none */
     const struct ica_map_place *map; /* all places, ascending by image; NULL: as it is */
     size_t n_map;
     int64_t next_image; /* 0: as it is */
@@ -70,21 +70,10 @@ struct ica_collection_change {
 
 struct ica_collection_store;
 
-/* What is visited is borrowed for the call; what it returns but ICA_OK ends the visit and is
- * returned. */
-typedef enum ica_status ica_visit_collection(void *context, const struct ica_collection *collection,
-                                             struct ica_error *err);
-typedef enum ica_status ica_visit_image(void *context, const struct ica_collection_image *image,
-                                        struct ica_error *err);
+/* Visitors are as in collection_reader.h. */
 /* The numbers are borrowed too; the miniature's samples are on a shelf of the store's. */
 typedef enum ica_status ica_visit_features(void *context, int64_t image,
                                            const struct ica_image_features *features,
-                                           struct ica_error *err);
-typedef enum ica_status ica_visit_grouping(void *context, const struct ica_grouping *grouping,
-                                           struct ica_error *err);
-typedef enum ica_status ica_visit_map_place(void *context, const struct ica_map_place *place,
-                                            struct ica_error *err);
-typedef enum ica_status ica_visit_decision(void *context, const struct ica_decision *decision,
                                            struct ica_error *err);
 
 /* All fail with ICA_EBUSY (another process keeps the store locked), ICA_ECORRUPT, ICA_EFULL (no
@@ -122,17 +111,13 @@ struct ica_collection_store_ops {
     enum ica_status (*preview)(struct ica_collection_store *self, const char *id, int64_t image,
                                struct ica_buffer *out, struct ica_error *err);
 
-    /* By id. */
-    enum ica_status (*groupings)(struct ica_collection_store *self, const char *id,
-                                 ica_visit_grouping *visit, void *context, struct ica_error *err);
+    /* Open queries about the collection as it is now. ICA_ENOTFOUND. */
+    enum ica_status (*query)(struct ica_collection_store *self, const char *id,
+                             struct ica_collection_queries **out, struct ica_error *err);
 
     /* By image. */
     enum ica_status (*map)(struct ica_collection_store *self, const char *id,
                            ica_visit_map_place *visit, void *context, struct ica_error *err);
-
-    /* By number. */
-    enum ica_status (*decisions)(struct ica_collection_store *self, const char *id,
-                                 ica_visit_decision *visit, void *context, struct ica_error *err);
 
     /* Make the changes if the collection still has the `revision`, unless that is 0; `*now`, which
      * may be NULL, gets the new one. ICA_ECONFLICT (it has another), ICA_ENOTFOUND. */

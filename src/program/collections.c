@@ -8,6 +8,7 @@
 #include "adapters/stores/sqlite/collection_store.h"
 #include "adapters/stores/sqlite/job_store.h"
 #include "adapters/system/system_clock/system_clock.h"
+#include "application/collections/local_client.h"
 #include "base/log.h"
 #include "base/loopback.h"
 #include "cli/copies/copy_inspection.h"
@@ -81,23 +82,22 @@ enum ica_status ica_program_open_jobs(struct program *program, const struct ica_
     return ICA_OK;
 }
 
-/* Those of a server, which looks at images and opens folders itself. */
+/* Those of a server, which embeds images and opens folders itself. */
 static enum ica_status open_remote(struct program *program, const struct ica_settings *settings,
-                                   const struct ica_engine *engine, struct ica_error *err)
+                                   struct ica_error *err)
 {
     enum ica_status status = ica_program_open_api_client(settings, &program->remote, err);
-    if (!status) {
-        status = ica_remote_collection_store_open(&program->collection_store, program->remote, err);
-    }
-    if (!status) {
-        status = ica_remote_job_store_open(&program->job_store, program->remote, err);
-    }
-    const struct ica_collections_config config = {
-        .store = program->collection_store,
-        .engine = engine,
-        .grouping = ica_grouping_options_default(),
-    };
-    return status ? status : ica_collections_open(&program->collections, &config, err);
+    return status ? status
+                  : ica_remote_client_open(&program->collection_client, program->remote, err);
+}
+
+static enum ica_status open_local(struct program *program, const struct ica_settings *settings,
+                                  const struct ica_engine *engine, struct ica_error *err)
+{
+    enum ica_status status = open_store(program, settings, engine, err);
+    const struct ica_jobs_config jobs = {.collections = program->collections,
+                                         .store = program->job_store};
+    return status ? status : ica_local_client_open(&program->collection_client, &jobs, err);
 }
 
 enum ica_status ica_program_copy_collections(const struct ica_settings *settings, bool is_restore,
@@ -130,12 +130,12 @@ enum ica_status ica_program_open_collections(struct ica_program *self,
     enum ica_status status =
         looks && !is_remote ? ica_program_open_engine(self, settings, &engine, err) : ICA_OK;
     if (!status) {
-        status = is_remote ? open_remote(program, settings, &engine, err)
-                           : open_store(program, settings, &engine, err);
+        status = is_remote ? open_remote(program, settings, err)
+                           : open_local(program, settings, &engine, err);
     }
     *out = (struct ica_collection_tools){
         .collections = program->collections,
-        .jobs = {.collections = program->collections, .store = program->job_store},
+        .client = program->collection_client,
         .clock = &ica_system_clock,
         .fetch = is_remote ? fetch : NULL,
     };

@@ -53,6 +53,7 @@ struct program {
     struct ica_collection_store *collection_store;
     struct ica_blob_store *blobs;
     struct ica_job_store *job_store;
+    struct ica_collection_client *collection_client;
     struct ica_collections *collections;
     struct ica_jobs *jobs;        /* of the server */
     struct ica_event_log *events; /* likewise */

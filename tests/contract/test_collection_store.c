@@ -205,19 +205,28 @@ static void assert_vectors(struct fixture *f, const char *expected)
     assert_string_equal(notes.text, expected);
 }
 
+static struct ica_collection_reader *open_reader(struct fixture *f)
+{
+    struct ica_collection_queries *queries;
+    assert_int_equal(f->store->ops->query(f->store, ID, &queries, &f->err), ICA_OK);
+    return &queries->reader;
+}
+
 static void assert_groupings(struct fixture *f, const char *expected)
 {
     struct notes notes = {0};
-    assert_int_equal(f->store->ops->groupings(f->store, ID, note_grouping, &notes, &f->err),
-                     ICA_OK);
+    struct ica_collection_reader *reader = open_reader(f);
+    assert_int_equal(reader->ops->groupings(reader, note_grouping, &notes, &f->err), ICA_OK);
+    reader->ops->close(reader);
     assert_string_equal(notes.text, expected);
 }
 
 static void assert_decisions(struct fixture *f, const char *expected)
 {
     struct notes notes = {0};
-    assert_int_equal(f->store->ops->decisions(f->store, ID, note_decision, &notes, &f->err),
-                     ICA_OK);
+    struct ica_collection_reader *reader = open_reader(f);
+    assert_int_equal(reader->ops->decisions(reader, note_decision, &notes, &f->err), ICA_OK);
+    reader->ops->close(reader);
     assert_string_equal(notes.text, expected);
 }
 
@@ -365,7 +374,8 @@ static void test_collections(void **state)
     assert_int_equal(f->store->ops->remove(f->store, ID, &f->err), ICA_ENOTFOUND);
     assert_images(f, NULL, "");
     assert_vectors(f, "");
-    assert_groupings(f, "");
+    struct ica_collection_queries *queries;
+    assert_int_equal(f->store->ops->query(f->store, ID, &queries, &f->err), ICA_ENOTFOUND);
     assert_string_equal(head(f, ID).id, "");
     assert_string_equal(head(f, OTHER).folder, "/photos");
     const struct ica_collection_change none = {0};
@@ -417,14 +427,13 @@ static void test_decisions(void **state)
         {.number = 1, .kind = ICA_DECISION_NAME, .text = "Anna"},
         {.number = 2, .kind = ICA_DECISION_GATHER, .images = images, .n_images = 2, .text = ""},
     };
-    change(f, &(struct ica_collection_change){.decisions = decisions, .n_decisions = 2});
-    decisions[1].is_undone = true;
-    change(f, &(struct ica_collection_change){.decisions = decisions + 1, .n_decisions = 1});
+    change(f, &(struct ica_collection_change){.decision = &decisions[0]});
+    change(f, &(struct ica_collection_change){.decision = &decisions[1]});
+    change(f, &(struct ica_collection_change){.toggled_decision = 2});
     open_again(f);
     assert_decisions(f, "1 name Anna;2 gather  undone 2 3;");
     decisions[0].number = 3;
-    change(f, &(struct ica_collection_change){
-                  .decisions = decisions, .n_decisions = 1, .closes_undone = true});
+    change(f, &(struct ica_collection_change){.decision = decisions});
     open_again(f);
     assert_decisions(f, "1 name Anna;2 gather  undone past 2 3;3 name Anna;");
 }
@@ -479,7 +488,7 @@ static void test_revisions(void **state)
     assert_changed(f, "i--n"); /* who has seen the last revision need not look again */
     change(f, &(struct ica_collection_change){.grouping = &first_grouping});
     assert_changed(f, "-g-n");
-    change(f, &(struct ica_collection_change){.decisions = &decision, .n_decisions = 1});
+    change(f, &(struct ica_collection_change){.decision = &decision});
     assert_changed(f, "--dn");
     open_again(f);
     change(f, &(struct ica_collection_change){.ends_quiet = true});

@@ -231,8 +231,7 @@ static void test_decisions_survive(void **state)
     open_collections(f);
     snapshot = look(f, collection.id);
     assert_int_equal(snapshot->groups[0].n_groups, 1);
-    assert_string_equal(ica_snapshot_group_name(snapshot, 0, &snapshot->groups[0].items[0]),
-                        "Anna");
+    assert_string_equal(ica_snapshot_group_name(&snapshot->groups[0].items[0]), "Anna");
     ica_snapshot_release(snapshot);
     assert_int_equal(ica_collections_undo(f->collections, collection.id, 0, &f->err), ICA_OK);
     /* Another strategy: the name stays. */

@@ -42,7 +42,7 @@ enum ica_status ica_access_share(struct ica_collection_store *store, const char 
     }
     (void)snprintf(grant.name, sizeof grant.name, "%s", key);
     enum ica_status status = ica_collection_read(store, id, &collection, err);
-    if (!status && keys) {
+    if (!status) {
         status = resolve(&collection, keys, &grant, err);
     }
     return status ? status : store->ops->change(store, id, 0, &change, NULL, err);

@@ -6,7 +6,7 @@
 #include "ports/collection_store.h"
 
 /* `key` is the id or the name of one of `keys`; the grant of a revoked key is withdrawn by its id.
- * `keys` is NULL for a remote store, whose server knows them. ICA_ENOTFOUND (collection or key),
+ *  ICA_ENOTFOUND (collection or key),
  * ICA_EINVALID (the key is the owner's; too many grants), and what the store fails with. */
 enum ica_status ica_access_share(struct ica_collection_store *store, const char *id,
                                  const struct ica_access_keys *keys, const char *key,

@@ -12,7 +12,8 @@ struct mapping {
     const struct ica_snapshot *snapshot;
     const struct ica_vector_table *table;
     struct ica_map_place *places; /* owned, per image of the snapshot; image 0 = none */
-    float *rows;                  /* owned */
+    const float *rows;            /* the table's, or `copy` */
+    float *copy;                  /* owned; NULL if the table has the rows in this order */
     size_t *images;               /* owned, per row: index in the snapshot */
     struct ica_point *points;     /* owned, per row */
     size_t n_known;
@@ -36,8 +37,10 @@ static void add_rows(struct mapping *mapping, bool known, size_t *n)
     for (size_t i = 0; i < table->n; i++) {
         const struct ica_map_place *place = &mapping->places[table->images[i]];
         if ((place->image != 0) == known) {
-            memcpy(mapping->rows + *n * table->dim, table->rows + i * table->dim,
-                   table->dim * sizeof *table->rows);
+            if (mapping->copy) {
+                memcpy(mapping->copy + *n * table->dim, table->rows + i * table->dim,
+                       table->dim * sizeof *table->rows);
+            }
             mapping->images[*n] = table->images[i];
             mapping->points[(*n)++] = (struct ica_point){place->x, place->y};
         }
@@ -91,16 +94,31 @@ static bool lacks_places(const struct mapping *mapping)
     return i < images->n;
 }
 
+/* Whether the rows with a place come first, as they do unless an old image lacks one. */
+static bool is_in_order(const struct mapping *mapping)
+{
+    const size_t *images = mapping->table->images;
+    for (size_t i = 1; i < mapping->table->n; i++) {
+        if (mapping->places[images[i]].image && !mapping->places[images[i - 1]].image) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* Give places to those that have none. */
 static enum ica_status fill(struct mapping *mapping, struct ica_collections *collections,
                             const struct ica_monitor *monitor, struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(collections);
     const struct ica_vector_table *table = mapping->table;
-    mapping->rows = ica_array_new(table->n * table->dim, sizeof *mapping->rows);
+    mapping->rows = table->rows;
+    if (!is_in_order(mapping)) {
+        mapping->rows = mapping->copy = ica_array_new(table->n * table->dim, sizeof *mapping->copy);
+    }
     mapping->images = ica_array_new(table->n, sizeof *mapping->images);
     mapping->points = ica_array_new(table->n, sizeof *mapping->points);
-    if (!mapping->rows || !mapping->images || !mapping->points) {
+    if ((!mapping->rows && table->n > 0) || !mapping->images || !mapping->points) {
         return ica_error_nomem(err, "the map");
     }
     add_rows(mapping, true, &mapping->n_known);
@@ -133,7 +151,7 @@ enum ica_status ica_collection_map_update(struct ica_collections *collections, c
         status = status ? status : fill(&mapping, collections, monitor, err);
     }
     free(mapping.places);
-    free(mapping.rows);
+    free(mapping.copy);
     free(mapping.images);
     free(mapping.points);
     ica_vector_table_release(table);

@@ -146,7 +146,7 @@ static void name_clusters(struct ica_collection_result *out, const struct ica_sn
             continue;
         }
         const struct ica_decided_group *group = &snapshot->groups[grouping].items[label];
-        const char *name = ica_snapshot_group_name(snapshot, grouping, group);
+        const char *name = ica_snapshot_group_name(group);
         struct ica_description *description = &out->result.descriptions[c];
         out->groups[c] = group->id;
         if (*name) {
@@ -209,7 +209,7 @@ static void drop_singles(struct ica_clustering *clustering)
 
 static void apply_distinct(struct ica_collection_result *out, const struct ica_snapshot *snapshot)
 {
-    const struct ica_snapshot_decisions *decisions = snapshot->decisions;
+    const struct ica_decisions *decisions = snapshot->decisions;
     for (size_t d = 0; d < decisions->n; d++) {
         const struct ica_decision *decision = &decisions->items[d];
         bool counts = decision->kind == ICA_DECISION_DISTINCT && !decision->is_undone;
@@ -260,12 +260,11 @@ static enum ica_status choose_copies(struct ica_collection_result *out,
 /* ---- All of it ------------------------------------------------------------------------------- */
 
 /* Whether the groups are those that the strategy found: no user has moved an image. */
-static bool is_as_found(const struct ica_snapshot *snapshot, size_t grouping)
+static bool is_as_found(const struct ica_snapshot *snapshot)
 {
     for (size_t i = 0; i < snapshot->decisions->n; i++) {
         const struct ica_decision *decision = &snapshot->decisions->items[i];
-        if (decision->kind == ICA_DECISION_GATHER && !decision->is_undone &&
-            snapshot->groups[grouping].holds[i]) {
+        if (decision->kind == ICA_DECISION_GATHER && decision->holds) {
             return false;
         }
     }
@@ -308,7 +307,7 @@ static enum ica_status make(struct ica_collection_result *out, struct ica_collec
         return ica_error_nomem(err, "the groups");
     }
     name_clusters(out, snapshot, wish->grouping, shown);
-    if (is_as_found(snapshot, wish->grouping)) {
+    if (is_as_found(snapshot)) {
         (void)snprintf(out->result.reason, sizeof out->result.reason, "%s",
                        snapshot->groupings->items[wish->grouping].reason);
     } else {

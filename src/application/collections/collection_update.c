@@ -10,6 +10,7 @@
 #include "application/collections/image_chunk.h"
 #include "application/collections/image_identity.h"
 #include "application/collections/image_work.h"
+#include "application/collections/lookups.h"
 #include "application/collections/shared_batches.h"
 #include "application/folders/folder_files.h"
 #include "application/ingest/folder_diff.h"
@@ -144,30 +145,20 @@ static enum ica_status update_images(struct update *update, struct ica_error *er
     return status;
 }
 
-struct grouping_ids {
-    int64_t *items;
-    size_t n;
-    size_t capacity;
-};
-
-static enum ica_status add_grouping_id(void *context, const struct ica_grouping *grouping,
+static enum ica_status add_grouping_id(void *context, const struct ica_grouping_summary *summary,
                                        struct ica_error *err)
 {
-    struct grouping_ids *ids = context;
-    if (!ica_array_reserve((void **)&ids->items, &ids->capacity, ids->n + 1, SIZE_MAX,
-                           sizeof *ids->items)) {
-        return ica_error_nomem(err, "the groupings");
-    }
-    ids->items[ids->n++] = grouping->id;
-    return ICA_OK;
+    return ica_number_list_add(context, summary->grouping.id, err);
 }
 
 static enum ica_status update_groupings(struct ica_collections *collections, const char *id,
                                         const struct ica_monitor *monitor, struct ica_error *err)
 {
-    struct ica_collection_store *store = ica_collections_config(collections)->store;
-    struct grouping_ids ids = {0};
-    enum ica_status status = store->ops->groupings(store, id, add_grouping_id, &ids, err);
+    struct ica_number_list ids = {0};
+    struct ica_collection_queries *queries = NULL;
+    enum ica_status status = ica_collections_query(collections, id, &queries, err);
+    status = status ? status : queries->ops->groupings(queries, add_grouping_id, &ids, err);
+    ica_collection_queries_close(queries);
     for (size_t i = 0; i < ids.n && !status; i++) {
         status = ica_grouping_update(collections, id, ids.items[i], monitor, err);
     }

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The last snapshot of each collection is kept, so that only what has changed is read again. */
+
 #include "application/collections/collections.h"
 
-#include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,13 +12,9 @@
 #include "base/random_id.h"
 #include "base/text.h"
 
-#define MAX_SNAPSHOTS 16 /* that are kept */
-
 struct ica_collections {
     struct ica_collections_config config;
     struct ica_engine engine;
-    pthread_mutex_t mutex;                         /* of what follows */
-    struct ica_snapshot *snapshots[MAX_SNAPSHOTS]; /* the one that was used last comes first */
 };
 
 enum ica_status ica_collections_open(struct ica_collections **out,
@@ -33,7 +28,7 @@ enum ica_status ica_collections_open(struct ica_collections **out,
     self->config = *config;
     self->engine = *config->engine;
     self->config.engine = &self->engine;
-    (void)pthread_mutex_init(&self->mutex, NULL);
+
     return ICA_OK;
 }
 
@@ -44,85 +39,22 @@ const struct ica_collections_config *ica_collections_config(const struct ica_col
 
 void ica_collections_close(struct ica_collections *self)
 {
-    if (!self) {
-        return;
-    }
-    for (size_t i = 0; i < MAX_SNAPSHOTS; i++) {
-        ica_snapshot_release(self->snapshots[i]);
-    }
-    (void)pthread_mutex_destroy(&self->mutex);
     free(self);
 }
 
-/* ---- Snapshots ------------------------------------------------------------------------------- */
-
-/* The last snapshot of the collection, kept for the caller; NULL if there is none. */
-static struct ica_snapshot *find_snapshot(struct ica_collections *self, const char *id)
+enum ica_status ica_collections_query(struct ica_collections *self, const char *id,
+                                      struct ica_collection_queries **out, struct ica_error *err)
 {
-    struct ica_snapshot *found = NULL;
-    (void)pthread_mutex_lock(&self->mutex);
-    for (size_t i = 0; i < MAX_SNAPSHOTS && self->snapshots[i] && !found; i++) {
-        if (strcmp(self->snapshots[i]->collection.id, id) == 0) {
-            found = ica_snapshot_keep(self->snapshots[i]);
-        }
-    }
-    (void)pthread_mutex_unlock(&self->mutex);
-    return found;
-}
-
-/* Put a snapshot first, in the place of an older one of the same collection or of the last one.
- * NULL only takes that of the collection out. */
-static void remember_snapshot(struct ica_collections *self, const char *id,
-                              struct ica_snapshot *snapshot)
-{
-    struct ica_snapshot *next = snapshot ? ica_snapshot_keep(snapshot) : NULL;
-    (void)pthread_mutex_lock(&self->mutex);
-    size_t i = 0;
-    while (i < MAX_SNAPSHOTS && self->snapshots[i] &&
-           strcmp(self->snapshots[i]->collection.id, id) != 0) {
-        i++;
-    }
-    i = ica_size_min(i, MAX_SNAPSHOTS - 1);
-    struct ica_snapshot *dropped = self->snapshots[i];
-    if (next) {
-        memmove(self->snapshots + 1, self->snapshots, i * sizeof(struct ica_snapshot *));
-        self->snapshots[0] = next;
-    } else {
-        memmove(self->snapshots + i, self->snapshots + i + 1,
-                (MAX_SNAPSHOTS - 1 - i) * sizeof(struct ica_snapshot *));
-        self->snapshots[MAX_SNAPSHOTS - 1] = NULL;
-    }
-    (void)pthread_mutex_unlock(&self->mutex);
-    ica_snapshot_release(dropped);
-}
-
-/* Whether nothing has changed between the two, not even quietly. */
-static bool is_same(const struct ica_collection *a, const struct ica_collection *b)
-{
-    return a->revision == b->revision && a->next_image == b->next_image &&
-           a->has_news == b->has_news;
+    return self->config.store->ops->query(self->config.store, id, out, err);
 }
 
 enum ica_status ica_collections_snapshot(struct ica_collections *self, const char *id,
                                          struct ica_snapshot **out, struct ica_error *err)
 {
-    struct ica_collection_store *store = self->config.store;
-    struct ica_snapshot *older = find_snapshot(self, id);
-    struct ica_collection now = {0};
-    enum ica_status status = older ? ica_collection_read(store, id, &now, err) : ICA_OK;
+    struct ica_collection_queries *queries;
     *out = NULL;
-    if (!status && older && is_same(&older->collection, &now)) {
-        *out = older;
-        return ICA_OK;
-    }
-    if (!status) {
-        status = ica_snapshot_load(out, store, id, older, err);
-    }
-    ica_snapshot_release(older);
-    if (!status) {
-        remember_snapshot(self, id, *out);
-    }
-    return status;
+    enum ica_status status = ica_collections_query(self, id, &queries, err);
+    return status ? status : ica_snapshot_load(out, &queries->reader, err);
 }
 
 /* ---- Vectors --------------------------------------------------------------------------------- */
@@ -152,10 +84,7 @@ static enum ica_status find_folder(struct ica_collections *self, const char *pat
                                    char out[ICA_MAX_COLLECTION_PATH], struct ica_error *err)
 {
     struct ica_image_folder *folder = NULL;
-    enum ica_status status =
-        self->config.open_folder
-            ? self->config.open_folder(self->config.context, path, &folder, err)
-            : ICA_OK;
+    enum ica_status status = self->config.open_folder(self->config.context, path, &folder, err);
     const char *name = folder ? folder->path : path;
     if (!status && strlen(name) >= ICA_MAX_COLLECTION_PATH) {
         status = ica_error_set(err, ICA_EINVALID, "The path of %.200s is too long.", path);
@@ -225,9 +154,5 @@ enum ica_status ica_collections_remove(struct ica_collections *self, const char 
                                        struct ica_error *err)
 {
     struct ica_collection_store *store = self->config.store;
-    enum ica_status status = store->ops->remove(store, id, err);
-    if (!status) {
-        remember_snapshot(self, id, NULL);
-    }
-    return status;
+    return store->ops->remove(store, id, err);
 }

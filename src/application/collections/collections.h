@@ -16,7 +16,6 @@
 #include "ports/takeout.h"
 
 #define ICA_MAX_COLLECTION_IMAGES 1000000
-#define ICA_NEW_GROUP             (-2) /* id of a group that is to be founded */
 
 /* All borrowed. */
 struct ica_collections_config {
@@ -27,8 +26,7 @@ struct ica_collections_config {
     size_t max_file_bytes;
     const struct ica_sidecar *sidecar; /* reads XMP files; NULL: none are */
     ica_takeout_read *takeout;         /* likewise for JSON files beside photos */
-    /* A folder to be read as the program's settings say. Fails with a message that names it. NULL:
-     * the store is elsewhere, and with it the folders. */
+    /* A folder to be read as the program's settings say. Fails with a message that names it. */
     enum ica_status (*open_folder)(void *context, const char *path, struct ica_image_folder **out,
                                    struct ica_error *err);
     void *context;
@@ -50,7 +48,14 @@ const struct ica_collections_config *ica_collections_config(const struct ica_col
 /* ICA_EINVALID: collections and groupings cannot be called so. */
 enum ica_status ica_collection_name_check(const char *name, struct ica_error *err) ICA_MUST_CHECK;
 
-/* The collection as it is now; to be released. ICA_ENOTFOUND, and what the store fails with. */
+/* Queries about the collection as it is now; to be closed. ICA_ENOTFOUND, and what the store fails
+ * with. */
+enum ica_status ica_collections_query(struct ica_collections *self, const char *id,
+                                      struct ica_collection_queries **out,
+                                      struct ica_error *err) ICA_MUST_CHECK;
+
+/* All of the collection, which takes long for a large one; to be released. ICA_ENOTFOUND, and what
+ * the store fails with. */
 enum ica_status ica_collections_snapshot(struct ica_collections *self, const char *id,
                                          struct ica_snapshot **out,
                                          struct ica_error *err) ICA_MUST_CHECK;
@@ -114,19 +119,6 @@ enum ica_status ica_collections_remove_grouping(struct ica_collections *self, co
                                                 struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- Decisions ------------------------------------------------------------------------------- */
-
-/* What a user wants. Images are numbers in any order. */
-struct ica_edit {
-    enum ica_decision_kind kind;
-    int64_t grouping;      /* in which the groups are meant; 0 = the first */
-    int64_t group;         /* that it is about; for ICA_DECISION_GATHER also ICA_NEW_GROUP, or
-                              ICA_NO_CLUSTER to leave the images in none */
-    const int64_t *images; /* gathered, the cover, or what is distinct */
-    size_t n_images;
-    const int64_t *groups; /* whose images are gathered as well */
-    size_t n_groups;
-    const char *text; /* see decision.h; NULL = "" */
-};
 
 /* Make the decision, and what was undone can be redone no more. `*group`, which may be NULL, gets
  * the id of the group that it is about. ICA_EINVALID (an edit that says too little), ICA_ENOTFOUND

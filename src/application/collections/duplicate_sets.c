@@ -157,11 +157,11 @@ struct settings_list {
     size_t capacity;
 };
 
-static enum ica_status add_settings(void *context, const struct ica_grouping *grouping,
+static enum ica_status add_settings(void *context, const struct ica_grouping_summary *summary,
                                     struct ica_error *err)
 {
     struct settings_list *list = context;
-    char *copy = strdup(grouping->settings);
+    char *copy = strdup(summary->grouping.settings);
     if (!copy || !ica_array_reserve((void **)&list->items, &list->capacity, list->n + 1, SIZE_MAX,
                                     sizeof *list->items)) {
         free(copy);
@@ -174,11 +174,15 @@ static enum ica_status add_settings(void *context, const struct ica_grouping *gr
 enum ica_status ica_duplicate_sets_refresh(struct ica_collections *collections, const char *id,
                                            const struct ica_monitor *monitor, struct ica_error *err)
 {
-    struct ica_collection_store *store = ica_collections_config(collections)->store;
-    struct ica_collection collection = {0};
+    struct ica_collection_queries *queries;
     struct settings_list settings = {0};
-    enum ica_status status = ica_collection_read(store, id, &collection, err);
-    status = status ? status : store->ops->groupings(store, id, add_settings, &settings, err);
+    enum ica_status status = ica_collections_query(collections, id, &queries, err);
+    if (status) {
+        return status;
+    }
+    const struct ica_collection collection = queries->reader.collection;
+    status = queries->ops->groupings(queries, add_settings, &settings, err);
+    ica_collection_queries_close(queries);
     for (size_t i = 0; i < settings.n; i++) {
         struct finder finder = {
             .collections = collections, .collection = &collection, .monitor = monitor};

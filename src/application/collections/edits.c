@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Decisions about a collection, made, undone and redone. */
-#include "application/collections/snapshot_change.h"
+#include "application/collections/optimistic_change.h"
 
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
+#include "application/collections/lookups.h"
 #include "base/memory.h"
 #include "base/text.h"
 
@@ -15,86 +16,72 @@ struct edit_maker {
     struct ica_change_maker base;
     const struct ica_edit *edit;
     struct ica_decision decision;
-    int64_t *images; /* owned while a change is made */
-    size_t n_images;
-    int64_t *witnesses; /* likewise */
-    int64_t chosen[ICA_MAX_WITNESSES];
+    int64_t grouping;
+    struct ica_number_list images;  /* owned while a change is made */
+    struct ica_number_list members; /* likewise: of the group that it is about */
+    int64_t witnesses[ICA_MAX_WITNESSES];
 };
 
-static enum ica_status find_group(const struct ica_decided_groups *groups, int64_t id,
-                                  const struct ica_decided_group **out, struct ica_error *err)
+static enum ica_status add_members(const struct edit_maker *maker,
+                                   struct ica_collection_queries *queries, int64_t group,
+                                   struct ica_number_list *out, struct ica_error *err)
 {
-    *out = ica_decided_groups_find(groups, id);
-    return *out ? ICA_OK
-                : ica_error_set(err, ICA_ENOTFOUND, "There is no group %lld.", (long long)id);
+    size_t n_before = out->n;
+    enum ica_status status =
+        group < 0 ? ICA_OK
+                  : ica_lookup_members(queries, maker->grouping, group, SIZE_MAX, out, err);
+    return status || out->n > n_before
+               ? status
+               : ica_error_set(err, ICA_ENOTFOUND, "There is no group %lld.", (long long)group);
 }
 
-/* Copy the numbers of the group's images to `out`. */
-static size_t copy_members(const struct ica_snapshot *snapshot,
-                           const struct ica_decided_group *group, int64_t out[])
+static enum ica_status add_named_images(struct edit_maker *maker,
+                                        struct ica_collection_queries *queries,
+                                        struct ica_error *err)
 {
-    for (size_t i = 0; i < group->n_members; i++) {
-        out[i] = snapshot->images->numbers[group->members[i]];
+    const struct ica_edit *edit = maker->edit;
+    const struct ica_image_query query = {
+        .filter = {.numbers = edit->images, .n_numbers = edit->n_images}, .limit = SIZE_MAX};
+    enum ica_status status =
+        edit->n_images ? ica_lookup_images(queries, &query, &maker->images, err) : ICA_OK;
+    for (size_t i = 0; i < edit->n_images && !status; i++) {
+        if (ica_number_find(maker->images.items, maker->images.n, edit->images[i]) == SIZE_MAX) {
+            status = ica_error_set(err, ICA_ENOTFOUND, "There is no image %lld.",
+                                   (long long)edit->images[i]);
+        }
     }
-    return group->n_members;
+    return status;
 }
 
 /* The images that are named, and those of the groups, each once and ascending. */
-static enum ica_status collect_images(struct edit_maker *maker, const struct ica_snapshot *snapshot,
-                                      const struct ica_decided_groups *groups,
-                                      struct ica_error *err)
+static enum ica_status collect_images(struct edit_maker *maker,
+                                      struct ica_collection_queries *queries, struct ica_error *err)
 {
     const struct ica_edit *edit = maker->edit;
-    const struct ica_decided_group *group;
-    maker->images = ica_array_new(edit->n_images + snapshot->images->n, sizeof *maker->images);
-    if (!maker->images) {
-        return ica_error_nomem(err, "a decision");
-    }
-    size_t n = 0;
-    for (size_t i = 0; i < edit->n_images; i++) {
-        if (ica_snapshot_find_image(snapshot, edit->images[i]) == SIZE_MAX) {
-            return ica_error_set(err, ICA_ENOTFOUND, "There is no image %lld.",
-                                 (long long)edit->images[i]);
-        }
-        maker->images[n++] = edit->images[i];
-    }
-    for (size_t i = 0; i < edit->n_groups; i++) {
-        enum ica_status status = find_group(groups, edit->groups[i], &group, err);
-        if (status) {
-            return status;
-        }
+    enum ica_status status = add_named_images(maker, queries, err);
+    for (size_t i = 0; i < edit->n_groups && !status; i++) {
         bool is_repeated = false;
         for (size_t k = 0; k < i; k++) {
             is_repeated |= edit->groups[k] == edit->groups[i];
         }
-        n += is_repeated ? 0 : copy_members(snapshot, group, maker->images + n);
+        status = is_repeated ? ICA_OK
+                             : add_members(maker, queries, edit->groups[i], &maker->images, err);
     }
-    qsort(maker->images, n, sizeof *maker->images, ica_number_compare);
-    maker->n_images = 0;
-    for (size_t i = 0; i < n; i++) {
-        if (i == 0 || maker->images[i] != maker->images[i - 1]) {
-            maker->images[maker->n_images++] = maker->images[i];
-        }
-    }
-    return ICA_OK;
+    maker->images.n = ica_numbers_sort_unique(maker->images.items, maker->images.n);
+    return status;
 }
 
-/* Some images of the group, to tell it by. */
+/* Some images of the group, to recognise it by. */
 static enum ica_status choose_witnesses(struct edit_maker *maker,
-                                        const struct ica_snapshot *snapshot,
-                                        const struct ica_decided_group *group,
+                                        struct ica_collection_queries *queries,
                                         struct ica_error *err)
 {
-    maker->witnesses = ica_array_new(group->n_members, sizeof *maker->witnesses);
-    if (!maker->witnesses) {
-        return ica_error_nomem(err, "a decision");
-    }
-    size_t n = copy_members(snapshot, group, maker->witnesses);
-    qsort(maker->witnesses, n, sizeof *maker->witnesses, ica_number_compare);
-    maker->decision.group_size = n;
-    maker->decision.n_witnesses = ica_witnesses_choose(maker->witnesses, n, maker->chosen);
-    maker->decision.witnesses = maker->chosen;
-    return ICA_OK;
+    struct ica_number_list *members = &maker->members;
+    enum ica_status status = add_members(maker, queries, maker->edit->group, members, err);
+    size_t n = maker->decision.group_size = ica_numbers_sort_unique(members->items, members->n);
+    maker->decision.n_witnesses = ica_witnesses_choose(members->items, n, maker->witnesses);
+    maker->decision.witnesses = maker->witnesses;
+    return status;
 }
 
 static size_t images_needed(enum ica_decision_kind kind)
@@ -116,7 +103,7 @@ static enum ica_status check_edit(const struct edit_maker *maker, struct ica_err
 {
     const struct ica_edit *edit = maker->edit;
     size_t size = edit->text ? strlen(edit->text) : 0;
-    if (maker->n_images < images_needed(edit->kind)) {
+    if (maker->images.n < images_needed(edit->kind)) {
         return ica_error_set(err, ICA_EINVALID, "The decision lacks images.");
     }
     if (edit->kind == ICA_DECISION_LABEL && size && strcmp(edit->text, "right") != 0 &&
@@ -131,58 +118,54 @@ static enum ica_status check_edit(const struct edit_maker *maker, struct ica_err
 }
 
 static enum ica_status make_decision(struct ica_change_maker *base,
-                                     const struct ica_snapshot *snapshot,
+                                     struct ica_collection_queries *queries,
                                      struct ica_collection_change *change, struct ica_error *err)
 {
     struct edit_maker *maker = (struct edit_maker *)base;
     const struct ica_edit *edit = maker->edit;
-    const struct ica_snapshot_decisions *decisions = snapshot->decisions;
-    const struct ica_decided_group *group = NULL;
-    size_t grouping = ica_snapshot_find_grouping(snapshot, edit->grouping);
-    if (grouping == SIZE_MAX) {
-        return ica_error_set(err, ICA_ENOTFOUND, "There is no grouping %lld.",
-                             (long long)edit->grouping);
+    int64_t next_group = queries->reader.collection.next_group;
+    struct ica_found_grouping grouping;
+    struct ica_collection_history history;
+    enum ica_status status = ica_lookup_grouping(queries, edit->grouping, &grouping, err);
+    status = status ? status : queries->ops->history(queries, &history, err);
+    if (status || !grouping.id) {
+        return status ? status
+                      : ica_error_set(err, ICA_ENOTFOUND, "There is no grouping %lld.",
+                                      (long long)edit->grouping);
     }
+    maker->grouping = grouping.id;
     bool gathers = edit->kind == ICA_DECISION_GATHER;
     bool is_new = gathers && edit->group == ICA_NEW_GROUP;
     bool has_group = ica_decision_has_group(edit->kind) && !is_new &&
                      !(gathers && edit->group == ICA_NO_CLUSTER);
     maker->decision = (struct ica_decision){
-        .number = decisions->n ? decisions->items[decisions->n - 1].number + 1 : 1,
+        .number = history.last_decision + 1,
         .kind = edit->kind,
         .decided_s = (int64_t)time(NULL),
-        .group = is_new      ? snapshot->collection.next_group
+        .group = is_new      ? next_group
                  : has_group ? edit->group
                              : ICA_NO_CLUSTER,
-        .last_image = snapshot->images->n ? snapshot->images->numbers[snapshot->images->n - 1] : 0,
+        .last_image = history.last_image,
         .text = edit->text ? edit->text : "",
     };
-    enum ica_status status = collect_images(maker, snapshot, &snapshot->groups[grouping], err);
-    if (!status) {
-        status = check_edit(maker, err);
-    }
+    status = collect_images(maker, queries, err);
+    status = status ? status : check_edit(maker, err);
     if (!status && has_group) {
-        status = find_group(&snapshot->groups[grouping], edit->group, &group, err);
+        status = choose_witnesses(maker, queries, err);
     }
-    if (!status && group) {
-        status = choose_witnesses(maker, snapshot, group, err);
-    }
-    maker->decision.images = maker->images;
-    maker->decision.n_images = maker->n_images;
-    change->decisions = &maker->decision;
-    change->n_decisions = 1;
-    change->closes_undone = true;
-    change->next_group = is_new ? snapshot->collection.next_group + 1 : 0;
+    maker->decision.images = maker->images.items;
+    maker->decision.n_images = maker->images.n;
+    change->decision = &maker->decision;
+    change->next_group = is_new ? next_group + 1 : 0;
     return status;
 }
 
 static void clear_decision(struct ica_change_maker *base)
 {
     struct edit_maker *maker = (struct edit_maker *)base;
-    free(maker->images);
-    free(maker->witnesses);
-    maker->images = NULL;
-    maker->witnesses = NULL;
+    free(maker->images.items);
+    free(maker->members.items);
+    maker->images = maker->members = (struct ica_number_list){0};
 }
 
 enum ica_status ica_collections_edit(struct ica_collections *self, const char *id, int64_t revision,
@@ -191,7 +174,7 @@ enum ica_status ica_collections_edit(struct ica_collections *self, const char *i
 {
     struct edit_maker maker = {.base = {.make = make_decision, .clear = clear_decision},
                                .edit = edit};
-    enum ica_status status = ica_snapshot_change(self, id, revision, &maker.base, err);
+    enum ica_status status = ica_optimistic_change(self, id, revision, &maker.base, err);
     if (group) {
         *group = maker.decision.group;
     }
@@ -203,44 +186,32 @@ enum ica_status ica_collections_edit(struct ica_collections *self, const char *i
 struct undoing {
     struct ica_change_maker base;
     bool redoes;
-    struct ica_decision decision;
 };
 
 static enum ica_status make_undoing(struct ica_change_maker *base,
-                                    const struct ica_snapshot *snapshot,
+                                    struct ica_collection_queries *queries,
                                     struct ica_collection_change *change, struct ica_error *err)
 {
-    struct undoing *undoing = (struct undoing *)base;
-    const struct ica_snapshot_decisions *decisions = snapshot->decisions;
-    size_t found = decisions->n;
-    for (size_t i = 0; i < decisions->n; i++) {
-        const struct ica_decision *decision = &decisions->items[i];
-        bool can_redo = decision->is_undone && !decision->is_past && found == decisions->n;
-        if (undoing->redoes ? can_redo : !decision->is_undone) {
-            found = i; /* the first to redo, the last to undo */
-        }
-    }
-    if (found == decisions->n) {
-        return ica_error_set(err, ICA_EINVALID, "There is nothing to %s.",
-                             undoing->redoes ? "redo" : "undo");
-    }
-    undoing->decision = decisions->items[found];
-    undoing->decision.is_undone = !undoing->redoes;
-    change->decisions = &undoing->decision;
-    change->n_decisions = 1;
-    return ICA_OK;
+    bool redoes = ((const struct undoing *)base)->redoes;
+    struct ica_collection_history history = {0};
+    enum ica_status status = queries->ops->history(queries, &history, err);
+    change->toggled_decision = redoes ? history.redoable : history.undoable;
+    return status || change->toggled_decision
+               ? status
+               : ica_error_set(err, ICA_EINVALID, "There is nothing to %s.",
+                               redoes ? "redo" : "undo");
 }
 
 enum ica_status ica_collections_undo(struct ica_collections *self, const char *id, int64_t revision,
                                      struct ica_error *err)
 {
     struct undoing undoing = {.base.make = make_undoing};
-    return ica_snapshot_change(self, id, revision, &undoing.base, err);
+    return ica_optimistic_change(self, id, revision, &undoing.base, err);
 }
 
 enum ica_status ica_collections_redo(struct ica_collections *self, const char *id, int64_t revision,
                                      struct ica_error *err)
 {
     struct undoing undoing = {.base.make = make_undoing, .redoes = true};
-    return ica_snapshot_change(self, id, revision, &undoing.base, err);
+    return ica_optimistic_change(self, id, revision, &undoing.base, err);
 }

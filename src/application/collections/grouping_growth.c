@@ -6,8 +6,10 @@
 
 #include "application/collections/collection_run.h"
 #include "application/collections/grouping_settings.h"
+#include "application/collections/growth_selection.h"
 #include "base/memory.h"
 #include "domain/clustering/growth/growth.h"
+#include "domain/clustering/growth/growth_context.h"
 
 /* ---- What is compared ------------------------------------------------------------------------ */
 
@@ -141,7 +143,7 @@ static enum ica_status take_features(void *context, int64_t number,
     return ICA_OK;
 }
 
-/* Leave out the rows of images that nobody could look at. */
+/* Leave out the rows of images whose features were not read. */
 static void drop_unseen(struct growing *growing)
 {
     size_t dim = growing->model->dim;
@@ -165,6 +167,25 @@ static void drop_unseen(struct growing *growing)
     }
     growing->n = n;
     growing->n_known = n_known;
+}
+
+static enum ica_status read_features(struct ica_collections *collections, struct growing *growing,
+                                     const struct ica_monitor *monitor, struct ica_error *err)
+{
+    struct ica_collection_store *store = ica_collections_config(collections)->store;
+    const struct ica_growth_rows rows = {growing->rows, growing->clusters, growing->n_known};
+    struct ica_number_list which = {0};
+    bool selects = ica_growth_context_pays(growing->n_known, growing->n - growing->n_known);
+    enum ica_status status =
+        selects ? ica_growth_select(collections, growing->snapshot, &rows, monitor, &which, err)
+                : ICA_OK;
+    if (!status && (!selects || which.n > 0)) {
+        status = store->ops->features(store, growing->snapshot->collection.id, growing->model,
+                                      which.items, which.n, take_features, growing, err);
+    }
+    free(which.items);
+    drop_unseen(growing);
+    return status;
 }
 
 /* ---- What comes of it ------------------------------------------------------------------------ */
@@ -331,7 +352,6 @@ enum ica_status ica_grouping_grow(struct ica_collections *collections,
                                   const struct ica_monitor *monitor, struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(collections);
-    struct ica_collection_store *store = config->store;
     struct growing growing = {
         .snapshot = snapshot,
         .grouping = &snapshot->groupings->items[grouping],
@@ -340,9 +360,7 @@ enum ica_status ica_grouping_grow(struct ica_collections *collections,
     };
     enum ica_status status = growing_init(&growing, err);
     if (!status && growing.n_known < growing.n) {
-        status = store->ops->features(store, snapshot->collection.id, growing.model, NULL, 0,
-                                      take_features, &growing, err);
-        drop_unseen(&growing);
+        status = read_features(collections, &growing, monitor, err);
     }
     if (!status && growing.n_known < growing.n) {
         status = grow(collections, &growing, monitor, err);

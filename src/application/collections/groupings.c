@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The groupings of a collection. */
-#include "application/collections/snapshot_change.h"
+#include "application/collections/optimistic_change.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "application/collections/grouping_settings.h"
+#include "application/collections/lookups.h"
 
 struct grouping_maker {
     struct ica_change_maker base;
@@ -12,33 +14,45 @@ struct grouping_maker {
     const char *name;
     const char *settings;
     int64_t id; /* 0 = a new one */
+    char old_name[ICA_MAX_COLLECTION_NAME];
+    char old_settings[ICA_MAX_GROUPING_SETTINGS + 1];
 };
 
+static enum ica_status take_old(void *context, const struct ica_grouping_summary *summary,
+                                struct ica_error *err)
+{
+    struct grouping_maker *maker = context;
+    (void)err;
+    if (summary->grouping.id == maker->id) {
+        (void)snprintf(maker->old_name, sizeof maker->old_name, "%s", summary->grouping.name);
+        (void)snprintf(maker->old_settings, sizeof maker->old_settings, "%s",
+                       summary->grouping.settings);
+        maker->grouping.is_due = summary->grouping.is_due;
+    }
+    return ICA_OK;
+}
+
 static enum ica_status make_grouping(struct ica_change_maker *base,
-                                     const struct ica_snapshot *snapshot,
+                                     struct ica_collection_queries *queries,
                                      struct ica_collection_change *change, struct ica_error *err)
 {
     struct grouping_maker *maker = (struct grouping_maker *)base;
-    size_t at = maker->id ? ica_snapshot_find_grouping(snapshot, maker->id) : SIZE_MAX;
-    int64_t last =
-        snapshot->groupings->n ? snapshot->groupings->items[snapshot->groupings->n - 1].id : 0;
-    if (maker->id && at == SIZE_MAX) {
+    struct ica_found_grouping found;
+    enum ica_status status = ica_lookup_grouping(queries, maker->id, &found, err);
+    if (!status && maker->id && !found.id) {
         return ica_error_set(err, ICA_ENOTFOUND, "There is no grouping %lld.",
                              (long long)maker->id);
     }
     maker->grouping =
-        maker->id ? snapshot->groupings->items[at]
-                  : (struct ica_grouping){
-                        .id = last + 1, .name = "", .settings = "", .reason = "", .is_due = true};
-    if (maker->name) {
-        maker->grouping.name = maker->name;
-    }
-    if (maker->settings) {
-        maker->grouping.is_due |= strcmp(maker->settings, maker->grouping.settings) != 0;
-        maker->grouping.settings = maker->settings;
-    }
-    change->grouping = &maker->grouping;
-    return ICA_OK;
+        (struct ica_grouping){.id = maker->id ? maker->id : found.last_id + 1,
+                              .name = maker->name ? maker->name : maker->old_name,
+                              .settings = maker->settings ? maker->settings : maker->old_settings,
+                              .reason = "",
+                              .is_due = true};
+    status = status ? status : queries->ops->groupings(queries, take_old, maker, err);
+    maker->grouping.is_due |= strcmp(maker->grouping.settings, maker->old_settings) != 0;
+    *(maker->id ? &change->grouping_settings : &change->grouping) = &maker->grouping;
+    return status;
 }
 
 enum ica_status ica_collections_put_grouping(struct ica_collections *self, const char *id,
@@ -54,7 +68,7 @@ enum ica_status ica_collections_put_grouping(struct ica_collections *self, const
                                             &options, err);
     }
     if (!status) {
-        status = ica_snapshot_change(self, id, revision, &maker.base, err);
+        status = ica_optimistic_change(self, id, revision, &maker.base, err);
     }
     *grouping = maker.grouping.id;
     return status;
@@ -66,16 +80,20 @@ struct removal {
 };
 
 static enum ica_status make_removal(struct ica_change_maker *base,
-                                    const struct ica_snapshot *snapshot,
+                                    struct ica_collection_queries *queries,
                                     struct ica_collection_change *change, struct ica_error *err)
 {
     const struct removal *removal = (const struct removal *)base;
-    if (ica_snapshot_find_grouping(snapshot, removal->grouping) == SIZE_MAX ||
-        removal->grouping == 0) {
+    struct ica_found_grouping found;
+    enum ica_status status = ica_lookup_grouping(queries, removal->grouping, &found, err);
+    if (status) {
+        return status;
+    }
+    if (!found.id || removal->grouping == 0) {
         return ica_error_set(err, ICA_ENOTFOUND, "There is no grouping %lld.",
                              (long long)removal->grouping);
     }
-    if (snapshot->groupings->n == 1) {
+    if (found.n_groupings == 1) {
         return ica_error_set(err, ICA_EINVALID, "A collection keeps one grouping at least.");
     }
     change->removed_grouping = removal->grouping;
@@ -87,5 +105,5 @@ enum ica_status ica_collections_remove_grouping(struct ica_collections *self, co
                                                 struct ica_error *err)
 {
     struct removal removal = {.base.make = make_removal, .grouping = grouping};
-    return ica_snapshot_change(self, id, revision, &removal.base, err);
+    return ica_optimistic_change(self, id, revision, &removal.base, err);
 }

@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Files that are sent to a collection. */
-#include "application/collections/snapshot_change.h"
+#include "application/collections/optimistic_change.h"
 
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
 #include "base/memory.h"
+#include "base/text.h"
+
+#define MAX_TEXTS 3
 
 struct sending {
     struct ica_change_maker base;
@@ -14,6 +17,8 @@ struct sending {
     size_t n;
     int64_t *numbers;
     struct ica_image_entry *entries; /* owned while a change is made */
+    char **texts; /* likewise: what entries of known images borrow, MAX_TEXTS for each */
+    size_t n_texts;
 };
 
 static bool is_image_of(const struct ica_collection_image *image, const struct ica_sent_file *file)
@@ -43,62 +48,107 @@ static struct ica_image_entry new_entry(const struct ica_sent_file *file, int64_
     return entry;
 }
 
-/* Add the file to the change, unless that or the snapshot has it as it is. Returns its number. */
-static int64_t add_file(struct sending *sending, const struct ica_snapshot *snapshot,
-                        const struct ica_sent_file *file, struct ica_collection_change *change)
+/* One file on its way into a change. */
+struct arrival {
+    struct sending *sending;
+    const struct ica_sent_file *file;
+    struct ica_collection_change *change;
+    int64_t number; /* of its image; 0 until that is found */
+};
+
+static const char *keep_text(struct sending *sending, const char *text, bool *good)
 {
-    bool has_sidecar = *file->sidecar.sha256;
+    char *copy = sending->texts[sending->n_texts++] = text ? ica_text_copy(text) : NULL;
+    *good &= copy || !text;
+    return copy;
+}
+
+/* A known image changes only if the file brings another sidecar. */
+static enum ica_status match_known(void *context, const struct ica_collection_image *image,
+                                   const struct ica_assignment *assignment, struct ica_error *err)
+{
+    struct arrival *arrival = context;
+    const struct ica_sent_file *file = arrival->file;
+    bool good = true;
+    if (arrival->number || !is_image_of(image, file)) {
+        return ICA_OK;
+    }
+    arrival->number = assignment->image;
+    if (*file->sidecar.sha256 && strcmp(image->sidecar.sha256, file->sidecar.sha256) != 0) {
+        struct ica_collection_image *copy =
+            &arrival->sending->entries[arrival->change->n_images++].image;
+        *copy = *image;
+        copy->path = file->name;
+        copy->sidecar = file->sidecar;
+        copy->problem = keep_text(arrival->sending, image->problem, &good);
+        copy->notes = keep_text(arrival->sending, image->notes, &good);
+        copy->tags = keep_text(arrival->sending, image->tags, &good);
+    }
+    return good ? ICA_OK : ica_error_nomem(err, "the images");
+}
+
+/* Add the file to the change, unless that or the collection has it as it is. */
+static enum ica_status add_file(struct arrival *arrival, struct ica_collection_queries *queries,
+                                struct ica_error *err)
+{
+    const struct ica_sent_file *file = arrival->file;
+    struct ica_collection_change *change = arrival->change;
+    const struct ica_image_query query = {.filter.sha256 = file->sha256, .limit = SIZE_MAX};
     for (size_t i = 0; i < change->n_images; i++) {
-        struct ica_collection_image *image = &sending->entries[i].image;
+        struct ica_collection_image *image = &arrival->sending->entries[i].image;
         if (is_image_of(image, file)) {
-            image->sidecar = has_sidecar ? file->sidecar : image->sidecar;
-            return image->number;
+            image->sidecar = *file->sidecar.sha256 ? file->sidecar : image->sidecar;
+            arrival->number = image->number;
+            return ICA_OK;
         }
     }
-    for (size_t i = 0; i < snapshot->images->n; i++) {
-        const struct ica_collection_image *image = &snapshot->images->items[i];
-        if (!is_image_of(image, file)) {
-            continue;
-        }
-        if (has_sidecar && strcmp(image->sidecar.sha256, file->sidecar.sha256) != 0) {
-            sending->entries[change->n_images].image = *image;
-            sending->entries[change->n_images++].image.sidecar = file->sidecar;
-        }
-        return image->number;
+    enum ica_status status = queries->ops->images(queries, &query, match_known, arrival, err);
+    if (!status && !arrival->number) {
+        arrival->number = change->next_image++;
+        arrival->sending->entries[change->n_images++] = new_entry(file, arrival->number);
     }
-    sending->entries[change->n_images++] = new_entry(file, change->next_image);
-    return change->next_image++;
+    return status;
 }
 
 static enum ica_status make_entries(struct ica_change_maker *base,
-                                    const struct ica_snapshot *snapshot,
+                                    struct ica_collection_queries *queries,
                                     struct ica_collection_change *change, struct ica_error *err)
 {
     struct sending *sending = (struct sending *)base;
-    if (*snapshot->collection.folder) {
+    const struct ica_collection *collection = &queries->reader.collection;
+    enum ica_status status = ICA_OK;
+    if (*collection->folder) {
         return ica_error_set(err, ICA_EINVALID,
                              "This collection is the folder %.200s: put the images there.",
-                             snapshot->collection.folder);
+                             collection->folder);
     }
     sending->entries = ica_array_new(sending->n, sizeof *sending->entries);
-    if (!sending->entries) {
+    sending->texts = ica_array_new(MAX_TEXTS * sending->n, sizeof *sending->texts);
+    if (!sending->entries || !sending->texts) {
         return ica_error_nomem(err, "the images");
     }
     change->images = sending->entries;
-    change->next_image = snapshot->collection.next_image;
-    for (size_t i = 0; i < sending->n; i++) {
-        sending->numbers[i] = add_file(sending, snapshot, &sending->files[i], change);
+    change->next_image = collection->next_image;
+    for (size_t i = 0; i < sending->n && !status; i++) {
+        struct arrival arrival = {sending, &sending->files[i], change, 0};
+        status = add_file(&arrival, queries, err);
+        sending->numbers[i] = arrival.number;
     }
-    size_t n_new = (size_t)(change->next_image - snapshot->collection.next_image);
-    return snapshot->images->n + n_new > ICA_MAX_COLLECTION_IMAGES
+    size_t n_new = (size_t)(change->next_image - collection->next_image);
+    return !status && collection->n_images + n_new > ICA_MAX_COLLECTION_IMAGES
                ? ica_error_set(err, ICA_EINVALID, "A collection has up to %d images.",
                                ICA_MAX_COLLECTION_IMAGES)
-               : ICA_OK;
+               : status;
 }
 
 static void clear_entries(struct ica_change_maker *base)
 {
     struct sending *sending = (struct sending *)base;
+    while (sending->n_texts > 0) {
+        free(sending->texts[--sending->n_texts]);
+    }
+    free((void *)sending->texts);
+    sending->texts = NULL;
     free(sending->entries);
     sending->entries = NULL;
 }
@@ -113,5 +163,5 @@ enum ica_status ica_collections_send(struct ica_collections *self, const char *i
         .n = n,
         .numbers = numbers,
     };
-    return ica_snapshot_change(self, id, 0, &sending.base, err);
+    return ica_optimistic_change(self, id, 0, &sending.base, err);
 }

@@ -11,7 +11,7 @@
 
 void ica_snapshot_images_release(struct ica_snapshot_images *images)
 {
-    if (!images || atomic_fetch_sub(&images->n_users, 1) > 1) {
+    if (!images) {
         return;
     }
     for (size_t i = 0; i < images->n; i++) {
@@ -49,6 +49,15 @@ static enum ica_status add_image(void *context, const struct ica_collection_imag
                : ica_error_nomem(err, "a collection");
 }
 
+static enum ica_status list_numbers(struct ica_snapshot_images *images, struct ica_error *err)
+{
+    images->numbers = ica_array_new(images->n, sizeof *images->numbers);
+    for (size_t i = 0; i < images->n && images->numbers; i++) {
+        images->numbers[i] = images->items[i].number;
+    }
+    return images->numbers ? ICA_OK : ica_error_nomem(err, "a collection");
+}
+
 enum ica_status ica_snapshot_images_load(struct ica_snapshot_images **out,
                                          struct ica_collection_store *store, const char *id,
                                          const struct ica_model *model, bool all,
@@ -58,14 +67,10 @@ enum ica_status ica_snapshot_images_load(struct ica_snapshot_images **out,
     if (!images) {
         return ica_error_nomem(err, "a collection");
     }
-    images->n_users = 1;
+
     images->has_all = all;
     enum ica_status status = store->ops->images(store, id, model, add_image, images, err);
-    images->numbers = ica_array_new(images->n, sizeof *images->numbers);
-    for (size_t i = 0; i < images->n && images->numbers; i++) {
-        images->numbers[i] = images->items[i].number;
-    }
-    return status || images->numbers ? status : ica_error_nomem(err, "a collection");
+    return status ? status : list_numbers(images, err);
 }
 
 /* ---- Groupings ------------------------------------------------------------------------------- */
@@ -84,7 +89,7 @@ static void clear_grouping(struct ica_grouping *grouping)
 
 static void release_groupings(struct ica_snapshot_groupings *groupings)
 {
-    if (!groupings || atomic_fetch_sub(&groupings->n_users, 1) > 1) {
+    if (!groupings) {
         return;
     }
     for (size_t i = 0; i < groupings->n; i++) {
@@ -130,62 +135,107 @@ static enum ica_status add_grouping(void *context, const struct ica_grouping *gr
     return good ? ICA_OK : ica_error_nomem(err, "a grouping");
 }
 
-static enum ica_status load_groupings(struct ica_snapshot *snapshot,
-                                      struct ica_collection_store *store, struct ica_error *err)
+/* ---- Groups ---------------------------------------------------------------------------------- */
+
+struct group_loading {
+    const struct ica_snapshot_images *images;
+    struct ica_assignment *assignments; /* per image */
+    struct ica_decided_groups *groups;
+    struct ica_decided_group *by_id; /* the groups with their members, ascending by id */
+    size_t n_by_id;
+};
+
+static enum ica_status take_assignment(void *context, const struct ica_assignment *assignment,
+                                       struct ica_error *err)
 {
-    struct ica_snapshot_groupings *groupings = snapshot->groupings = calloc(1, sizeof *groupings);
-    if (!groupings) {
-        return ica_error_nomem(err, "a collection");
+    const struct group_loading *loading = context;
+    size_t image = ica_number_find(loading->images->numbers, loading->images->n, assignment->image);
+    (void)err;
+    if (image != SIZE_MAX) { /* else an update under way has taken it away */
+        loading->assignments[image] = *assignment;
     }
-    groupings->n_users = 1;
-    groupings->revision = snapshot->collection.groupings_revision;
-    return store->ops->groupings(store, snapshot->collection.id, add_grouping, groupings, err);
+    return ICA_OK;
 }
 
-/* ---- Decisions ------------------------------------------------------------------------------- */
-
-static void release_decisions(struct ica_snapshot_decisions *decisions)
+static int compare_ids(const void *a, const void *b)
 {
-    if (!decisions || atomic_fetch_sub(&decisions->n_users, 1) > 1) {
-        return;
-    }
-    for (size_t i = 0; i < decisions->n; i++) {
-        free((void *)decisions->items[i].witnesses);
-        free((void *)decisions->items[i].images);
-        free((void *)decisions->items[i].text);
-    }
-    free(decisions->items);
-    free(decisions);
+    return ica_number_compare(&((const struct ica_decided_group *)a)->id,
+                              &((const struct ica_decided_group *)b)->id);
 }
 
-static enum ica_status add_decision(void *context, const struct ica_decision *decision,
-                                    struct ica_error *err)
+static char *copy_optional(const char *text, bool *good)
 {
-    struct ica_snapshot_decisions *decisions = context;
-    if (!ica_array_reserve((void **)&decisions->items, &decisions->capacity, decisions->n + 1,
-                           SIZE_MAX, sizeof *decisions->items)) {
-        return ica_error_nomem(err, "a decision");
-    }
-    struct ica_decision *copy = &decisions->items[decisions->n++];
-    *copy = *decision;
-    copy->witnesses =
-        copy_array(decision->witnesses, decision->n_witnesses, sizeof *decision->witnesses);
-    copy->images = copy_array(decision->images, decision->n_images, sizeof *decision->images);
-    copy->text = ica_text_copy(decision->text);
-    return copy->witnesses && copy->images && copy->text ? ICA_OK
-                                                         : ica_error_nomem(err, "a decision");
+    char *copy = text ? ica_text_copy(text) : NULL;
+    *good &= copy || !text;
+    return copy;
 }
 
-static enum ica_status load_decisions(struct ica_snapshot *snapshot,
-                                      struct ica_collection_store *store, struct ica_error *err)
+static enum ica_status take_group(void *context, const struct ica_group *group,
+                                  struct ica_error *err)
 {
-    struct ica_snapshot_decisions *decisions = snapshot->decisions = calloc(1, sizeof *decisions);
-    if (!decisions) {
-        return ica_error_nomem(err, "a collection");
+    const struct group_loading *loading = context;
+    struct ica_decided_groups *groups = loading->groups;
+    const struct ica_decided_group wanted = {.id = group->id};
+    const struct ica_decided_group *found =
+        bsearch(&wanted, loading->by_id, loading->n_by_id, sizeof wanted, compare_ids);
+    if (!found || groups->n_groups == loading->n_by_id) {
+        return ICA_OK; /* it has changed between two requests to a server */
     }
-    decisions->n_users = 1;
-    decisions->revision = snapshot->collection.decisions_revision;
-    return store->ops->decisions(store, snapshot->collection.id, add_decision, decisions, err);
+    struct ica_decided_group *item = &groups->items[groups->n_groups++];
+    size_t cover = ica_number_find(loading->images->numbers, loading->images->n, group->cover);
+    bool good = true;
+    *item = *found;
+    item->name = copy_optional(group->name, &good);
+    item->description = copy_optional(group->description, &good);
+    item->text = copy_optional(group->text, &good);
+    item->cover = cover == SIZE_MAX ? item->cover : cover;
+    item->is_hidden = group->is_hidden;
+    item->is_pinned = group->is_pinned;
+    return good ? ICA_OK : ica_error_nomem(err, "the groups");
+}
+
+/* The members come from the assignments, the order and all else from the groups. */
+static enum ica_status load_groups(struct ica_decided_groups *out,
+                                   const struct ica_snapshot_images *images,
+                                   struct ica_collection_reader *reader, int64_t grouping,
+                                   struct ica_error *err)
+{
+    struct group_loading loading = {.images = images, .groups = out};
+    loading.assignments = ica_array_new(images->n, sizeof *loading.assignments);
+    if (!loading.assignments) {
+        return ica_error_nomem(err, "the groups");
+    }
+    for (size_t i = 0; i < images->n; i++) {
+        loading.assignments[i] = (struct ica_assignment){images->numbers[i], ICA_NO_CLUSTER, 0};
+    }
+    enum ica_status status =
+        reader->ops->assignments(reader, grouping, take_assignment, &loading, err);
+    if (!status) {
+        status = ica_decided_groups_make(out, images->numbers, images->n, loading.assignments,
+                                         images->n, NULL, 0, err);
+    }
+    loading.n_by_id = out->n_groups;
+    loading.by_id = copy_array(out->items, out->n_groups, sizeof *out->items);
+    out->n_groups = 0;
+    if (!status && loading.by_id) {
+        qsort(loading.by_id, loading.n_by_id, sizeof *loading.by_id, compare_ids);
+        status = reader->ops->groups(reader, grouping, take_group, &loading, err);
+    } else if (!status) {
+        status = ica_error_nomem(err, "the groups");
+    }
+    free(loading.by_id);
+    free(loading.assignments);
+    return status;
+}
+
+static void clear_groups(struct ica_decided_groups *groups)
+{
+    for (size_t g = 0; g < groups->n_groups; g++) {
+        free((void *)groups->items[g].name);
+        free((void *)groups->items[g].description);
+        free((void *)groups->items[g].text);
+    }
+    ica_decided_groups_clear(groups);
 }
 
 /* ---- The snapshot ---------------------------------------------------------------------------- */
@@ -208,96 +258,66 @@ enum ica_status ica_collection_read(struct ica_collection_store *store, const ch
                : ica_error_set(err, ICA_ENOTFOUND, "There is no collection %.16s.", id);
 }
 
-/* Take from the older snapshot what has not changed since. */
-static void share(struct ica_snapshot *snapshot, const struct ica_snapshot *older)
+static enum ica_status add_decision(void *context, const struct ica_decision *decision,
+                                    struct ica_error *err)
 {
-    const struct ica_collection *now = &snapshot->collection;
-    if (older->images->revision == now->images_revision) {
-        atomic_fetch_add(&older->images->n_users, 1);
-        snapshot->images = older->images;
-    }
-    if (older->groupings->revision == now->groupings_revision) {
-        atomic_fetch_add(&older->groupings->n_users, 1);
-        snapshot->groupings = older->groupings;
-    }
-    if (older->decisions->revision == now->decisions_revision) {
-        atomic_fetch_add(&older->decisions->n_users, 1);
-        snapshot->decisions = older->decisions;
-    }
+    return ica_decisions_add(context, decision) ? ICA_OK : ica_error_nomem(err, "a decision");
 }
 
-static enum ica_status decide_groups(struct ica_snapshot *snapshot, struct ica_error *err)
+static enum ica_status fill(struct ica_snapshot *snapshot, struct ica_collection_reader *reader,
+                            struct ica_error *err)
 {
-    enum ica_status status = ICA_OK;
-    snapshot->groups = ica_array_new(snapshot->groupings->n, sizeof *snapshot->groups);
+    struct ica_snapshot_images *images = snapshot->images = calloc(1, sizeof *images);
+    struct ica_snapshot_groupings *groupings = snapshot->groupings = calloc(1, sizeof *groupings);
+    snapshot->decisions = calloc(1, sizeof *snapshot->decisions);
+    if (!images || !groupings || !snapshot->decisions) {
+        return ica_error_nomem(err, "a collection");
+    }
+    snapshot->collection = reader->collection;
+    images->revision = reader->collection.images_revision;
+    enum ica_status status = reader->ops->images(reader, add_image, images, err);
+    status = status ? status : list_numbers(images, err);
+    status = status ? status : reader->ops->groupings(reader, add_grouping, groupings, err);
+    status =
+        status ? status : reader->ops->decisions(reader, add_decision, snapshot->decisions, err);
+    snapshot->groups = ica_array_new(groupings->n, sizeof *snapshot->groups);
     if (!snapshot->groups) {
         return ica_error_nomem(err, "a collection");
     }
-    for (size_t i = 0; i < snapshot->groupings->n && !status; i++) {
-        const struct ica_grouping *grouping = &snapshot->groupings->items[i];
-        status = ica_decided_groups_make(&snapshot->groups[i], snapshot->images->numbers,
-                                         snapshot->images->n, grouping->assignments,
-                                         grouping->n_assignments, snapshot->decisions->items,
-                                         snapshot->decisions->n, err);
+    for (size_t i = 0; i < groupings->n && !status; i++) {
+        status = load_groups(&snapshot->groups[i], images, reader, groupings->items[i].id, err);
     }
     return status;
 }
 
-enum ica_status ica_snapshot_load(struct ica_snapshot **out, struct ica_collection_store *store,
-                                  const char *id, const struct ica_snapshot *older,
+enum ica_status ica_snapshot_load(struct ica_snapshot **out, struct ica_collection_reader *reader,
                                   struct ica_error *err)
 {
-    struct ica_snapshot *snapshot = calloc(1, sizeof *snapshot);
-    *out = NULL;
-    if (!snapshot) {
-        return ica_error_nomem(err, "a collection");
-    }
-    snapshot->n_users = 1;
-    enum ica_status status = ica_collection_read(store, id, &snapshot->collection, err);
-    if (!status && older) {
-        share(snapshot, older);
-    }
-    if (!status && !snapshot->images) {
-        status = ica_snapshot_images_load(&snapshot->images, store, id, NULL, false, err);
-        if (snapshot->images) {
-            snapshot->images->revision = snapshot->collection.images_revision;
-        }
-    }
-    if (!status && !snapshot->groupings) {
-        status = load_groupings(snapshot, store, err);
-    }
-    if (!status && !snapshot->decisions) {
-        status = load_decisions(snapshot, store, err);
-    }
-    if (!status) {
-        status = decide_groups(snapshot, err);
-    }
+    *out = calloc(1, sizeof **out);
+    enum ica_status status = *out ? fill(*out, reader, err) : ica_error_nomem(err, "a collection");
+    reader->ops->close(reader);
     if (status) {
-        ica_snapshot_release(snapshot);
-        return status;
+        ica_snapshot_release(*out);
+        *out = NULL;
     }
-    *out = snapshot;
-    return ICA_OK;
-}
-
-struct ica_snapshot *ica_snapshot_keep(struct ica_snapshot *snapshot)
-{
-    atomic_fetch_add(&snapshot->n_users, 1);
-    return snapshot;
+    return status;
 }
 
 void ica_snapshot_release(struct ica_snapshot *snapshot)
 {
-    if (!snapshot || atomic_fetch_sub(&snapshot->n_users, 1) > 1) {
+    if (!snapshot) {
         return;
     }
     for (size_t i = 0; snapshot->groups && i < snapshot->groupings->n; i++) {
-        ica_decided_groups_clear(&snapshot->groups[i]);
+        clear_groups(&snapshot->groups[i]);
     }
     free(snapshot->groups);
     ica_snapshot_images_release(snapshot->images);
     release_groupings(snapshot->groupings);
-    release_decisions(snapshot->decisions);
+    if (snapshot->decisions) {
+        ica_decisions_clear(snapshot->decisions);
+    }
+    free(snapshot->decisions);
     free(snapshot);
 }
 
@@ -316,21 +336,7 @@ size_t ica_snapshot_find_image(const struct ica_snapshot *snapshot, int64_t numb
     return ica_number_find(snapshot->images->numbers, snapshot->images->n, number);
 }
 
-const struct ica_group_text *ica_snapshot_group_text(const struct ica_snapshot *snapshot,
-                                                     size_t grouping,
-                                                     const struct ica_decided_group *group)
+const char *ica_snapshot_group_name(const struct ica_decided_group *group)
 {
-    const struct ica_grouping *of = &snapshot->groupings->items[grouping];
-    const struct ica_group_text wanted = {.group = group->id};
-    return bsearch(&wanted, of->texts, of->n_texts, sizeof *of->texts, ica_group_text_compare);
-}
-
-const char *ica_snapshot_group_name(const struct ica_snapshot *snapshot, size_t grouping,
-                                    const struct ica_decided_group *group)
-{
-    if (group->name) {
-        return group->name;
-    }
-    const struct ica_group_text *found = ica_snapshot_group_text(snapshot, grouping, group);
-    return found ? found->text : "";
+    return group->name ? group->name : group->text ? group->text : "";
 }

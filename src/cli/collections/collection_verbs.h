@@ -34,6 +34,11 @@ enum ica_status ica_collection_check_target(const struct ica_collection_command 
                                             const struct ica_snapshot *snapshot, const char *target,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
+/* The snapshot of a collection; to be released. */
+enum ica_status ica_collection_load(const struct ica_collection_command *command, const char *id,
+                                    struct ica_snapshot **snapshot,
+                                    struct ica_error *err) ICA_MUST_CHECK;
+
 /* The snapshot of the collection that the first argument names; to be released. */
 enum ica_status ica_collection_look(const struct ica_collection_command *command,
                                     struct ica_snapshot **snapshot, size_t *grouping,
@@ -44,8 +49,7 @@ enum ica_status ica_collection_look(const struct ica_collection_command *command
 size_t ica_collection_find_image(const struct ica_snapshot *snapshot, const char *path);
 
 /* What a group is called in a table; never "". */
-const char *ica_collection_group_title(const struct ica_snapshot *snapshot, size_t grouping,
-                                       const struct ica_decided_group *group);
+const char *ica_collection_group_title(const struct ica_decided_group *group);
 
 /* Print the groups of a snapshot as a table; with an older snapshot of it (or NULL) only those that
  * have changed since. */

@@ -152,9 +152,9 @@ static enum ica_status compare(void *context, const struct ica_collection *colle
 enum ica_status ica_collection_find(const struct ica_collection_command *command, const char *name,
                                     char id[ICA_COLLECTION_ID_SIZE], struct ica_error *err)
 {
-    struct ica_collection_store *store = ica_collections_config(command->tools.collections)->store;
+    struct ica_collection_client *client = command->tools.client;
     struct search search = {.name = name, .folder = realpath(name, NULL), .id = id};
-    enum ica_status status = store->ops->list(store, NULL, compare, &search, err);
+    enum ica_status status = client->ops->list(client, compare, &search, err);
     free(search.folder);
     if (!status && search.n != 1) {
         status = search.n == 0
@@ -214,6 +214,16 @@ size_t ica_collection_find_image(const struct ica_snapshot *snapshot, const char
     return found;
 }
 
+enum ica_status ica_collection_load(const struct ica_collection_command *command, const char *id,
+                                    struct ica_snapshot **snapshot, struct ica_error *err)
+{
+    struct ica_collection_client *client = command->tools.client;
+    struct ica_collection_reader *reader;
+    *snapshot = NULL;
+    enum ica_status status = client->ops->read(client, id, &reader, err);
+    return status ? status : ica_snapshot_load(snapshot, reader, err);
+}
+
 enum ica_status ica_collection_look(const struct ica_collection_command *command,
                                     struct ica_snapshot **snapshot, size_t *grouping,
                                     struct ica_error *err)
@@ -222,7 +232,7 @@ enum ica_status ica_collection_look(const struct ica_collection_command *command
     int64_t wanted = (int64_t)command->settings->grouping_id;
     enum ica_status status = ica_collection_find(command, command->arguments[0], id, err);
     if (!status) {
-        status = ica_collections_snapshot(command->tools.collections, id, snapshot, err);
+        status = ica_collection_load(command, id, snapshot, err);
     }
     if (status) {
         return status;

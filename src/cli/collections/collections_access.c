@@ -2,7 +2,6 @@
 /* share, unshare and transfer: which keys may use a collection. */
 #include <string.h>
 
-#include "application/access/share_collection.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
 
@@ -68,12 +67,12 @@ static enum ica_status append_access(void *context, const struct ica_collection 
 }
 
 /* Prints nothing if a server no longer shows the collection, as after a transfer. */
-static enum ica_status print_access(struct ica_collection_store *store, const char *id,
+static enum ica_status print_access(struct ica_collection_client *client, const char *id,
                                     const struct ica_access_keys *keys, struct ica_error *err)
 {
     struct listing listing = {.id = id, .keys = keys};
     ica_buffer_init(&listing.table, MAX_TABLE_BYTES);
-    enum ica_status status = store->ops->list(store, NULL, append_access, &listing, err);
+    enum ica_status status = client->ops->list(client, append_access, &listing, err);
     status = status ? status : ica_console_print(&listing.table, err);
     ica_buffer_clear(&listing.table);
     return status;
@@ -83,7 +82,7 @@ static enum ica_status print_access(struct ica_collection_store *store, const ch
 static enum ica_status set_role(const struct ica_collection_command *command, enum ica_role role,
                                 struct ica_error *err)
 {
-    struct ica_collection_store *store = ica_collections_config(command->tools.collections)->store;
+    struct ica_collection_client *client = command->tools.client;
     struct ica_access_keys keys = {0};
     char id[ICA_COLLECTION_ID_SIZE];
     enum ica_status status = ica_collection_find(command, command->arguments[0], id, err);
@@ -91,10 +90,9 @@ static enum ica_status set_role(const struct ica_collection_command *command, en
         status = ica_collection_load_keys(command, &keys, err);
     }
     if (!status && command->n_arguments > 1) {
-        status = ica_access_share(store, id, *command->settings->server ? NULL : &keys,
-                                  command->arguments[1], role, err);
+        status = client->ops->share(client, id, &keys, command->arguments[1], role, err);
     }
-    status = status ? status : print_access(store, id, &keys, err);
+    status = status ? status : print_access(client, id, &keys, err);
     ica_access_keys_clear(&keys);
     return status;
 }

@@ -22,7 +22,7 @@ static enum ica_status find_group(const struct ica_snapshot *snapshot, size_t gr
         return ICA_OK;
     }
     for (size_t g = 0; g < groups->n_groups; g++) {
-        if (strcmp(ica_snapshot_group_name(snapshot, grouping, &groups->items[g]), name) == 0) {
+        if (strcmp(ica_snapshot_group_name(&groups->items[g]), name) == 0) {
             *id = groups->items[g].id;
             n++;
         }
@@ -60,12 +60,10 @@ static enum ica_status apply(const struct ica_collection_command *command,
 {
     struct ica_snapshot *now = NULL;
     edit->grouping = snapshot->groupings->items[grouping].id;
-    enum ica_status status =
-        ica_collections_edit(command->tools.collections, snapshot->collection.id,
-                             snapshot->collection.revision, edit, NULL, err);
+    enum ica_status status = command->tools.client->ops->edit(
+        command->tools.client, snapshot->collection.id, snapshot->collection.revision, edit, err);
     if (!status) {
-        status = ica_collections_snapshot(command->tools.collections, snapshot->collection.id, &now,
-                                          err);
+        status = ica_collection_load(command, snapshot->collection.id, &now, err);
     }
     if (!status) {
         status = ica_collection_print_groups(now, grouping, snapshot, err);
@@ -166,7 +164,7 @@ enum ica_status ica_collections_split_verb(const struct ica_collection_command *
 static enum ica_status turn_back(const struct ica_collection_command *command, bool redoes,
                                  struct ica_error *err)
 {
-    struct ica_collections *collections = command->tools.collections;
+    struct ica_collection_client *client = command->tools.client;
     struct ica_snapshot *snapshot;
     struct ica_snapshot *now = NULL;
     size_t grouping;
@@ -175,10 +173,9 @@ static enum ica_status turn_back(const struct ica_collection_command *command, b
         return status;
     }
     const char *id = snapshot->collection.id;
-    status = redoes ? ica_collections_redo(collections, id, 0, err)
-                    : ica_collections_undo(collections, id, 0, err);
+    status = client->ops->undo(client, id, redoes, err);
     if (!status) {
-        status = ica_collections_snapshot(collections, id, &now, err);
+        status = ica_collection_load(command, id, &now, err);
     }
     if (!status) {
         status = ica_collection_print_groups(now, grouping, snapshot, err);

@@ -145,8 +145,7 @@ static enum ica_status append_match(struct ica_buffer *out, const struct ica_sna
     for (size_t i = 0; i < 2 && !status; i++) {
         const struct ica_decided_group *group =
             ids[i] < 0 ? NULL : ica_decided_groups_find(&snapshot->groups[groupings[i]], ids[i]);
-        const char *name =
-            group ? ica_collection_group_title(snapshot, groupings[i], group) : "(none)";
+        const char *name = group ? ica_collection_group_title(group) : "(none)";
         status = ica_buffer_append_text(out, i ? "  ->  " : "", err);
         status = status ? status : ica_console_append(out, name, SIZE_MAX, err);
         if (!status && group) {

@@ -88,11 +88,11 @@ static enum ica_status append_room(struct ica_buffer *table, struct ica_collecti
 enum ica_status ica_collections_list_verb(const struct ica_collection_command *command,
                                           struct ica_error *err)
 {
-    struct ica_collection_store *store = ica_collections_config(command->tools.collections)->store;
+    struct ica_collection_client *client = command->tools.client;
     struct ica_buffer table;
     ica_buffer_init(&table, MAX_TABLE_BYTES);
     struct listing listing = {.table = &table};
-    enum ica_status status = store->ops->list(store, NULL, note_owner, &listing, err);
+    enum ica_status status = client->ops->list(client, note_owner, &listing, err);
     if (!status && listing.has_owners) {
         (void)!ica_collection_load_keys(command, &listing.keys, NULL); /* else ids are shown */
     }
@@ -103,7 +103,7 @@ enum ica_status ica_collections_list_verb(const struct ica_collection_command *c
     }
     size_t head = table.size;
     if (!status) {
-        status = store->ops->list(store, NULL, append_collection, &listing, err);
+        status = client->ops->list(client, append_collection, &listing, err);
     }
     ica_access_keys_clear(&listing.keys);
     if (!status && table.size == head) {
@@ -128,16 +128,17 @@ enum ica_status ica_collection_refresh(const struct ica_collection_command *comm
                                        struct ica_error *err)
 {
     const struct ica_settings *settings = command->settings;
-    struct ica_collection_summary summary;
+    struct ica_collection_client *client = command->tools.client;
+    size_t n_missing = 0;
     struct ica_progress progress;
     ica_progress_init(&progress, command->tools.clock, 0, settings->quiet);
-    enum ica_status status = ica_jobs_run_now(&command->tools.jobs, id, settings->forget_missing,
-                                              &progress.monitor, &summary, err);
+    enum ica_status status = client->ops->update(client, id, settings->forget_missing,
+                                                 &progress.monitor, &n_missing, err);
     ica_progress_erase(&progress);
-    if (!status && !settings->quiet && summary.n_missing > 0) {
+    if (!status && !settings->quiet && n_missing > 0) {
         ica_complain("%zu images are gone, nearly all: perhaps a disk is not mounted; they are "
                      "kept unless --forget-missing is given",
-                     summary.n_missing);
+                     n_missing);
     }
     return status;
 }
@@ -203,8 +204,8 @@ enum ica_status ica_collections_relocate_verb(const struct ica_collection_comman
     char id[ICA_COLLECTION_ID_SIZE];
     enum ica_status status = ica_collection_find(command, command->arguments[0], id, err);
     if (!status) {
-        status = ica_collections_change(command->tools.collections, id, 0, NULL,
-                                        command->arguments[1], err);
+        status = command->tools.client->ops->relocate(command->tools.client, id,
+                                                      command->arguments[1], err);
     }
     return status ? status : refresh_and_print(command, id, 0, err);
 }
@@ -214,21 +215,20 @@ enum ica_status ica_collections_add_verb(const struct ica_collection_command *co
 {
     const struct ica_settings *settings = command->settings;
     char options[ICA_MAX_GROUPING_SETTINGS + 1];
-    struct ica_collection_store *store = ica_collections_config(command->tools.collections)->store;
+    struct ica_collection_client *client = command->tools.client;
     char *found = realpath(command->arguments[0], NULL);
     const char *name = *settings->name ? settings->name
                        : found         ? name_of_folder(found)
                                        : command->arguments[0];
-    struct ica_collection collection;
+    char id[ICA_COLLECTION_ID_SIZE];
     ica_grouping_settings_write(&settings->grouping, options);
     struct wanted_name wanted = {name, found};
-    enum ica_status status = store->ops->list(store, NULL, refuse_taken_name, &wanted, err);
+    enum ica_status status = client->ops->list(client, refuse_taken_name, &wanted, err);
     if (!status) {
-        status = ica_collections_create(command->tools.collections, name, command->arguments[0],
-                                        options, "", &collection, err);
+        status = client->ops->create(client, name, command->arguments[0], options, id, err);
     }
     free(found);
-    return status ? status : refresh_and_print(command, collection.id, 0, err);
+    return status ? status : refresh_and_print(command, id, 0, err);
 }
 
 enum ica_status ica_collections_regroup_verb(const struct ica_collection_command *command,
@@ -244,8 +244,8 @@ enum ica_status ica_collections_regroup_verb(const struct ica_collection_command
     const char *name = *command->settings->name ? command->settings->name : NULL;
     int64_t grouping = name ? 0 : snapshot->groupings->items[index].id; /* 0: a new one */
     ica_grouping_settings_write(&command->settings->grouping, options);
-    status = ica_collections_put_grouping(command->tools.collections, snapshot->collection.id, 0,
-                                          &grouping, name, options, err);
+    status = command->tools.client->ops->put_grouping(
+        command->tools.client, snapshot->collection.id, &grouping, name, options, err);
     if (!status) {
         status = refresh_and_print(command, snapshot->collection.id, grouping, err);
     }
@@ -258,5 +258,5 @@ enum ica_status ica_collections_remove_verb(const struct ica_collection_command 
 {
     char id[ICA_COLLECTION_ID_SIZE];
     enum ica_status status = ica_collection_find(command, command->arguments[0], id, err);
-    return status ? status : ica_upkeep_remove(command->tools.collections, id, err);
+    return status ? status : command->tools.client->ops->remove(command->tools.client, id, err);
 }

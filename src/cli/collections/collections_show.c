@@ -37,18 +37,17 @@ static enum ica_status append_members(struct ica_buffer *out, const struct ica_s
     return status;
 }
 
-const char *ica_collection_group_title(const struct ica_snapshot *snapshot, size_t grouping,
-                                       const struct ica_decided_group *group)
+const char *ica_collection_group_title(const struct ica_decided_group *group)
 {
-    const char *name = ica_snapshot_group_name(snapshot, grouping, group);
+    const char *name = ica_snapshot_group_name(group);
     return *name ? name : "(no name yet)";
 }
 
 static enum ica_status append_group(struct ica_buffer *out, const struct ica_snapshot *snapshot,
-                                    size_t grouping, const struct ica_decided_group *group,
-                                    size_t columns, struct ica_error *err)
+                                    const struct ica_decided_group *group, size_t columns,
+                                    struct ica_error *err)
 {
-    const char *name = ica_collection_group_title(snapshot, grouping, group);
+    const char *name = ica_collection_group_title(group);
     size_t used = ica_text_columns(name);
     int padding = used < NAME_COLUMNS ? (int)(NAME_COLUMNS - used) : 0;
     const char *mark = group->is_pinned ? "*" : group->is_hidden ? "-" : " ";
@@ -113,8 +112,8 @@ static void complain(const struct ica_snapshot *snapshot, const struct ica_setti
 }
 
 /* Whether the older snapshot has the same group, with as many images and the same name. */
-static bool is_as_before(const struct ica_snapshot *before, const struct ica_snapshot *snapshot,
-                         size_t grouping, const struct ica_decided_group *group)
+static bool is_as_before(const struct ica_snapshot *before, size_t grouping,
+                         const struct ica_decided_group *group)
 {
     const struct ica_decided_groups *groups = &before->groups[grouping];
     size_t g = 0;
@@ -122,8 +121,7 @@ static bool is_as_before(const struct ica_snapshot *before, const struct ica_sna
         g++;
     }
     return g < groups->n_groups && groups->items[g].n_members == group->n_members &&
-           strcmp(ica_snapshot_group_name(before, grouping, &groups->items[g]),
-                  ica_snapshot_group_name(snapshot, grouping, group)) == 0;
+           strcmp(ica_snapshot_group_name(&groups->items[g]), ica_snapshot_group_name(group)) == 0;
 }
 
 enum ica_status ica_collection_print_groups(const struct ica_snapshot *snapshot, size_t grouping,
@@ -138,8 +136,8 @@ enum ica_status ica_collection_print_groups(const struct ica_snapshot *snapshot,
                                                "images", NAME_COLUMNS, "name", "images");
     for (size_t g = 0; g < groups->n_groups && !status; g++) {
         const struct ica_decided_group *group = &groups->items[g];
-        if (!before || !is_as_before(before, snapshot, grouping, group)) {
-            status = append_group(&text, snapshot, grouping, group, console.columns, err);
+        if (!before || !is_as_before(before, grouping, group)) {
+            status = append_group(&text, snapshot, group, console.columns, err);
         }
     }
     if (!status) {
@@ -156,8 +154,7 @@ enum ica_status ica_collection_print_now(const struct ica_collection_command *co
                                          const char *id, int64_t grouping, struct ica_error *err)
 {
     struct ica_snapshot *snapshot;
-    enum ica_status status =
-        ica_collections_snapshot(command->tools.collections, id, &snapshot, err);
+    enum ica_status status = ica_collection_load(command, id, &snapshot, err);
     if (status) {
         return status;
     }

@@ -188,7 +188,7 @@ static const char **name_groups(const struct ica_snapshot *snapshot, size_t grou
     for (size_t g = 0; names && g < groups->n_groups; g++) {
         const struct ica_decided_group *group = &groups->items[g];
         for (size_t m = 0; m < group->n_members && !group->is_hidden; m++) {
-            names[group->members[m]] = ica_snapshot_group_name(snapshot, grouping, group);
+            names[group->members[m]] = ica_snapshot_group_name(group);
         }
     }
     return names;

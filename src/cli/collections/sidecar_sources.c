@@ -15,7 +15,8 @@ static enum ica_status read_upload(const struct ica_collection_command *command,
                                    struct ica_error *err)
 {
     char path[128];
-    struct ica_blob_store *blobs = ica_collections_config(command->tools.collections)->blobs;
+    struct ica_collections *collections = command->tools.collections;
+    struct ica_blob_store *blobs = collections ? ica_collections_config(collections)->blobs : NULL;
     (void)snprintf(path, sizeof path, "/v1/collections/%s/images/%lld/%s", collection->id,
                    (long long)image->number, part);
     return blobs ? blobs->ops->read(blobs, sha256, out, err)

@@ -31,3 +31,17 @@ size_t ica_number_find(const int64_t numbers[], size_t n, int64_t wanted)
         n ? bsearch(&wanted, numbers, n, sizeof *numbers, ica_number_compare) : NULL;
     return found ? (size_t)(found - numbers) : SIZE_MAX;
 }
+
+size_t ica_numbers_sort_unique(int64_t numbers[], size_t n)
+{
+    size_t n_unique = 0;
+    if (n > 0) {
+        qsort(numbers, n, sizeof *numbers, ica_number_compare);
+    }
+    for (size_t i = 0; i < n; i++) {
+        if (n_unique == 0 || numbers[i] != numbers[n_unique - 1]) {
+            numbers[n_unique++] = numbers[i];
+        }
+    }
+    return n_unique;
+}

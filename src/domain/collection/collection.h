@@ -66,7 +66,9 @@ struct ica_collection_image {
     struct ica_sent_sidecar sidecar;
 };
 
-/* Where a strategy, or growth, has put an image. */
+#define ICA_LAST_POSITION UINT32_MAX /* of images that joined a group later */
+
+/* The group that an image is in. */
 struct ica_assignment {
     int64_t image;
     int64_t group;     /* id, or ICA_NO_CLUSTER */
@@ -104,6 +106,9 @@ struct ica_grouping {
 int ica_number_compare(const void *a, const void *b);
 int ica_assignment_compare(const void *a, const void *b);
 int ica_group_text_compare(const void *a, const void *b);
+
+/* Sort in place and drop repetitions; returns how many are left. */
+size_t ica_numbers_sort_unique(int64_t numbers[], size_t n);
 
 /* The index of `wanted` among `n` ascending numbers; SIZE_MAX if it is not there. */
 size_t ica_number_find(const int64_t numbers[], size_t n, int64_t wanted);

@@ -22,6 +22,8 @@ struct fold {
     size_t *sizes;                   /* per slot: of the images that came first, `n_counted` */
     size_t n_counted;                /* those that the decision at hand could know */
     struct ica_decided_group *items; /* per slot; `cover` is NOWHERE unless decided */
+    int64_t last_target;
+    bool has_followers;
 };
 
 /* ---- Finding things -------------------------------------------------------------------------- */
@@ -79,12 +81,7 @@ static void collect_ids(struct fold *fold, const struct ica_assignment assignmen
             fold->ids[n++] = decisions[i].group;
         }
     }
-    qsort(fold->ids, n, sizeof *fold->ids, ica_number_compare);
-    for (size_t i = 0; i < n; i++) {
-        if (fold->n_slots == 0 || fold->ids[i] != fold->ids[fold->n_slots - 1]) {
-            fold->ids[fold->n_slots++] = fold->ids[i];
-        }
-    }
+    fold->n_slots = ica_numbers_sort_unique(fold->ids, n);
 }
 
 static void put_into_places(struct fold *fold, const struct ica_assignment assignments[],
@@ -95,12 +92,11 @@ static void put_into_places(struct fold *fold, const struct ica_assignment assig
         while (next < n_assignments && assignments[next].image < fold->numbers[i]) {
             next++;
         }
-        bool has_place = next < n_assignments && assignments[next].image == fold->numbers[i] &&
-                         assignments[next].group != ICA_NO_CLUSTER;
-        fold->slots[i] = has_place
+        bool is_assigned = next < n_assignments && assignments[next].image == fold->numbers[i];
+        fold->slots[i] = is_assigned
                              ? ica_number_find(fold->ids, fold->n_slots, assignments[next].group)
                              : (size_t)NOWHERE;
-        fold->positions[i] = has_place ? assignments[next].position : UINT32_MAX;
+        fold->positions[i] = is_assigned ? assignments[next].position : ICA_LAST_POSITION;
     }
 }
 
@@ -172,6 +168,7 @@ static bool gather(struct fold *fold, const struct ica_decision *decision)
     if (slot != NOWHERE && group.slot != NOWHERE) {
         slot = group.slot;
     }
+    fold->last_target = slot == NOWHERE ? ICA_NO_CLUSTER : fold->ids[slot];
     bool holds = false;
     for (size_t i = 0; i < decision->n_images; i++) {
         size_t image = ica_number_find(fold->numbers, fold->n, decision->images[i]);
@@ -202,6 +199,7 @@ static bool say(struct fold *fold, const struct ica_decision *decision)
     if (!group) {
         return false;
     }
+    fold->last_target = group->id;
     const char *text = *decision->text ? decision->text : NULL;
     switch (decision->kind) {
     case ICA_DECISION_NAME:
@@ -255,8 +253,9 @@ static void follow_founders(struct fold *fold, const struct ica_decision *decisi
     int64_t founders[ICA_MAX_WITNESSES];
     size_t n = ica_witnesses_choose(decision->images, decision->n_images, founders);
     struct majority now = find_majority(fold, founders, n, NOWHERE);
-    for (size_t i = 0; i < fold->n && now.slot != slot; i++) {
+    for (size_t i = 0; i < fold->n; i++) {
         if (fold->slots[i] == slot) {
+            fold->has_followers = true;
             move(fold, i, now.slot);
         }
     }
@@ -307,6 +306,7 @@ static enum ica_status list_groups(struct fold *fold, struct ica_decided_groups 
         *group = fold->items[slot];
         group->members = out->members + begin;
         group->n_members = end - begin;
+        group->chosen_cover = group->cover == NOWHERE ? 0 : fold->numbers[group->cover];
         bool has_cover = group->cover != NOWHERE && fold->slots[group->cover] == slot;
         group->cover = has_cover ? group->cover : group->members[0];
     }
@@ -340,6 +340,8 @@ enum ica_status ica_decided_groups_make(struct ica_decided_groups *out, const in
     if (!status) {
         status = list_groups(&fold, out, err);
     }
+    out->last_target = fold.last_target;
+    out->has_followers = fold.has_followers;
     fold_clear(&fold);
     if (status) {
         ica_decided_groups_clear(out);

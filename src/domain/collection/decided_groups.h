@@ -19,6 +19,8 @@ struct ica_decided_group {
     const char *name;        /* the user's, borrowed from the decision; NULL without */
     const char *description; /* likewise */
     size_t cover;            /* index of an image */
+    int64_t chosen_cover; /* the number of the image that a user chose, even if it has left; or 0 */
+    const char *text;     /* the program's name for it, where the owner of the groups has set it */
     bool is_hidden;
     bool is_pinned;
 };
@@ -31,7 +33,11 @@ struct ica_decided_groups {
     size_t n_groups;
     struct ica_decided_group *items; /* owned: pinned ones first, then larger ones, then by id */
     size_t *members;                 /* owned */
-    bool *holds; /* owned, per decision: whether it makes sense of these groups */
+    bool *holds;         /* owned, per decision: whether it makes sense of these groups */
+    int64_t last_target; /* the group that the last decision about a group was applied to */
+    /* Whether images had joined a group whose founding was undone: they follow its founders, also
+     * through later decisions. */
+    bool has_followers;
 };
 
 /* Apply the decisions, by number, to the assignments of a grouping, by image. `numbers` are the

@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "domain/collection/decision.h"
 
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/memory.h"
+#include "base/text.h"
 #include "domain/collection/collection.h"
 
 const struct ica_choice ica_decision_kinds[] = {
@@ -54,4 +59,38 @@ size_t ica_witnesses_choose(const int64_t images[], size_t n, int64_t out[ICA_MA
         out[i] = images[i * n / n_chosen];
     }
     return n_chosen;
+}
+
+static int64_t *copy_numbers(const int64_t numbers[], size_t n)
+{
+    int64_t *copy = ica_array_new(n, sizeof *copy);
+    if (copy && n) {
+        memcpy(copy, numbers, n * sizeof *copy);
+    }
+    return copy;
+}
+
+bool ica_decisions_add(struct ica_decisions *decisions, const struct ica_decision *decision)
+{
+    if (!ica_array_reserve((void **)&decisions->items, &decisions->capacity, decisions->n + 1,
+                           SIZE_MAX, sizeof *decisions->items)) {
+        return false;
+    }
+    struct ica_decision *copy = &decisions->items[decisions->n++];
+    *copy = *decision;
+    copy->witnesses = copy_numbers(decision->witnesses, decision->n_witnesses);
+    copy->images = copy_numbers(decision->images, decision->n_images);
+    copy->text = ica_text_copy(decision->text);
+    return copy->witnesses && copy->images && copy->text;
+}
+
+void ica_decisions_clear(struct ica_decisions *decisions)
+{
+    for (size_t i = 0; i < decisions->n; i++) {
+        free((void *)decisions->items[i].witnesses);
+        free((void *)decisions->items[i].images);
+        free((void *)decisions->items[i].text);
+    }
+    free(decisions->items);
+    *decisions = (struct ica_decisions){0};
 }

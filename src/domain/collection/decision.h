@@ -13,6 +13,7 @@
 
 #define ICA_MAX_DECISION_TEXT 2000
 #define ICA_MAX_WITNESSES     256
+#define ICA_NEW_GROUP         (-2) /* id of a group that is to be founded */
 
 enum ica_decision_kind {
     ICA_DECISION_UNSET,
@@ -42,6 +43,27 @@ struct ica_decision {
     const int64_t *images; /* ascending */
     size_t n_images;
     const char *text; /* valid UTF-8; "" without */
+    bool holds;       /* it applies to the first grouping; set by whoever reads it from a store */
+};
+
+/* Copies of decisions, in the order of adding. Starts all zero. */
+struct ica_decisions {
+    struct ica_decision *items;
+    size_t n;
+    size_t capacity;
+};
+
+/* What a user wants. Images are numbers in any order. */
+struct ica_edit {
+    enum ica_decision_kind kind;
+    int64_t grouping;      /* in which the groups are meant; 0 = the first */
+    int64_t group;         /* that it is about; for ICA_DECISION_GATHER also ICA_NEW_GROUP, or
+                              ICA_NO_CLUSTER to leave the images in none */
+    const int64_t *images; /* gathered, the cover, or what is distinct */
+    size_t n_images;
+    const int64_t *groups; /* whose images are gathered as well */
+    size_t n_groups;
+    const char *text; /* see decision.h; NULL = "" */
 };
 
 /* "gather", "name", ... */
@@ -57,6 +79,11 @@ bool ica_decision_names(const struct ica_decision *decision, int64_t image);
 const struct ica_decision *ica_decision_on_copies(const struct ica_decision decisions[],
                                                   size_t n_decisions, const int64_t copies[],
                                                   size_t n_copies);
+
+/* False when out of memory. */
+bool ica_decisions_add(struct ica_decisions *decisions, const struct ica_decision *decision);
+
+void ica_decisions_clear(struct ica_decisions *decisions);
 
 /* Choose up to ICA_MAX_WITNESSES of the `n` images, evenly; returns how many. */
 size_t ica_witnesses_choose(const int64_t images[], size_t n, int64_t out[ICA_MAX_WITNESSES]);

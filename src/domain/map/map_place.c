@@ -7,7 +7,7 @@
 
 #include "base/memory.h"
 #include "domain/clustering/canonical_order.h"
-#include "domain/clustering/neighbours/list_search.h"
+#include "domain/clustering/neighbours/cross_search.h"
 #include "domain/map/attraction.h"
 #include "domain/map/map.h"
 #include "domain/map/spacing.h"
@@ -15,7 +15,6 @@
 
 #define REACH         3.0 /* of the pull, in sides of the square that is an image's share of the map */
 #define PLACING_STEPS 20
-#define BATCH         16 /* tasks between two looks at the monitor */
 
 struct placing {
     const struct ica_point *known_points;
@@ -88,52 +87,13 @@ static enum ica_status check(const struct ica_features *known, const struct ica_
     return ICA_OK;
 }
 
-/* Compare each new image with all that are known, some at a time. */
-static enum ica_status search(const struct ica_list_search *lists, struct ica_work work,
-                              struct ica_error *err)
-{
-    struct ica_list_task tasks[BATCH];
-    size_t n = lists->lists->n;
-    size_t n_known = lists->others->base.n;
-    uint32_t *numbers = ica_array_new(n > n_known ? n : n_known, sizeof *numbers);
-    enum ica_status status = numbers ? ICA_OK : ica_error_nomem(err, "places on a map");
-    for (size_t i = 0; !status && i < (n > n_known ? n : n_known); i++) {
-        numbers[i] = (uint32_t)i;
-    }
-    for (size_t first = 0; !status && first < n;) {
-        size_t n_tasks = 0;
-        if (!ica_monitor_step(work.monitor, ICA_STAGE_MAPPING, first, n)) {
-            status = ica_error_set(err, ICA_ECANCELLED, "The map was cancelled.");
-        }
-        for (; !status && n_tasks < BATCH && first < n; first += ICA_PACK_ROWS) {
-            tasks[n_tasks++] = (struct ica_list_task){
-                .rows = numbers + first,
-                .n_rows = ica_size_min(n - first, ICA_PACK_ROWS),
-                .others = numbers,
-                .n_others = n_known,
-            };
-        }
-        if (!status) {
-            status = ica_list_search_run(lists, tasks, n_tasks, err);
-        }
-    }
-    free(numbers);
-    return status;
-}
-
 static enum ica_status find_neighbours(const struct ica_features *known,
                                        const struct ica_features *images, struct ica_work work,
                                        struct ica_neighbour_lists *near, struct ica_error *err)
 {
     struct ica_cosine_distance rows = {0};
     struct ica_cosine_distance others = {0};
-    const struct ica_list_search lists = {
-        .rows = &rows,
-        .others = &others,
-        .kernel = ica_product_kernel_best(),
-        .parallel = work.parallel,
-        .lists = near,
-    };
+
     enum ica_status status =
         ica_cosine_distance_init(&rows, images->embeddings, images->n, images->dim, NULL, err);
     if (!status) {
@@ -141,14 +101,8 @@ static enum ica_status find_neighbours(const struct ica_features *known,
             ica_cosine_distance_init(&others, known->embeddings, known->n, known->dim, NULL, err);
     }
     if (!status) {
-        status = ica_neighbour_lists_init(near, images->n,
-                                          ica_size_min(ICA_MAP_NEIGHBOURS, known->n), err);
-    }
-    if (!status) {
-        status = search(&lists, work, err);
-    }
-    for (size_t i = 0; !status && i < images->n; i++) {
-        ica_neighbours_sort(near, i);
+        status = ica_cross_search(&rows, &others, ICA_MAP_NEIGHBOURS, work, ICA_STAGE_MAPPING, near,
+                                  err);
     }
     ica_cosine_distance_clear(&others);
     ica_cosine_distance_clear(&rows);

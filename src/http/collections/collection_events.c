@@ -63,11 +63,10 @@ enum MHD_Result ica_http_job_events_reply(struct ica_http_request *request)
 enum MHD_Result ica_http_collection_events_reply(struct ica_http_request *request)
 {
     char topic[ICA_MAX_FEED_TOPIC];
-    struct ica_snapshot *snapshot = ica_http_find_snapshot(request);
-    if (!snapshot) {
+    struct ica_collection collection;
+    if (!ica_http_find_collection(request, &collection)) {
         return ica_http_reply_problem(request);
     }
-    (void)snprintf(topic, sizeof topic, "collections/%s", snapshot->collection.id);
-    ica_snapshot_release(snapshot);
+    (void)snprintf(topic, sizeof topic, "collections/%s", collection.id);
     return reply_events(request, topic);
 }

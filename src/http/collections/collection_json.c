@@ -9,10 +9,12 @@
 #include "domain/description/colours/colour_shares.h"
 #include "domain/image/exif.h"
 #include "domain/image/photo_notes.h"
+#include "http/replies/json_reply.h"
 #include "http/server/server_paths.h"
 #include "support/json/settings_json.h"
 
-#define SECOND_MS 1000
+#define SECOND_MS        1000
+#define MAX_FACET_VALUES 200
 
 /* Texts from outside as valid UTF-8. */
 static json_t *clean_text(const char *text)
@@ -78,45 +80,60 @@ json_t *ica_http_collection_json(const struct ica_collection *collection)
                      (json_int_t)collection->revision);
 }
 
-json_t *ica_http_grouping_json(const struct ica_snapshot *snapshot, size_t grouping)
+json_t *ica_http_grouping_json(const struct ica_grouping_summary *summary)
 {
-    const struct ica_grouping *of = &snapshot->groupings->items[grouping];
+    const struct ica_grouping *of = &summary->grouping;
     return json_pack("{s:I, s:o, s:o, s:o, s:b, s:I}", "id", (json_int_t)of->id, "name",
                      text_or_null(of->name), "settings", ica_json_settings(of->settings), "reason",
                      text_or_null(of->reason), "due", (int)of->is_due, "groups",
-                     (json_int_t)snapshot->groups[grouping].n_groups);
+                     (json_int_t)summary->n_groups);
 }
 
-static json_t *last_date_json(const struct ica_snapshot *snapshot,
-                              const struct ica_decided_group *group)
+json_t *ica_http_numbers_json(const struct ica_number_list *numbers)
 {
-    char date[ICA_TAKEN_AT_SIZE];
-    const struct ica_image_info *last = &snapshot->images->items[group->members[0]].info;
-    for (size_t m = 1; m < group->n_members; m++) {
-        const struct ica_image_info *info = &snapshot->images->items[group->members[m]].info;
-        last = strcmp(info->taken_at, last->taken_at) > 0 ? info : last;
+    json_t *list = json_array();
+    for (size_t i = 0; i < numbers->n; i++) {
+        list = ica_http_json_append(list, json_integer(numbers->items[i]));
     }
-    ica_image_date(last, date);
-    return text_or_null(date);
+    return list;
 }
 
-json_t *ica_http_group_json(const struct ica_snapshot *snapshot, size_t grouping,
-                            const struct ica_decided_group *group, size_t n_members)
+json_t *ica_http_group_json(const struct ica_group *group, const struct ica_number_list *members)
 {
-    const struct ica_group_text *text = ica_snapshot_group_text(snapshot, grouping, group);
-    json_t *members = json_array();
-    for (size_t m = 0; m < group->n_members && m < n_members; m++) {
-        (void)json_array_append_new(members,
-                                    json_integer(snapshot->images->numbers[group->members[m]]));
+    return json_pack("{s:I, s:o, s:b, s:o, s:I, s:I, s:b, s:b, s:o, s:o, s:o}", "id",
+                     (json_int_t)group->id, "name",
+                     text_or_null(group->name ? group->name : group->text), "named_by_user",
+                     (int)(group->name != NULL), "description", text_or_null(group->description),
+                     "images", (json_int_t)group->n_images, "cover", (json_int_t)group->cover,
+                     "hidden", (int)group->is_hidden, "pinned", (int)group->is_pinned, "score",
+                     group->text ? json_real(group->score) : json_null(), "last_taken_at",
+                     text_or_null(group->last_taken_at), "members", ica_http_numbers_json(members));
+}
+
+static json_t *facet_json(const struct ica_facet *facet)
+{
+    json_t *list = json_array();
+    for (size_t i = 0; i < facet->n && i < MAX_FACET_VALUES; i++) {
+        const struct ica_facet_value *value = &facet->values[i];
+        list = ica_http_json_append(list, json_pack("{s:o, s:I}", "name", clean_text(value->text),
+                                                    "images", (json_int_t)value->n_images));
     }
-    return json_pack(
-        "{s:I, s:o, s:b, s:o, s:I, s:I, s:b, s:b, s:o, s:o, s:o}", "id", (json_int_t)group->id,
-        "name", text_or_null(ica_snapshot_group_name(snapshot, grouping, group)), "named_by_user",
-        (int)(group->name != NULL), "description", text_or_null(group->description), "images",
-        (json_int_t)group->n_members, "cover", (json_int_t)snapshot->images->numbers[group->cover],
-        "hidden", (int)group->is_hidden, "pinned", (int)group->is_pinned, "score",
-        text ? json_real(text->score) : json_null(), "last_taken_at",
-        last_date_json(snapshot, group), "members", members);
+    return list;
+}
+
+json_t *ica_http_facets_json(const struct ica_facets *facets)
+{
+    json_t *places = json_array();
+    for (size_t i = 0; i < facets->n_places; i++) {
+        const struct ica_photo_place *place = &facets->places[i];
+        places = ica_http_json_append(
+            places, json_pack("{s:f, s:f, s:I, s:I}", "latitude", place->latitude, "longitude",
+                              place->longitude, "images", (json_int_t)place->n_images, "image",
+                              (json_int_t)place->image));
+    }
+    return json_pack("{s:o, s:o, s:o, s:o}", "tags", facet_json(&facets->tags), "colours",
+                     facet_json(&facets->colours), "cameras", facet_json(&facets->cameras),
+                     "places", places);
 }
 
 /* ["dog", "outdoors"] of "dog, outdoors" */
@@ -154,27 +171,27 @@ static json_t *sidecar_json(const struct ica_collection_image *image)
     return json;
 }
 
-json_t *ica_http_image_json(const struct ica_snapshot *snapshot, size_t grouping, size_t image)
+json_t *ica_http_image_json(const struct ica_collection_image *image,
+                            const struct ica_assignment *assignment)
 {
-    const struct ica_collection_image *of = &snapshot->images->items[image];
     char taken_at[ICA_TAKEN_AT_SIZE];
-    ica_image_date(&of->info, taken_at);
+    ica_image_date(&image->info, taken_at);
     return json_pack("{s:I, s:o, s:s, s:I, s:o, s:I, s:I, s:o, s:o, s:o, s:i, s:o, s:o, s:o, s:o, "
                      "s:I, s:f, s:o, s:o, s:o}",
-                     "id", (json_int_t)of->number, "name", clean_text(of->path), "sha256",
-                     of->sha256, "size", (json_int_t)of->size_bytes, "format",
-                     text_or_null(of->info.format), "width", (json_int_t)of->info.width, "height",
-                     (json_int_t)of->info.height, "taken_at", text_or_null(taken_at), "camera",
-                     text_or_null(of->info.facts.camera), "place", place_json(&of->info.facts),
-                     "rating", of->info.facts.rating, "title", title_json(of->notes), "keywords",
-                     keywords_json(of->notes), "tags", tags_json(of->tags), "group",
-                     ica_http_group_id(snapshot->groups[grouping].groups[image]), "position",
-                     (json_int_t)snapshot->groups[grouping].positions[image], "sharpness",
-                     of->sharpness, "colours", colours_json(of->colours), "sidecar",
-                     sidecar_json(of), "problem", text_or_null(of->problem));
+                     "id", (json_int_t)image->number, "name", clean_text(image->path), "sha256",
+                     image->sha256, "size", (json_int_t)image->size_bytes, "format",
+                     text_or_null(image->info.format), "width", (json_int_t)image->info.width,
+                     "height", (json_int_t)image->info.height, "taken_at", text_or_null(taken_at),
+                     "camera", text_or_null(image->info.facts.camera), "place",
+                     place_json(&image->info.facts), "rating", image->info.facts.rating, "title",
+                     title_json(image->notes), "keywords", keywords_json(image->notes), "tags",
+                     tags_json(image->tags), "group", ica_http_group_id(assignment->group),
+                     "position", (json_int_t)assignment->position, "sharpness", image->sharpness,
+                     "colours", colours_json(image->colours), "sidecar", sidecar_json(image),
+                     "problem", text_or_null(image->problem));
 }
 
-json_t *ica_http_decision_json(const struct ica_decision *decision, bool holds)
+json_t *ica_http_decision_json(const struct ica_decision *decision)
 {
     json_t *images = json_array();
     for (size_t i = 0; i < decision->n_images; i++) {
@@ -185,7 +202,8 @@ json_t *ica_http_decision_json(const struct ica_decision *decision, bool holds)
         ica_choice_name(ica_decision_kinds, (int)decision->kind), "group",
         ica_http_group_id(decision->group), "images", images, "text", text_or_null(decision->text),
         "decided_at", time_json(decision->decided_s), "undone", (int)decision->is_undone,
-        "redoable", (int)(decision->is_undone && !decision->is_past), "holds", (int)holds);
+        "redoable", (int)(decision->is_undone && !decision->is_past), "holds",
+        (int)decision->holds);
 }
 
 json_t *ica_http_job_json(const struct ica_http_service *service, const struct ica_job *job)

@@ -5,26 +5,29 @@
 
 #include <jansson.h>
 
-#include "application/collections/snapshot.h"
+#include "application/collections/lookups.h"
 #include "http/server/service.h"
 #include "ports/job_store.h"
 
 json_t *ica_http_collection_json(const struct ica_collection *collection);
 
-json_t *ica_http_grouping_json(const struct ica_snapshot *snapshot, size_t grouping);
+json_t *ica_http_grouping_json(const struct ica_grouping_summary *summary);
 
-/* With the numbers of its first `n_members` images. */
-json_t *ica_http_group_json(const struct ica_snapshot *snapshot, size_t grouping,
-                            const struct ica_decided_group *group, size_t n_members);
+/* With the numbers of its first images. */
+json_t *ica_http_group_json(const struct ica_group *group, const struct ica_number_list *members);
+
+json_t *ica_http_numbers_json(const struct ica_number_list *numbers);
+
+/* The first 200 values of each facet, which must be sorted. */
+json_t *ica_http_facets_json(const struct ica_facets *facets);
 
 /* The number of a group; null for ICA_NO_CLUSTER. */
 json_t *ica_http_group_id(int64_t id);
 
-/* With its group in that grouping. */
-json_t *ica_http_image_json(const struct ica_snapshot *snapshot, size_t grouping, size_t image);
+json_t *ica_http_image_json(const struct ica_collection_image *image,
+                            const struct ica_assignment *assignment);
 
-/* `holds` is whether it makes sense of the first grouping. */
-json_t *ica_http_decision_json(const struct ica_decision *decision, bool holds);
+json_t *ica_http_decision_json(const struct ica_decision *decision);
 
 /* Its message names no file of the store. */
 json_t *ica_http_job_json(const struct ica_http_service *service, const struct ica_job *job);

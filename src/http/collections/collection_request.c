@@ -7,6 +7,7 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "http/replies/failure.h"
+#include "http/replies/json_reply.h"
 #include "http/request/parameters.h"
 #include "http/request/validators.h"
 
@@ -96,6 +97,70 @@ enum MHD_Result ica_http_reply_collection_failure(struct ica_http_request *reque
         ica_http_refuse_failure(request, error);
     }
     return ica_http_reply_problem(request);
+}
+
+bool ica_http_find_collection(struct ica_http_request *request, struct ica_collection *out)
+{
+    struct ica_collection_queries *queries = ica_http_open_queries(request);
+    if (queries) {
+        *out = queries->reader.collection;
+    }
+    ica_collection_queries_close(queries);
+    return queries != NULL;
+}
+
+struct ica_collection_queries *ica_http_open_queries(struct ica_http_request *request)
+{
+    struct ica_collection_queries *queries = NULL;
+    struct ica_error error = {0};
+    const char *id = ica_http_path_part(&request->parts, "id");
+    if (ica_http_knows_collection(request, id) &&
+        ica_collections_query(request->service->config.collections, id, &queries, &error)) {
+        ica_http_refuse_failure(request, &error);
+    }
+    return queries;
+}
+
+struct ica_collection_queries *ica_http_open_grouping(struct ica_http_request *request,
+                                                      uint64_t wanted,
+                                                      struct ica_found_grouping *grouping)
+{
+    struct ica_error error = {0};
+    struct ica_collection_queries *queries = ica_http_open_queries(request);
+    if (!queries) {
+        return NULL;
+    }
+    if (ica_lookup_grouping(queries, (int64_t)wanted, grouping, &error)) {
+        ica_http_refuse_failure(request, &error);
+    } else if (!grouping->id) {
+        ica_http_refuse(request, MHD_HTTP_NOT_FOUND, 0, "The collection has no such grouping.");
+    } else {
+        return queries;
+    }
+    ica_collection_queries_close(queries);
+    return NULL;
+}
+
+bool ica_http_close_if_known(struct ica_http_request *request,
+                             struct ica_collection_queries *queries)
+{
+    bool is_known = ica_http_is_known(request, (uint64_t)queries->reader.collection.revision);
+    if (is_known) {
+        ica_collection_queries_close(queries);
+    }
+    return is_known;
+}
+
+enum MHD_Result ica_http_reply_queried(struct ica_http_request *request,
+                                       struct ica_collection_queries *queries, json_t *answer,
+                                       enum ica_status status, const struct ica_error *error)
+{
+    ica_collection_queries_close(queries);
+    if (status) {
+        json_decref(answer);
+        return ica_http_reply_collection_failure(request, error);
+    }
+    return ica_http_reply_value(request, answer);
 }
 
 struct ica_snapshot *ica_http_find_snapshot(struct ica_http_request *request)

@@ -3,7 +3,10 @@
 #ifndef ICA_HTTP_COLLECTIONS_COLLECTION_REQUEST_H
 #define ICA_HTTP_COLLECTIONS_COLLECTION_REQUEST_H
 
+#include <jansson.h>
+
 #include "application/collections/jobs.h"
+#include "application/collections/lookups.h"
 #include "base/option.h"
 #include "http/replies/reply.h"
 
@@ -18,8 +21,28 @@ bool ica_http_knows_collection(struct ica_http_request *request, const char *id)
 /* The same for the job that the address names, which is put into `out`. */
 bool ica_http_find_job(struct ica_http_request *request, struct ica_job *out);
 
-/* The collection that the address names, to be released; NULL if the request is refused, and the
- * problem is the reply. */
+/* The same for the collection that the address names. */
+bool ica_http_find_collection(struct ica_http_request *request, struct ica_collection *out);
+
+/* Queries about that collection, to be closed; NULL if the request is refused. */
+struct ica_collection_queries *ica_http_open_queries(struct ica_http_request *request);
+
+/* The same, for the grouping `wanted` (0: the first), which must exist. */
+struct ica_collection_queries *ica_http_open_grouping(struct ica_http_request *request,
+                                                      uint64_t wanted,
+                                                      struct ica_found_grouping *grouping);
+
+/* Whether the client has this revision already; if so, the queries are closed. */
+bool ica_http_close_if_known(struct ica_http_request *request,
+                             struct ica_collection_queries *queries);
+
+/* Close the queries, and reply with the answer, which is taken, or with the failure. */
+enum MHD_Result ica_http_reply_queried(struct ica_http_request *request,
+                                       struct ica_collection_queries *queries, json_t *answer,
+                                       enum ica_status status, const struct ica_error *error);
+
+/* All of the collection, for long work only; to be released; NULL if the request is refused, and
+ * the problem is the reply. */
 struct ica_snapshot *ica_http_find_snapshot(struct ica_http_request *request);
 
 /* The same after reading the parameters, see request/parameters.h. */

@@ -38,24 +38,35 @@ static enum ica_status append(void *context, const struct ica_collection *collec
     return listing->collections ? ICA_OK : ica_error_nomem(err, "the answer");
 }
 
+struct covers {
+    json_t *list;
+    size_t limit;
+};
+
+static enum ica_status append_cover(void *context, const struct ica_group *group,
+                                    struct ica_error *err)
+{
+    struct covers *covers = context;
+    (void)err;
+    if (!group->is_hidden) {
+        (void)json_array_append_new(covers->list, json_integer(group->cover));
+    }
+    return json_array_size(covers->list) < covers->limit ? ICA_OK : ICA_ECANCELLED;
+}
+
 /* The covers of the first groups that are shown. One that was removed meanwhile has none. */
 static json_t *covers_json(const struct ica_http_request *request, const char *id, size_t n)
 {
-    struct ica_snapshot *snapshot;
-    struct ica_error error = {0};
-    json_t *covers = json_array();
-    if (ica_collections_snapshot(request->service->config.collections, id, &snapshot, &error)) {
-        return covers;
+    struct ica_collection_queries *queries = NULL;
+    struct ica_found_grouping first;
+    struct covers covers = {json_array(), n};
+    if (!ica_collections_query(request->service->config.collections, id, &queries, NULL) &&
+        !ica_lookup_grouping(queries, 0, &first, NULL)) {
+        const struct ica_group_query query = {.grouping = first.id};
+        (void)queries->ops->groups(queries, &query, append_cover, &covers, NULL);
     }
-    for (size_t i = 0; i < snapshot->groups[0].n_groups && json_array_size(covers) < n; i++) {
-        const struct ica_decided_group *group = &snapshot->groups[0].items[i];
-        if (!group->is_hidden) {
-            (void)json_array_append_new(covers,
-                                        json_integer(snapshot->images->numbers[group->cover]));
-        }
-    }
-    ica_snapshot_release(snapshot);
-    return covers;
+    ica_collection_queries_close(queries);
+    return covers.list;
 }
 
 static const struct ica_option covers_option = {
@@ -146,22 +157,30 @@ enum MHD_Result ica_http_collection_create_reply(struct ica_http_request *reques
 
 /* ---- /v1/collections/{id} -------------------------------------------------------------------- */
 
+static enum ica_status append_grouping(void *context, const struct ica_grouping_summary *summary,
+                                       struct ica_error *err)
+{
+    return json_array_append_new(context, ica_http_grouping_json(summary))
+               ? ica_error_nomem(err, "the answer")
+               : ICA_OK;
+}
+
 enum MHD_Result ica_http_collection_reply(struct ica_http_request *request)
 {
-    struct ica_snapshot *snapshot = ica_http_find_snapshot(request);
-    if (!snapshot) {
+    struct ica_error error = {0};
+    struct ica_collection_queries *queries = ica_http_open_queries(request);
+    if (!queries) {
         return ica_http_reply_problem(request);
     }
-    uint64_t revision = (uint64_t)snapshot->collection.revision;
-    json_t *json = ica_http_collection_json(&snapshot->collection);
+    uint64_t revision = (uint64_t)queries->reader.collection.revision;
+    json_t *json = ica_http_collection_json(&queries->reader.collection);
     json_t *groupings = json_array();
-    for (size_t i = 0; i < snapshot->groupings->n; i++) {
-        groupings = ica_http_json_append(groupings, ica_http_grouping_json(snapshot, i));
+    enum ica_status status = queries->ops->groupings(queries, append_grouping, groupings, &error);
+    (void)json_object_set_new(json, "groupings", groupings);
+    if (status) {
+        return ica_http_reply_queried(request, queries, json, status, &error);
     }
-    if (json && groupings) {
-        (void)json_object_set_new(json, "groupings", groupings);
-    }
-    ica_snapshot_release(snapshot);
+    ica_collection_queries_close(queries);
     return ica_http_reply_revised_value(request, json, revision);
 }
 
@@ -177,21 +196,19 @@ enum MHD_Result ica_http_collection_change_reply(struct ica_http_request *reques
         ica_http_members_need(&members, "name");
     }
     bool has_name = ica_http_member_text(&members, "name", name, sizeof name);
-    struct ica_snapshot *snapshot =
-        ica_http_members_end(&members) ? ica_http_find_snapshot(request) : NULL;
-    if (!snapshot || (has_folder && !may_open_folders(request)) ||
-        !ica_http_may_change(request, (uint64_t)snapshot->collection.revision, true)) {
-        ica_snapshot_release(snapshot);
+    struct ica_collection collection;
+    if (!ica_http_members_end(&members) || !ica_http_find_collection(request, &collection) ||
+        (has_folder && !may_open_folders(request)) ||
+        !ica_http_may_change(request, (uint64_t)collection.revision, true)) {
         return ica_http_reply_problem(request);
     }
     enum ica_status status = ica_collections_change(
-        request->service->config.collections, snapshot->collection.id,
-        snapshot->collection.revision, has_name ? name : NULL, has_folder ? folder : NULL, &error);
+        request->service->config.collections, collection.id, collection.revision,
+        has_name ? name : NULL, has_folder ? folder : NULL, &error);
     if (!status && has_folder) {
-        status = ica_jobs_request(request->service->config.jobs, snapshot->collection.id, false,
-                                  &job, &error);
+        status =
+            ica_jobs_request(request->service->config.jobs, collection.id, false, &job, &error);
     }
-    ica_snapshot_release(snapshot);
     return status ? ica_http_reply_collection_failure(request, &error)
                   : ica_http_collection_reply(request);
 }

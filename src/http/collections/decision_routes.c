@@ -16,24 +16,29 @@
 
 /* ---- GET /v1/collections/{id}/decisions ------------------------------------------------------ */
 
+static enum ica_status append_decision(void *context, const struct ica_decision *decision,
+                                       struct ica_error *err)
+{
+    json_t **list = context;
+    *list = ica_http_json_append(*list, ica_http_decision_json(decision));
+    return *list ? ICA_OK : ica_error_nomem(err, "the answer");
+}
+
 enum MHD_Result ica_http_decisions_reply(struct ica_http_request *request)
 {
-    struct ica_snapshot *snapshot = ica_http_find_snapshot(request);
-    if (!snapshot) {
+    struct ica_error error = {0};
+    struct ica_collection_queries *queries = ica_http_open_queries(request);
+    if (!queries) {
         return ica_http_reply_problem(request);
     }
-    if (ica_http_is_known(request, (uint64_t)snapshot->collection.revision)) {
-        ica_snapshot_release(snapshot);
+    if (ica_http_close_if_known(request, queries)) {
         return ica_http_reply_unchanged(request);
     }
     json_t *list = json_array();
-    for (size_t i = 0; i < snapshot->decisions->n; i++) {
-        bool holds = snapshot->groupings->n > 0 && snapshot->groups[0].holds[i];
-        list = ica_http_json_append(list,
-                                    ica_http_decision_json(&snapshot->decisions->items[i], holds));
-    }
-    ica_snapshot_release(snapshot);
-    return ica_http_reply_value(request, json_pack("{s:o}", "decisions", list));
+    enum ica_status status =
+        queries->reader.ops->decisions(&queries->reader, append_decision, (void *)&list, &error);
+    return ica_http_reply_queried(request, queries, json_pack("{s:o}", "decisions", list), status,
+                                  &error);
 }
 
 /* ---- POST /v1/collections/{id}/decisions ----------------------------------------------------- */
@@ -94,15 +99,15 @@ static bool read_body(struct ica_http_request *request, struct body *body)
 static enum MHD_Result reply_revision(struct ica_http_request *request, const char *id,
                                       int64_t group)
 {
-    struct ica_snapshot *snapshot;
+    struct ica_collection collection;
     struct ica_error error = {0};
-    if (ica_collections_snapshot(request->service->config.collections, id, &snapshot, &error)) {
+    if (ica_collection_read(ica_collections_config(request->service->config.collections)->store, id,
+                            &collection, &error)) {
         return ica_http_reply_collection_failure(request, &error);
     }
-    (void)ica_http_is_known(request, (uint64_t)snapshot->collection.revision);
-    json_t *json = json_pack("{s:I, s:o}", "revision", (json_int_t)snapshot->collection.revision,
-                             "group", group >= 0 ? json_integer(group) : json_null());
-    ica_snapshot_release(snapshot);
+    (void)ica_http_is_known(request, (uint64_t)collection.revision);
+    json_t *json = json_pack("{s:I, s:o}", "revision", (json_int_t)collection.revision, "group",
+                             group >= 0 ? json_integer(group) : json_null());
     return ica_http_reply_value(request, json);
 }
 
@@ -111,17 +116,15 @@ enum MHD_Result ica_http_decide_reply(struct ica_http_request *request)
     struct body body = {0};
     struct ica_error error = {0};
     int64_t group = ICA_NO_CLUSTER;
-    struct ica_snapshot *snapshot =
-        read_body(request, &body) ? ica_http_find_snapshot(request) : NULL;
-    bool may =
-        snapshot && ica_http_may_change(request, (uint64_t)snapshot->collection.revision, true);
+    struct ica_collection collection;
+    bool may = read_body(request, &body) && ica_http_find_collection(request, &collection) &&
+               ica_http_may_change(request, (uint64_t)collection.revision, true);
     enum ica_status status =
-        may ? ica_collections_edit(request->service->config.collections, snapshot->collection.id,
-                                   snapshot->collection.revision, &body.edit, &group, &error)
+        may ? ica_collections_edit(request->service->config.collections, collection.id,
+                                   collection.revision, &body.edit, &group, &error)
             : ICA_OK;
     free(body.images);
     free(body.groups);
-    ica_snapshot_release(snapshot);
     return !may     ? ica_http_reply_problem(request)
            : status ? ica_http_reply_collection_failure(request, &error)
                     : reply_revision(request, ica_http_path_part(&request->parts, "id"), group);
@@ -133,16 +136,15 @@ static enum MHD_Result turn_back(struct ica_http_request *request, bool redoes)
 {
     struct ica_collections *collections = request->service->config.collections;
     struct ica_error error = {0};
-    struct ica_snapshot *snapshot = ica_http_find_snapshot(request);
-    if (!snapshot || !ica_http_may_change(request, (uint64_t)snapshot->collection.revision, true)) {
-        ica_snapshot_release(snapshot);
+    struct ica_collection collection;
+    if (!ica_http_find_collection(request, &collection) ||
+        !ica_http_may_change(request, (uint64_t)collection.revision, true)) {
         return ica_http_reply_problem(request);
     }
-    int64_t revision = snapshot->collection.revision;
+    int64_t revision = collection.revision;
     enum ica_status status =
-        redoes ? ica_collections_redo(collections, snapshot->collection.id, revision, &error)
-               : ica_collections_undo(collections, snapshot->collection.id, revision, &error);
-    ica_snapshot_release(snapshot);
+        redoes ? ica_collections_redo(collections, collection.id, revision, &error)
+               : ica_collections_undo(collections, collection.id, revision, &error);
     return status
                ? ica_http_reply_collection_failure(request, &error)
                : reply_revision(request, ica_http_path_part(&request->parts, "id"), ICA_NO_CLUSTER);

@@ -12,7 +12,6 @@
 #include "http/request/parameters.h"
 #include "http/request/validators.h"
 
-static const char no_grouping[] = "The collection has no such grouping.";
 static const char no_group[] = "The grouping has no such group.";
 
 /* ---- GET /v1/collections/{id}/groups --------------------------------------------------------- */
@@ -40,74 +39,87 @@ static const struct ica_option groups_options[] = {
 
 #define N_ROWS(table) (sizeof(table) / sizeof *(table))
 
-/* Numbers of images that were looked at and are in no group. */
-static json_t *list_ungrouped(const struct ica_snapshot *snapshot, size_t grouping, size_t limit)
+struct group_page {
+    struct ica_collection_queries *queries;
+    int64_t grouping;
+    const struct groups_parameters *parameters;
+    json_t *items;
+    size_t n_visited; /* hidden groups too */
+};
+
+static enum ica_status add_to_page(void *context, const struct ica_group *group,
+                                   struct ica_error *err)
 {
-    json_t *numbers = json_array();
-    for (size_t i = 0; i < snapshot->images->n && json_array_size(numbers) < limit; i++) {
-        const struct ica_collection_image *image = &snapshot->images->items[i];
-        if (snapshot->groups[grouping].groups[i] == ICA_NO_CLUSTER && image->is_embedded &&
-            !image->is_gone && !image->problem) {
-            numbers = ica_http_json_append(numbers, json_integer(snapshot->images->numbers[i]));
-        }
+    struct group_page *page = context;
+    const struct groups_parameters *wanted = page->parameters;
+    struct ica_number_list members = {0};
+    page->n_visited++;
+    if (group->is_hidden && !wanted->hidden) {
+        return ICA_OK;
     }
-    return numbers;
+    enum ica_status status = ica_lookup_members(page->queries, page->grouping, group->id,
+                                                (size_t)wanted->members, &members, err);
+    page->items = ica_http_json_append(page->items, ica_http_group_json(group, &members));
+    free(members.items);
+    if (status || !page->items) {
+        return status ? status : ica_error_nomem(err, "the answer");
+    }
+    return json_array_size(page->items) < wanted->page.limit ? ICA_OK : ICA_ECANCELLED;
 }
 
-/* The groups of one page. A position is the number of the first group in the list. */
-static json_t *list_groups(const struct ica_snapshot *snapshot, size_t grouping,
-                           const struct groups_parameters *parameters, const char *list,
-                           size_t first)
+/* The groups of one page. A position is the offset of its first group in the list. */
+static enum ica_status list_groups(struct group_page *page, size_t n_groups, const char *list,
+                                   size_t first, json_t **answer, struct ica_error *err)
 {
-    const struct ica_decided_groups *groups = &snapshot->groups[grouping];
-    json_t *items = json_array();
-    size_t n = 0;
-    size_t i = first;
-    for (; i < groups->n_groups && n < parameters->page.limit; i++) {
-        if (parameters->hidden || !groups->items[i].is_hidden) {
-            items = ica_http_json_append(items,
-                                         ica_http_group_json(snapshot, grouping, &groups->items[i],
-                                                             (size_t)parameters->members));
-            n++;
-        }
-    }
+    static const int64_t no_group_id = ICA_NO_CLUSTER;
+    struct ica_collection_queries *queries = page->queries;
+    const struct ica_group_query groups = {.grouping = page->grouping, .offset = first};
+    const struct ica_image_query alone = {.grouping = page->grouping,
+                                          .filter = {.group = &no_group_id, .is_embedded = true},
+                                          .limit =
+                                              first == 0 ? (size_t)page->parameters->members : 0};
+    struct ica_number_list ungrouped = {0};
     char next[32];
-    (void)snprintf(next, sizeof next, "%zu", i);
-    return ica_http_page_end(
-        json_pack("{s:I, s:o, s:o}", "total", (json_int_t)groups->n_groups, "groups", items,
-                  "ungrouped",
-                  list_ungrouped(snapshot, grouping, first == 0 ? (size_t)parameters->members : 0)),
-        list, i < groups->n_groups ? next : NULL);
+    enum ica_status status = queries->ops->groups(queries, &groups, add_to_page, page, err);
+    status = status ? status : ica_lookup_images(queries, &alone, &ungrouped, err);
+    (void)snprintf(next, sizeof next, "%zu", first + page->n_visited);
+    *answer =
+        ica_http_page_end(json_pack("{s:I, s:o, s:o}", "total", (json_int_t)n_groups, "groups",
+                                    page->items, "ungrouped", ica_http_numbers_json(&ungrouped)),
+                          list, first + page->n_visited < n_groups ? next : NULL);
+    free(ungrouped.items);
+    return status;
 }
 
 enum MHD_Result ica_http_groups_reply(struct ica_http_request *request)
 {
     struct groups_parameters parameters = {0};
+    struct ica_found_grouping grouping;
+    struct ica_error error = {0};
     char position[ICA_MAX_HTTP_POSITION];
     char list[64];
     uint64_t first = 0;
+    json_t *answer;
     if (!ica_http_parameters_read(request, groups_options, N_ROWS(groups_options), &parameters)) {
         return ica_http_reply_problem(request);
     }
     (void)snprintf(list, sizeof list, "%s/groups/%llu", ica_http_path_part(&request->parts, "id"),
                    (unsigned long long)parameters.grouping);
-    struct ica_snapshot *snapshot = ica_http_page_begin(request, &parameters.page, list, position)
-                                        ? ica_http_find_snapshot(request)
-                                        : NULL;
-    if (!snapshot) {
+    struct ica_collection_queries *queries =
+        ica_http_page_begin(request, &parameters.page, list, position)
+            ? ica_http_open_grouping(request, parameters.grouping, &grouping)
+            : NULL;
+    if (!queries) {
         return ica_http_reply_problem(request);
     }
-    size_t grouping = ica_snapshot_find_grouping(snapshot, (int64_t)parameters.grouping);
-    if (grouping == SIZE_MAX ||
-        ica_http_is_known(request, (uint64_t)snapshot->collection.revision)) {
-        ica_snapshot_release(snapshot);
-        return grouping == SIZE_MAX ? ica_http_reply_missing(request, no_grouping)
-                                    : ica_http_reply_unchanged(request);
+    if (ica_http_close_if_known(request, queries)) {
+        return ica_http_reply_unchanged(request);
     }
     (void)ica_text_parse_uint(position, 0, SIZE_MAX, &first);
-    json_t *answer = list_groups(snapshot, grouping, &parameters, list, (size_t)first);
-    ica_snapshot_release(snapshot);
-    return ica_http_reply_value(request, answer);
+    struct group_page page = {queries, grouping.id, &parameters, json_array(), 0};
+    enum ica_status status =
+        list_groups(&page, grouping.n_groups, list, (size_t)first, &answer, &error);
+    return ica_http_reply_queried(request, queries, answer, status, &error);
 }
 
 /* ---- GET /v1/collections/{id}/groups/{group} ------------------------------------------------- */
@@ -117,26 +129,31 @@ static const struct ica_option grouping_option = {
 
 enum MHD_Result ica_http_group_reply(struct ica_http_request *request)
 {
+    static const struct groups_parameters whole = {
+        .page.limit = 1, .members = SIZE_MAX, .hidden = true};
+    struct ica_found_grouping grouping;
+    struct ica_error error = {0};
     uint64_t wanted = 0;
-    struct ica_snapshot *snapshot = ica_http_parameter_read(request, &grouping_option, &wanted)
-                                        ? ica_http_find_snapshot(request)
-                                        : NULL;
-    if (!snapshot) {
+    int64_t id = ica_http_part_number(request, "group");
+    struct ica_collection_queries *queries =
+        ica_http_parameter_read(request, &grouping_option, &wanted)
+            ? ica_http_open_grouping(request, wanted, &grouping)
+            : NULL;
+    if (!queries) {
         return ica_http_reply_problem(request);
     }
-    size_t grouping = ica_snapshot_find_grouping(snapshot, (int64_t)wanted);
-    const struct ica_decided_group *group =
-        grouping == SIZE_MAX ? NULL
-                             : ica_decided_groups_find(&snapshot->groups[grouping],
-                                                       ica_http_part_number(request, "group"));
-    json_t *json = group ? ica_http_group_json(snapshot, grouping, group, SIZE_MAX) : NULL;
-    bool is_known = group && ica_http_is_known(request, (uint64_t)snapshot->collection.revision);
-    ica_snapshot_release(snapshot);
-    if (!group || is_known) {
-        json_decref(json);
-        return is_known
-                   ? ica_http_reply_unchanged(request)
-                   : ica_http_reply_missing(request, grouping == SIZE_MAX ? no_grouping : no_group);
+    const struct ica_group_query query = {.grouping = grouping.id, .group = &id};
+    struct group_page page = {queries, grouping.id, &whole, json_array(), 0};
+    enum ica_status status = queries->ops->groups(queries, &query, add_to_page, &page, &error);
+    json_t *group = json_incref(json_array_get(page.items, 0));
+    json_decref(page.items);
+    if (!status && !group) {
+        ica_collection_queries_close(queries);
+        return ica_http_reply_missing(request, no_group);
     }
-    return ica_http_reply_value(request, json);
+    if (!status && ica_http_close_if_known(request, queries)) {
+        json_decref(group);
+        return ica_http_reply_unchanged(request);
+    }
+    return ica_http_reply_queried(request, queries, group, status, &error);
 }

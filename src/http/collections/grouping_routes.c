@@ -15,12 +15,11 @@
 static const char no_grouping[] = "The collection has no such grouping.";
 
 /* Unless it failed, have the grouping filled, and tell where it is. */
-static enum MHD_Result reply(struct ica_http_request *request, const struct ica_snapshot *snapshot,
-                             int64_t grouping, enum ica_status status, struct ica_error *error)
+static enum MHD_Result reply(struct ica_http_request *request, const char *id, int64_t grouping,
+                             enum ica_status status, struct ica_error *error)
 {
     struct ica_job job = {0};
     char location[96];
-    const char *id = snapshot->collection.id;
     if (!status) {
         status = ica_jobs_request(request->service->config.jobs, id, false, &job, error);
     }
@@ -43,20 +42,16 @@ static enum MHD_Result put_grouping(struct ica_http_request *request, int64_t gr
     struct ica_http_members members = ica_http_members_of(request);
     bool has_name = ica_http_member_text(&members, "name", name, sizeof name);
     bool has_settings = ica_http_member_settings(&members, settings);
-    struct ica_snapshot *snapshot =
-        ica_http_members_end(&members) ? ica_http_find_snapshot(request) : NULL;
-    if (!snapshot ||
-        !ica_http_may_change(request, (uint64_t)snapshot->collection.revision, !is_new)) {
-        ica_snapshot_release(snapshot);
+    struct ica_collection collection;
+    if (!ica_http_members_end(&members) || !ica_http_find_collection(request, &collection) ||
+        !ica_http_may_change(request, (uint64_t)collection.revision, !is_new)) {
         return ica_http_reply_problem(request);
     }
-    const char *id = snapshot->collection.id;
+    const char *id = collection.id;
     enum ica_status status = ica_collections_put_grouping(
-        config->collections, id, is_new ? 0 : snapshot->collection.revision, &grouping,
+        config->collections, id, is_new ? 0 : collection.revision, &grouping,
         has_name ? name : NULL, has_settings ? settings : NULL, &error);
-    enum MHD_Result answer = reply(request, snapshot, grouping, status, &error);
-    ica_snapshot_release(snapshot);
-    return answer;
+    return reply(request, id, grouping, status, &error);
 }
 
 /* ---- Groups that the caller knows ------------------------------------------------------------ */
@@ -102,7 +97,7 @@ static enum MHD_Result create_with_groups(struct ica_http_request *request, cons
                                           &grouping, &error);
     }
     ica_grouping_import_close(import);
-    enum MHD_Result answer = reply(request, snapshot, grouping, status, &error);
+    enum MHD_Result answer = reply(request, snapshot->collection.id, grouping, status, &error);
     ica_snapshot_release(snapshot);
     return answer;
 }
@@ -133,16 +128,14 @@ enum MHD_Result ica_http_grouping_change_reply(struct ica_http_request *request)
 enum MHD_Result ica_http_grouping_remove_reply(struct ica_http_request *request)
 {
     struct ica_error error = {0};
-    struct ica_snapshot *snapshot = ica_http_find_snapshot(request);
-    if (!snapshot ||
-        !ica_http_may_change(request, (uint64_t)snapshot->collection.revision, false)) {
-        ica_snapshot_release(snapshot);
+    struct ica_collection collection;
+    if (!ica_http_find_collection(request, &collection) ||
+        !ica_http_may_change(request, (uint64_t)collection.revision, false)) {
         return ica_http_reply_problem(request);
     }
     enum ica_status status = ica_collections_remove_grouping(
-        request->service->config.collections, snapshot->collection.id,
-        snapshot->collection.revision, ica_http_part_number(request, "grouping"), &error);
-    ica_snapshot_release(snapshot);
+        request->service->config.collections, collection.id, collection.revision,
+        ica_http_part_number(request, "grouping"), &error);
     return status ? ica_http_reply_collection_failure(request, &error)
                   : ica_http_reply_empty(request, MHD_HTTP_NO_CONTENT);
 }

@@ -4,13 +4,14 @@
 #include <string.h>
 
 #include "application/collections/original_files.h"
+#include "base/memory.h"
 #include "base/text.h"
-#include "domain/description/colours/colour_shares.h"
-#include "domain/image/exif.h"
+
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/collection_routes.h"
-#include "http/collections/image_facets.h"
+
+#include "http/replies/failure.h"
 #include "http/replies/json_reply.h"
 #include "http/request/pages.h"
 #include "http/request/parameters.h"
@@ -24,23 +25,16 @@ static const char no_image[] = "The collection has no such image.";
 struct images_parameters {
     struct ica_http_page page;
     uint64_t grouping;
-    const char *group; /* a number, or "none" */
-    const char *tag;
-    const char *name;   /* part of it */
-    const char *folder; /* with all that is below it */
-    uint64_t min_size;  /* bytes */
-    uint64_t max_size;
-    const char *taken_from;
-    const char *taken_to;
-    const char *colour;
-    const char *camera;
-    const char *near;   /* "41.38,2.17" */
-    double place[2];    /* of it: latitude and longitude */
-    const char *images; /* "12,15" */
+    struct ica_image_filter filter;
+    const char *group;                    /* a number, or "none" */
+    int64_t group_id;                     /* of it */
+    uint64_t max_size;                    /* bytes */
+    const char *near;                     /* "41.38,2.17" */
+    double place[2];                      /* of it: latitude and longitude */
+    const char *images;                   /* "12,15" */
+    int64_t numbers[ICA_MAX_HTTP_IMAGES]; /* of it */
     int has_problem;
     int has_facets;
-    int64_t numbers[ICA_MAX_HTTP_IMAGES]; /* of `images` */
-    size_t n_numbers;
 };
 
 #define MAX_SIZE     1e15 /* bytes */
@@ -52,15 +46,15 @@ static const struct ica_option images_options[] = {
     {.name = "grouping", .type = ICA_OPTION_NUMBER, INTO(grouping),
      .fallback = "0", .min = 0, .max = 1000000},
     {.name = "group", .type = ICA_OPTION_TEXT, INTO(group)},
-    {.name = "tag", .type = ICA_OPTION_TEXT, INTO(tag)},
-    {.name = "name", .type = ICA_OPTION_TEXT, INTO(name)},
-    {.name = "folder", .type = ICA_OPTION_TEXT, INTO(folder)},
-    {.name = "min_size", .type = ICA_OPTION_NUMBER, INTO(min_size), .fallback = "0", .min = 0, .max = MAX_SIZE},
+    {.name = "tag", .type = ICA_OPTION_TEXT, INTO(filter.tag)},
+    {.name = "name", .type = ICA_OPTION_TEXT, INTO(filter.name)},
+    {.name = "folder", .type = ICA_OPTION_TEXT, INTO(filter.folder)},
+    {.name = "min_size", .type = ICA_OPTION_NUMBER, INTO(filter.min_size_bytes), .fallback = "0", .min = 0, .max = MAX_SIZE},
     {.name = "max_size", .type = ICA_OPTION_NUMBER, INTO(max_size), .fallback = "1000000000000000", .min = 0, .max = MAX_SIZE},
-    {.name = "taken_from", .type = ICA_OPTION_TEXT, INTO(taken_from)},
-    {.name = "taken_to", .type = ICA_OPTION_TEXT, INTO(taken_to)},
-    {.name = "camera", .type = ICA_OPTION_TEXT, INTO(camera)},
-    {.name = "colour", .type = ICA_OPTION_TEXT, INTO(colour)},
+    {.name = "taken_from", .type = ICA_OPTION_TEXT, INTO(filter.taken_from)},
+    {.name = "taken_to", .type = ICA_OPTION_TEXT, INTO(filter.taken_to)},
+    {.name = "camera", .type = ICA_OPTION_TEXT, INTO(filter.camera)},
+    {.name = "colour", .type = ICA_OPTION_TEXT, INTO(filter.colour)},
     {.name = "near", .type = ICA_OPTION_TEXT, INTO(near)},
     {.name = "images", .type = ICA_OPTION_TEXT, INTO(images)},
     {.name = "problem", .type = ICA_OPTION_CHOICE, INTO(has_problem),
@@ -72,68 +66,14 @@ static const struct ica_option images_options[] = {
 
 #define N_ROWS(table) (sizeof(table) / sizeof *(table))
 
-/* Whether a list "dog, outdoors" names the tag. */
-static bool has_tag(const char *tags, const char *tag)
+/* Any other text names a group that does not exist. */
+static int64_t read_group(const char *text)
 {
-    size_t length = strlen(tag);
-    for (const char *at = tags; *at; at += strspn(at, ", ")) {
-        size_t n = strcspn(at, ",");
-        if (n == length && strncmp(at, tag, n) == 0) {
-            return true;
-        }
-        at += n;
+    uint64_t id;
+    if (strcmp(text, "none") == 0) {
+        return ICA_NO_CLUSTER;
     }
-    return false;
-}
-
-static bool has_colour(uint32_t colours, const char *colour)
-{
-    for (unsigned i = 0; i < ICA_COLOUR_COUNT; i++) {
-        if (strcmp(ica_colour_term_text(i), colour) == 0) {
-            return colours >> i & 1;
-        }
-    }
-    return false;
-}
-
-/* Dates compare as texts; the day that ends a time belongs to it. */
-static bool is_within(const struct ica_collection_image *image, const char *from, const char *to)
-{
-    char date[ICA_TAKEN_AT_SIZE];
-    if (!from && !to) {
-        return true;
-    }
-    ica_image_date(&image->info, date);
-    return *date && (!from || strcmp(date, from) >= 0) &&
-           (!to || strncmp(date, to, strlen(to)) <= 0);
-}
-
-static bool is_listed(const struct images_parameters *wanted, int64_t number)
-{
-    for (size_t i = 0; i < wanted->n_numbers; i++) {
-        if (wanted->numbers[i] == number) {
-            return true;
-        }
-    }
-    return !wanted->images;
-}
-
-/* "2019" and "2019/" have 2019/summer/a.jpg, but not 2019.jpg. */
-static bool is_in_folder(const char *path, const char *folder)
-{
-    size_t length = strlen(folder);
-    length -= length > 0 && folder[length - 1] == '/';
-    return strncmp(path, folder, length) == 0 && (length == 0 || path[length] == '/');
-}
-
-/* Whether the group of that id is the one that is asked for. */
-static bool is_called(int64_t id, const char *group)
-{
-    char text[32] = "none";
-    if (id != ICA_NO_CLUSTER) {
-        (void)snprintf(text, sizeof text, "%lld", (long long)id);
-    }
-    return strcmp(group, text) == 0;
+    return ica_text_parse_uint(text, 0, INT64_MAX, &id) ? (int64_t)id : INT64_MIN;
 }
 
 /* "41.38,2.17" */
@@ -149,123 +89,179 @@ static bool read_place(const char *text, double place[2])
            ica_text_parse_double(comma + 1, -180, 180, &place[1]);
 }
 
-static bool is_wanted(const struct ica_snapshot *snapshot, size_t grouping, size_t i,
-                      const struct images_parameters *wanted)
+/* Complete the filter; false if the request is refused. */
+static bool read_filter(struct ica_http_request *request, struct images_parameters *wanted)
 {
-    const struct ica_collection_image *image = &snapshot->images->items[i];
-    return (!wanted->group || is_called(snapshot->groups[grouping].groups[i], wanted->group)) &&
-           (!wanted->tag || has_tag(image->tags, wanted->tag)) &&
-           (!wanted->colour || has_colour(image->colours, wanted->colour)) &&
-           (!wanted->name || strcasestr(image->path, wanted->name)) &&
-           (!wanted->camera || strcmp(image->info.facts.camera, wanted->camera) == 0) &&
-           (!wanted->near || ica_photo_distance_km(&image->info.facts, wanted->place[0],
-                                                   wanted->place[1]) <= ICA_NEAR_KM) &&
-           is_listed(wanted, image->number) &&
-           (!wanted->folder || is_in_folder(image->path, wanted->folder)) &&
-           image->size_bytes >= wanted->min_size && image->size_bytes <= wanted->max_size &&
-           is_within(image, wanted->taken_from, wanted->taken_to) &&
-           (!wanted->has_problem || image->problem);
+    struct ica_image_filter *filter = &wanted->filter;
+    if (wanted->images &&
+        !ica_http_read_images(wanted->images, wanted->numbers, &filter->n_numbers)) {
+        ica_http_refuse_field(request, "images",
+                              "\"images\" lists the numbers of up to 100 images: 12,15.");
+        return false;
+    }
+    if (wanted->near && !read_place(wanted->near, wanted->place)) {
+        ica_http_refuse_field(request, "near",
+                              "\"near\" is a latitude and a longitude in degrees: 41.38,2.17.");
+        return false;
+    }
+    wanted->group_id = wanted->group ? read_group(wanted->group) : 0;
+    filter->group = wanted->group ? &wanted->group_id : NULL;
+    filter->numbers = wanted->images ? wanted->numbers : NULL;
+    filter->near = wanted->near ? wanted->place : NULL;
+    filter->max_size_bytes = wanted->max_size < (uint64_t)MAX_SIZE ? &wanted->max_size : NULL;
+    filter->has_problem = wanted->has_problem;
+    return true;
 }
 
-/* One page, by number; a position is the number of the last image. All that are wanted are counted,
- * whatever the page. */
-static json_t *list_images(const struct ica_snapshot *snapshot, size_t grouping,
-                           const struct images_parameters *wanted, const char *list, int64_t after)
+struct image_page {
+    json_t *items;
+    size_t limit;
+    int64_t last; /* the number of the last item */
+    bool has_more;
+};
+
+static enum ica_status add_to_page(void *context, const struct ica_collection_image *image,
+                                   const struct ica_assignment *assignment, struct ica_error *err)
 {
-    struct ica_image_facets facets = {0};
-    json_t *items = json_array();
-    char next[32] = "";
+    struct image_page *page = context;
+    page->has_more = json_array_size(page->items) == page->limit;
+    if (!page->has_more) {
+        page->items = ica_http_json_append(page->items, ica_http_image_json(image, assignment));
+        page->last = image->number;
+    }
+    return page->items ? ICA_OK : ica_error_nomem(err, "the answer");
+}
+
+/* One page, by number; a position is the number of the last image. All that match are counted,
+ * whatever the page. */
+static enum ica_status list_images(struct ica_collection_queries *queries,
+                                   const struct ica_image_query *query, bool has_facets,
+                                   const char *list, json_t **answer, struct ica_error *err)
+{
+    struct ica_facets facets = {0};
+    struct image_page page = {.items = json_array(), .limit = query->limit - 1};
     size_t n_found = 0;
-    size_t n = 0;
-    for (size_t i = 0; i < snapshot->images->n && items; i++) {
-        if (!is_wanted(snapshot, grouping, i, wanted)) {
-            continue;
-        }
-        n_found++;
-        if (wanted->has_facets && !ica_image_facets_add(&facets, &snapshot->images->items[i])) {
-            items = ica_http_json_append(items, NULL);
-        }
-        if (snapshot->images->numbers[i] > after && n++ < wanted->page.limit) {
-            items = ica_http_json_append(items, ica_http_image_json(snapshot, grouping, i));
-            (void)snprintf(next, sizeof next, "%lld", (long long)snapshot->images->numbers[i]);
-        }
+    char next[32];
+    enum ica_status status =
+        queries->ops->count(queries, query, &n_found, has_facets ? &facets : NULL, err);
+    struct ica_image_query bounded = *query; /* no scan goes on after the last match */
+    bounded.limit = ica_size_min(query->limit, n_found);
+    status = status ? status : queries->ops->images(queries, &bounded, add_to_page, &page, err);
+    *answer = json_pack("{s:I, s:I, s:o}", "total", (json_int_t)queries->reader.collection.n_images,
+                        "found", (json_int_t)n_found, "images", page.items);
+    if (has_facets && *answer) {
+        ica_facets_sort(&facets);
+        (void)json_object_set_new(*answer, "facets", ica_http_facets_json(&facets));
     }
-    json_t *answer = json_pack("{s:I, s:I, s:o}", "total", (json_int_t)snapshot->images->n, "found",
-                               (json_int_t)n_found, "images", items);
-    if (wanted->has_facets && answer) {
-        (void)json_object_set_new(answer, "facets", ica_image_facets_json(&facets));
-    }
-    ica_image_facets_clear(&facets);
-    return ica_http_page_end(answer, list, n > wanted->page.limit ? next : NULL);
+    ica_facets_clear(&facets);
+    (void)snprintf(next, sizeof next, "%lld", (long long)page.last);
+    *answer = ica_http_page_end(*answer, list, page.has_more ? next : NULL);
+    return status;
 }
 
 enum MHD_Result ica_http_images_reply(struct ica_http_request *request)
 {
     struct images_parameters wanted = {0};
+    struct ica_found_grouping grouping;
+    struct ica_error error = {0};
     char position[ICA_MAX_HTTP_POSITION];
     char list[64];
     uint64_t after = 0;
-    if (!ica_http_parameters_read(request, images_options, N_ROWS(images_options), &wanted)) {
-        return ica_http_reply_problem(request);
-    }
-    if (wanted.images && !ica_http_read_images(wanted.images, wanted.numbers, &wanted.n_numbers)) {
-        ica_http_refuse_field(request, "images",
-                              "\"images\" lists the numbers of up to 100 images: 12,15.");
-        return ica_http_reply_problem(request);
-    }
-    if (wanted.near && !read_place(wanted.near, wanted.place)) {
-        ica_http_refuse_field(request, "near",
-                              "\"near\" is a latitude and a longitude in degrees: 41.38,2.17.");
-        return ica_http_reply_problem(request);
-    }
+    json_t *answer;
     (void)snprintf(list, sizeof list, "%s/images", ica_http_path_part(&request->parts, "id"));
-    struct ica_snapshot *snapshot = ica_http_page_begin(request, &wanted.page, list, position)
-                                        ? ica_http_find_snapshot(request)
-                                        : NULL;
-    if (!snapshot) {
+    bool is_valid =
+        ica_http_parameters_read(request, images_options, N_ROWS(images_options), &wanted) &&
+        read_filter(request, &wanted) && ica_http_page_begin(request, &wanted.page, list, position);
+    struct ica_collection_queries *queries =
+        is_valid ? ica_http_open_grouping(request, wanted.grouping, &grouping) : NULL;
+    if (!queries) {
         return ica_http_reply_problem(request);
     }
-    size_t grouping = ica_snapshot_find_grouping(snapshot, (int64_t)wanted.grouping);
-    if (grouping == SIZE_MAX ||
-        ica_http_is_known(request, (uint64_t)snapshot->collection.revision)) {
-        ica_snapshot_release(snapshot);
-        return grouping == SIZE_MAX
-                   ? ica_http_reply_missing(request, "The collection has no such grouping.")
-                   : ica_http_reply_unchanged(request);
+    if (ica_http_close_if_known(request, queries)) {
+        return ica_http_reply_unchanged(request);
     }
     (void)ica_text_parse_uint(position, 0, INT64_MAX, &after);
-    json_t *answer = list_images(snapshot, grouping, &wanted, list, (int64_t)after);
-    ica_snapshot_release(snapshot);
-    return ica_http_reply_value(request, answer);
+    const struct ica_image_query query = {
+        .grouping = grouping.id,
+        .filter = wanted.filter,
+        .after = (int64_t)after,
+        .limit = (size_t)wanted.page.limit + 1}; /* one more shows that there is a next page */
+    enum ica_status status = list_images(queries, &query, wanted.has_facets, list, &answer, &error);
+    return ica_http_reply_queried(request, queries, answer, status, &error);
 }
 
 /* ---- One image ------------------------------------------------------------------------------- */
 
-/* The image of the address; SIZE_MAX and no snapshot if the request is refused. */
-static size_t find_image(struct ica_http_request *request, struct ica_snapshot **snapshot)
+/* Visit the image of the address; false if the request is refused. */
+static bool visit_image(struct ica_http_request *request, struct ica_collection_queries *queries,
+                        int64_t grouping, ica_visit_assigned_image *visit, void *context)
 {
-    *snapshot = ica_http_find_snapshot(request);
-    size_t image = *snapshot
-                       ? ica_snapshot_find_image(*snapshot, ica_http_part_number(request, "image"))
-                       : SIZE_MAX;
-    if (*snapshot && image == SIZE_MAX) {
-        ica_snapshot_release(*snapshot);
-        *snapshot = NULL;
-        ica_http_refuse(request, MHD_HTTP_NOT_FOUND, 0, no_image);
+    struct ica_error error = {0};
+    int64_t number = ica_http_part_number(request, "image");
+    const struct ica_image_query query = {
+        .grouping = grouping, .filter = {.numbers = &number, .n_numbers = 1}, .limit = 1};
+    if (queries->ops->images(queries, &query, visit, context, &error)) {
+        ica_http_refuse_failure(request, &error);
     }
-    return image;
+    return !request->problem.status;
+}
+
+static enum ica_status take_json(void *context, const struct ica_collection_image *image,
+                                 const struct ica_assignment *assignment, struct ica_error *err)
+{
+    json_t **json = context;
+    *json = ica_http_image_json(image, assignment);
+    return *json ? ICA_OK : ica_error_nomem(err, "the answer");
 }
 
 enum MHD_Result ica_http_image_reply(struct ica_http_request *request)
 {
-    struct ica_snapshot *snapshot;
-    size_t image = find_image(request, &snapshot);
-    if (!snapshot) {
+    struct ica_found_grouping grouping;
+    json_t *json = NULL;
+    struct ica_collection_queries *queries = ica_http_open_grouping(request, 0, &grouping);
+    bool has_answer =
+        queries && visit_image(request, queries, grouping.id, take_json, (void *)&json);
+    ica_collection_queries_close(queries);
+    if (!has_answer) {
         return ica_http_reply_problem(request);
     }
-    json_t *json = ica_http_image_json(snapshot, 0, image);
-    ica_snapshot_release(snapshot);
-    return ica_http_reply_value(request, json);
+    return json ? ica_http_reply_value(request, json) : ica_http_reply_missing(request, no_image);
+}
+
+/* An image with its path, but without its other texts. */
+struct image_file {
+    struct ica_collection_image image;
+    char path[ICA_MAX_COLLECTION_PATH];
+};
+
+static enum ica_status take_file(void *context, const struct ica_collection_image *image,
+                                 const struct ica_assignment *assignment, struct ica_error *err)
+{
+    struct image_file *file = context;
+    (void)assignment;
+    (void)err;
+    (void)snprintf(file->path, sizeof file->path, "%s", image->path);
+    file->image = *image;
+    file->image.path = file->path;
+    file->image.problem = file->image.notes = NULL;
+    file->image.tags = "";
+    return ICA_OK;
+}
+
+/* The image of the address, and the queries, to be closed; NULL if the request is refused. */
+static struct ica_collection_queries *find_file(struct ica_http_request *request,
+                                                struct image_file *file)
+{
+    struct ica_collection_queries *queries = ica_http_open_queries(request);
+    file->image.number = 0;
+    if (queries && visit_image(request, queries, 0, take_file, file)) {
+        if (file->image.number) {
+            return queries;
+        }
+        ica_http_refuse(request, MHD_HTTP_NOT_FOUND, 0, no_image);
+    }
+    ica_collection_queries_close(queries);
+    return NULL;
 }
 
 /* Whether the client has what was made of the image's file; with another content it is another one.
@@ -297,20 +293,17 @@ static enum MHD_Result reply_bytes(struct ica_http_request *request, struct ica_
 
 enum MHD_Result ica_http_preview_reply(struct ica_http_request *request)
 {
-    struct ica_snapshot *snapshot;
+    struct image_file file;
     struct ica_buffer jpeg;
     struct ica_error error = {0};
-    size_t image = find_image(request, &snapshot);
-    if (!snapshot) {
+    struct ica_collection_queries *queries = find_file(request, &file);
+    if (!queries) {
         return ica_http_reply_problem(request);
     }
-    bool is_unchanged = is_known(request, &snapshot->images->items[image]);
-    struct ica_collection_store *store =
-        ica_collections_config(request->service->config.collections)->store;
+    bool is_unchanged = is_known(request, &file.image);
     ica_buffer_init(&jpeg, SIZE_MAX);
-    enum ica_status status = store->ops->preview(store, snapshot->collection.id,
-                                                 snapshot->images->numbers[image], &jpeg, &error);
-    ica_snapshot_release(snapshot);
+    enum ica_status status = queries->ops->preview(queries, file.image.number, &jpeg, &error);
+    ica_collection_queries_close(queries);
     if (status || jpeg.size == 0) {
         ica_buffer_clear(&jpeg);
         return status ? ica_http_reply_collection_failure(request, &error)
@@ -342,29 +335,28 @@ static const char *media_type(const char *format)
 enum MHD_Result ica_http_original_reply(struct ica_http_request *request)
 {
     struct ica_collections *collections = request->service->config.collections;
-    struct ica_snapshot *snapshot;
+    struct image_file file;
     struct ica_original_files files = {0};
     struct ica_buffer content;
     struct ica_error error = {0};
-    size_t image = find_image(request, &snapshot);
-    if (!snapshot) {
+    struct ica_collection_queries *queries = find_file(request, &file);
+    if (!queries) {
         return ica_http_reply_problem(request);
     }
-    const struct ica_collection_image *of = &snapshot->images->items[image];
+    const struct ica_collection collection = queries->reader.collection;
+    ica_collection_queries_close(queries);
+    const struct ica_collection_image *of = &file.image;
     const char *type = media_type(of->info.format);
     if (is_known(request, of)) {
-        uint64_t size = of->size_bytes;
-        ica_snapshot_release(snapshot);
-        return ica_http_reply_unchanged_size(request, size);
+        return ica_http_reply_unchanged_size(request, of->size_bytes);
     }
     ica_buffer_init(&content, ica_collections_config(collections)->max_file_bytes);
-    enum ica_status status =
-        ica_original_files_open(&files, collections, &snapshot->collection, &error);
+    enum ica_status status = ica_original_files_open(&files, collections, &collection, &error);
     if (!status) {
         status = ica_original_files_read(&files, of, &content, &error);
     }
     ica_original_files_close(&files);
-    ica_snapshot_release(snapshot);
+
     if (status) {
         ica_buffer_clear(&content);
         return ica_http_reply_collection_failure(request, &error);
@@ -376,19 +368,20 @@ enum MHD_Result ica_http_sidecar_reply(struct ica_http_request *request)
 {
     struct ica_blob_store *blobs =
         ica_collections_config(request->service->config.collections)->blobs;
-    struct ica_snapshot *snapshot;
+    struct image_file file;
     struct ica_buffer content;
     struct ica_error error = {0};
-    size_t image = find_image(request, &snapshot);
-    if (!snapshot) {
+    struct ica_collection_queries *queries = find_file(request, &file);
+    if (!queries) {
         return ica_http_reply_problem(request);
     }
-    const char *sha256 = snapshot->images->items[image].sidecar.sha256;
+    ica_collection_queries_close(queries);
+    const char *sha256 = file.image.sidecar.sha256;
     ica_buffer_init(&content, ICA_MAX_SIDECAR_BYTES);
     enum ica_status status =
         *sha256 ? blobs->ops->read(blobs, sha256, &content, &error)
                 : ica_error_set(&error, ICA_ENOTFOUND, "No XMP file was sent with this image.");
-    ica_snapshot_release(snapshot);
+
     if (status) {
         ica_buffer_clear(&content);
         return ica_http_reply_collection_failure(request, &error);

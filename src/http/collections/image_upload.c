@@ -252,11 +252,10 @@ static enum MHD_Result reply(struct ica_http_image_upload *upload)
 enum MHD_Result ica_http_images_send_reply(struct ica_http_request *request)
 {
     struct ica_error error = {0};
-    struct ica_snapshot *snapshot = ica_http_find_snapshot(request);
-    if (!snapshot) {
+    struct ica_collection collection;
+    if (!ica_http_find_collection(request, &collection)) {
         return ica_http_reply_problem(request);
     }
-    ica_snapshot_release(snapshot);
     if (!read_body(request->images, &error)) {
         return reply(request->images);
     }

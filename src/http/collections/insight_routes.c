@@ -179,23 +179,30 @@ enum MHD_Result ica_http_comparison_reply(struct ica_http_request *request)
 
 struct map_list {
     json_t *places;
-    const struct ica_snapshot *snapshot;
-    size_t grouping;
+    struct ica_number_list images; /* ascending */
+    struct ica_number_list groups; /* of these */
 };
+
+static enum ica_status note_group(void *context, const struct ica_assignment *assignment,
+                                  struct ica_error *err)
+{
+    struct map_list *list = context;
+    enum ica_status status = ica_number_list_add(&list->groups, assignment->group, err);
+    return status ? status : ica_number_list_add(&list->images, assignment->image, err);
+}
 
 /* [image, x, y, group] */
 static enum ica_status append_place(void *context, const struct ica_map_place *place,
                                     struct ica_error *err)
 {
     struct map_list *list = context;
-    size_t image = ica_snapshot_find_image(list->snapshot, place->image);
+    size_t image = ica_number_find(list->images.items, list->images.n, place->image);
     if (image == SIZE_MAX) {
         return ICA_OK; /* its file is gone */
     }
     list->places = ica_http_json_append(
-        list->places,
-        json_pack("[I, f, f, o]", (json_int_t)place->image, place->x, place->y,
-                  ica_http_group_id(list->snapshot->groups[list->grouping].groups[image])));
+        list->places, json_pack("[I, f, f, o]", (json_int_t)place->image, place->x, place->y,
+                                ica_http_group_id(list->groups.items[image])));
     return list->places ? ICA_OK : ica_error_nomem(err, "the map");
 }
 
@@ -206,26 +213,27 @@ enum MHD_Result ica_http_map_reply(struct ica_http_request *request)
 {
     struct ica_error error = {0};
     uint64_t wanted = 0;
-    struct ica_snapshot *snapshot = ica_http_begin_snapshot(request, &map_option, 1, &wanted);
-    if (!snapshot) {
+    struct ica_found_grouping grouping;
+    struct ica_collection_queries *queries =
+        ica_http_parameters_read(request, &map_option, 1, &wanted)
+            ? ica_http_open_grouping(request, wanted, &grouping)
+            : NULL;
+    if (!queries) {
         return ica_http_reply_problem(request);
     }
-    size_t grouping = ica_snapshot_find_grouping(snapshot, (int64_t)wanted);
-    if (grouping == SIZE_MAX ||
-        ica_http_is_known(request, (uint64_t)snapshot->collection.revision)) {
-        ica_snapshot_release(snapshot);
-        return grouping == SIZE_MAX ? ica_http_reply_missing(request, no_grouping)
-                                    : ica_http_reply_unchanged(request);
+    if (ica_http_close_if_known(request, queries)) {
+        return ica_http_reply_unchanged(request);
     }
     struct ica_collection_store *store =
         ica_collections_config(request->service->config.collections)->store;
-    struct map_list list = {json_array(), snapshot, grouping};
+    struct ica_collection_reader *reader = &queries->reader;
+    struct map_list list = {.places = json_array()};
     enum ica_status status =
-        store->ops->map(store, snapshot->collection.id, append_place, &list, &error);
-    ica_snapshot_release(snapshot);
-    if (status) {
-        json_decref(list.places);
-        return ica_http_reply_collection_failure(request, &error);
-    }
-    return ica_http_reply_value(request, json_pack("{s:o}", "places", list.places));
+        reader->ops->assignments(reader, grouping.id, note_group, &list, &error);
+    status = status ? status
+                    : store->ops->map(store, reader->collection.id, append_place, &list, &error);
+    free(list.images.items);
+    free(list.groups.items);
+    return ica_http_reply_queried(request, queries, json_pack("{s:o}", "places", list.places),
+                                  status, &error);
 }

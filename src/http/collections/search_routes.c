@@ -26,7 +26,10 @@ static const char bad_images[] =
 static json_t *hit_json(const struct ica_snapshot *snapshot, size_t grouping, size_t image,
                         double score)
 {
-    json_t *json = ica_http_image_json(snapshot, grouping, image);
+    const struct ica_decided_groups *groups = &snapshot->groups[grouping];
+    const struct ica_assignment assignment = {.group = groups->groups[image],
+                                              .position = (uint32_t)groups->positions[image]};
+    json_t *json = ica_http_image_json(&snapshot->images->items[image], &assignment);
     if (json) {
         (void)json_object_set_new(json, "score", json_real(score));
     }

@@ -8,21 +8,18 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "domain/collection/collection.h"
 #include "support/curl/defaults.h"
-
+    
 #define MAX_ANSWER_BYTES   ((size_t)1 << 30)
 #define CONNECT_TIMEOUT_MS 10000L
 #define SILENCE_S          60L /* that ends a request */
 #define HTTP_BAD_REQUEST   400
 
-struct ica_api_client {
+    struct ica_api_client {
     char *url;           /* without a slash at its end */
     char *authorization; /* the header; owned; NULL = there is no key */
     CURL *curl;
-    pthread_mutex_t mutex;             /* of the connection, which is used again */
-    char here[ICA_COLLECTION_ID_SIZE]; /* stands for `there` in paths; "": nothing does */
-    char there[ICA_COLLECTION_ID_SIZE];
+    pthread_mutex_t mutex; /* of the connection, which is used again */
 };
 
 /* ---- One request ----------------------------------------------------------------------------- */
@@ -115,10 +112,7 @@ static enum ica_status perform(struct ica_api_client *client, const struct ica_a
         curl_slist_free_all(headers);
         return ica_error_nomem(err, "a request");
     }
-    char *renamed = *client->here ? strstr(url, client->here) : NULL;
-    if (renamed) {
-        memcpy(renamed, client->there, strlen(client->there));
-    }
+
     long http = 0;
     (void)pthread_mutex_lock(&client->mutex);
     set_options(client->curl, url, request->method, body, headers, answer);
@@ -186,14 +180,6 @@ enum ica_status ica_api_client_open(struct ica_api_client **out, const char *url
     }
     *out = client;
     return ICA_OK;
-}
-
-void ica_api_client_rename(struct ica_api_client *client, const char *here, const char *there)
-{
-    if (strlen(here) == strlen(there)) {
-        (void)snprintf(client->here, sizeof client->here, "%s", here);
-        (void)snprintf(client->there, sizeof client->there, "%s", there);
-    }
 }
 
 const char *ica_api_client_url(const struct ica_api_client *client)

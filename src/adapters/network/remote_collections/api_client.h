@@ -18,10 +18,6 @@ enum ica_status ica_api_client_open(struct ica_api_client **out, const char *url
 
 const char *ica_api_client_url(const struct ica_api_client *client);
 
-/* The server gives what is made an id of its own. From now on, `here` in a path means `there`; both
- * are ids of collections. */
-void ica_api_client_rename(struct ica_api_client *client, const char *here, const char *there);
-
 struct ica_api_request {
     const char *method;
     const char *path; /* "/v1/collections" */

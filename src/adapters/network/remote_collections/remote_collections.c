@@ -1,267 +1,272 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The server answers with groups as they are decided. They are given on as assignments, under which
- * the decisions, applied once more, change nothing. */
 #include "adapters/network/remote_collections/remote_collections.h"
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
+#include <time.h>
 
-#include "adapters/network/remote_collections/remote_store.h"
-#include "base/memory.h"
+#include "adapters/network/remote_collections/remote_json.h"
+#include "adapters/network/remote_collections/remote_reader.h"
+#include "base/text.h"
+#include "domain/collection/job_state.h"
+#include "domain/stages.h"
 #include "support/json/settings_json.h"
 
-/* ---- Collections ----------------------------------------------------------------------------- */
+#define POLL_NS 200000000L /* between two looks at a job */
 
-static struct ica_grant read_grant(const json_t *json)
+struct remote_client {
+    struct ica_collection_client base;
+    struct ica_api_client *api;
+};
+
+static struct ica_api_client *api_of(struct ica_collection_client *self)
 {
-    int role = ICA_ROLE_NONE;
-    (void)ica_choice_find(ica_role_names, ica_remote_text(json, "role"), &role);
-    struct ica_grant grant = {.role = (enum ica_role)role};
-    (void)snprintf(grant.key, sizeof grant.key, "%s", ica_remote_text(json, "id"));
-    (void)snprintf(grant.name, sizeof grant.name, "%s", ica_remote_text(json, "name"));
-    return grant;
+    return ((struct remote_client *)self)->api;
 }
 
-/* Only the list of all collections has their grants. */
-static void read_access(const json_t *json, struct ica_collection *out)
+/* A request to /v1/collections/ID + `rest`. */
+struct command {
+    const char *method;
+    const char *rest;
+    json_t *body; /* taken; may be NULL */
+    bool needs_revision;
+    int64_t revision; /* 0: the present one */
+};
+
+static enum ica_status send_command(struct ica_collection_client *self, const char *id,
+                                    struct command command, json_t **answer, struct ica_error *err)
 {
-    const struct ica_grant owner = read_grant(json_object_get(json, "owner"));
-    const json_t *shared = json_object_get(json, "shared_with");
-    memcpy(out->owner, owner.key, sizeof out->owner);
-    memcpy(out->owner_name, owner.name, sizeof out->owner_name);
-    out->grants.n = ica_size_min(json_array_size(shared), ICA_MAX_GRANTS);
-    for (size_t i = 0; i < out->grants.n; i++) {
-        out->grants.items[i] = read_grant(json_array_get(shared, i));
+    char path[ICA_MAX_REMOTE_ADDRESS];
+    enum ica_status status = ICA_OK;
+    if (command.needs_revision && !command.revision) {
+        json_t *now = NULL;
+        status = ica_remote_get(api_of(self), id, "", &now, err);
+        command.revision = ica_remote_number(now, "revision");
+        json_decref(now);
     }
+    (void)snprintf(path, sizeof path, "/v1/collections/%s%s", id, command.rest);
+    if (!status) {
+        status = ica_remote_ask(api_of(self), command.method, path, command.body, command.revision,
+                                answer, err);
+    }
+    json_decref(command.body);
+    return status;
 }
 
-static enum ica_status visit_one(const json_t *json, ica_visit_collection *visit, void *context,
-                                 struct ica_error *err)
-{
-    int64_t revision = ica_remote_number(json, "revision");
-    struct ica_collection collection = {
-        .n_images = (size_t)ica_remote_number(json, "images"),
-        .next_image = 1,
-        .next_group = INT64_MAX / 2, /* the server numbers new ones itself */
-        .revision = revision,
-        .images_revision = revision,
-        .groupings_revision = revision,
-        .decisions_revision = revision,
-    };
-    (void)snprintf(collection.id, sizeof collection.id, "%s", ica_remote_text(json, "id"));
-    (void)snprintf(collection.name, sizeof collection.name, "%s", ica_remote_text(json, "name"));
-    (void)snprintf(collection.folder, sizeof collection.folder, "%s",
-                   ica_remote_text(json, "folder"));
-    read_access(json, &collection);
-    return visit(context, &collection, err);
-}
-
-static enum ica_status list(struct ica_collection_store *self, const char *id,
-                            ica_visit_collection *visit, void *context, struct ica_error *err)
+static enum ica_status list(struct ica_collection_client *self, ica_visit_collection *visit,
+                            void *context, struct ica_error *err)
 {
     json_t *answer = NULL;
     enum ica_status status =
-        id ? ica_remote_get(self, id, "", &answer, err)
-           : ica_remote_ask(self, "GET", "/v1/collections", NULL, 0, &answer, err);
-    if (!status && id) {
-        status = visit_one(answer, visit, context, err);
-    }
+        ica_remote_ask(api_of(self), "GET", "/v1/collections", NULL, 0, &answer, err);
     const json_t *all = json_object_get(answer, "collections");
     for (size_t i = 0; i < json_array_size(all) && !status; i++) {
-        status = visit_one(json_array_get(all, i), visit, context, err);
+        struct ica_collection collection;
+        ica_remote_read_collection(json_array_get(all, i), &collection);
+        status = visit(context, &collection, err);
     }
     json_decref(answer);
     return status;
 }
 
-static enum ica_status create(struct ica_collection_store *self,
-                              const struct ica_collection *collection,
-                              const struct ica_grouping *grouping, struct ica_error *err)
+static enum ica_status open_reader(struct ica_collection_client *self, const char *id,
+                                   struct ica_collection_reader **out, struct ica_error *err)
 {
-    struct ica_remote_store *store = (struct ica_remote_store *)self;
+    return ica_remote_reader_open(out, api_of(self), id, err);
+}
+
+static enum ica_status create(struct ica_collection_client *self, const char *name,
+                              const char *folder, const char *settings,
+                              char id[ICA_COLLECTION_ID_SIZE], struct ica_error *err)
+{
     json_t *answer = NULL;
-    json_t *body = json_pack("{s:s, s:o, s:s*}", "name", collection->name, "settings",
-                             ica_json_settings(grouping->settings), "folder",
-                             *collection->folder ? collection->folder : NULL);
-    enum ica_status status = ica_remote_ask(self, "POST", "/v1/collections", body, 0, &answer, err);
-    if (!status) {
-        ica_api_client_rename(store->client, collection->id, ica_remote_text(answer, "id"));
-    }
+    json_t *body = json_pack("{s:s, s:o, s:s}", "name", name, "settings",
+                             ica_json_settings(settings), "folder", folder);
+    enum ica_status status =
+        ica_remote_ask(api_of(self), "POST", "/v1/collections", body, 0, &answer, err);
+    (void)snprintf(id, ICA_COLLECTION_ID_SIZE, "%s", ica_remote_text(answer, "id"));
     json_decref(body);
     json_decref(answer);
     return status;
 }
 
-static enum ica_status remove_collection(struct ica_collection_store *self, const char *id,
+static enum ica_status relocate(struct ica_collection_client *self, const char *id,
+                                const char *folder, struct ica_error *err)
+{
+    const struct command command = {.method = "PATCH",
+                                    .rest = "",
+                                    .body = json_pack("{s:s}", "folder", folder),
+                                    .needs_revision = true};
+    return send_command(self, id, command, NULL, err);
+}
+
+static enum ica_status remove_collection(struct ica_collection_client *self, const char *id,
                                          struct ica_error *err)
 {
+    return send_command(self, id, (struct command){.method = "DELETE", .rest = ""}, NULL, err);
+}
+
+static int state_of(const json_t *job)
+{
+    int state = ICA_JOB_UNSET;
+    (void)ica_choice_find(ica_job_states, ica_remote_text(job, "state"), &state);
+    return state;
+}
+
+/* Show the job's progress, wait a moment, and replace `*job` by its present state. */
+static enum ica_status poll_job(struct ica_collection_client *self, json_t **job,
+                                const struct ica_monitor *monitor, struct ica_error *err)
+{
+    const struct timespec pause = {.tv_nsec = POLL_NS};
     char path[ICA_MAX_REMOTE_ADDRESS];
-    (void)snprintf(path, sizeof path, "/v1/collections/%s", id);
-    return ica_remote_ask(self, "DELETE", path, NULL, 0, NULL, err);
-}
-
-/* ---- Images ---------------------------------------------------------------------------------- */
-
-struct image_visit {
-    ica_visit_image *visit;
-    void *context;
-};
-
-static enum ica_status visit_image(void *context, const json_t *json, struct ica_error *err)
-{
-    const struct image_visit *visit = context;
-    const json_t *problem = json_object_get(json, "problem");
-    struct ica_collection_image image = {
-        .number = ica_remote_number(json, "id"),
-        .path = ica_remote_text(json, "name"),
-        .size_bytes = (uint64_t)ica_remote_number(json, "size"),
-        .problem = json_string_value(problem),
-        .is_embedded = json_is_null(problem),
-        .info = {.format = "",
-                 .width = (uint32_t)ica_remote_number(json, "width"),
-                 .height = (uint32_t)ica_remote_number(json, "height"),
-                 .orientation = ICA_ORIENTATION_UPRIGHT},
-        .tags = "",
-    };
-    (void)snprintf(image.sha256, sizeof image.sha256, "%s", ica_remote_text(json, "sha256"));
-    return visit->visit(visit->context, &image, err);
-}
-
-static enum ica_status images(struct ica_collection_store *self, const char *id,
-                              const struct ica_model *model, ica_visit_image *visit, void *context,
-                              struct ica_error *err)
-{
-    struct image_visit each = {.visit = visit, .context = context};
-    (void)model;
-    return ica_remote_visit_pages(self, id, "/images?limit=" ICA_REMOTE_PAGE, "images", visit_image,
-                                  &each, err);
-}
-
-static enum ica_status preview(struct ica_collection_store *self, const char *id, int64_t image,
-                               struct ica_buffer *out, struct ica_error *err)
-{
-    char path[ICA_MAX_REMOTE_ADDRESS];
-    (void)snprintf(path, sizeof path, "/v1/collections/%s/images/%lld/preview", id,
-                   (long long)image);
-    return ica_api_client_fetch(((struct ica_remote_store *)self)->client, path, out, err);
-}
-
-static enum ica_status features(struct ica_collection_store *self, const char *id,
-                                const struct ica_model *model, const int64_t which[], size_t n,
-                                ica_visit_features *visit, void *context, struct ica_error *err)
-{
-    (void)id;
-    (void)model;
-    (void)which;
-    (void)n;
-    (void)visit;
-    (void)context;
-    return ica_remote_refuse(self, err);
-}
-
-static enum ica_status map(struct ica_collection_store *self, const char *id,
-                           ica_visit_map_place *visit, void *context, struct ica_error *err)
-{
-    (void)id;
-    (void)visit;
-    (void)context;
-    return ica_remote_refuse(self, err);
-}
-
-static enum ica_status size(struct ica_collection_store *self, uint64_t *bytes,
-                            struct ica_error *err)
-{
-    *bytes = 0;
-    return ica_remote_refuse(self, err);
-}
-
-/* ---- Decisions ------------------------------------------------------------------------------- */
-
-static enum ica_status visit_decision(const json_t *json, ica_visit_decision *visit, void *context,
-                                      struct ica_error *err)
-{
-    const json_t *list = json_object_get(json, "images");
-    size_t n = json_array_size(list);
-    int64_t *numbers = ica_array_new(n, sizeof *numbers);
-    if (!numbers) {
-        return ica_error_nomem(err, "a decision");
+    if (!ica_monitor_step(monitor,
+                          *ica_remote_text(*job, "stage") ? ICA_STAGE_EMBEDDING : ICA_STAGE_FINDING,
+                          (size_t)json_integer_value(json_object_get(*job, "done")),
+                          (size_t)json_integer_value(json_object_get(*job, "total")))) {
+        return ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
     }
-    for (size_t i = 0; i < n; i++) {
-        numbers[i] = json_integer_value(json_array_get(list, i));
+    (void)snprintf(path, sizeof path, "/v1/jobs/%s", ica_remote_text(*job, "id"));
+    json_decref(*job);
+    *job = NULL;
+    (void)nanosleep(&pause, NULL);
+    return ica_remote_ask(api_of(self), "GET", path, NULL, 0, job, err);
+}
+
+static enum ica_status update(struct ica_collection_client *self, const char *id,
+                              bool forgets_missing, const struct ica_monitor *monitor,
+                              size_t *n_missing, struct ica_error *err)
+{
+    json_t *job = NULL;
+    const struct command command = {.method = "POST",
+                                    .rest = "/update",
+                                    .body =
+                                        json_pack("{s:b}", "forget_missing", (int)forgets_missing)};
+    enum ica_status status = send_command(self, id, command, &job, err);
+    while (!status && (state_of(job) == ICA_JOB_WAITING || state_of(job) == ICA_JOB_RUNNING)) {
+        status = poll_job(self, &job, monitor, err);
     }
-    int kind = ICA_DECISION_UNSET;
-    (void)ica_choice_find(ica_decision_kinds, ica_remote_text(json, "kind"), &kind);
-    const struct ica_decision decision = {
-        .number = ica_remote_number(json, "id"),
-        .kind = (enum ica_decision_kind)kind,
-        .is_undone = json_is_true(json_object_get(json, "undone")),
-        .group = ica_remote_number(json, "group"),
-        .last_image = INT64_MAX,
-        .images = numbers,
-        .n_images = n,
-        .text = ica_remote_text(json, "text"),
-    };
-    enum ica_status status = visit(context, &decision, err);
-    free(numbers);
+    if (!status && state_of(job) == ICA_JOB_FAILED) {
+        status = ica_error_set(err, ICA_EIO, "%s", ica_remote_text(job, "message"));
+    }
+    json_decref(job);
+    *n_missing = 0;
     return status;
 }
 
-static enum ica_status decisions(struct ica_collection_store *self, const char *id,
-                                 ica_visit_decision *visit, void *context, struct ica_error *err)
+static enum ica_status put_grouping(struct ica_collection_client *self, const char *id,
+                                    int64_t *grouping, const char *name, const char *settings,
+                                    struct ica_error *err)
 {
+    char rest[48] = "/groupings";
     json_t *answer = NULL;
-    enum ica_status status = ica_remote_get(self, id, "/decisions", &answer, err);
-    const json_t *all = json_object_get(answer, "decisions");
-    for (size_t i = 0; i < json_array_size(all) && !status; i++) {
-        status = visit_decision(json_array_get(all, i), visit, context, err);
+    if (*grouping) {
+        (void)snprintf(rest, sizeof rest, "/groupings/%lld", (long long)*grouping);
     }
+    const struct command command = {
+        .method = *grouping ? "PATCH" : "POST",
+        .rest = rest,
+        .body = json_pack("{s:o, s:s*}", "settings", ica_json_settings(settings), "name", name),
+        .needs_revision = *grouping != 0};
+    enum ica_status status = send_command(self, id, command, &answer, err);
+    *grouping = ica_remote_number(answer, "id");
     json_decref(answer);
     return status;
 }
 
-static enum ica_status uses(struct ica_collection_store *self, const char *sha256, bool *used,
-                            struct ica_error *err)
+static enum ica_status share(struct ica_collection_client *self, const char *id,
+                             const struct ica_access_keys *keys, const char *key,
+                             enum ica_role role, struct ica_error *err)
 {
-    (void)self;
-    (void)sha256;
-    (void)err;
-    *used = true;
-    return ICA_OK;
+    (void)keys;
+    const struct command command = {.method = "POST",
+                                    .rest = "/access",
+                                    .body = json_pack("{s:s, s:s}", "key", key, "role",
+                                                      ica_choice_name(ica_role_names, (int)role))};
+    return send_command(self, id, command, NULL, err);
 }
 
-/* ---- Opening --------------------------------------------------------------------------------- */
+static json_t *numbers_json(const int64_t numbers[], size_t n)
+{
+    json_t *list = json_array();
+    for (size_t i = 0; i < n; i++) {
+        (void)json_array_append_new(list, json_integer(numbers[i]));
+    }
+    return list;
+}
 
-static void destroy(struct ica_collection_store *self)
+/* See docs/collections.md. */
+static json_t *edit_json(const struct ica_edit *edit)
+{
+    const char *text = edit->text ? edit->text : "";
+    json_t *json =
+        json_pack("{s:s, s:I, s:o, s:o}", "kind",
+                  ica_choice_name(ica_decision_kinds, (int)edit->kind), "grouping",
+                  (json_int_t)edit->grouping, "images", numbers_json(edit->images, edit->n_images),
+                  "groups", numbers_json(edit->groups, edit->n_groups));
+    if (edit->kind == ICA_DECISION_GATHER && edit->group < 0) {
+        (void)json_object_set_new(json, "into",
+                                  json_string(edit->group == ICA_NEW_GROUP ? "new" : "none"));
+    } else if (ica_decision_has_group(edit->kind)) {
+        (void)json_object_set_new(json, "group", json_integer(edit->group));
+    }
+    if (edit->kind == ICA_DECISION_HIDE || edit->kind == ICA_DECISION_PIN) {
+        (void)json_object_set_new(json, "on", json_boolean(*text));
+    } else if (*text) {
+        (void)json_object_set_new(json, "text", json_string(text));
+    }
+    return json;
+}
+
+static enum ica_status decide(struct ica_collection_client *self, const char *id, int64_t revision,
+                              const struct ica_edit *edit, struct ica_error *err)
+{
+    if (edit->text && !ica_text_is_utf8(edit->text, strlen(edit->text))) {
+        return ica_error_set(err, ICA_EINVALID, "The text is not valid UTF-8.");
+    }
+    const struct command command = {.method = "POST",
+                                    .rest = "/decisions",
+                                    .body = edit_json(edit),
+                                    .needs_revision = true,
+                                    .revision = revision};
+    return send_command(self, id, command, NULL, err);
+}
+
+static enum ica_status undo(struct ica_collection_client *self, const char *id, bool redoes,
+                            struct ica_error *err)
+{
+    const struct command command = {
+        .method = "POST", .rest = redoes ? "/redo" : "/undo", .needs_revision = true};
+    return send_command(self, id, command, NULL, err);
+}
+
+static void destroy(struct ica_collection_client *self)
 {
     free(self);
 }
 
-static const struct ica_collection_store_ops ops = {
+static const struct ica_collection_client_ops ops = {
     .list = list,
+    .read = open_reader,
     .create = create,
+    .relocate = relocate,
     .remove = remove_collection,
-    .images = images,
-    .features = features,
-    .preview = preview,
-    .groupings = ica_remote_groupings,
-    .map = map,
-    .decisions = decisions,
-    .change = ica_remote_change,
-    .uses = uses,
-    .size = size,
+    .update = update,
+    .put_grouping = put_grouping,
+    .share = share,
+    .edit = decide,
+    .undo = undo,
     .destroy = destroy,
 };
 
-enum ica_status ica_remote_collection_store_open(struct ica_collection_store **out,
-                                                 struct ica_api_client *client,
-                                                 struct ica_error *err)
+enum ica_status ica_remote_client_open(struct ica_collection_client **out,
+                                       struct ica_api_client *api, struct ica_error *err)
 {
-    struct ica_remote_store *store = calloc(1, sizeof *store);
-    *out = store ? &store->base : NULL;
-    if (!store) {
+    struct remote_client *client = calloc(1, sizeof *client);
+    *out = client ? &client->base : NULL;
+    if (!client) {
         return ica_error_nomem(err, "the collections");
     }
-    store->base = (struct ica_collection_store){.ops = &ops, .path = ica_api_client_url(client)};
-    store->client = client;
+    *client = (struct remote_client){.base.ops = &ops, .api = api};
     return ICA_OK;
 }

@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#include "adapters/network/remote_collections/remote_store.h"
+#include "adapters/network/remote_collections/remote_json.h"
 
 enum ica_status ica_remote_rotate_key(struct ica_api_client *client, const char *key, char *secret,
                                       size_t size, struct ica_error *err)

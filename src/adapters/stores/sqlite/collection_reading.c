@@ -4,8 +4,10 @@
 #include <string.h>
 
 #include "adapters/stores/sqlite/collection_database.h"
+#include "adapters/stores/sqlite/rows.h"
 #include "adapters/stores/sqlite/vector_rows.h"
 #include "base/memory.h"
+#include "domain/image/exif.h"
 #include "domain/image/format.h"
 
 enum ica_status ica_collection_damaged(const struct ica_database *database, struct ica_error *err)
@@ -69,7 +71,6 @@ struct image_visit {
     const struct ica_database *database;
     ica_visit_image *visit;
     void *context;
-    char path[ICA_MAX_COLLECTION_PATH];
 };
 
 /* From column 14 on. */
@@ -85,13 +86,12 @@ static void read_facts(sqlite3_stmt *row, struct ica_photo_facts *facts)
     facts->rating = sqlite3_column_int(row, 20);
 }
 
-static enum ica_status visit_image(void *context, sqlite3_stmt *row, struct ica_error *err)
+bool ica_collection_read_image(sqlite3_stmt *row, struct ica_image_row *out)
 {
-    struct image_visit *visit = context;
     const struct ica_format *format = ica_format_find(text_at(row, 7));
     struct ica_collection_image image = {
         .number = sqlite3_column_int64(row, 0),
-        .path = visit->path,
+        .path = out->path,
         .size_bytes = (uint64_t)sqlite3_column_int64(row, 3),
         .mtime_ns = sqlite3_column_int64(row, 4),
         .problem = (const char *)sqlite3_column_text(row, 5),
@@ -117,16 +117,19 @@ static enum ica_status visit_image(void *context, sqlite3_stmt *row, struct ica_
     (void)snprintf(image.sha256, sizeof image.sha256, "%s", text_at(row, 2));
     (void)snprintf(image.sidecar.sha256, sizeof image.sidecar.sha256, "%s", text_at(row, 23));
     (void)snprintf(image.info.taken_at, sizeof image.info.taken_at, "%s", text_at(row, 11));
-    return ica_column_text(row, 1, visit->path, sizeof visit->path)
-               ? visit->visit(visit->context, &image, err)
-               : ica_collection_damaged(visit->database, err);
+    out->image = image;
+    return ica_column_text(row, 1, out->path, sizeof out->path);
 }
 
-#define SELECT_IMAGES                                                                              \
-    "SELECT number, path, sha256, size, mtime_ns, problem, is_gone, format, width, height,"        \
-    "  orientation, taken_at, sharpness, tags, date_kind, utc_offset, camera, lens, latitude,"     \
-    "  longitude, rating, notes, colours, sidecar, sidecar_naming, ctime_ns, facts_stamp,"         \
-    "  seen_by IS NOT NULL"
+static enum ica_status visit_image(void *context, sqlite3_stmt *row, struct ica_error *err)
+{
+    const struct image_visit *visit = context;
+    struct ica_image_row read;
+    return ica_collection_read_image(row, &read) ? visit->visit(visit->context, &read.image, err)
+                                                 : ica_collection_damaged(visit->database, err);
+}
+
+#define SELECT_IMAGES ICA_SQL_SELECT_IMAGE
 #define IN_COLLECTION " FROM images WHERE collection = ?1 ORDER BY number"
 
 enum ica_status ica_collection_read_images(const struct ica_database *database, const char *id,
@@ -137,6 +140,30 @@ enum ica_status ica_collection_read_images(const struct ica_database *database, 
     return visit_rows(
         database, model ? SELECT_IMAGES " AND" OF_MODEL IN_COLLECTION : SELECT_IMAGES IN_COLLECTION,
         id, model, visit_image, &rows, err);
+}
+
+void ica_collection_iso_date(const char *taken_at, char out[ICA_TAKEN_AT_SIZE])
+{
+    struct ica_image_info info = {0};
+    memcpy(info.taken_at, taken_at, strnlen(taken_at, sizeof info.taken_at - 1));
+    ica_image_date(&info, out);
+}
+
+static enum ica_status append_preview(void *context, sqlite3_stmt *row, struct ica_error *err)
+{
+    const void *bytes = sqlite3_column_blob(row, 0);
+    return ica_buffer_append(context, bytes, (size_t)sqlite3_column_bytes(row, 0), err);
+}
+
+enum ica_status ica_collection_read_preview(const struct ica_database *database, const char *id,
+                                            int64_t image, struct ica_buffer *out,
+                                            struct ica_error *err)
+{
+    const struct ica_sql sql = {"SELECT jpeg FROM previews JOIN images ON image = images.id"
+                                " WHERE collection = ?1 AND number = ?2",
+                                id,
+                                {image}};
+    return ica_sql_run(database, &sql, append_preview, out, err);
 }
 
 /* ---- Features -------------------------------------------------------------------------------- */
@@ -355,15 +382,16 @@ static enum ica_status visit_grouping(void *context, sqlite3_stmt *row, struct i
 }
 
 enum ica_status ica_collection_read_groupings(const struct ica_database *database, const char *id,
-                                              ica_visit_grouping *visit, void *context,
-                                              struct ica_error *err)
+                                              int64_t grouping, ica_visit_grouping *visit,
+                                              void *context, struct ica_error *err)
 {
     struct grouping_visit rows = {
         .database = database, .id = id, .visit = visit, .context = context};
-    return visit_rows(database,
-                      "SELECT id, name, settings, reason, is_due, places FROM groupings"
-                      " WHERE collection = ?1 ORDER BY id",
-                      id, NULL, visit_grouping, &rows, err);
+    const struct ica_sql sql = {"SELECT id, name, settings, reason, is_due, places FROM groupings"
+                                " WHERE collection = ?1 AND ?2 IN (0, id) ORDER BY id",
+                                id,
+                                {grouping}};
+    return ica_sql_run(database, &sql, visit_grouping, &rows, err);
 }
 
 /* ---- The map --------------------------------------------------------------------------------- */
@@ -419,6 +447,7 @@ static enum ica_status visit_decision(void *context, sqlite3_stmt *row, struct i
         .last_image = sqlite3_column_int64(row, 5),
         .group_size = (size_t)sqlite3_column_int64(row, 6),
         .text = text_at(row, 9),
+        .holds = sqlite3_column_int(row, 10) != 0,
     };
     int64_t *witnesses = numbers_at(row, 7, &decision.n_witnesses);
     int64_t *images = numbers_at(row, 8, &decision.n_images);
@@ -444,7 +473,8 @@ enum ica_status ica_collection_read_decisions(const struct ica_database *databas
     struct decision_visit rows = {.database = database, .visit = visit, .context = context};
     return visit_rows(database,
                       "SELECT number, kind, is_undone, decided, group_id, last_image, group_size,"
-                      "  witnesses, images, text"
+                      "  witnesses, images, text, is_undone = 0 AND number NOT IN"
+                      "  (SELECT number FROM void_decisions WHERE collection = ?1)"
                       " FROM decisions WHERE collection = ?1 ORDER BY number",
                       id, NULL, visit_decision, &rows, err);
 }

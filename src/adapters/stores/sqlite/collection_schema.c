@@ -4,6 +4,7 @@
  * other, vectors 32-bit floats, both with the low byte first. */
 #include "adapters/stores/sqlite/collection_schema.h"
 
+#include "adapters/stores/sqlite/assignments.h"
 #include "adapters/stores/sqlite/job_lease.h"
 
 /* What users did cannot be made again, so each commit waits for the disk. */
@@ -12,6 +13,30 @@ static const char settings[] = "PRAGMA page_size = 16384;"
                                "PRAGMA journal_mode = WAL;"
                                "PRAGMA synchronous = FULL;"
                                "PRAGMA foreign_keys = ON;";
+
+/* Derived from groupings and decisions: assignments.h. */
+#define ASSIGNMENT_TABLES(create)                                                                  \
+    create                                                                                         \
+        " replays ("                                                                               \
+        "  collection TEXT NOT NULL, grouping INTEGER NOT NULL, has_followers INTEGER NOT NULL,"   \
+        "  PRIMARY KEY (collection, grouping), " OF_GROUPING ");" create " assignments ("          \
+        "  collection TEXT NOT NULL, grouping INTEGER NOT NULL, image INTEGER NOT NULL,"           \
+        "  group_id INTEGER NOT NULL," /* -1: none */                                              \
+        "  position INTEGER NOT NULL, found_position INTEGER NOT NULL,"                            \
+        "  PRIMARY KEY (collection, grouping, image), " OF_GROUPING ") WITHOUT ROWID;"             \
+        "CREATE INDEX assignments_by_group ON assignments (collection, grouping, group_id, "       \
+        "position);" create " groups ("                                                            \
+        "  collection TEXT NOT NULL, grouping INTEGER NOT NULL, id INTEGER NOT NULL,"              \
+        "  size INTEGER NOT NULL, last_taken_at TEXT NOT NULL, name TEXT, description TEXT,"       \
+        "  cover INTEGER NOT NULL DEFAULT 0," /* that a user chose */                              \
+        "  is_hidden INTEGER NOT NULL DEFAULT 0, is_pinned INTEGER NOT NULL DEFAULT 0,"            \
+        "  PRIMARY KEY (collection, grouping, id), " OF_GROUPING ") WITHOUT ROWID;"                \
+        "CREATE INDEX groups_in_order ON groups (collection, grouping, is_pinned DESC, size "      \
+        "DESC, id);" create " void_decisions (" /* that do not apply to the first grouping */      \
+        "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"                \
+        "  number INTEGER NOT NULL, PRIMARY KEY (collection, number)) WITHOUT ROWID;"
+#define OF_GROUPING                                                                                \
+    "FOREIGN KEY (collection, grouping) REFERENCES groupings (collection, id) ON DELETE CASCADE"
 
 static const struct ica_upgrade upgrades[] = {
     {.version = 1,
@@ -283,8 +308,15 @@ static const struct ica_upgrade upgrades[] = {
             "  VALUES ('job', new.collection, new.id, new.state, new.stage, new.done, new.total,"
             "   new.message, new.created_ms, new.changed_ms); END;"},
 
-    /* Effective assignments and groups. */
-    {.version = 8, .sql = ""},
+    /* Effective assignments and groups. Filters scan an index that has all they need. */
+    {.version = 8,
+     .sql = ASSIGNMENT_TABLES(
+         "CREATE TABLE") "CREATE INDEX decisions_by_state ON decisions (collection, is_undone, "
+                         "number);"
+                         "CREATE INDEX images_to_filter ON images (collection, number, is_gone, "
+                         "problem, size,"
+                         "  colours, taken_at, camera, latitude, longitude, tags, path);",
+     .run = ica_assignments_build},
 
 };
 
@@ -300,18 +332,35 @@ static const char vector_views[] =
     "CREATE TEMP VIEW derived_results (collection, name, inputs, content)"
     "  AS SELECT '', '', '', '' WHERE 0;";
 
-/* Formats 5 and 6 have the same tables; views add what format 7 has. */
-static enum ica_status adapt(const struct ica_database *database, struct ica_error *err)
+static bool can_run(const struct ica_database *database, const char *sql)
 {
-    static const char format_5[] = "SELECT sidecar_naming FROM main.images LIMIT 0";
+    return sqlite3_exec(database->handle, sql, NULL, NULL, NULL) == SQLITE_OK;
+}
+
+/* Formats 5 and 6 have the same tables; views add what format 7 has. */
+static enum ica_status adapt_to_format_7(const struct ica_database *database, struct ica_error *err)
+{
     static const char views[] =
         "CREATE TEMP VIEW images AS SELECT *, 0 AS ctime_ns, 0 AS facts_stamp FROM main.images;"
         "CREATE TEMP VIEW grants (collection, key, can_write) AS SELECT '', '', 0 WHERE 0;";
-    if (sqlite3_exec(database->handle, format_5, NULL, NULL, NULL) != SQLITE_OK) {
-        return ica_database_refuse_write(database, err);
+    if (can_run(database, "SELECT ctime_ns FROM main.images LIMIT 0")) {
+        return ICA_OK;
     }
-    enum ica_status status = ica_database_run(database, views, err);
-    return status ? status : ica_database_run(database, vector_views, err);
+    return can_run(database, "SELECT sidecar_naming FROM main.images LIMIT 0")
+               ? ica_database_run(database, views, err)
+               : ica_database_refuse_write(database, err);
+}
+
+/* The assignments of format 8 are derived in memory. */
+static enum ica_status adapt(const struct ica_database *database, struct ica_error *err)
+{
+    enum ica_status status =
+        ica_database_run(database, "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = OFF", err);
+    status = status ? status : adapt_to_format_7(database, err);
+    status = status ? status : ica_database_run(database, vector_views, err);
+    status =
+        status ? status : ica_database_run(database, ASSIGNMENT_TABLES("CREATE TEMP TABLE"), err);
+    return status ? status : ica_assignments_build(database, err);
 }
 
 const struct ica_schema ica_collection_schema = {

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "adapters/stores/sqlite/collection_database.h"
+#include "adapters/stores/sqlite/collection_queries.h"
 #include "adapters/stores/sqlite/collection_removal.h"
 #include "adapters/stores/sqlite/collection_schema.h"
 #include "adapters/stores/sqlite/connection.h"
@@ -34,6 +35,7 @@ struct collection_store {
     struct ica_sqlite_vector_store vectors;
     struct ica_sqlite_derived_store derived;
     struct ica_miniature_source miniatures;
+    struct ica_read_pool readers;
     struct ica_locked_file locked;
 };
 
@@ -54,6 +56,11 @@ static struct connection *main_of(struct ica_collection_store *self)
     return &((struct collection_store *)self)->main;
 }
 
+static struct ica_read_pool *readers_of(struct ica_collection_store *self)
+{
+    return &((struct collection_store *)self)->readers;
+}
+
 static struct connection *features_of(struct ica_collection_store *self)
 {
     return &((struct collection_store *)self)->features;
@@ -61,55 +68,17 @@ static struct connection *features_of(struct ica_collection_store *self)
 
 /* ---- Collections ----------------------------------------------------------------------------- */
 
-static bool read_collection(sqlite3_stmt *row, struct ica_collection *out)
-{
-    const char *id = (const char *)sqlite3_column_text(row, 0);
-    const char *name = (const char *)sqlite3_column_text(row, 1);
-    (void)snprintf(out->id, sizeof out->id, "%s", id ? id : "");
-    (void)snprintf(out->name, sizeof out->name, "%s", name ? name : "");
-    out->created_s = sqlite3_column_int64(row, 3);
-    out->next_image = sqlite3_column_int64(row, 4);
-    out->next_group = sqlite3_column_int64(row, 5);
-    out->revision = sqlite3_column_int64(row, 6);
-    out->images_revision = sqlite3_column_int64(row, 7);
-    out->groupings_revision = sqlite3_column_int64(row, 8);
-    out->decisions_revision = sqlite3_column_int64(row, 9);
-    out->n_images = (size_t)sqlite3_column_int64(row, 10);
-    out->has_news = sqlite3_column_int(row, 11) != 0;
-    const char *owner = (const char *)sqlite3_column_text(row, 12);
-    (void)snprintf(out->owner, sizeof out->owner, "%s", owner ? owner : "");
-    return sqlite3_column_type(row, 2) == SQLITE_NULL ||
-           ica_column_text(row, 2, out->folder, sizeof out->folder);
-}
-
 static enum ica_status list(struct ica_collection_store *self, const char *id,
                             ica_visit_collection *visit, void *context, struct ica_error *err)
 {
-    const struct ica_database *database = lock(main_of(self));
-    sqlite3_stmt *statement = NULL;
-    bool row = true;
-    enum ica_status status = ica_database_prepare(
-        database,
-        "SELECT id, name, folder, created, next_image, next_group, revision, images_revision,"
-        "  groupings_revision, decisions_revision, n_images, has_news, owner"
-        " FROM collections WHERE ?1 IS NULL OR id = ?1 ORDER BY created, id",
-        &statement, err);
+    struct ica_read_pool *pool = readers_of(self);
+    struct ica_database database;
+    enum ica_status status = ica_read_pool_take(pool, &database, err);
     if (!status) {
-        (void)sqlite3_bind_text(statement, 1, id, -1, SQLITE_STATIC);
+        status = ica_collection_list(&database, id, visit, context, err);
+        ica_read_pool_give_back(pool, &database);
     }
-    while (!status && row) {
-        status = ica_database_step(database, statement, &row, err);
-        if (!status && row) {
-            struct ica_collection collection = {0};
-            status =
-                read_collection(statement, &collection)
-                    ? ica_collection_read_grants(database, collection.id, &collection.grants, err)
-                    : ica_collection_damaged(database, err);
-            status = status ? status : visit(context, &collection, err);
-        }
-    }
-    (void)sqlite3_finalize(statement);
-    return unlock(main_of(self), status);
+    return status;
 }
 
 static enum ica_status insert_collection(const struct ica_database *database,
@@ -183,11 +152,10 @@ static enum ica_status features(struct ica_collection_store *self, const char *i
                                                visit, context, err));
 }
 
-static enum ica_status groupings(struct ica_collection_store *self, const char *id,
-                                 ica_visit_grouping *visit, void *context, struct ica_error *err)
+static enum ica_status query(struct ica_collection_store *self, const char *id,
+                             struct ica_collection_queries **out, struct ica_error *err)
 {
-    return unlock(main_of(self),
-                  ica_collection_read_groupings(lock(main_of(self)), id, visit, context, err));
+    return ica_sqlite_queries_open(out, readers_of(self), id, err);
 }
 
 static enum ica_status map(struct ica_collection_store *self, const char *id,
@@ -197,35 +165,11 @@ static enum ica_status map(struct ica_collection_store *self, const char *id,
                   ica_collection_read_map(lock(main_of(self)), id, visit, context, err));
 }
 
-static enum ica_status decisions(struct ica_collection_store *self, const char *id,
-                                 ica_visit_decision *visit, void *context, struct ica_error *err)
-{
-    return unlock(main_of(self),
-                  ica_collection_read_decisions(lock(main_of(self)), id, visit, context, err));
-}
-
 static enum ica_status preview(struct ica_collection_store *self, const char *id, int64_t image,
                                struct ica_buffer *out, struct ica_error *err)
 {
-    const struct ica_database *database = lock(main_of(self));
-    sqlite3_stmt *statement = NULL;
-    bool row = false;
-    enum ica_status status =
-        ica_database_prepare(database,
-                             "SELECT jpeg FROM previews JOIN images ON image = images.id"
-                             " WHERE collection = ?1 AND number = ?2",
-                             &statement, err);
-    if (!status) {
-        (void)sqlite3_bind_text(statement, 1, id, -1, SQLITE_STATIC);
-        (void)sqlite3_bind_int64(statement, 2, image);
-        status = ica_database_step(database, statement, &row, err);
-    }
-    if (!status && row) {
-        const void *bytes = sqlite3_column_blob(statement, 0);
-        status = ica_buffer_append(out, bytes, (size_t)sqlite3_column_bytes(statement, 0), err);
-    }
-    (void)sqlite3_finalize(statement);
-    return unlock(main_of(self), status);
+    return unlock(features_of(self),
+                  ica_collection_read_preview(lock(features_of(self)), id, image, out, err));
 }
 
 static enum ica_status change(struct ica_collection_store *self, const char *id, int64_t revision,
@@ -324,6 +268,7 @@ static void destroy(struct ica_collection_store *self)
     ica_sqlite_vector_store_clear(&store->vectors);
     close_connection(&store->matrix);
     close_connection(&store->results);
+    ica_read_pool_clear(&store->readers);
     close_connection(&store->shelf);
     close_connection(&store->features);
     close_connection(&store->main);
@@ -339,9 +284,8 @@ static const struct ica_collection_store_ops ops = {
     .images = images,
     .features = features,
     .preview = preview,
-    .groupings = groupings,
+    .query = query,
     .map = map,
-    .decisions = decisions,
     .change = change,
     .uses = uses,
     .size = size,
@@ -364,6 +308,7 @@ enum ica_status ica_sqlite_collection_store_open(struct ica_collection_store **o
     ica_sqlite_derived_store_init(&store->derived, share(&store->results));
     store->base.vectors = &store->vectors.base;
     store->base.derived = &store->derived.base;
+    ica_read_pool_init(&store->readers, copy);
     store->miniatures.read = read_miniature;
     struct connection *const connections[] = {&store->main, &store->features, &store->shelf,
                                               &store->matrix, &store->results};

@@ -3,12 +3,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "adapters/stores/sqlite/assignments.h"
 #include "adapters/stores/sqlite/collection_database.h"
-#include "adapters/stores/sqlite/vector_rows.h"
 #include "adapters/stores/sqlite/job_batches.h"
+#include "adapters/stores/sqlite/rows.h"
+#include "adapters/stores/sqlite/vector_rows.h"
 #include "base/memory.h"
 
-/* ---- Statements with many parameters --------------------------------------------------------- */
+/* ---- Statements with many parameters
+   --------------------------------------------------------- */
 
 /* Binds values one after the other, from parameter 1 on; what fails shows when the statement is
  * stepped. Nothing is copied. */
@@ -298,18 +301,19 @@ static enum ica_status put_texts(const struct ica_database *database, const char
     return status;
 }
 
-/* Takes the texts along when it replaces one. */
+/* An upsert, as a replacement would delete all assignment rows. */
 static enum ica_status put_grouping(const struct ica_database *database, const char *id,
                                     const struct ica_grouping *grouping, struct ica_error *err)
 {
     int64_t *assignments = ica_array_new(3 * grouping->n_assignments, sizeof *assignments);
     sqlite3_stmt *statement = NULL;
-    enum ica_status status =
-        ica_database_prepare(database,
-                             "INSERT OR REPLACE INTO groupings"
-                             " (collection, id, name, settings, reason, is_due, places)"
-                             " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)",
-                             &statement, err);
+    enum ica_status status = ica_database_prepare(
+        database,
+        "INSERT INTO groupings"
+        " (collection, id, name, settings, reason, is_due, places)"
+        " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7) ON CONFLICT (collection, id) DO UPDATE"
+        " SET name = ?3, settings = ?4, reason = ?5, is_due = ?6, places = ?7",
+        &statement, err);
     if (!status && !assignments) {
         status = ica_error_nomem(err, "a grouping");
     }
@@ -331,7 +335,34 @@ static enum ica_status put_grouping(const struct ica_database *database, const c
     }
     (void)sqlite3_finalize(statement);
     free(assignments);
+    if (!status) {
+        status = run_for_each(database,
+                              "DELETE FROM group_texts WHERE collection = ?1 AND grouping = ?2", id,
+                              &grouping->id, 1, err);
+    }
     return status ? status : put_texts(database, id, grouping, err);
+}
+
+static enum ica_status put_grouping_settings(const struct ica_database *database, const char *id,
+                                             const struct ica_grouping *grouping,
+                                             struct ica_error *err)
+{
+    struct binder binder = {0};
+    enum ica_status status =
+        ica_database_prepare(database,
+                             "UPDATE groupings SET name = ?3, settings = ?4, is_due = ?5"
+                             " WHERE collection = ?1 AND id = ?2",
+                             &binder.statement, err);
+    if (!status) {
+        bind_text(&binder, id);
+        bind_number(&binder, grouping->id);
+        bind_text(&binder, grouping->name);
+        bind_text(&binder, grouping->settings);
+        bind_number(&binder, grouping->is_due);
+        status = ica_database_execute(database, binder.statement, err);
+    }
+    (void)sqlite3_finalize(binder.statement);
+    return status;
 }
 
 /* ---- The map --------------------------------------------------------------------------------- */
@@ -354,24 +385,26 @@ static enum ica_status put_map(const struct ica_database *database, const char *
 
 /* ---- Decisions ------------------------------------------------------------------------------- */
 
-static enum ica_status put_decisions(const struct ica_database *database, const char *id,
-                                     const struct ica_decision decisions[], size_t n,
-                                     struct ica_error *err)
+/* Decisions that are undone now can be redone no more. */
+static enum ica_status add_decision(const struct ica_database *database, const char *id,
+                                    const struct ica_decision *decision, struct ica_error *err)
 {
-    sqlite3_stmt *statement = NULL;
-    enum ica_status status = ica_database_prepare(
-        database,
-        "INSERT OR REPLACE INTO decisions (collection, number, kind, is_undone, decided, group_id,"
-        "  last_image, group_size, witnesses, images, text)"
-        " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)",
-        &statement, err);
-    for (size_t i = 0; i < n && !status; i++) {
-        const struct ica_decision *decision = &decisions[i];
-        struct binder binder = {.statement = statement};
+    const struct ica_sql close_undone = {
+        "UPDATE decisions SET is_undone = 2 WHERE collection = ?1 AND is_undone = 1", id, {0}};
+    struct binder binder = {0};
+    enum ica_status status = ica_sql_run(database, &close_undone, NULL, NULL, err);
+    if (!status) {
+        status = ica_database_prepare(
+            database,
+            "INSERT INTO decisions (collection, number, kind, is_undone, decided, group_id,"
+            "  last_image, group_size, witnesses, images, text)"
+            " VALUES (?1, ?2, ?3, 0, ?4, ?5, ?6, ?7, ?8, ?9, ?10)",
+            &binder.statement, err);
+    }
+    if (!status) {
         bind_text(&binder, id);
         bind_number(&binder, decision->number);
         bind_text(&binder, ica_choice_name(ica_decision_kinds, (int)decision->kind));
-        bind_number(&binder, decision->is_undone + (decision->is_undone && decision->is_past));
         bind_number(&binder, decision->decided_s);
         bind_number(&binder, decision->group);
         bind_number(&binder, decision->last_image);
@@ -380,9 +413,9 @@ static enum ica_status put_decisions(const struct ica_database *database, const 
                   decision->n_witnesses * sizeof *decision->witnesses);
         bind_blob(&binder, decision->images, decision->n_images * sizeof *decision->images);
         bind_text(&binder, decision->text);
-        status = ica_database_execute(database, statement, err);
+        status = ica_database_execute(database, binder.statement, err);
     }
-    (void)sqlite3_finalize(statement);
+    (void)sqlite3_finalize(binder.statement);
     return status;
 }
 
@@ -420,8 +453,8 @@ static enum ica_status put_head(const struct ica_database *database, const char 
 {
     bool has_images = change->n_images > 0 || change->n_gone > 0;
     bool images = change->ends_quiet || (has_images && !change->is_quiet);
-    bool groupings = change->grouping || change->removed_grouping;
-    bool decisions = change->n_decisions > 0;
+    bool groupings = change->grouping || change->grouping_settings || change->removed_grouping;
+    bool decisions = change->decision || change->toggled_decision;
     struct binder binder = {0};
     enum ica_status status =
         ica_database_prepare(database,
@@ -496,6 +529,9 @@ enum ica_status ica_collection_write(const struct ica_database *database, const 
     if (!status && change->grouping) {
         status = put_grouping(database, id, change->grouping, err);
     }
+    if (!status && change->grouping_settings) {
+        status = put_grouping_settings(database, id, change->grouping_settings, err);
+    }
     if (!status && change->grant) {
         status = ica_collection_write_grant(database, id, change->grant, err);
     }
@@ -503,14 +539,15 @@ enum ica_status ica_collection_write(const struct ica_database *database, const 
         status = put_map(database, id, change->map, change->n_map, err);
     }
     if (!status) {
-        static const int64_t undone = 1;
-        status = run_for_each(
-            database, "UPDATE decisions SET is_undone = 2 WHERE collection = ?1 AND is_undone = ?2",
-            id, &undone, change->closes_undone, err);
+        status = run_for_each(database,
+                              "UPDATE decisions SET is_undone = 1 - is_undone"
+                              " WHERE collection = ?1 AND number = ?2 AND is_undone < 2",
+                              id, &change->toggled_decision, change->toggled_decision != 0, err);
     }
-    if (!status && change->n_decisions > 0) {
-        status = put_decisions(database, id, change->decisions, change->n_decisions, err);
+    if (!status && change->decision) {
+        status = add_decision(database, id, change->decision, err);
     }
+    status = status ? status : ica_assignments_update(database, id, change, err);
     *now += !change->is_quiet;
     return status ? status : put_head(database, id, change, *now, err);
 }

@@ -123,3 +123,10 @@ enum ica_status ica_schema_recognise(const struct ica_database *database, struct
     sqlite3_int64 version;
     return read_version(database, &version, err);
 }
+
+enum ica_status ica_schema_accept(const struct ica_database *database, struct ica_error *err)
+{
+    sqlite3_int64 version;
+    enum ica_status status = read_version(database, &version, err);
+    return status ? status : adapt(database, version, err);
+}

@@ -16,4 +16,8 @@ enum ica_status ica_schema_prepare(const struct ica_database *database,
 enum ica_status ica_schema_recognise(const struct ica_database *database,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
+/* Make a database readable that another connection has prepared; nothing is written. */
+enum ica_status ica_schema_accept(const struct ica_database *database,
+                                  struct ica_error *err) ICA_MUST_CHECK;
+
 #endif

@@ -1,0 +1,201 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "adapters/network/remote_collections/remote_reader.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "adapters/network/remote_collections/remote_json.h"
+#include "base/memory.h"
+
+struct remote_reader {
+    struct ica_collection_reader base;
+    struct ica_api_client *api;
+    json_t *collection; /* owned; has the groupings */
+};
+
+/* A caller's visitor, of the one kind that the list has. */
+struct visit {
+    void *context;
+    union {
+        ica_visit_image *image;
+        ica_visit_group *group;
+        ica_visit_assignment *assignment;
+        ica_visit_decision *decision;
+    };
+};
+
+static enum ica_status visit_list(struct ica_collection_reader *self, const char *rest,
+                                  const char *list, ica_visit_remote *convert, struct visit *visit,
+                                  struct ica_error *err)
+{
+    return ica_remote_visit_pages(((struct remote_reader *)self)->api, self->collection.id, rest,
+                                  list, convert, visit, err);
+}
+
+static enum ica_status visit_image(void *context, const json_t *json, struct ica_error *err)
+{
+    const struct visit *visit = context;
+    const json_t *problem = json_object_get(json, "problem");
+    struct ica_collection_image image = {
+        .number = ica_remote_number(json, "id"),
+        .path = ica_remote_text(json, "name"),
+        .size_bytes = (uint64_t)ica_remote_number(json, "size"),
+        .problem = json_string_value(problem),
+        .is_embedded = json_is_null(problem),
+        .info = {.format = "",
+                 .width = (uint32_t)ica_remote_number(json, "width"),
+                 .height = (uint32_t)ica_remote_number(json, "height"),
+                 .orientation = ICA_ORIENTATION_UPRIGHT},
+        .tags = "",
+    };
+    (void)snprintf(image.sha256, sizeof image.sha256, "%s", ica_remote_text(json, "sha256"));
+    return visit->image(visit->context, &image, err);
+}
+
+static enum ica_status images(struct ica_collection_reader *self, ica_visit_image *visit,
+                              void *context, struct ica_error *err)
+{
+    struct visit each = {.context = context, .image = visit};
+    return visit_list(self, "/images?limit=" ICA_REMOTE_PAGE, "images", visit_image, &each, err);
+}
+
+static enum ica_status groupings(struct ica_collection_reader *self, ica_visit_grouping *visit,
+                                 void *context, struct ica_error *err)
+{
+    const json_t *all = json_object_get(((struct remote_reader *)self)->collection, "groupings");
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < json_array_size(all) && !status; i++) {
+        const json_t *json = json_array_get(all, i);
+        const struct ica_grouping grouping = {.id = ica_remote_number(json, "id"),
+                                              .name = ica_remote_text(json, "name"),
+                                              .settings = "",
+                                              .reason = ica_remote_text(json, "reason"),
+                                              .is_due = json_is_true(json_object_get(json, "due"))};
+        status = visit(context, &grouping, err);
+    }
+    return status;
+}
+
+static enum ica_status visit_group(void *context, const json_t *json, struct ica_error *err)
+{
+    const struct visit *visit = context;
+    const char *name = json_string_value(json_object_get(json, "name"));
+    bool is_named_by_user = json_is_true(json_object_get(json, "named_by_user"));
+    struct ica_group group = {
+        .id = ica_remote_number(json, "id"),
+        .n_images = (size_t)ica_remote_number(json, "images"),
+        .cover = ica_remote_number(json, "cover"),
+        .name = is_named_by_user ? name : NULL,
+        .description = json_string_value(json_object_get(json, "description")),
+        .text = is_named_by_user ? NULL : name,
+        .score = json_number_value(json_object_get(json, "score")),
+        .is_hidden = json_is_true(json_object_get(json, "hidden")),
+        .is_pinned = json_is_true(json_object_get(json, "pinned")),
+    };
+    (void)snprintf(group.last_taken_at, sizeof group.last_taken_at, "%s",
+                   ica_remote_text(json, "last_taken_at"));
+    return visit->group(visit->context, &group, err);
+}
+
+static enum ica_status groups(struct ica_collection_reader *self, int64_t grouping,
+                              ica_visit_group *visit, void *context, struct ica_error *err)
+{
+    char rest[ICA_MAX_REMOTE_ADDRESS / 2];
+    struct visit each = {.context = context, .group = visit};
+    (void)snprintf(rest, sizeof rest, "/groups?limit=1000&members=0&hidden=true&grouping=%lld",
+                   (long long)grouping);
+    return visit_list(self, rest, "groups", visit_group, &each, err);
+}
+
+static enum ica_status visit_assignment(void *context, const json_t *image, struct ica_error *err)
+{
+    const struct visit *visit = context;
+    const struct ica_assignment assignment = {.image = ica_remote_number(image, "id"),
+                                              .group = ica_remote_number(image, "group"),
+                                              .position =
+                                                  (uint32_t)ica_remote_number(image, "position")};
+    return visit->assignment(visit->context, &assignment, err);
+}
+
+static enum ica_status assignments(struct ica_collection_reader *self, int64_t grouping,
+                                   ica_visit_assignment *visit, void *context,
+                                   struct ica_error *err)
+{
+    char rest[ICA_MAX_REMOTE_ADDRESS / 2];
+    struct visit each = {.context = context, .assignment = visit};
+    (void)snprintf(rest, sizeof rest, "/images?limit=" ICA_REMOTE_PAGE "&grouping=%lld",
+                   (long long)grouping);
+    return visit_list(self, rest, "images", visit_assignment, &each, err);
+}
+
+static enum ica_status visit_decision(void *context, const json_t *json, struct ica_error *err)
+{
+    const struct visit *visit = context;
+    const json_t *list = json_object_get(json, "images");
+    size_t n = json_array_size(list);
+    int64_t *numbers = ica_array_new(n, sizeof *numbers);
+    if (!numbers) {
+        return ica_error_nomem(err, "a decision");
+    }
+    for (size_t i = 0; i < n; i++) {
+        numbers[i] = json_integer_value(json_array_get(list, i));
+    }
+    int kind = ICA_DECISION_UNSET;
+    (void)ica_choice_find(ica_decision_kinds, ica_remote_text(json, "kind"), &kind);
+    const struct ica_decision decision = {
+        .number = ica_remote_number(json, "id"),
+        .kind = (enum ica_decision_kind)kind,
+        .is_undone = json_is_true(json_object_get(json, "undone")),
+        .group = ica_remote_number(json, "group"),
+        .images = numbers,
+        .n_images = n,
+        .text = ica_remote_text(json, "text"),
+        .holds = json_is_true(json_object_get(json, "holds")),
+    };
+    enum ica_status status = visit->decision(visit->context, &decision, err);
+    free(numbers);
+    return status;
+}
+
+static enum ica_status decisions(struct ica_collection_reader *self, ica_visit_decision *visit,
+                                 void *context, struct ica_error *err)
+{
+    struct visit each = {.context = context, .decision = visit};
+    return visit_list(self, "/decisions", "decisions", visit_decision, &each, err);
+}
+
+static void close_reader(struct ica_collection_reader *self)
+{
+    json_decref(((struct remote_reader *)self)->collection);
+    free(self);
+}
+
+static const struct ica_collection_reader_ops ops = {
+    .images = images,
+    .groupings = groupings,
+    .groups = groups,
+    .assignments = assignments,
+    .decisions = decisions,
+    .close = close_reader,
+};
+
+enum ica_status ica_remote_reader_open(struct ica_collection_reader **out,
+                                       struct ica_api_client *api, const char *id,
+                                       struct ica_error *err)
+{
+    struct remote_reader *reader = calloc(1, sizeof *reader);
+    *out = NULL;
+    if (!reader) {
+        return ica_error_nomem(err, "a collection");
+    }
+    enum ica_status status = ica_remote_get(api, id, "", &reader->collection, err);
+    if (status) {
+        close_reader(&reader->base);
+        return status;
+    }
+    reader->base.ops = &ops;
+    reader->api = api;
+    ica_remote_read_collection(reader->collection, &reader->base.collection);
+    *out = &reader->base;
+    return ICA_OK;
+}

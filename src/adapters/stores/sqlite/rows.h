@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Running a statement in one call: prepared, bound, stepped through and finalised. */
+#ifndef ICA_ADAPTERS_STORES_SQLITE_ROWS_H
+#define ICA_ADAPTERS_STORES_SQLITE_ROWS_H
+
+#include <stdint.h>
+
+#include "adapters/stores/sqlite/statement.h"
+
+#define ICA_SQL_NUMBERS 3
+
+/* A statement about one collection, which is ?1. The numbers are ?2 and on, as far as it has any.
+ */
+struct ica_sql {
+    const char *text;
+    const char *collection;
+    int64_t numbers[ICA_SQL_NUMBERS];
+};
+
+typedef enum ica_status ica_visit_row(void *context, sqlite3_stmt *row, struct ica_error *err);
+
+/* Prepare and bind; to be finalised by the caller. */
+enum ica_status ica_sql_prepare(const struct ica_database *database, const struct ica_sql *sql,
+                                sqlite3_stmt **out, struct ica_error *err) ICA_MUST_CHECK;
+
+/* Visit all rows of a bound statement, and reset it. `visit` may be NULL. */
+enum ica_status ica_rows_visit(const struct ica_database *database, sqlite3_stmt *statement,
+                               ica_visit_row *visit, void *context,
+                               struct ica_error *err) ICA_MUST_CHECK;
+
+/* Both of these. */
+enum ica_status ica_sql_run(const struct ica_database *database, const struct ica_sql *sql,
+                            ica_visit_row *visit, void *context,
+                            struct ica_error *err) ICA_MUST_CHECK;
+
+/* The first column of the last row; 0 for NULL or without a row. */
+enum ica_status ica_sql_number(const struct ica_database *database, const struct ica_sql *sql,
+                               int64_t *out, struct ica_error *err) ICA_MUST_CHECK;
+
+/* A column as text; "" for NULL. */
+const char *ica_row_text(sqlite3_stmt *row, int column);
+
+#endif

@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "application/collections/local_client.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "application/access/share_collection.h"
+#include "application/collections/upkeep.h"
+
+struct local_client {
+    struct ica_collection_client base;
+    struct ica_jobs_config jobs;
+};
+
+static struct ica_collections *collections_of(struct ica_collection_client *self)
+{
+    return ((struct local_client *)self)->jobs.collections;
+}
+
+static struct ica_collection_store *store_of(struct ica_collection_client *self)
+{
+    return ica_collections_config(collections_of(self))->store;
+}
+
+static enum ica_status list(struct ica_collection_client *self, ica_visit_collection *visit,
+                            void *context, struct ica_error *err)
+{
+    return store_of(self)->ops->list(store_of(self), NULL, visit, context, err);
+}
+
+static enum ica_status open_reader(struct ica_collection_client *self, const char *id,
+                                   struct ica_collection_reader **out, struct ica_error *err)
+{
+    struct ica_collection_queries *queries;
+    enum ica_status status = ica_collections_query(collections_of(self), id, &queries, err);
+    *out = status ? NULL : &queries->reader;
+    return status;
+}
+
+static enum ica_status create(struct ica_collection_client *self, const char *name,
+                              const char *folder, const char *settings,
+                              char id[ICA_COLLECTION_ID_SIZE], struct ica_error *err)
+{
+    struct ica_collection made;
+    enum ica_status status =
+        ica_collections_create(collections_of(self), name, folder, settings, "", &made, err);
+    memcpy(id, made.id, sizeof made.id);
+    return status;
+}
+
+static enum ica_status relocate(struct ica_collection_client *self, const char *id,
+                                const char *folder, struct ica_error *err)
+{
+    return ica_collections_change(collections_of(self), id, 0, NULL, folder, err);
+}
+
+static enum ica_status remove_collection(struct ica_collection_client *self, const char *id,
+                                         struct ica_error *err)
+{
+    return ica_upkeep_remove(collections_of(self), id, err);
+}
+
+static enum ica_status update(struct ica_collection_client *self, const char *id,
+                              bool forgets_missing, const struct ica_monitor *monitor,
+                              size_t *n_missing, struct ica_error *err)
+{
+    struct ica_collection_summary summary = {0};
+    enum ica_status status = ica_jobs_run_now(&((struct local_client *)self)->jobs, id,
+                                              forgets_missing, monitor, &summary, err);
+    *n_missing = summary.n_missing;
+    return status;
+}
+
+static enum ica_status put_grouping(struct ica_collection_client *self, const char *id,
+                                    int64_t *grouping, const char *name, const char *settings,
+                                    struct ica_error *err)
+{
+    return ica_collections_put_grouping(collections_of(self), id, 0, grouping, name, settings, err);
+}
+
+static enum ica_status share(struct ica_collection_client *self, const char *id,
+                             const struct ica_access_keys *keys, const char *key,
+                             enum ica_role role, struct ica_error *err)
+{
+    return ica_access_share(store_of(self), id, keys, key, role, err);
+}
+
+static enum ica_status decide(struct ica_collection_client *self, const char *id, int64_t revision,
+                              const struct ica_edit *edit, struct ica_error *err)
+{
+    return ica_collections_edit(collections_of(self), id, revision, edit, NULL, err);
+}
+
+static enum ica_status undo(struct ica_collection_client *self, const char *id, bool redoes,
+                            struct ica_error *err)
+{
+    return (redoes ? ica_collections_redo : ica_collections_undo)(collections_of(self), id, 0, err);
+}
+
+static void destroy(struct ica_collection_client *self)
+{
+    free(self);
+}
+
+static const struct ica_collection_client_ops ops = {
+    .list = list,
+    .read = open_reader,
+    .create = create,
+    .relocate = relocate,
+    .remove = remove_collection,
+    .update = update,
+    .put_grouping = put_grouping,
+    .share = share,
+    .edit = decide,
+    .undo = undo,
+    .destroy = destroy,
+};
+
+enum ica_status ica_local_client_open(struct ica_collection_client **out,
+                                      const struct ica_jobs_config *jobs, struct ica_error *err)
+{
+    struct local_client *client = calloc(1, sizeof *client);
+    *out = client ? &client->base : NULL;
+    if (!client) {
+        return ica_error_nomem(err, "the collections");
+    }
+    *client = (struct local_client){.base.ops = &ops, .jobs = *jobs};
+    return ICA_OK;
+}

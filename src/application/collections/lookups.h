@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Common questions to the queries of a collection. All fail like these. */
+#ifndef ICA_APPLICATION_COLLECTIONS_LOOKUPS_H
+#define ICA_APPLICATION_COLLECTIONS_LOOKUPS_H
+
+#include "ports/collection_queries.h"
+
+/* Starts all zero; `items` is the caller's to free. */
+struct ica_number_list {
+    int64_t *items;
+    size_t n;
+    size_t capacity;
+};
+
+enum ica_status ica_number_list_add(struct ica_number_list *list, int64_t number,
+                                    struct ica_error *err) ICA_MUST_CHECK;
+
+struct ica_found_grouping {
+    int64_t id; /* 0: there is no such grouping */
+    size_t n_groups;
+    size_t n_groupings; /* of the collection */
+    int64_t last_id;    /* of its groupings */
+};
+
+/* Find the grouping with that id, or the first one for 0. */
+enum ica_status ica_lookup_grouping(struct ica_collection_queries *queries, int64_t id,
+                                    struct ica_found_grouping *out,
+                                    struct ica_error *err) ICA_MUST_CHECK;
+
+/* Append the numbers of up to `limit` images of a group, the most typical first. */
+enum ica_status ica_lookup_members(struct ica_collection_queries *queries, int64_t grouping,
+                                   int64_t group, size_t limit, struct ica_number_list *out,
+                                   struct ica_error *err) ICA_MUST_CHECK;
+
+/* Append the numbers of a page of images. */
+enum ica_status ica_lookup_images(struct ica_collection_queries *queries,
+                                  const struct ica_image_query *query, struct ica_number_list *out,
+                                  struct ica_error *err) ICA_MUST_CHECK;
+
+#endif

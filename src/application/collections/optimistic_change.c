@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "application/collections/optimistic_change.h"
+
+#define MAX_ATTEMPTS 64 /* at a change that nobody demanded to be of one revision */
+
+enum ica_status ica_optimistic_change(struct ica_collections *self, const char *id,
+                                      int64_t revision, struct ica_change_maker *maker,
+                                      struct ica_error *err)
+{
+    struct ica_collection_store *store = ica_collections_config(self)->store;
+    enum ica_status status = ICA_ECONFLICT;
+    for (int i = 0; i < MAX_ATTEMPTS && status == ICA_ECONFLICT; i++) {
+        struct ica_collection_queries *queries;
+        struct ica_collection_change change = {0};
+        status = ica_collections_query(self, id, &queries, err);
+        if (status) {
+            return status;
+        }
+        int64_t expected = revision ? revision : queries->reader.collection.revision;
+        status = maker->make(maker, queries, &change, err);
+        ica_collection_queries_close(queries);
+        if (!status) {
+            status = store->ops->change(store, id, expected, &change, NULL, err);
+        }
+        if (maker->clear) {
+            maker->clear(maker);
+        }
+
+        if (revision) {
+            break;
+        }
+    }
+    return status;
+}

@@ -1,0 +1,157 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "domain/collection/facets.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/memory.h"
+#include "domain/description/colours/colour_shares.h"
+
+#define NEAR_DEGREES   (ICA_NEAR_KM / 111.0) /* of latitude; rules out most places cheaply */
+#define FIRST_CAPACITY 64                    /* a power of two */
+
+/* The slot that has the text, or the free one where it belongs. The hash is FNV-1a. */
+static struct ica_facet_value *find_slot(const struct ica_facet *facet, const char *text,
+                                         size_t length)
+{
+    uint32_t hash = 2166136261U;
+    for (size_t i = 0; i < length; i++) {
+        hash = (hash ^ (unsigned char)text[i]) * 16777619U;
+    }
+    for (size_t at = hash;; at++) {
+        struct ica_facet_value *slot = &facet->values[at & (facet->capacity - 1)];
+        if (!slot->text || (strncmp(slot->text, text, length) == 0 && !slot->text[length])) {
+            return slot;
+        }
+    }
+}
+
+static bool grow(struct ica_facet *facet)
+{
+    struct ica_facet larger = {.n = facet->n,
+                               .capacity = facet->capacity ? 2 * facet->capacity : FIRST_CAPACITY};
+    larger.values = calloc(larger.capacity, sizeof *larger.values);
+    if (!larger.values) {
+        return false;
+    }
+    for (size_t i = 0; i < facet->capacity; i++) {
+        const char *text = facet->values[i].text;
+        if (text) {
+            *find_slot(&larger, text, strlen(text)) = facet->values[i];
+        }
+    }
+    free(facet->values);
+    *facet = larger;
+    return true;
+}
+
+static bool count(struct ica_facet *facet, const char *text, size_t length)
+{
+    if (length == 0) {
+        return true;
+    }
+    if (2 * facet->n >= facet->capacity && !grow(facet)) {
+        return false;
+    }
+    struct ica_facet_value *slot = find_slot(facet, text, length);
+    if (!slot->text) {
+        slot->text = strndup(text, length);
+        facet->n += slot->text != NULL;
+    }
+    slot->n_images++;
+    return slot->text != NULL;
+}
+
+static void count_place(struct ica_facets *facets, int64_t image,
+                        const struct ica_photo_facts *facts)
+{
+    for (size_t i = 0; i < facets->n_places; i++) {
+        struct ica_photo_place *place = &facets->places[i];
+        if (fabs(place->latitude - facts->latitude) <= NEAR_DEGREES &&
+            ica_photo_distance_km(facts, place->latitude, place->longitude) <= ICA_NEAR_KM) {
+            place->n_images++;
+            return;
+        }
+    }
+    if (facets->n_places < ICA_MAX_PLACES) {
+        facets->places[facets->n_places++] =
+            (struct ica_photo_place){facts->latitude, facts->longitude, image, 1};
+    }
+}
+
+bool ica_facets_add(struct ica_facets *facets, int64_t image, const char *tags, uint32_t colours,
+                    const struct ica_photo_facts *facts)
+{
+    bool added = count(&facets->cameras, facts->camera, strlen(facts->camera));
+    for (const char *at = tags; *at && added; at += strspn(at, ", ")) {
+        size_t length = strcspn(at, ",");
+        added = count(&facets->tags, at, length);
+        at += length;
+    }
+    for (unsigned i = 0; i < ICA_COLOUR_COUNT && added; i++) {
+        if (colours >> i & 1) {
+            const char *colour = ica_colour_term_text(i);
+            added = count(&facets->colours, colour, strlen(colour));
+        }
+    }
+    if (facts->has_place) {
+        count_place(facets, image, facts);
+    }
+    return added;
+}
+
+/* Free slots come last. */
+static int compare_values(const void *a, const void *b)
+{
+    const struct ica_facet_value *x = a;
+    const struct ica_facet_value *y = b;
+    if (!x->text || !y->text) {
+        return !x->text - !y->text;
+    }
+    if (x->n_images != y->n_images) {
+        return x->n_images < y->n_images ? 1 : -1;
+    }
+    return strcmp(x->text, y->text);
+}
+
+static int compare_places(const void *a, const void *b)
+{
+    const struct ica_photo_place *x = a;
+    const struct ica_photo_place *y = b;
+    if (x->n_images != y->n_images) {
+        return x->n_images < y->n_images ? 1 : -1;
+    }
+    return (x->image > y->image) - (x->image < y->image);
+}
+
+static void sort_facet(struct ica_facet *facet)
+{
+    if (facet->values) {
+        qsort(facet->values, facet->capacity, sizeof *facet->values, compare_values);
+    }
+}
+
+void ica_facets_sort(struct ica_facets *facets)
+{
+    sort_facet(&facets->tags);
+    sort_facet(&facets->colours);
+    sort_facet(&facets->cameras);
+    qsort(facets->places, facets->n_places, sizeof *facets->places, compare_places);
+}
+
+static void clear_facet(struct ica_facet *facet)
+{
+    for (size_t i = 0; i < facet->capacity; i++) {
+        free(facet->values[i].text);
+    }
+    free(facet->values);
+}
+
+void ica_facets_clear(struct ica_facets *facets)
+{
+    clear_facet(&facets->tags);
+    clear_facet(&facets->colours);
+    clear_facet(&facets->cameras);
+    *facets = (struct ica_facets){0};
+}

@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Facets: how many images have each tag, colour, camera and place. */
+#ifndef ICA_DOMAIN_COLLECTION_FACETS_H
+#define ICA_DOMAIN_COLLECTION_FACETS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "domain/image/photo_facts.h"
+
+#define ICA_NEAR_KM    25 /* the radius of a place */
+#define ICA_MAX_PLACES 200
+
+struct ica_facet_value {
+    char *text; /* owned */
+    size_t n_images;
+};
+
+/* A hash table until ica_facets_sort(), then a list of `n` values. */
+struct ica_facet {
+    struct ica_facet_value *values;
+    size_t n;
+    size_t capacity;
+};
+
+struct ica_photo_place {
+    double latitude; /* of the first image there, degrees */
+    double longitude;
+    int64_t image; /* its number */
+    size_t n_images;
+};
+
+/* Starts all zero. */
+struct ica_facets {
+    struct ica_facet tags;
+    struct ica_facet colours;
+    struct ica_facet cameras;
+    struct ica_photo_place places[ICA_MAX_PLACES]; /* further ones are left out */
+    size_t n_places;
+};
+
+/* Count an image, at the first place that it is near to or else at a new one. `tags` and `colours`
+ * are as in struct ica_collection_image. False when out of memory. */
+bool ica_facets_add(struct ica_facets *facets, int64_t image, const char *tags, uint32_t colours,
+                    const struct ica_photo_facts *facts);
+
+/* Put the most frequent values first. Nothing can be added afterwards. */
+void ica_facets_sort(struct ica_facets *facets);
+
+void ica_facets_clear(struct ica_facets *facets);
+
+#endif

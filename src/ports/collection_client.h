@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Port: the commands and queries that the command line has for collections, whether these are in a
+ * local store or on a server. They mean what application/collections/collections.h says, and fail
+ * alike. A `revision` of 0 stands for any. */
+#ifndef ICA_PORTS_COLLECTION_CLIENT_H
+#define ICA_PORTS_COLLECTION_CLIENT_H
+
+#include "base/parallel.h"
+#include "ports/collection_reader.h"
+
+struct ica_collection_client;
+
+struct ica_collection_client_ops {
+    /* The oldest first. */
+    enum ica_status (*list)(struct ica_collection_client *self, ica_visit_collection *visit,
+                            void *context, struct ica_error *err);
+
+    /* `*out` is to be closed. */
+    enum ica_status (*read)(struct ica_collection_client *self, const char *id,
+                            struct ica_collection_reader **out, struct ica_error *err);
+
+    /* A collection of a folder; `id` gets its id. */
+    enum ica_status (*create)(struct ica_collection_client *self, const char *name,
+                              const char *folder, const char *settings,
+                              char id[ICA_COLLECTION_ID_SIZE], struct ica_error *err);
+
+    enum ica_status (*relocate)(struct ica_collection_client *self, const char *id,
+                                const char *folder, struct ica_error *err);
+
+    enum ica_status (*remove)(struct ica_collection_client *self, const char *id,
+                              struct ica_error *err);
+
+    /* Bring it up to date, and wait for that. `*n_missing` gets how many images were kept although
+     * their files are gone, if that is known. */
+    enum ica_status (*update)(struct ica_collection_client *self, const char *id,
+                              bool forgets_missing, const struct ica_monitor *monitor,
+                              size_t *n_missing, struct ica_error *err);
+
+    /* A new one if `*grouping` is 0. `name` may be NULL. */
+    enum ica_status (*put_grouping)(struct ica_collection_client *self, const char *id,
+                                    int64_t *grouping, const char *name, const char *settings,
+                                    struct ica_error *err);
+
+    /* Give a role to the key with that name or id. A server has its own keys, and ignores `keys`.
+     */
+    enum ica_status (*share)(struct ica_collection_client *self, const char *id,
+                             const struct ica_access_keys *keys, const char *key,
+                             enum ica_role role, struct ica_error *err);
+
+    enum ica_status (*edit)(struct ica_collection_client *self, const char *id, int64_t revision,
+                            const struct ica_edit *edit, struct ica_error *err);
+
+    enum ica_status (*undo)(struct ica_collection_client *self, const char *id, bool redoes,
+                            struct ica_error *err);
+
+    /* Releases everything, `self` included. */
+    void (*destroy)(struct ica_collection_client *self);
+};
+
+struct ica_collection_client {
+    const struct ica_collection_client_ops *ops;
+};
+
+static inline void ica_collection_client_destroy(struct ica_collection_client *self)
+{
+    if (self) {
+        self->ops->destroy(self);
+    }
+}
+
+#endif
