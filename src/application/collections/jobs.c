@@ -19,10 +19,10 @@
 #define AREA            "jobs"
 #define REPORT_MS       500 /* between two reports of progress */
 #define BEATS_PER_LEASE 4
-#define LOOK_MS         1000  /* how often jobs of other processes are looked for */
-#define SHARING_MS      200   /* how often one looks whether another process is done */
-#define SWEEP_S         3600  /* how often files are looked for that nobody needs */
-#define SWEEP_LOCK_MS (2 * SWEEP_S * 1000)
+#define LOOK_MS         1000 /* how often jobs of other processes are looked for */
+#define SHARING_MS      200  /* how often one looks whether another process is done */
+#define SWEEP_S         3600 /* how often files are looked for that nobody needs */
+#define SWEEP_LOCK_MS   (2 * SWEEP_S * 1000)
 #define UNUSED_S        86400 /* after which a file without an image is one: an upload may go on */
 
 /* A job on its way. */
@@ -32,8 +32,7 @@ struct work {
     const struct ica_monitor *monitor; /* of who waits; may be NULL */
     const atomic_bool *is_over;        /* the process ends; may be NULL */
     atomic_bool is_cancelled;
-    atomic_bool is_lost;   /* it is another's, or was cancelled elsewhere */
-    struct ica_jobs *jobs; /* whose listener is told; may be NULL */
+    atomic_bool is_lost; /* it is another's, or was cancelled elsewhere */
     double reported_s;
     pthread_mutex_t *mutex; /* of what follows */
     bool has_progress;      /* since the last report */
@@ -55,8 +54,6 @@ static void unlock(const struct work *work)
     (void)pthread_mutex_unlock(work->mutex);
 }
 
-static void tell(struct ica_jobs *jobs, const struct ica_job *job);
-
 /* Store the job's state, which renews its lease. */
 static void report(struct work *work)
 {
@@ -74,7 +71,6 @@ static void report(struct work *work)
     if (is_lost) {
         atomic_store(&work->is_lost, true);
     }
-    tell(work->jobs, &job);
 }
 
 /* The heartbeat has its own thread, because a stage may go long without reporting progress. */
@@ -120,8 +116,9 @@ static enum ica_status update_under_lease(struct work *work, struct ica_collecti
         return status;
     }
     store->ops->bind(store, &lease);
-    status = ica_collection_update_as_job(work->config->collections, store, &lease, work->job.collection,
-                                   work->job.forgets_missing, &monitor, summary, err);
+    status =
+        ica_collection_update_as_job(work->config->collections, store, &lease, work->job.collection,
+                                     work->job.forgets_missing, &monitor, summary, err);
     store->ops->bind(store, NULL);
     ica_scheduler_stop(heartbeat);
     return status;
@@ -228,32 +225,10 @@ struct ica_jobs {
     bool has_resumed;
     pthread_mutex_t mutex; /* of what follows */
     struct work work;      /* at hand; without an id: none */
-    pthread_mutex_t listening;
-    ica_job_listener *listener;
-    void *listener_context;
-    double looked_s; /* at the folders */
-    double swept_s;  /* files that nobody needs */
-    bool has_failed; /* to take a job; that is said once */
+    double looked_s;       /* at the folders */
+    double swept_s;        /* files that nobody needs */
+    bool has_failed;       /* to take a job; that is said once */
 };
-
-static void tell(struct ica_jobs *jobs, const struct ica_job *job)
-{
-    if (jobs) {
-        (void)pthread_mutex_lock(&jobs->listening);
-        if (jobs->listener) {
-            jobs->listener(jobs->listener_context, job);
-        }
-        (void)pthread_mutex_unlock(&jobs->listening);
-    }
-}
-
-void ica_jobs_listen(struct ica_jobs *jobs, ica_job_listener *listener, void *context)
-{
-    (void)pthread_mutex_lock(&jobs->listening);
-    jobs->listener = listener;
-    jobs->listener_context = context;
-    (void)pthread_mutex_unlock(&jobs->listening);
-}
 
 static enum ica_status release_one(void *context, const struct ica_job *job, struct ica_error *err)
 {
@@ -309,7 +284,8 @@ static bool is_sweeper(const struct ica_jobs *jobs)
 {
     struct ica_job_store *store = jobs->config.store;
     char holder[ICA_MAX_JOB_OWNER];
-    enum ica_status status = store->ops->lock(store, "sweep", jobs->owner, SWEEP_LOCK_MS, holder, NULL);
+    enum ica_status status =
+        store->ops->lock(store, "sweep", jobs->owner, SWEEP_LOCK_MS, holder, NULL);
     if (!status && ica_job_owner_is_gone(holder) && !store->ops->release(store, holder, NULL)) {
         status = store->ops->lock(store, "sweep", jobs->owner, SWEEP_LOCK_MS, holder, NULL);
     }
@@ -359,7 +335,6 @@ static bool do_next(struct ica_jobs *jobs, const atomic_bool *stop)
                                .owner = jobs->owner,
                                .is_over = stop,
                                .mutex = &jobs->mutex,
-                               .jobs = jobs,
                                .job = job};
     (void)pthread_mutex_unlock(&jobs->mutex);
     enum ica_status status = run(&jobs->work, &summary, &error);
@@ -391,7 +366,8 @@ static unsigned work_on_jobs(void *context, const atomic_bool *stop)
         resume(jobs);
     }
     look_at_folders(jobs);
-    if (do_next(jobs, stop) || (!jobs->has_failed && ica_shared_batches_help(&jobs->batches, stop))) {
+    if (do_next(jobs, stop) ||
+        (!jobs->has_failed && ica_shared_batches_help(&jobs->batches, stop))) {
         return 0;
     }
     sweep(jobs, stop);
@@ -409,9 +385,11 @@ enum ica_status ica_jobs_open(struct ica_jobs **out, const struct ica_jobs_confi
     jobs->config = *config;
     jobs->looked_s = jobs->swept_s = -1e9; /* at once */
     ica_job_owner_name(jobs->owner);
-    jobs->batches = (struct ica_batch_worker){.collections = config->collections, .store = config->store, .owner = jobs->owner, .lease_ms = lease_ms(config)};
+    jobs->batches = (struct ica_batch_worker){.collections = config->collections,
+                                              .store = config->store,
+                                              .owner = jobs->owner,
+                                              .lease_ms = lease_ms(config)};
     (void)pthread_mutex_init(&jobs->mutex, NULL);
-    (void)pthread_mutex_init(&jobs->listening, NULL);
     enum ica_status status = config->only_queues
                                  ? ICA_OK
                                  : ica_scheduler_start(&jobs->scheduler, work_on_jobs, jobs, err);
@@ -483,6 +461,5 @@ void ica_jobs_close(struct ica_jobs *jobs)
         (void)jobs->config.store->ops->release(jobs->config.store, jobs->owner, NULL);
     }
     (void)pthread_mutex_destroy(&jobs->mutex);
-    (void)pthread_mutex_destroy(&jobs->listening);
     free(jobs);
 }

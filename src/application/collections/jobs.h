@@ -25,12 +25,6 @@ struct ica_jobs;
 enum ica_status ica_jobs_open(struct ica_jobs **out, const struct ica_jobs_config *config,
                               struct ica_error *err) ICA_MUST_CHECK;
 
-/* Tell `listener` from now on, and nobody else, each time that it is written down how a job gets
- * on; NULL: nobody. It is called from any thread, and not after this has returned for another one.
- */
-typedef void ica_job_listener(void *context, const struct ica_job *job);
-void ica_jobs_listen(struct ica_jobs *jobs, ica_job_listener *listener, void *context);
-
 /* Have the collection brought up to date soon. Thread-safe. Fails like the store's add. */
 enum ica_status ica_jobs_request(struct ica_jobs *jobs, const char *collection,
                                  bool forgets_missing, struct ica_job *out,
