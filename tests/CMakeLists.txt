@@ -162,6 +162,13 @@ if(NOT ICA_SANITIZE)
   ica_integration_test(model_data_vectors test_model_data.py Vectors)
   set_property(TEST integration/model_data_vectors APPEND PROPERTY LABELS extended)
 endif()
+# The collection tests again, with two servers and a worker on one store (collection_server.py).
+if(NOT ICA_SANITIZE)
+  foreach(name collections collection_files collection_identity collection_images collection_lists collection_walk)
+    ica_integration_test(two_servers/${name} test_${name}.py)
+    set_property(TEST integration/two_servers/${name} APPEND PROPERTY ENVIRONMENT ICA_TEST_TWO_SERVERS=1)
+  endforeach()
+endif()
 # It measures a server under load, so it runs alone.
 set_tests_properties(integration/load PROPERTIES RUN_SERIAL ON)
 

@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The real program with a store of collections of its own, for tests that use it as people do."""
+import contextlib
+import itertools
 import json
 import os
 import pathlib
@@ -15,6 +17,9 @@ from api import png
 from server import SMALL_MODEL, Server, form
 
 PATIENCE_S = 240
+# CollectionTest.serve() starts two servers and a worker, and requests alternate between the servers.
+TWO_SERVERS = bool(os.environ.get("ICA_TEST_TWO_SERVERS"))
+WORKER_OPTIONS = ("--library-interval", "--cache-dir", "--max-file-size", "--max-pixels", "--exclude")
 HUES = ("red", "green", "blue")
 
 
@@ -133,6 +138,40 @@ class Worker:
         return self.process.returncode
 
 
+class TwoServers(Keeper):
+    """Two servers that run no jobs, and a worker, on one store. It is the first server, but each
+    connection goes to the other server than the last one did."""
+
+    def __init__(self, store, *flags):
+        worker_flags = [word for pair in itertools.pairwise(flags) if pair[0] in WORKER_OPTIONS for word in pair]
+        flags = ("--collections", str(store), *SMALL_MODEL, "--no-jobs", *flags)
+        with contextlib.ExitStack() as started:
+            self.second = started.enter_context(Keeper(*flags))
+            self.worker = started.enter_context(Worker(store, *worker_flags))
+            super().__init__(*flags)
+            self.others = started.pop_all()
+        self.turns = itertools.cycle((super().connect, self.second.connect))
+
+    def connect(self, web=False):
+        return next(self.turns)(web)
+
+    def read_log(self):
+        return super().read_log() + self.second.read_log()
+
+    def stop(self):
+        return max(super().stop(), self.second.stop(), self.worker.stop(), key=abs)
+
+    def kill(self):
+        self.worker.process.kill()
+        self.worker.process.wait()
+        self.second.kill()
+        super().kill()
+
+    def __exit__(self, *_):
+        with self.others:
+            super().__exit__()
+
+
 class Stream:
     """An event stream, read event by event."""
 
@@ -187,6 +226,8 @@ class CollectionTest(unittest.TestCase):
             path.write_bytes(content)
 
     def serve(self, *flags, store=None):
+        if TWO_SERVERS:
+            return TwoServers(store or self.store, *flags)
         return Keeper("--collections", str(store or self.store), *SMALL_MODEL, *flags)
 
     def run_command(self, *arguments, store=None, variables=None, **options):

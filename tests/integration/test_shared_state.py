@@ -5,7 +5,7 @@ import sqlite3
 import subprocess
 
 import server as support
-from collection_server import CollectionTest, Stream, photos
+from collection_server import CollectionTest, Stream, Worker, photos
 
 
 class Pair(CollectionTest):
@@ -65,6 +65,26 @@ class Events(Pair):
                 database.execute("UPDATE collections SET revision = revision + 1")
         self.assertEqual(database.execute("SELECT count(*) FROM events").fetchone(), (1000,))
         self.assertEqual(Stream(self, server, shop, last_id).next(), ("missed", {}))
+
+    def test_a_waiting_job_ends_when_it_is_cancelled_or_its_collection_deleted(self):
+        one, two = self.start("--no-jobs"), self.start("--no-jobs")
+        shop = one.create("Shop")
+        for deletes_collection in (False, True):
+            job = "/v1/jobs/" + one.send_json("POST", shop + "/update").json["id"]
+            stream = Stream(self, two, job)
+            etag = one.etag(shop) if deletes_collection else None
+            self.assertLess(one.send_json("DELETE", shop if deletes_collection else job, etag=etag).status, 300)
+            self.assertEqual(stream.end()["state"], "cancelled")
+
+    def test_progress_of_a_worker(self):
+        server = self.start("--no-jobs")
+        shop = server.create("Shop")
+        job = "/v1/jobs/" + server.send(shop, photos(("red", 2))).json["job"]["id"]
+        stream = Stream(self, server, job)
+        with Worker(self.store):
+            name, data = stream.next()
+            self.assertEqual((name, data["state"]), ("progress", "running"))
+            self.assertEqual(stream.end(), server.get(job))
 
 
 class Keys(Pair):
