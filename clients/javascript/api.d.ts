@@ -978,7 +978,7 @@ export interface components {
             /** @description The model's name. */
             name: string;
             /**
-             * @description `coming`: its files are brought and tried; `ready`: the server is about to begin anew with it; `failed`: `message` says why.
+             * @description `coming`: its files are brought and tried; `ready`: the server is loading it; `failed`: `message` says why.
              * @enum {string}
              */
             state: "coming" | "ready" | "failed";
