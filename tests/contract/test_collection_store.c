@@ -397,7 +397,7 @@ static void test_groupings(void **state)
                                     .n_texts = 1};
     change(f, &(struct ica_collection_change){.grouping = &grouping, .next_group = 6});
     open_again(f);
-    assert_groupings(f, "1  strategy=auto due;2 fine clusters=9 1>5.0 2>-1.1 5=dogs;");
+    assert_groupings(f, "1  strategy=auto due;2 fine clusters=9 1>5.0 2>-1.4294967295 5=dogs;");
     assert_int_equal(head(f, ID).next_group, 6);
     grouping.n_assignments = 1;
     grouping.n_texts = 0;

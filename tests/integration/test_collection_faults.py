@@ -193,15 +193,26 @@ class Disks(FaultTest):
                 self.assertEqual(server.request("GET", f"{shop}/images/{image}/original").body, content)
         self.assert_whole()
 
-    def test_read_only_in_format_6(self):
+    def check_read_only_in_format(self, version):
         disk = self.mount("6m")
         self.store.mkdir(exist_ok=True)
         database = sqlite3.connect(self.store / "collections.db")
-        database.executescript((pathlib.Path(__file__).parents[1] / "data/collections/store-6.sql").read_text())
+        database.executescript((pathlib.Path(__file__).parents[1] / f"data/collections/store-{version}.sql").read_text())
         database.close()
         subprocess.run(["mount", "-o", "remount,ro", disk], check=True)
         self.assertIn("Anna's birthday", self.command("show", "photos"))
         self.assertIn("written", self.run_command("redo", "photos").stderr)
+        with self.serve(*NEVER) as server:
+            collection = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
+            self.assertEqual(server.groups(collection)["Sea"], ("blue-0.png", "blue-1.png"))
+            self.assertEqual(server.get(collection + "/images?name=red")["found"], 2)
+            self.assertEqual(len(server.get(collection + "/decisions")["decisions"]), 3)
+
+    def test_read_only_in_format_6(self):
+        self.check_read_only_in_format(6)
+
+    def test_read_only_in_format_7(self):
+        self.check_read_only_in_format(7)
 
     def test_read_only(self):
         disk = self.mount("6m")

@@ -2,6 +2,7 @@
 """An image is its picture: decisions follow it, whatever happens to its file or folder."""
 import contextlib
 import os
+import pathlib
 import random
 import shutil
 import sqlite3
@@ -21,6 +22,20 @@ from drawn_pictures import (
 )
 
 NOON = "2020:01:02 12:00:00"
+
+
+def rewrite_in_format_6(path):
+    """Replace a store by one with the tables of the stored example, and what fits into them."""
+    example = pathlib.Path(__file__).parents[1] / "data/collections/store-6.sql"
+    with contextlib.closing(sqlite3.connect(path.with_suffix(".old"))) as old:
+        old.executescript(example.read_text())
+        old.execute("ATTACH ? AS new", (str(path),))
+        for (table,) in old.execute("SELECT name FROM main.sqlite_master WHERE type = 'table'").fetchall():
+            columns = ", ".join(f'"{column[1]}"' for column in old.execute(f"PRAGMA main.table_info({table})"))
+            old.execute(f"DELETE FROM main.{table}")
+            old.execute(f"INSERT INTO main.{table} SELECT {columns} FROM new.{table}")
+        old.commit()
+    path.with_suffix(".old").replace(path)
 
 
 class Watched(CollectionTest):
@@ -131,9 +146,7 @@ class Identity(Watched):
         self.command("add", self.photos)
         self.command("split", "photos", "1.png", "2.png")
         groups = self.command("show", "photos")
-        with contextlib.closing(sqlite3.connect(self.store / "collections.db")) as store:
-            store.executescript("ALTER TABLE images DROP ctime_ns; ALTER TABLE images DROP facts_stamp;"
-                                "DROP TABLE grants; PRAGMA user_version = 6")
+        rewrite_in_format_6(self.store / "collections.db")
         self.write([("1.png.json", b'{"photoTakenTime": {"timestamp": "1500000000"}}')])
         self.assertEqual(self.command("update", "photos"), groups)
         self.assertIn("2017-07-14T02:40:00", self.command("show", "photos", "-f", "json"))

@@ -339,7 +339,8 @@ static enum ica_status read_texts(const struct ica_database *database, const cha
     return status;
 }
 
-/* Places are three numbers each: image, group, position. */
+/* Three numbers each: image, group, position. An image that was in no group comes last wherever it
+ * is moved. */
 static struct ica_assignment *places_at(sqlite3_stmt *row, int column, size_t *n)
 {
     size_t n_numbers;
@@ -347,9 +348,11 @@ static struct ica_assignment *places_at(sqlite3_stmt *row, int column, size_t *n
     *n = n_numbers / 3;
     struct ica_assignment *assignments = numbers ? ica_array_new(*n, sizeof *assignments) : NULL;
     for (size_t i = 0; i < *n && assignments; i++) {
-        assignments[i] = (struct ica_assignment){.image = numbers[3 * i],
-                                                 .group = numbers[3 * i + 1],
-                                                 .position = (uint32_t)numbers[3 * i + 2]};
+        int64_t group = numbers[3 * i + 1];
+        assignments[i] = (struct ica_assignment){
+            .image = numbers[3 * i],
+            .group = group,
+            .position = group == ICA_NO_CLUSTER ? ICA_LAST_POSITION : (uint32_t)numbers[3 * i + 2]};
     }
     free(numbers);
     return assignments;
