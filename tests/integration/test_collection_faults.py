@@ -201,6 +201,7 @@ class Disks(FaultTest):
         database.close()
         subprocess.run(["mount", "-o", "remount,ro", disk], check=True)
         self.assertIn("Anna's birthday", self.command("show", "photos"))
+        self.assertEqual(len(self.command("search", "photos", "red-0.png").splitlines()), 4)
         self.assertIn("written", self.run_command("redo", "photos").stderr)
         with self.serve(*NEVER) as server:
             collection = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]

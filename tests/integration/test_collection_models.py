@@ -25,6 +25,8 @@ class Models(CollectionTest):
                     "--describer", "none") as server:
             address = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
             self.update(server, address)
+            self.assertEqual([model["name"] for model in server.get(address)["models"]],
+                             ["clip-tiny", "dinov2-tiny"])
             both = self.embeddings()
             self.assertEqual((len(both), both & first), (8, first))
             self.assertEqual(len(server.get(address + "/search?images=1")["images"]), 4)

@@ -29,19 +29,24 @@ static enum ica_status read_words(const struct ica_engine *engine, const char *w
 }
 
 static enum ica_status refuse_unreadable(void *context, const struct ica_collection_image *image,
+                                         const struct ica_assignment *assignment,
                                          struct ica_error *err)
 {
-    bool is_wanted = image->number == *(const int64_t *)context && !image->is_gone;
-    return is_wanted && image->problem && *image->problem
-               ? ica_error_set(err, ICA_ENOTFOUND, "%.200s: %.250s", image->path, image->problem)
-               : ICA_OK;
+    (void)context;
+    (void)assignment;
+    return ica_error_set(err, ICA_ENOTFOUND, "%.200s: %.250s", image->path, image->problem);
 }
 
 /* Fail with the reason why the image has no embedding. */
 static enum ica_status explain_missing(struct ica_collection_store *store, const char *id,
                                        int64_t number, struct ica_error *err)
 {
-    enum ica_status status = store->ops->images(store, id, NULL, refuse_unreadable, &number, err);
+    const struct ica_image_query query = {
+        .filter = {.numbers = &number, .n_numbers = 1, .has_problem = true}, .limit = 1};
+    struct ica_collection_queries *queries = NULL;
+    enum ica_status status = store->ops->query(store, id, &queries, err);
+    status = status ? status : queries->ops->images(queries, &query, refuse_unreadable, NULL, err);
+    ica_collection_queries_close(queries);
     return status ? status
                   : ica_error_set(err, ICA_ENOTFOUND, "There is no image %lld that was looked at.",
                                   (long long)number);

@@ -165,6 +165,25 @@ static enum ica_status append_grouping(void *context, const struct ica_grouping_
                : ICA_OK;
 }
 
+static enum ica_status append_model(void *list, const char *name, const char *version,
+                                    const char *weights_sha256, struct ica_error *err)
+{
+    json_t *model = json_pack("{s:s, s:s, s:s}", "name", name, "version", version, "weights_sha256",
+                              weights_sha256);
+    return json_array_append_new(list, model) ? ica_error_nomem(err, "the answer") : ICA_OK;
+}
+
+static enum ica_status add_models(const struct ica_http_request *request, const char *id,
+                                  json_t *json, struct ica_error *err)
+{
+    struct ica_vector_store *vectors =
+        ica_collections_config(request->service->config.collections)->store->vectors;
+    json_t *models = json_array();
+    enum ica_status status = vectors->ops->models(vectors, id, append_model, models, err);
+    (void)json_object_set_new(json, "models", models);
+    return status;
+}
+
 enum MHD_Result ica_http_collection_reply(struct ica_http_request *request)
 {
     struct ica_error error = {0};
@@ -177,6 +196,7 @@ enum MHD_Result ica_http_collection_reply(struct ica_http_request *request)
     json_t *groupings = json_array();
     enum ica_status status = queries->ops->groupings(queries, append_grouping, groupings, &error);
     (void)json_object_set_new(json, "groupings", groupings);
+    status = status ? status : add_models(request, queries->reader.collection.id, json, &error);
     if (status) {
         return ica_http_reply_queried(request, queries, json, status, &error);
     }

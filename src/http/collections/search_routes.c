@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Images of a collection by how much they are like something: words, others, their own groups. */
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "application/collections/collection_search.h"
@@ -22,45 +23,80 @@ static const char bad_images[] =
 
 /* ---- What is like something ------------------------------------------------------------------ */
 
-/* An image as in other lists, with its score. */
-static json_t *hit_json(const struct ica_snapshot *snapshot, size_t grouping, size_t image,
-                        double score)
+/* Add the score to an image as in other lists, which may be NULL. */
+static json_t *with_score(json_t *json, double score)
 {
-    const struct ica_decided_groups *groups = &snapshot->groups[grouping];
-    const struct ica_assignment assignment = {.group = groups->groups[image],
-                                              .position = (uint32_t)groups->positions[image]};
-    json_t *json = ica_http_image_json(&snapshot->images->items[image], &assignment);
     if (json) {
         (void)json_object_set_new(json, "score", json_real(score));
     }
     return json;
 }
 
-/* Search, and release the snapshot. */
-static enum MHD_Result reply_hits(struct ica_http_request *request, struct ica_snapshot *snapshot,
+#define NUMBER_SIZE 24
+
+/* Keep the image's JSON in the object `context`, under its number. */
+static enum ica_status keep_image(void *context, const struct ica_collection_image *image,
+                                  const struct ica_assignment *assignment, struct ica_error *err)
+{
+    char key[NUMBER_SIZE];
+    (void)snprintf(key, sizeof key, "%lld", (long long)image->number);
+    return json_object_set_new(context, key, ica_http_image_json(image, assignment))
+               ? ica_error_nomem(err, "the answer")
+               : ICA_OK;
+}
+
+/* Hits that were removed meanwhile are left out. */
+static json_t *ranked_json(const json_t *by_number, const struct ica_vector_hit hits[], size_t n)
+{
+    json_t *list = json_array();
+    for (size_t i = 0; i < n; i++) {
+        char key[NUMBER_SIZE];
+        (void)snprintf(key, sizeof key, "%lld", (long long)hits[i].image);
+        json_t *image = json_incref(json_object_get(by_number, key));
+        list = image ? ica_http_json_append(list, with_score(image, hits[i].score)) : list;
+    }
+    return json_pack("{s:o}", "images", list);
+}
+
+static enum MHD_Result reply_images(struct ica_http_request *request,
+                                    const struct ica_vector_hit hits[], size_t n)
+{
+    struct ica_found_grouping grouping;
+    struct ica_error error = {0};
+    struct ica_collection_queries *queries = ica_http_open_grouping(request, 0, &grouping);
+    if (!queries) {
+        return ica_http_reply_problem(request);
+    }
+    int64_t *numbers = ica_array_new(n, sizeof *numbers);
+    for (size_t i = 0; i < n && numbers; i++) {
+        numbers[i] = hits[i].image;
+    }
+    const struct ica_image_query query = {
+        .grouping = grouping.id, .filter = {.numbers = numbers, .n_numbers = n}, .limit = n};
+    json_t *by_number = json_object();
+    enum ica_status status =
+        numbers ? queries->ops->images(queries, &query, keep_image, by_number, &error)
+                : ica_error_nomem(&error, "the answer");
+    json_t *answer = ranked_json(by_number, hits, n);
+    json_decref(by_number);
+    free(numbers);
+    return ica_http_reply_queried(request, queries, answer, status, &error);
+}
+
+/* The queries are opened after the search, which may have to load the embeddings. */
+static enum MHD_Result reply_hits(struct ica_http_request *request, const char *id,
                                   const struct ica_collection_query *query)
 {
     struct ica_error error = {0};
     size_t n = 0;
-    json_t *list = json_array();
     struct ica_vector_hit *hits = ica_array_new(query->limit, sizeof *hits);
-    enum ica_status status =
-        hits ? ica_collection_search(request->service->config.collections, snapshot->collection.id,
-                                     query, hits, &n, &error)
-             : ica_error_nomem(&error, "the answer");
-    for (size_t i = 0; i < n; i++) {
-        size_t image = ica_snapshot_find_image(snapshot, hits[i].image);
-        if (image != SIZE_MAX) {
-            list = ica_http_json_append(list, hit_json(snapshot, 0, image, hits[i].score));
-        }
-    }
+    enum ica_status status = hits ? ica_collection_search(request->service->config.collections, id,
+                                                          query, hits, &n, &error)
+                                  : ica_error_nomem(&error, "the answer");
+    enum MHD_Result answer = status ? ica_http_reply_collection_failure(request, &error)
+                                    : reply_images(request, hits, n);
     free(hits);
-    ica_snapshot_release(snapshot);
-    if (status) {
-        json_decref(list);
-        return ica_http_reply_collection_failure(request, &error);
-    }
-    return ica_http_reply_value(request, json_pack("{s:o}", "images", list));
+    return answer;
 }
 
 /* ---- GET /v1/collections/{id}/search --------------------------------------------------------- */
@@ -89,9 +125,9 @@ enum MHD_Result ica_http_collection_search_reply(struct ica_http_request *reques
 {
     struct search_parameters wanted = {0};
     int64_t images[ICA_MAX_HTTP_IMAGES];
-    struct ica_snapshot *snapshot =
-        ica_http_begin_snapshot(request, search_options, N_ROWS(search_options), &wanted);
-    if (!snapshot) {
+    struct ica_collection collection;
+    if (!ica_http_parameters_read(request, search_options, N_ROWS(search_options), &wanted) ||
+        !ica_http_find_collection(request, &collection)) {
         return ica_http_reply_problem(request);
     }
     struct ica_collection_query query = {.words = wanted.text,
@@ -100,13 +136,12 @@ enum MHD_Result ica_http_collection_search_reply(struct ica_http_request *reques
                                          .threshold = wanted.threshold};
     if (!wanted.text == !wanted.images ||
         (wanted.images && !ica_http_read_images(wanted.images, images, &query.n_images))) {
-        ica_snapshot_release(snapshot);
         ica_http_refuse_field(request, "images",
                               "Look for words with \"text\", or for what is like up to 100 images, "
                               "whose numbers \"images\" lists: 12,15.");
         return ica_http_reply_problem(request);
     }
-    return reply_hits(request, snapshot, &query);
+    return reply_hits(request, collection.id, &query);
 }
 
 /* ---- POST /v1/collections/{id}/search -------------------------------------------------------- */
@@ -140,12 +175,12 @@ enum MHD_Result ica_http_vector_search_reply(struct ica_http_request *request)
     (void)ica_http_member_size(&members, "limit", 1, MAX_HITS, &limit);
     (void)ica_http_member_real(&members, "threshold", -1, 1, &query.threshold);
     float *vector = members.is_refused ? NULL : read_vector(&members, &query.n_vector);
-    struct ica_snapshot *snapshot =
-        ica_http_members_end(&members) ? ica_http_find_snapshot(request) : NULL;
+    struct ica_collection collection;
+    bool is_good = ica_http_members_end(&members) && ica_http_find_collection(request, &collection);
     query.vector = vector;
     query.limit = (size_t)limit;
     enum MHD_Result answer =
-        snapshot ? reply_hits(request, snapshot, &query) : ica_http_reply_problem(request);
+        is_good ? reply_hits(request, collection.id, &query) : ica_http_reply_problem(request);
     free(vector);
     return answer;
 }
@@ -175,9 +210,14 @@ static const struct ica_option outlier_options[] = {
 static json_t *outliers_json(const struct ica_snapshot *snapshot, size_t grouping,
                              const struct ica_outlier outliers[], size_t n)
 {
+    const struct ica_decided_groups *groups = &snapshot->groups[grouping];
     json_t *list = json_array();
     for (size_t i = 0; i < n; i++) {
-        json_t *image = hit_json(snapshot, grouping, outliers[i].image, outliers[i].score);
+        size_t at = outliers[i].image;
+        const struct ica_assignment assignment = {.group = groups->groups[at],
+                                                  .position = (uint32_t)groups->positions[at]};
+        json_t *image = with_score(ica_http_image_json(&snapshot->images->items[at], &assignment),
+                                   outliers[i].score);
         if (image) {
             (void)json_object_set_new(image, "nearest", ica_http_group_id(outliers[i].nearest));
         }
