@@ -263,7 +263,7 @@ export interface components {
             tags: string[];
             /** @description In the grouping that was asked for. */
             group: number | null;
-            /** @description In that group, the most typical image first. */
+            /** @description In that group, the most typical image first; 0 without a group. */
             position: number;
             /** @description Compares copies of one picture; higher is sharper. */
             sharpness: number;

@@ -44,6 +44,9 @@ class RemoteCollections(CollectionTest):
         self.assertIn("in 2 groups", self.ask("regroup", "photos", "--strategy", "kmeans", "--clusters", "2"))
         self.ask("regroup", "photos", "--name", "one", "--strategy", "kmeans", "--clusters", "1")
         self.assertIn("3 of 7 images went another way", self.ask("compare", "photos", 1, 2))
+        split = self.ask("split", "photos", "red-0.png", "--grouping", 2)
+        only = re.search(r"(\d+) +6 ", split).group(1)
+        self.assertRegex(self.ask("rename", "photos", only, "Rest", "--grouping", 2), r" 6  Rest ")
 
     def test_refused(self):
         for arguments, wanted, words in (
