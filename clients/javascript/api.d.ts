@@ -158,6 +158,15 @@ export interface components {
             revision: number;
             /** @description Its groupings, the first first. */
             groupings: components["schemas"]["Grouping"][];
+            /** @description The models that have embedded images of the collection, by name. */
+            models?: {
+                /** @description The model's name. */
+                name: string;
+                /** @description Its version. */
+                version: string;
+                /** @description The hash of its weights. */
+                weights_sha256: string;
+            }[];
         };
         /** @description One way of grouping a collection. */
         Grouping: {
