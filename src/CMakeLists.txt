@@ -117,7 +117,7 @@ function(ica_helper name package)
 endfunction()
 ica_helper(develop-raw ica_pkg_raw develop_raw.c)
 ica_helper(draw-svg ica_pkg_rsvg draw_svg.c)
-ica_helper(decode-jxl ica_pkg_jxl decode_jxl.c jxl_colours.c tiff_out.c)
+ica_helper(decode-jxl ica_pkg_jxl decode_jxl.c tiff_out.c)
 list(JOIN ICA_HELPERS " " helpers)
 target_compile_definitions(ica_application PRIVATE ICA_BUILD="${PROJECT_VERSION} ${helpers}")
 ica_helper(decode-image ica_codecs decode_image.c) # what it reads is no other than without it

@@ -20,7 +20,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[1]
 SAMPLES = ["balloon-1", "balloon-4", "candle-1", "candle-3", "clock-2", "mug-1", "mug-4", "mushroom-2",
            "traffic-light-1", "traffic-light-5"]
 N_BEAMS, N_WITH_BEAMS = 3, 2  # the first samples are also captioned with beam search
-# As in src/adapters/describers/captioning/smolvlm_prompt.c, smolvlm_model.c and the model's manifest.
+# As in src/adapters/describers/captioning/smolvlm_model.c and the model's manifest.
 QUESTION = "What is the main subject of this image?"
 ANSWER_START = "The main subject is"
 MAX_LENGTH = 20

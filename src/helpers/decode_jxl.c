@@ -5,9 +5,11 @@
 #include <string.h>
 
 #include <jxl/decode.h>
+#include <jxl/version.h>
 
 #include "domain/image/frame_choice.h"
-#include "helpers/jxl_colours.h"
+#include "domain/image/numbered_profile.h"
+#include "domain/image/raster_sink.h"
 #include "helpers/limits.h"
 #include "helpers/tiff_out.h"
 
@@ -18,6 +20,71 @@
 #define MAX_ANIMATION_PIXELS ((size_t)1 << 25)
 #define RGBA_BYTES           4
 #define JPEG_BYTES           ((size_t)1 << 20) /* at first */
+
+/* The colours in which a JPEG XL picture is decoded.
+ * Pictures with losses are encoded in colours of the format's own, from which the library can make
+ * any others. It would make linear ones of many, which are too coarse in 8 bits. High dynamic range
+ * is left as it is, for our own way to an ordinary screen. */
+
+/* An ICC profile; never freed, for a helper has one picture. */
+struct jxl_profile {
+    uint8_t *icc;
+    size_t size;
+};
+
+/* The functions lost an argument. */
+#if JPEGXL_NUMERIC_VERSION < JPEGXL_COMPUTE_NUMERIC_VERSION(0, 9, 0)
+#define OF_FILE   NULL, JXL_COLOR_PROFILE_TARGET_ORIGINAL
+#define OF_PIXELS NULL, JXL_COLOR_PROFILE_TARGET_DATA
+#else
+#define OF_FILE   JXL_COLOR_PROFILE_TARGET_ORIGINAL
+#define OF_PIXELS JXL_COLOR_PROFILE_TARGET_DATA
+#endif
+
+static bool is_high_range(const JxlColorEncoding *colours)
+{
+    return colours->transfer_function == JXL_TRANSFER_FUNCTION_PQ ||
+           colours->transfer_function == JXL_TRANSFER_FUNCTION_HLG;
+}
+
+static void read_profile(const JxlDecoder *decoder, struct jxl_profile *profile)
+{
+    size_t size = 0;
+    if (JxlDecoderGetICCProfileSize(decoder, OF_PIXELS, &size) != JXL_DEC_SUCCESS || size == 0 ||
+        size > ICA_MAX_ICC_BYTES) {
+        return;
+    }
+    uint8_t *icc = malloc(size);
+    if (icc && JxlDecoderGetColorAsICCProfile(decoder, OF_PIXELS, icc, size) == JXL_DEC_SUCCESS) {
+        *profile = (struct jxl_profile){.icc = icc, .size = size};
+    }
+}
+
+/* To be called when the decoder tells of the colour encoding: ask for sRGB where the library has
+ * the choice, and fill the empty `profile` with that of what will come, if there is one. */
+static void jxl_choose_colours(JxlDecoder *decoder, const JxlBasicInfo *basics,
+                               struct jxl_profile *profile)
+{
+    static uint8_t numbered[ICA_NUMBERED_PROFILE_BYTES];
+    JxlColorEncoding colours;
+    if (JxlDecoderGetColorAsEncodedProfile(decoder, OF_FILE, &colours) == JXL_DEC_SUCCESS &&
+        is_high_range(&colours)) {
+        if (ica_numbered_profile((unsigned)colours.primaries, (unsigned)colours.transfer_function,
+                                 numbered)) {
+            *profile = (struct jxl_profile){.icc = numbered, .size = sizeof numbered};
+        }
+        return;
+    }
+    colours = (JxlColorEncoding){
+        .color_space = basics->num_color_channels == 1 ? JXL_COLOR_SPACE_GRAY : JXL_COLOR_SPACE_RGB,
+        .white_point = JXL_WHITE_POINT_D65,
+        .primaries = JXL_PRIMARIES_SRGB,
+        .transfer_function = JXL_TRANSFER_FUNCTION_SRGB,
+        .rendering_intent = JXL_RENDERING_INTENT_PERCEPTUAL,
+    };
+    (void)JxlDecoderSetPreferredColorProfile(decoder, &colours); /* lossless ones are as they are */
+    read_profile(decoder, profile);
+}
 
 static _Noreturn void fail(void)
 {
@@ -143,7 +210,7 @@ static bool find_black(const struct picture *picture, uint32_t *index)
 }
 
 /* Up to the first frame: sizes and colours, then room for the pixels. */
-static void begin(struct picture *picture, struct ica_jxl_profile *profile)
+static void begin(struct picture *picture, struct jxl_profile *profile)
 {
     JxlBasicInfo *basics = &picture->basics;
     if (JxlDecoderProcessInput(picture->decoder) != JXL_DEC_BASIC_INFO ||
@@ -156,7 +223,7 @@ static void begin(struct picture *picture, struct ica_jxl_profile *profile)
         ica_helper_fail(ICA_ETOOLARGE, "The image is %u x %u pixels; the limit is %d pixels.",
                         basics->xsize, basics->ysize, ICA_DEFAULT_MAX_PIXELS);
     }
-    ica_jxl_choose_colours(picture->decoder, basics, profile);
+    jxl_choose_colours(picture->decoder, basics, profile);
     bool inks = find_black(picture, &picture->black_index);
     bool four = !inks && (basics->alpha_bits > 0 || basics->have_animation);
     picture->format = (JxlPixelFormat){
@@ -253,7 +320,7 @@ static void put_inks(const struct picture *picture, uint32_t rows)
     }
 }
 
-static void put_picture(const struct picture *picture, const struct ica_jxl_profile *profile,
+static void put_picture(const struct picture *picture, const struct jxl_profile *profile,
                         const struct box *exif, const struct box *xmp)
 {
     uint32_t rows = count_rows(picture);
@@ -284,7 +351,7 @@ int main(void)
 {
     struct ica_helper_input input = ica_helper_begin(MAX_SECONDS, ICA_SANDBOX_NO_FILES);
     struct picture picture = {0};
-    struct ica_jxl_profile profile = {0};
+    struct jxl_profile profile = {0};
     struct box exif = {0};
     struct box xmp = {0};
     if (JxlSignatureCheck(input.bytes, input.size) == JXL_SIG_CONTAINER) {

@@ -3,11 +3,132 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "application/describing/phrase_vectors.h"
-#include "application/describing/word_evidence.h"
+#include "base/memory.h"
 #include "domain/description/distinct_texts.h"
+#include "domain/probabilities.h"
 #include "domain/stages.h"
+#include "domain/vectors/dot.h"
+#include "domain/vectors/unit_length.h"
+#include "ports/describer.h"
+
+/* What the words of a model with a text tower say about the images of clusters: probabilities of
+ * phrases instead of classes (zero-shot classification; Radford et al., "Learning transferable
+ * visual models from natural language supervision", 2021). */
+
+/* Some images of each cluster, as a small set of their own. Starts all zero. */
+struct word_evidence {
+    struct ica_features features; /* with n_classes = number of phrases */
+    struct ica_colour_shares *colours;
+    struct ica_clustering clustering; /* the same clusters, of these images */
+    /* What those point to; owned */
+    float *embeddings;
+    float *probabilities;
+    struct ica_cluster *clusters;
+    size_t *members;
+};
+
+#define ICA_WORD_EVIDENCE_IMAGES 16
+
+static size_t n_looked_at(const struct ica_cluster *cluster)
+{
+    return ica_size_min(cluster->n_members, ICA_WORD_EVIDENCE_IMAGES);
+}
+
+static enum ica_status reserve(struct word_evidence *evidence,
+                               const struct ica_describe_request *request, size_t n_phrases,
+                               struct ica_error *err)
+{
+    const struct ica_clustering *from = request->clustering;
+    size_t dim = request->features->dim;
+    size_t n = 0;
+    size_t n_embeddings;
+    size_t n_probabilities;
+    for (size_t c = 0; c < from->n_clusters; c++) {
+        n += n_looked_at(&from->clusters[c]);
+    }
+    if (!ica_size_multiply(n, dim, &n_embeddings) ||
+        !ica_size_multiply(n, n_phrases, &n_probabilities)) {
+        return ica_error_nomem(err, "the words");
+    }
+    evidence->embeddings = ica_array_new(n_embeddings, sizeof *evidence->embeddings);
+    evidence->probabilities = ica_array_new(n_probabilities, sizeof *evidence->probabilities);
+    evidence->colours = ica_array_new(n, sizeof *evidence->colours);
+    evidence->clusters = ica_array_new(from->n_clusters, sizeof *evidence->clusters);
+    evidence->members = ica_array_new(n, sizeof *evidence->members);
+    if (!evidence->embeddings || !evidence->probabilities || !evidence->colours ||
+        !evidence->clusters || !evidence->members) {
+        return ica_error_nomem(err, "the words");
+    }
+    evidence->features = (struct ica_features){
+        .n = n,
+        .dim = dim,
+        .embeddings = evidence->embeddings,
+        .n_classes = n_phrases,
+        .probabilities = evidence->probabilities,
+    };
+    evidence->clustering = (struct ica_clustering){
+        .n = n, .n_clusters = from->n_clusters, .clusters = evidence->clusters};
+    return ICA_OK;
+}
+
+/* One image's probabilities. An image whose vector is zero fits each phrase as well as another. */
+static void compare(const float *vector, size_t dim, const float *phrases, size_t n_phrases,
+                    double scale, float *unit, float *probabilities)
+{
+    bool has_direction = ica_unit_length(vector, dim, unit);
+    for (size_t i = 0; i < n_phrases; i++) {
+        double cosine = has_direction ? ica_dot(unit, phrases + i * dim, dim) : 0.0;
+        probabilities[i] = (float)(scale * cosine);
+    }
+    ica_probabilities_from_logits(probabilities, n_phrases);
+}
+
+/* Look at up to ICA_WORD_EVIDENCE_IMAGES images of each cluster of `request`, evenly spread over
+ * its members. `phrases` are n_phrases rows of length 1; `scale` is what the model multiplies a
+ * cosine with before the softmax. ICA_ENOMEM. To be cleared whatever is returned. */
+static enum ica_status word_evidence_init(struct word_evidence *evidence,
+                                          const struct ica_describe_request *request,
+                                          const float *phrases, size_t n_phrases, double scale,
+                                          struct ica_error *err)
+{
+    const struct ica_features *features = request->features;
+    size_t dim = features->dim;
+    size_t place = 0;
+    float *unit = ica_array_new(dim, sizeof *unit);
+    enum ica_status status =
+        unit ? reserve(evidence, request, n_phrases, err) : ica_error_nomem(err, "the words");
+    for (size_t c = 0; c < request->clustering->n_clusters && !status; c++) {
+        const struct ica_cluster *from = &request->clustering->clusters[c];
+        struct ica_cluster *to = &evidence->clusters[c];
+        *to = (struct ica_cluster){.members = evidence->members + place,
+                                   .n_members = n_looked_at(from)};
+        for (size_t i = 0; i < to->n_members; i++, place++) {
+            size_t row = from->members[i * from->n_members / to->n_members];
+            memcpy(evidence->embeddings + place * dim, features->embeddings + row * dim,
+                   dim * sizeof(float));
+            evidence->colours[place] = request->colours[row];
+            compare(features->embeddings + row * dim, dim, phrases, n_phrases, scale, unit,
+                    evidence->probabilities + place * n_phrases);
+            to->members[i] = place;
+        }
+        to->medoid = to->members[0];
+    }
+    free(unit);
+    return status;
+}
+
+static void word_evidence_clear(struct word_evidence *evidence)
+{
+    free(evidence->embeddings);
+    free(evidence->probabilities);
+    free(evidence->colours);
+    free(evidence->clusters);
+    free(evidence->members);
+    *evidence = (struct word_evidence){0};
+}
 
 /* CLIP's temperature as it was trained: at most 100, and there in the published models. */
 #define SCALE 100.0
@@ -41,9 +162,8 @@ static void note_evidence(struct ica_description *out, const char *phrase, doubl
 }
 
 /* The phrase with the highest mean probability over the cluster's images. */
-static void name_cluster(const struct ica_word_evidence *evidence,
-                         const struct ica_phrases *phrases, const struct ica_cluster *cluster,
-                         struct ica_description *out)
+static void name_cluster(const struct word_evidence *evidence, const struct ica_phrases *phrases,
+                         const struct ica_cluster *cluster, struct ica_description *out)
 {
     for (size_t i = 0; i < phrases->n; i++) {
         double sum = 0.0;
@@ -56,7 +176,7 @@ static void name_cluster(const struct ica_word_evidence *evidence,
     out->score = out->evidence[0].weight;
 }
 
-static enum ica_status name_clusters(const struct ica_word_evidence *evidence,
+static enum ica_status name_clusters(const struct word_evidence *evidence,
                                      const struct ica_phrases *phrases,
                                      const struct ica_monitor *monitor, struct ica_description *out,
                                      struct ica_error *err)
@@ -75,7 +195,7 @@ static enum ica_status name_clusters(const struct ica_word_evidence *evidence,
  */
 
 static enum ica_status name_concepts(struct zero_shot *describer,
-                                     const struct ica_word_evidence *evidence,
+                                     const struct word_evidence *evidence,
                                      const struct ica_describe_request *request,
                                      const struct ica_monitor *monitor, struct ica_description *out,
                                      struct ica_error *err)
@@ -93,7 +213,7 @@ static enum ica_status describe(struct ica_describer *self,
                                 struct ica_error *err)
 {
     struct zero_shot *describer = (struct zero_shot *)self;
-    struct ica_word_evidence evidence = {0};
+    struct word_evidence evidence = {0};
     const float *vectors = NULL;
     struct ica_text_embedder *text = ica_model_set_text(describer->config.models, request->model);
     if (!text) {
@@ -103,15 +223,14 @@ static enum ica_status describe(struct ica_describer *self,
     enum ica_status status =
         ica_phrase_vectors_get(describer->vectors, text, monitor, &vectors, err);
     if (!status) {
-        status =
-            ica_word_evidence_init(&evidence, request, vectors, describer->phrases->n, SCALE, err);
+        status = word_evidence_init(&evidence, request, vectors, describer->phrases->n, SCALE, err);
     }
     if (!status) {
         status = describer->phrases == describer->config.phrases
                      ? name_clusters(&evidence, describer->phrases, monitor, out, err)
                      : name_concepts(describer, &evidence, request, monitor, out, err);
     }
-    ica_word_evidence_clear(&evidence);
+    word_evidence_clear(&evidence);
     return status;
 }
 

@@ -5,10 +5,14 @@
 #include "support/files/walk.h"
 
 #include <errno.h>
+#include <limits.h>
+#include <stdbool.h>
 #include <stdint.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "base/file_io.h"
 #include "base/locked_files.h"
@@ -19,11 +23,58 @@
 #include "support/files/folder_entries.h"
 #include "support/files/inode_set.h"
 #include "support/files/path.h"
-#include "support/files/store_entry.h"
 #include "support/files/system_folder.h"
 
 #define NS_PER_S    INT64_C(1000000000)
 #define MAX_SECONDS (INT64_MAX / NS_PER_S - 1)
+
+/* Recognises stores of collections and their backups, which no walk enters. */
+
+#define DATABASE "collections.db"
+
+static bool starts_with(const char *text, const char *prefix)
+{
+    return strncmp(text, prefix, strlen(prefix)) == 0;
+}
+
+/* Whether the folder in the first `length` bytes of `path` has a database, complete or not. */
+static bool has_database(const char *path, int length)
+{
+    static const char *const names[] = {DATABASE, DATABASE ".incomplete"};
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        char database[PATH_MAX];
+        int size = snprintf(database, sizeof database, "%.*s%s", length, path, names[i]);
+        if (size > 0 && (size_t)size < sizeof database && access(database, F_OK) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether the file or folder at `path` is a store's database, its folder of uploads, or a store
+ * that a restore has replaced. Other entries of the same folder are the user's. */
+static bool is_store_entry(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    const char *name = slash ? slash + 1 : path;
+    return (starts_with(name, DATABASE) || strcmp(name, "files") == 0 ||
+            starts_with(name, "replaced-")) &&
+           has_database(path, (int)(name - path));
+}
+
+/* Whether `path`, with all links resolved, is such an entry or lies below one. */
+static bool leads_into_store(const char *path)
+{
+    char *real = realpath(path, NULL);
+    bool found = false;
+    for (char *slash = real ? strrchr(real, '/') : NULL; slash && !found;
+         slash = strrchr(real, '/')) {
+        found = is_store_entry(real);
+        *slash = '\0';
+    }
+    free(real);
+    return found;
+}
 
 struct walk {
     const struct ica_walk_options *options;
@@ -183,7 +234,7 @@ static bool is_own_data(const char *path, bool linked, const struct stat *facts)
 {
     bool may_be_locked =
         S_ISREG(facts->st_mode) && (linked || facts->st_nlink > 1 || !ica_is_image_name(path));
-    return ica_is_store_entry(path) || (linked && ica_leads_into_store(path)) ||
+    return is_store_entry(path) || (linked && leads_into_store(path)) ||
            (may_be_locked && ica_is_locked_file(facts));
 }
 

@@ -48,7 +48,7 @@ struct ica_walk_options {
  * first one.
  * Names that begin with a dot are left out unless they are given, and so are, with all in them,
  * folders of systems and devices (system_folder.h) and those marked with a .nomedia file. Entries
- * of a folder come in the order of their bytes; those of stores (store_entry.h) and open databases
+ * of a folder come in the order of their bytes; those of stores and open databases
  * are left out. What is missing or cannot be read becomes an item
  * with a failure. ICA_EINVALID (more than max_files), ICA_ECANCELLED (the monitor asks to stop),
  * ICA_ENOMEM. To be cleared whatever is returned. */

@@ -8,7 +8,6 @@
 #include <spng.h>
 
 #include "adapters/codecs/png/png_chunks.h"
-#include "adapters/codecs/png/png_greys.h"
 #include "adapters/codecs/png/png_xmp.h"
 #include "base/log.h"
 #include "base/memory.h"
@@ -16,6 +15,66 @@
 #include "domain/image/numbered_profile.h"
 
 #define RGBA_BYTES 4
+
+/* Grey pixels of a PNG as red, green and blue. libspng does that one pixel at a time, which takes
+ * five times as long for the large black and white pages that scanners make. */
+
+/* That a row may be written beyond its end. */
+#define ICA_PNG_GREY_SLACK 32
+
+struct png_greys {
+    unsigned depth;       /* bits of a pixel: 1, 2, 4, 8 or 16 */
+    unsigned samples;     /* of a pixel that is written: 3, or 4 with alpha */
+    uint32_t see_through; /* the level that is transparent, where there is alpha */
+    uint8_t packed[256]
+                  [ICA_PNG_GREY_SLACK]; /* below 8 bits: the pixels that each byte stands for */
+};
+
+/* One pixel: `level` of `depth` bits, `shade` the same of 8. */
+static void write_pixel(const struct png_greys *greys, uint32_t level, uint8_t shade, uint8_t *out)
+{
+    out[0] = out[1] = out[2] = shade;
+    if (greys->samples == 4) {
+        out[3] = level == greys->see_through ? 0 : 255;
+    }
+}
+
+/* Greys of `depth` bits; `transparent` is the level that cannot be seen, or -1 for none. */
+static void png_greys_init(struct png_greys *greys, unsigned depth, int32_t transparent)
+{
+    *greys = (struct png_greys){.depth = depth, .samples = transparent < 0 ? 3 : 4};
+    uint32_t highest = (1u << depth) - 1;
+    greys->see_through = transparent < 0 ? 0 : (uint32_t)transparent & highest;
+    for (unsigned byte = 0; byte < 256 && depth < 8; byte++) {
+        uint8_t *out = greys->packed[byte];
+        for (unsigned shift = 8; shift > 0; out += greys->samples) {
+            shift -= depth;
+            uint32_t level = byte >> shift & highest;
+            write_pixel(greys, level, (uint8_t)(level * (255 / highest)), out);
+        }
+    }
+}
+
+/* Write `width` pixels to `out`, which has room for them and ICA_PNG_GREY_SLACK bytes more. `row`
+ * is as it stands in the file. */
+static void png_greys_row(const struct png_greys *greys, const uint8_t *row, uint32_t width,
+                          uint8_t *out)
+{
+    if (greys->depth < 8) {
+        uint32_t pixels = 8 / greys->depth;
+        for (uint32_t x = 0; x < width; x += pixels, out += pixels * greys->samples) {
+            memcpy(out, greys->packed[*row++], ICA_PNG_GREY_SLACK);
+        }
+    } else if (greys->depth == 8) {
+        for (uint32_t x = 0; x < width; x++, out += greys->samples) {
+            write_pixel(greys, row[x], row[x], out);
+        }
+    } else {
+        for (uint32_t x = 0; x < width; x++, row += 2, out += greys->samples) {
+            write_pixel(greys, (uint32_t)row[0] << 8 | row[1], row[0], out);
+        }
+    }
+}
 
 /* Texts and profiles that the library unpacks before the pixels. */
 #define MAX_CHUNK_BYTES    (16u << 20)
@@ -120,14 +179,14 @@ struct rows {
     int format;       /* that the library gives them in */
     size_t row_bytes; /* in that format */
     bool transparent;
-    struct ica_png_greys *greys; /* unpacks them; NULL: they are colours as they come */
-    uint8_t *unpacked;           /* a row of greys, as colours */
+    struct png_greys *greys; /* unpacks them; NULL: they are colours as they come */
+    uint8_t *unpacked;       /* a row of greys, as colours */
 };
 
 static void put_row(const struct rows *rows, struct ica_raster_sink *sink, const uint8_t *row)
 {
     if (rows->greys) {
-        ica_png_greys_row(rows->greys, row, sink->width, rows->unpacked);
+        png_greys_row(rows->greys, row, sink->width, rows->unpacked);
         row = rows->unpacked;
     }
     if (rows->transparent) {
@@ -210,8 +269,8 @@ static enum ica_status decode_picture(spng_ctx *png, const struct spng_ihdr *hea
             free(rows.unpacked);
             return ica_error_nomem(err, "a row of pixels");
         }
-        ica_png_greys_init(rows.greys, header->bit_depth,
-                           spng_get_trns(png, &level) ? -1 : (int32_t)level.gray);
+        png_greys_init(rows.greys, header->bit_depth,
+                       spng_get_trns(png, &level) ? -1 : (int32_t)level.gray);
     }
     enum ica_status status = header->interlace_method == SPNG_INTERLACE_NONE
                                  ? decode_rows(png, &rows, sink, err)

@@ -5,13 +5,179 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "adapters/codecs/psd/psd_colours.h"
 #include "adapters/codecs/psd/psd_file.h"
-#include "adapters/codecs/psd/psd_rows.h"
 #include "base/memory.h"
 #include "domain/image/exif.h"
 
 #define RGBA_BYTES      4
 #define BYTES_PER_PIXEL 16u /* of a row: as stored, as samples, as pixels */
+
+/* Rows of the merged picture, whose channels lie one after the other. */
+
+#define ICA_PSD_MAX_ROW_CHANNELS 4
+
+struct psd_rows {
+    const struct ica_psd *psd;
+    uint32_t n;        /* channels that are read */
+    size_t row_bytes;  /* of one channel, unpacked */
+    uint8_t *unpacked; /* owned: one row of one channel */
+    struct ica_psd_curve curve;
+    uint32_t row; /* the next one */
+    /* Where that row begins in each channel */
+    size_t offset[ICA_PSD_MAX_ROW_CHANNELS];
+};
+
+enum compression {
+    RAW,
+    PACK_BITS, /* behind a table of the rows' lengths */
+};
+
+static enum ica_status ends_early(struct ica_error *err)
+{
+    return ica_error_set(err, ICA_ECORRUPT, "The Photoshop file's picture ends early.");
+}
+
+static size_t length_bytes(const struct ica_psd *psd)
+{
+    return psd->large ? 4 : 2;
+}
+
+/* Packed length of a row; rows of all channels are counted on. */
+static size_t packed_length(const struct ica_psd *psd, uint64_t row)
+{
+    size_t width = length_bytes(psd);
+    return (size_t)ica_psd_number(psd->pixels.bytes + row * width, width);
+}
+
+/* Where each channel begins, if the file has that much. */
+static bool find_channels(struct psd_rows *rows)
+{
+    const struct ica_psd *psd = rows->psd;
+    uint64_t size = psd->pixels.size;
+    if (psd->compression == RAW) {
+        for (uint32_t c = 0; c < rows->n; c++) {
+            rows->offset[c] = (size_t)((uint64_t)c * psd->height * rows->row_bytes);
+        }
+        return (uint64_t)rows->n * psd->height * rows->row_bytes <= size;
+    }
+    uint64_t table = (uint64_t)psd->channels * psd->height * length_bytes(psd);
+    if (table > size) {
+        return false;
+    }
+    uint64_t offset = table;
+    for (uint64_t row = 0; row < (uint64_t)rows->n * psd->height; row++) {
+        if (row % psd->height == 0) {
+            rows->offset[row / psd->height] = (size_t)offset;
+        }
+        offset += packed_length(psd, row);
+    }
+    return offset <= size;
+}
+
+/* Begin with the first row of the first `n` channels; to be cleared whatever is returned.
+ * ICA_ECORRUPT, ICA_EUNAVAILABLE (a compression that Photoshop itself does not use here),
+ * ICA_ENOMEM. */
+static enum ica_status psd_rows_init(struct psd_rows *rows, const struct ica_psd *psd, uint32_t n,
+                                     struct ica_error *err)
+{
+    *rows = (struct psd_rows){
+        .psd = psd, .n = n, .row_bytes = (size_t)(((uint64_t)psd->width * psd->depth + 7) / 8)};
+    ica_psd_curve_init(&rows->curve);
+    if (psd->compression > PACK_BITS) {
+        return ica_error_set(err, ICA_EUNAVAILABLE,
+                             "The merged picture of this Photoshop file is packed in an unusual "
+                             "way (%u), which cannot be read here.",
+                             psd->compression);
+    }
+    if (!find_channels(rows)) {
+        return ends_early(err);
+    }
+    rows->unpacked = ica_array_new(rows->row_bytes, 1);
+    return rows->unpacked ? ICA_OK : ica_error_nomem(err, "a row of pixels");
+}
+
+static void psd_rows_clear(struct psd_rows *rows)
+{
+    free(rows->unpacked);
+    *rows = (struct psd_rows){0};
+}
+
+/* Runs (a count, one byte) and plain pieces (a count, the bytes) fill the row. */
+static bool unpack(const uint8_t *from, size_t size, uint8_t *to, size_t room)
+{
+    while (room > 0 && size > 1) {
+        int8_t count = (int8_t)*from++;
+        size--;
+        if (count == -128) { /* nothing */
+            continue;
+        }
+        size_t length = (size_t)(count < 0 ? 1 - count : 1 + count);
+        size_t taken = count < 0 ? 1 : length;
+        if (length > room || taken > size) {
+            return false;
+        }
+        if (count < 0) {
+            memset(to, *from, length);
+        } else {
+            memcpy(to, from, length);
+        }
+        from += taken;
+        size -= taken;
+        to += length;
+        room -= length;
+    }
+    return room == 0;
+}
+
+/* The bytes of the next row of a channel; NULL if they are damaged. */
+static const uint8_t *read_channel(struct psd_rows *rows, uint32_t channel)
+{
+    const struct ica_psd *psd = rows->psd;
+    const uint8_t *from = psd->pixels.bytes + rows->offset[channel];
+    if (psd->compression == RAW) {
+        rows->offset[channel] += rows->row_bytes;
+        return from;
+    }
+    size_t length = packed_length(psd, (uint64_t)channel * psd->height + rows->row);
+    rows->offset[channel] += length;
+    return unpack(from, length, rows->unpacked, rows->row_bytes) ? rows->unpacked : NULL;
+}
+
+static uint8_t read_sample(const struct psd_rows *rows, const uint8_t *row, uint32_t x)
+{
+    switch (rows->psd->depth) {
+    case 1: /* 1 is ink */
+        return row[x / 8] >> (7 - x % 8) & 1 ? 0 : 255;
+    case 8:
+        return row[x];
+    case 16:
+        return row[2 * x];
+    default: {
+        uint32_t bits = (uint32_t)ica_psd_number(row + 4 * (size_t)x, 4);
+        float light;
+        memcpy(&light, &bits, sizeof light);
+        return ica_psd_encode(&rows->curve, (double)light);
+    }
+    }
+}
+
+/* The next row: `n` samples of 8 bits for each of its pixels. Those that come as light, with 32
+ * bits, are encoded as sRGB's are. ICA_ECORRUPT. */
+static enum ica_status psd_rows_next(struct psd_rows *rows, uint8_t *to, struct ica_error *err)
+{
+    for (uint32_t c = 0; c < rows->n; c++) {
+        const uint8_t *row = read_channel(rows, c);
+        if (!row) {
+            return ica_error_set(err, ICA_ECORRUPT, "The Photoshop file's picture is damaged.");
+        }
+        for (uint32_t x = 0; x < rows->psd->width; x++) {
+            to[(size_t)x * rows->n + c] = read_sample(rows, row, x);
+        }
+    }
+    rows->row++;
+    return ICA_OK;
+}
 
 /* What cannot be read, though it is well made. */
 static enum ica_status check(const struct ica_psd *psd, struct ica_error *err)
@@ -65,7 +231,7 @@ static void find_xmp(const uint8_t *bytes, size_t size, struct ica_buffer *packe
 }
 
 /* The colours of a pixel: as many samples as there are, to red, green and blue. */
-static void convert_colours(const struct ica_psd_rows *rows, const uint8_t *from, uint8_t *to)
+static void convert_colours(const struct psd_rows *rows, const uint8_t *from, uint8_t *to)
 {
     const struct ica_psd *psd = rows->psd;
     if (psd->mode == ICA_PSD_INDEXED) {
@@ -91,7 +257,7 @@ static void unlay_white(uint8_t *rgba)
     }
 }
 
-static void convert_row(const struct ica_psd_rows *rows, const uint8_t *from, uint8_t *to)
+static void convert_row(const struct psd_rows *rows, const uint8_t *from, uint8_t *to)
 {
     const struct ica_psd *psd = rows->psd;
     for (uint32_t x = 0; x < psd->width; x++, from += rows->n) {
@@ -110,7 +276,7 @@ static void convert_row(const struct ica_psd_rows *rows, const uint8_t *from, ui
     }
 }
 
-static enum ica_status put_rows(struct ica_psd_rows *rows, struct ica_raster_sink *sink,
+static enum ica_status put_rows(struct psd_rows *rows, struct ica_raster_sink *sink,
                                 struct ica_error *err)
 {
     const struct ica_psd *psd = rows->psd;
@@ -118,7 +284,7 @@ static enum ica_status put_rows(struct ica_psd_rows *rows, struct ica_raster_sin
     uint8_t *row = ica_array_new(psd->width, RGBA_BYTES);
     enum ica_status status = samples && row ? ICA_OK : ica_error_nomem(err, "a row of pixels");
     for (uint32_t y = 0; y < psd->height && !status; y++) {
-        status = ica_psd_rows_next(rows, samples, err);
+        status = psd_rows_next(rows, samples, err);
         if (!status) {
             convert_row(rows, samples, row);
         }
@@ -137,14 +303,14 @@ static enum ica_status decode(const uint8_t *bytes, size_t size, const struct ic
                               struct ica_raster_sink *sink, struct ica_error *err)
 {
     struct ica_psd psd;
-    struct ica_psd_rows rows = {0};
+    struct psd_rows rows = {0};
     (void)info;
     enum ica_status status = ica_psd_open(&psd, bytes, size, err);
     if (status) {
         return status;
     }
     bool inks = ica_psd_colours(&psd) == ICA_PIXELS_CMYK;
-    status = ica_psd_rows_init(&rows, &psd, ica_psd_colours(&psd) + psd.transparent, err);
+    status = psd_rows_init(&rows, &psd, ica_psd_colours(&psd) + psd.transparent, err);
     if (!status) {
         if (psd.mode != ICA_PSD_LAB && psd.depth != 32) { /* those are in sRGB already */
             ica_raster_sink_profile(sink, psd.icc.bytes, psd.icc.size);
@@ -156,7 +322,7 @@ static enum ica_status decode(const uint8_t *bytes, size_t size, const struct ic
     if (!status) {
         status = put_rows(&rows, sink, err);
     }
-    ica_psd_rows_clear(&rows);
+    psd_rows_clear(&rows);
     return status;
 }
 

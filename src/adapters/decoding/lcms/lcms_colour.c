@@ -16,14 +16,65 @@
 #include <string.h>
 
 #include <lcms2.h>
+#include <stddef.h>
+#include <stdint.h>
 
-#include "adapters/decoding/lcms/press_inks.h"
 #include "base/log.h"
 #include "base/memory.h"
 
 #define MAX_KEPT       8
 #define GRID_STEPS     6 /* per channel: 0, 51, ... 255 */
 #define SAME_TOLERANCE 2 /* levels of 255 */
+
+/* CMYK without a profile.
+ * The Neugebauer model of halftone printing (H. E. J. Neugebauer 1937, "Die theoretischen
+ * Grundlagen des Mehrfarbenbuchdrucks"): four inks leave 16 kinds of spots on the paper, each
+ * combination of inks printed or not; Demichel's equations give their shares of the area, and the
+ * eye sees the mean. That is a multilinear interpolation between 16 colours. It is done on sRGB
+ * values as they are, not on light, which allows for the spread of the dots on real paper. */
+
+#define CHANNELS   3
+#define INKS       4
+#define SPOTS      16
+#define WHOLE_BITS 15 /* the shares of all spots add up to 1 << WHOLE_BITS */
+
+/* Solid inks and their overprints on coated paper (close to the FOGRA39 characterisation), in sRGB:
+ * all reds, all greens, all blues. Index: bit 0 cyan, 1 magenta, 2 yellow, 3 black. */
+static const uint8_t spots[CHANNELS][SPOTS] = {
+    {255, 0, 230, 49, 255, 0, 227, 57, 29, 0, 32, 8, 28, 0, 30, 0},
+    {255, 158, 0, 39, 237, 150, 6, 53, 29, 18, 0, 3, 26, 18, 2, 0},
+    {255, 227, 126, 131, 0, 64, 19, 52, 27, 28, 14, 20, 0, 6, 2, 0},
+};
+
+/* Split the paper ink by ink: of each kind of spot, the ink covers its part. */
+static void share_area(const uint8_t cmyk[INKS], uint32_t shares[SPOTS])
+{
+    shares[0] = 1u << WHOLE_BITS;
+    for (size_t ink = 0; ink < INKS; ink++) {
+        size_t kinds = (size_t)1 << ink;
+        for (size_t i = 0; i < kinds; i++) {
+            uint32_t covered = (shares[i] * cmyk[ink] + 127) / 255;
+            shares[kinds + i] = covered;
+            shares[i] -= covered;
+        }
+    }
+}
+
+/* Convert `n` pixels of four samples (0 = no ink) to sRGB as printed on coated paper. */
+static void press_inks_to_srgb(const uint8_t *cmyk, size_t n, uint8_t *rgb)
+{
+    for (size_t pixel = 0; pixel < n; pixel++, cmyk += INKS, rgb += CHANNELS) {
+        uint32_t shares[SPOTS];
+        share_area(cmyk, shares);
+        for (size_t channel = 0; channel < CHANNELS; channel++) {
+            uint32_t sum = 1u << (WHOLE_BITS - 1);
+            for (size_t i = 0; i < SPOTS; i++) {
+                sum += shares[i] * spots[channel][i];
+            }
+            rgb[channel] = (uint8_t)(sum >> WHOLE_BITS);
+        }
+    }
+}
 
 /* Grey pixels have three samples like all others, of which the first is enough. */
 #define TYPE_GREY_OF_RGB                                                                           \
@@ -194,8 +245,7 @@ static enum ica_status convert_cmyk(struct ica_pixels *pixels, cmsHTRANSFORM han
             cmsDoTransform(handle, ica_pixels_row(pixels, y), ica_pixels_row(&rgb, y),
                            pixels->width);
         } else {
-            ica_press_inks_to_srgb(ica_pixels_row(pixels, y), pixels->width,
-                                   ica_pixels_row(&rgb, y));
+            press_inks_to_srgb(ica_pixels_row(pixels, y), pixels->width, ica_pixels_row(&rgb, y));
         }
     }
     ica_pixels_clear(pixels);

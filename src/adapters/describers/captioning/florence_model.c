@@ -12,8 +12,115 @@
 #include <string.h>
 
 #include "adapters/describers/captioning/captioning_model.h"
-#include "adapters/describers/captioning/florence_decoder.h"
+#include "adapters/describers/captioning/text_decoder.h"
 #include "base/memory.h"
+#include "domain/caption/cache_names.h"
+
+/* One decoding step of Florence-2's published graphs.
+ * The published decoder takes the keys and values of exactly the tokens so far and returns them
+ * with those of the new token, so its cache has the growing layout. */
+
+struct florence_decoder {
+    /* Set by the caller; borrowed */
+    struct ica_network *embedding; /* token ids to embeddings */
+    struct ica_network *network;   /* an embedding to the logits of the next token */
+    size_t n_seen;                 /* length of the encoder's output */
+    /* Owned */
+    struct ica_text_decoder text;
+    struct ica_kv_cache memory; /* of cross-attention, n_seen slots; the caller fills it */
+    int64_t *mask;              /* of the memory: all ones */
+    float *embeddings;          /* of the current tokens */
+    char names[3][ICA_MAX_CACHE_PARTS][ICA_MAX_CACHE_NAME]; /* of past, memory, present */
+};
+
+enum { PAST, MEMORY, PRESENT };
+
+static struct ica_tensor cache_part(const struct ica_kv_cache *cache, const char *name, float *data,
+                                    size_t part, size_t n_slots)
+{
+    return (struct ica_tensor){
+        .name = name,
+        .element = ICA_ELEMENT_F32,
+        .rank = 4,
+        .sides = {cache->n_rows, cache->shape->n_heads, n_slots, cache->shape->head_size},
+        .data = data + part * cache->part_size,
+    };
+}
+
+static enum ica_status forward(void *context, struct ica_text_decoder *text, struct ica_error *err)
+{
+    struct florence_decoder *decoder = context;
+    const struct ica_kv_cache *cache = &text->cache;
+    const struct ica_kv_cache *memory = &decoder->memory;
+    size_t n_parts = 2 * cache->shape->n_layers;
+    size_t width = cache->shape->n_heads * cache->shape->head_size;
+    size_t n = text->n_rows;
+    const struct ica_tensor ids = {"input_ids", ICA_ELEMENT_I64, 2, {n, 1}, text->tokens};
+    struct ica_tensor inputs[2 + 2 * ICA_MAX_CACHE_PARTS] = {
+        {"inputs_embeds", ICA_ELEMENT_F32, 3, {n, 1, width}, decoder->embeddings},
+        {"encoder_attention_mask", ICA_ELEMENT_I64, 2, {n, decoder->n_seen}, decoder->mask},
+    };
+    struct ica_tensor outputs[1 + ICA_MAX_CACHE_PARTS] = {
+        {"logits", ICA_ELEMENT_F32, 3, {n, 1, cache->shape->n_tokens}, text->logits},
+    };
+    for (size_t i = 0; i < n_parts; i++) {
+        inputs[2 + i] = cache_part(cache, decoder->names[PAST][i], cache->data, i, cache->n_slots);
+        inputs[2 + n_parts + i] =
+            cache_part(memory, decoder->names[MEMORY][i], memory->data, i, memory->n_slots);
+        outputs[1 + i] =
+            cache_part(cache, decoder->names[PRESENT][i], cache->next, i, cache->n_slots + 1);
+    }
+    enum ica_status status = ica_network_run(decoder->embedding, 1, &ids, 1, inputs, err);
+    return status ? status
+                  : ica_network_run(decoder->network, 2 + 2 * n_parts, inputs, 1 + n_parts, outputs,
+                                    err);
+}
+
+static enum ica_status allocate_inputs(struct florence_decoder *decoder, struct ica_error *err)
+{
+    const struct ica_caption_decoder *shape = decoder->text.config.shape;
+    size_t n = decoder->text.n_rows;
+    decoder->mask = ica_array_new(n * decoder->n_seen, sizeof *decoder->mask);
+    decoder->embeddings = ica_array_new(n * shape->n_heads * shape->head_size, sizeof(float));
+    if (!decoder->mask || !decoder->embeddings) {
+        return ica_error_nomem(err, "the captions");
+    }
+    for (size_t i = 0; i < n * decoder->n_seen; i++) {
+        decoder->mask[i] = 1;
+    }
+    return ica_kv_cache_init(&decoder->memory, shape, ICA_KV_FIXED, n, decoder->n_seen, err);
+}
+
+static void florence_decoder_clear(struct florence_decoder *decoder)
+{
+    ica_text_decoder_clear(&decoder->text);
+    ica_kv_cache_clear(&decoder->memory);
+    free(decoder->mask);
+    free(decoder->embeddings);
+    *decoder = (struct florence_decoder){0};
+}
+
+/* Prepare `*decoder`, whose first members are set and the others zero; it must not move afterwards.
+ * `config` needs no layout or forward function. ICA_ENOMEM. */
+static enum ica_status florence_decoder_init(struct florence_decoder *decoder,
+                                             struct ica_text_decoder_config config,
+                                             struct ica_error *err)
+{
+    for (size_t i = 0; i < 2 * config.shape->n_layers; i++) {
+        ica_cache_name(ICA_CACHE_IN, ICA_CACHE_TOKENS, i, decoder->names[PAST][i]);
+        ica_cache_name(ICA_CACHE_IN, ICA_CACHE_MEMORY, i, decoder->names[MEMORY][i]);
+        ica_cache_name(ICA_CACHE_OUT, ICA_CACHE_TOKENS, i, decoder->names[PRESENT][i]);
+    }
+    config.layout = ICA_KV_GROWING;
+    config.forward = forward;
+    config.context = decoder;
+    enum ica_status status = ica_text_decoder_init(&decoder->text, &config, err);
+    status = status ? status : allocate_inputs(decoder, err);
+    if (status) {
+        florence_decoder_clear(decoder);
+    }
+    return status;
+}
 
 /* As the model was trained with them. */
 #define QUESTION          "What does the image describe?"
@@ -36,13 +143,13 @@ struct florence_model {
     float *seen; /* its patches, then the question, which stays */
     float *said; /* what the encoder makes of both */
     int64_t *mask;
-    struct ica_florence_decoder steps; /* of the pictures at hand */
+    struct florence_decoder steps; /* of the pictures at hand */
 };
 
 static void forget(struct ica_captioning_model *self)
 {
     struct florence_model *model = (struct florence_model *)self;
-    ica_florence_decoder_clear(&model->steps);
+    florence_decoder_clear(&model->steps);
     ica_network_destroy(model->embedding);
     ica_network_destroy(model->encoder);
     ica_network_destroy(model->memory);
@@ -236,7 +343,7 @@ static enum ica_status look(struct ica_captioning_model *self, size_t n,
                                      : ica_error_nomem(err, "the captions");
     status = status ? status : open_text_graphs(model, err);
     status = status ? status : ask(model, err);
-    model->steps = (struct ica_florence_decoder){
+    model->steps = (struct florence_decoder){
         .embedding = model->embedding, .network = model->decoder, .n_seen = model->n_seen};
     const struct ica_text_decoder_config batch = {
         .shape = &model->config->model->caption,
@@ -245,7 +352,7 @@ static enum ica_status look(struct ica_captioning_model *self, size_t n,
         .monitor = monitor,
     };
     *out = &model->steps.text.base;
-    status = status ? status : ica_florence_decoder_init(&model->steps, batch, err);
+    status = status ? status : florence_decoder_init(&model->steps, batch, err);
     for (size_t i = 0; i < n && !status; i++) {
         status = encode(model, patches + i * patches_size(model), err);
         status = status ? status : remember(model, i * n_beams, n_beams, err);

@@ -9,11 +9,86 @@
 #include <string.h>
 
 #include "adapters/describers/captioning/captioning_model.h"
-#include "adapters/describers/captioning/smolvlm_prompt.h"
 #include "adapters/describers/captioning/text_decoder.h"
 #include "base/memory.h"
+#include "domain/caption/caption_decoder.h"
+#include "ports/tokenizer.h"
 
 #define MAX_LENGTH 20 /* tokens: enough for the first sentence, after which the model goes on */
+
+/* The token ids that ask SmolVLM for the caption of one image.
+ * The layout is that of transformers' Idefics3Processor without image splitting. After changing the
+ * words, change tools/make_smolvlm_reference.py too and record the reference again. */
+
+struct smolvlm_prompt {
+    int64_t *ids; /* owned */
+    size_t n;
+    size_t image_start; /* index of the first of shape->n_patches image tokens */
+};
+
+#define QUESTION     "What is the main subject of this image?"
+#define ANSWER_START "The main subject is"
+
+#define BEFORE_IMAGE "<|im_start|>User:<fake_token_around_image><global-img>"
+#define AFTER_IMAGE                                                                                \
+    "<fake_token_around_image>" QUESTION "<end_of_utterance>\nAssistant: " ANSWER_START
+#define MAX_TEXT_IDS ((size_t)256) /* on each side of the image */
+
+static enum ica_status append_text(struct smolvlm_prompt *prompt, struct ica_tokenizer *tokenizer,
+                                   const char *text, struct ica_error *err)
+{
+    size_t n = 0;
+    enum ica_status status = ica_tokenizer_encode(tokenizer, text, strlen(text), MAX_TEXT_IDS,
+                                                  prompt->ids + prompt->n, &n, err);
+    prompt->n += n;
+    return status;
+}
+
+static enum ica_status check(const struct smolvlm_prompt *prompt,
+                             const struct ica_caption_decoder *shape, struct ica_error *err)
+{
+    bool fits = prompt->n > prompt->image_start + shape->n_patches;
+    for (size_t i = 0; i < prompt->n; i++) {
+        fits &= (uint64_t)prompt->ids[i] < shape->n_tokens;
+    }
+    return fits
+               ? ICA_OK
+               : ica_error_set(err, ICA_EINVALID,
+                               "The tokenizer does not match the model's vocabulary of %zu tokens.",
+                               shape->n_tokens);
+}
+
+static void smolvlm_prompt_clear(struct smolvlm_prompt *prompt)
+{
+    free(prompt->ids);
+    *prompt = (struct smolvlm_prompt){0};
+}
+
+/* Tokenize the chat template around the image tokens. The prompt ends with the first words of the
+ * answer, so the model continues with a noun phrase. ICA_EINVALID (the tokenizer does not fit the
+ * model), ICA_ENOMEM. */
+static enum ica_status smolvlm_prompt_init(struct smolvlm_prompt *prompt,
+                                           struct ica_tokenizer *tokenizer,
+                                           const struct ica_caption_decoder *shape,
+                                           struct ica_error *err)
+{
+    *prompt = (struct smolvlm_prompt){
+        .ids = ica_array_new(2 * MAX_TEXT_IDS + shape->n_patches, sizeof(int64_t))};
+    if (!prompt->ids) {
+        return ica_error_nomem(err, "the prompt");
+    }
+    enum ica_status status = append_text(prompt, tokenizer, BEFORE_IMAGE, err);
+    prompt->image_start = prompt->n;
+    for (size_t i = 0; i < shape->n_patches; i++) {
+        prompt->ids[prompt->n++] = shape->image_token;
+    }
+    status = status ? status : append_text(prompt, tokenizer, AFTER_IMAGE, err);
+    status = status ? status : check(prompt, shape, err);
+    if (status) {
+        smolvlm_prompt_clear(prompt);
+    }
+    return status;
+}
 
 /* The tensors of one run of the text graph on `n` tokens per row. */
 struct text_run {
@@ -34,7 +109,7 @@ struct smolvlm_model {
     struct ica_network *vision;
     struct ica_network *language;
     struct ica_tokenizer *tokenizer;
-    struct ica_smolvlm_prompt prompt;
+    struct smolvlm_prompt prompt;
     struct text_run prefill;     /* owns its arrays, except `ids` */
     struct ica_kv_cache no_past; /* one masked slot, as the graph needs at least one */
     /* From look() to forget() */
@@ -167,7 +242,7 @@ static void close_model(struct ica_captioning_model *self)
     free(model->prefill.fresh);
     free(model->prefill.logits);
     ica_kv_cache_clear(&model->no_past);
-    ica_smolvlm_prompt_clear(&model->prompt);
+    smolvlm_prompt_clear(&model->prompt);
     ica_tokenizer_destroy(model->tokenizer);
     ica_network_destroy(model->language);
     ica_network_destroy(model->vision);
@@ -229,8 +304,8 @@ static enum ica_status open_model(struct ica_captioning_model **out,
     model->shape = config->model->caption;
     model->shape.max_length = ica_size_min(model->shape.max_length, MAX_LENGTH);
     enum ica_status status = ica_captioning_open_tokenizer(config, &model->tokenizer, err);
-    status = status ? status
-                    : ica_smolvlm_prompt_init(&model->prompt, model->tokenizer, &model->shape, err);
+    status =
+        status ? status : smolvlm_prompt_init(&model->prompt, model->tokenizer, &model->shape, err);
     status = status ? status : prepare_prefill(model, err);
     status = status ? status : open_graphs(model, err);
     if (status) {

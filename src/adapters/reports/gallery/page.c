@@ -3,8 +3,59 @@
 
 #include <string.h>
 
-#include "adapters/reports/gallery/html.h"
 #include "adapters/reports/gallery/page_style.h"
+#include "base/base64.h"
+#include "base/buffer.h"
+#include "base/error.h"
+
+/* Text and images as parts of an HTML page. */
+
+#define SPECIAL                                                                                    \
+    "&<>\"'"                                                                                       \
+    "\x01\x02\x03\x04\x05\x06\x07\x08\x0B\x0C\x0D\x0E\x0F\x10\x11\x12\x13\x14\x15\x16\x17\x18\x19" \
+    "\x1A"                                                                                         \
+    "\x1B\x1C\x1D\x1E\x1F\x7F"
+
+static const char *entity(char c)
+{
+    switch (c) {
+    case '&':
+        return "&amp;";
+    case '<':
+        return "&lt;";
+    case '>':
+        return "&gt;";
+    case '"':
+        return "&quot;";
+    case '\'':
+        return "&#39;";
+    default: /* a control character, which HTML does not know */
+        return "\xEF\xBF\xBD";
+    }
+}
+
+/* Append text from outside so that it is text wherever it stands, attributes included. */
+static enum ica_status html_append_text(struct ica_buffer *out, const char *text,
+                                        struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    while (*text && !status) {
+        size_t length = strcspn(text, SPECIAL);
+        status = ica_buffer_append(out, text, length, err);
+        text += length;
+        if (*text && !status) {
+            status = ica_buffer_append_text(out, entity(*text++), err);
+        }
+    }
+    return status;
+}
+
+/* Append a JPEG as a data URI (RFC 2397). */
+static enum ica_status html_append_jpeg(struct ica_buffer *out, const struct ica_buffer *jpeg,
+                                        struct ica_error *err)
+{
+    return ica_base64_append_url(out, "image/jpeg", jpeg->data, jpeg->size, err);
+}
 
 void ica_page_html(struct ica_page *page, const char *markup)
 {
@@ -16,7 +67,7 @@ void ica_page_html(struct ica_page *page, const char *markup)
 void ica_page_text(struct ica_page *page, const char *from_outside)
 {
     if (!page->status) {
-        page->status = ica_html_append_text(page->out, from_outside, page->err);
+        page->status = html_append_text(page->out, from_outside, page->err);
     }
 }
 
@@ -75,7 +126,7 @@ void ica_page_image(struct ica_page *page, const char *id, const struct ica_buff
     ica_page_text(page, id);
     ica_page_html(page, "\" src=\"");
     if (!page->status) {
-        page->status = ica_html_append_jpeg(page->out, jpeg, page->err);
+        page->status = html_append_jpeg(page->out, jpeg, page->err);
     }
     ica_page_html(page, "\">");
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Equal rows are one point with a weight: they are at distance 0 and join first under each linkage.
  * The points join along a nearest-neighbour chain (nearest_chain.h), for average linkage and Ward's
- * method by sums of vectors (group_sums.h), for complete linkage by a matrix (group_matrix.h).
+ * method by sums of vectors (group_sums.h), for complete linkage by a matrix.
  * O(n^2 dim) time. Up to ICA_MAX_FLOAT_MATRIX points there is a matrix of floats in memory, at most
  * 763 MiB; beyond that, up to MAX_ROWS, all but complete linkage go on in O(n dim) memory.
  *
@@ -12,18 +12,95 @@
  * (clothing) and 0.87 (objects), more than any fixed threshold. */
 #include "domain/clustering/agglomerative/agglomerative.h"
 
+#include <math.h>
+#include <stddef.h>
 #include <stdlib.h>
 
+#include "base/error.h"
 #include "base/memory.h"
-#include "domain/clustering/agglomerative/group_matrix.h"
+#include "base/parallel.h"
+#include "domain/clustering/agglomerative/group_metric.h"
 #include "domain/clustering/agglomerative/group_sums.h"
 #include "domain/clustering/agglomerative/nearest_chain.h"
 #include "domain/clustering/agglomerative/silhouette_cut.h"
 #include "domain/clustering/hierarchy/dendrogram.h"
 #include "domain/clustering/rating.h"
+#include "domain/vectors/distance.h"
+#include "domain/vectors/float_matrix.h"
 
 #define MAX_ROWS 50000
 #define ROUNDING 1e-12
+
+/* Complete linkage, which needs the distances of all pairs in memory.
+ * The distances are computed in double and rounded to float once; the largest of some is one of
+ * them, so no more rounding comes with the merges. */
+
+struct group_matrix {
+    struct ica_group_metric
+        base; /* the largest of the distances between the points of two groups */
+    struct ica_float_matrix distances; /* owned */
+};
+
+static double distance(const struct ica_group_metric *base, size_t a, size_t b)
+{
+    const struct group_matrix *self = (const struct group_matrix *)base;
+    return (double)*ica_float_matrix_at(&self->distances, a, b);
+}
+
+static void search(const struct ica_group_metric *base, const size_t *groups, size_t n_groups,
+                   const size_t *others, size_t n_others, struct ica_nearest_group *nearest)
+{
+    for (size_t r = 0; r < n_groups; r++) {
+        for (size_t c = 0; c < n_others; c++) {
+            if (others[c] == groups[r]) {
+                continue;
+            }
+            double value = distance(base, groups[r], others[c]);
+            if (value < nearest[r].distance) {
+                nearest[r] = (struct ica_nearest_group){.distance = value, .group = others[c]};
+            }
+        }
+    }
+}
+
+static enum ica_status join(struct ica_group_metric *base, size_t a, size_t b, const size_t *others,
+                            size_t n_others, struct ica_error *err)
+{
+    (void)err;
+    struct group_matrix *self = (struct group_matrix *)base;
+    for (size_t i = 0; i < n_others; i++) {
+        if (others[i] != a) {
+            float *value = ica_float_matrix_at(&self->distances, a, others[i]);
+            *value = fmaxf(*value, *ica_float_matrix_at(&self->distances, b, others[i]));
+        }
+    }
+    return ICA_OK;
+}
+
+/* Point i is row points[i] of `rows`; there are n >= 1 of them. `monitor` hears of the first half
+ * of n. ICA_EINVALID (n is over ICA_MAX_FLOAT_MATRIX), ICA_ECANCELLED, ICA_ENOMEM. */
+static enum ica_status group_matrix_init(struct group_matrix *self, const struct ica_distance *rows,
+                                         const size_t *points, size_t n, struct ica_work work,
+                                         struct ica_error *err)
+{
+    *self = (struct group_matrix){0};
+    if (n > ICA_MAX_FLOAT_MATRIX) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "Complete linkage takes at most %d different images, not %zu: it "
+                             "keeps the distances of all pairs in memory.",
+                             ICA_MAX_FLOAT_MATRIX, n);
+    }
+    self->base = (struct ica_group_metric){
+        .n = n, .known = true, .distance = distance, .search = search, .join = join};
+    return ica_float_matrix_init(&self->distances, rows, false, points, n, work, err);
+}
+
+/* Accepts an all-zero struct. */
+static void group_matrix_clear(struct group_matrix *self)
+{
+    ica_float_matrix_clear(&self->distances);
+    *self = (struct group_matrix){0};
+}
 
 /* Rows that differ. */
 struct points {
@@ -53,13 +130,13 @@ static enum ica_status link_points(const struct ica_cosine_distance *rows,
                                    struct ica_work work, struct ica_edge *edges,
                                    struct ica_error *err)
 {
-    struct ica_group_matrix matrix = {0};
+    struct group_matrix matrix = {0};
     struct ica_group_sums sums = {0};
     struct ica_group_metric *metric;
     enum ica_status status;
     if (linkage == ICA_LINKAGE_COMPLETE) {
         metric = &matrix.base;
-        status = ica_group_matrix_init(&matrix, &rows->base, points->rows, points->n, work, err);
+        status = group_matrix_init(&matrix, &rows->base, points->rows, points->n, work, err);
     } else {
         metric = &sums.base;
         status = ica_group_sums_init(&sums, rows, points->rows, points->weights, points->n,
@@ -73,7 +150,7 @@ static enum ica_status link_points(const struct ica_cosine_distance *rows,
         edges[i].b = points->rows[edges[i].b];
     }
     ica_group_sums_clear(&sums);
-    ica_group_matrix_clear(&matrix);
+    group_matrix_clear(&matrix);
     return status;
 }
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The strategy that needs no parameter. For every two images a small fitted model says how likely
- * they belong together, and the groups follow from that (sample_grouping.h).
+ * they belong together, and the groups follow from that.
  *
  * That takes O(s^2) memory, and O(s^2) to O(s^3) time, for s images, so of a large set a sample is
  * grouped, every k-th image by content; each other image then joins the group that it most probably
@@ -20,18 +20,103 @@
 
 #include <math.h>
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdlib.h>
 
+#include "base/error.h"
 #include "base/memory.h"
+#include "base/parallel.h"
+#include "domain/clustering/agglomerative/linkage.h"
 #include "domain/clustering/auto/clear_cut.h"
 #include "domain/clustering/auto/group_assignment.h"
 #include "domain/clustering/auto/pair_model.h"
 #include "domain/clustering/auto/placement.h"
-#include "domain/clustering/auto/sample_grouping.h"
 #include "domain/clustering/cancellation.h"
+#include "domain/clustering/hierarchy/merge_tree.h"
+#include "domain/vectors/distance_matrix.h"
 
 #define MAX_ROUNDS        50
 #define LEAST_PROBABILITY 0.25 /* of belonging to a group, for an image to join it */
+
+/* The groups among images that are few enough to be compared pair by pair.
+ * For every two images a small fitted model says how likely they belong together (pair_model.h);
+ * groups are joined by their average log-odds (linkage.h); and the tree is cut where the groups are
+ * clearest (clear_cut.h). */
+
+/* All borrowed. */
+struct sample_input {
+    enum ica_pair_evidence evidence;
+    const struct ica_distance *embeddings; /* cosine distances */
+    const struct ica_distance *classes;    /* between roots of class probabilities; may be NULL */
+    const size_t *images;                  /* n: rows of the two */
+    size_t n;                              /* 2 to ICA_MAX_DISTANCE_MATRIX */
+    size_t step;                           /* what the monitor hears now and then */
+    size_t total_steps;
+};
+
+/* affinities[i * n + j] = the probability that i and j belong together, 0 where i is j. */
+static void fill_affinities(const struct ica_distance_matrix *distances, double *affinities)
+{
+    size_t n = distances->base.n;
+    for (size_t i = 0; i < n; i++) {
+        for (size_t j = i + 1; j < n; j++) {
+            double affinity = 1 / (1 + exp(*ica_distance_matrix_at(distances, i, j)));
+            affinities[i * n + j] = affinity;
+            affinities[j * n + i] = affinity;
+        }
+    }
+}
+
+/* From the distances, which are used up, to the cut. */
+static enum ica_status cut_tree(const struct sample_input *input,
+                                struct ica_distance_matrix *distances,
+                                const struct ica_monitor *monitor, struct ica_clear_cut *cut,
+                                struct ica_edge *edges, struct ica_error *err)
+{
+    size_t n = input->n;
+    double *affinities = ica_array_new(n, n * sizeof *affinities);
+    enum ica_status status;
+    if (!affinities) {
+        return ica_error_nomem(err, "grouping images");
+    }
+    fill_affinities(distances, affinities);
+    status = ica_clustering_look(monitor, input->step, input->total_steps, err);
+    if (!status) {
+        status = ica_average_linkage(distances, edges, err);
+    }
+    if (!status) {
+        status = ica_clear_cut_init(cut, affinities, edges, n, monitor, input->step,
+                                    input->total_steps, err);
+    }
+    free(affinities);
+    return status;
+}
+
+/* Find the `model` of the sample, which borrows what the input does, the clearest `cut`, and the
+ * n - 1 `edges` of the tree that it is a cut of, to be freed by the caller. All start as zero.
+ * ICA_EINVALID, ICA_ECANCELLED, ICA_ENOMEM; the caller clears all three also then. */
+static enum ica_status sample_group(const struct sample_input *input, struct ica_work work,
+                                    struct ica_pair_model *model, struct ica_clear_cut *cut,
+                                    struct ica_edge **edges, struct ica_error *err)
+{
+    struct ica_distance_matrix distances;
+    enum ica_status status = ica_distance_matrix_init(&distances, input->n, err);
+    if (status) {
+        return status;
+    }
+    *edges = ica_array_new(input->n, sizeof **edges);
+    status = *edges ? ica_pair_model_init(model, input->evidence, input->embeddings, input->classes,
+                                          input->images, input->n, work.parallel, &distances, err)
+                    : ica_error_nomem(err, "grouping images");
+    if (!status) {
+        status = ica_clustering_look(work.monitor, input->step, input->total_steps, err);
+    }
+    if (!status) {
+        status = cut_tree(input, &distances, work.monitor, cut, *edges, err);
+    }
+    ica_distance_matrix_clear(&distances);
+    return status;
+}
 
 /* The same where it is so many times more probable than that of any other group. */
 #define LEAST_CLEAR_PROBABILITY 0.01
@@ -159,7 +244,7 @@ static enum ica_status run_round(struct rounds *rounds, struct ica_error *err)
         rounds->found.places[sample[0]].group = rounds->found.n_groups++;
         goto out;
     }
-    const struct ica_sample_input input = {
+    const struct sample_input input = {
         .evidence = rounds->evidence,
         .embeddings = rounds->embeddings,
         .classes = rounds->classes,
@@ -168,7 +253,7 @@ static enum ica_status run_round(struct rounds *rounds, struct ica_error *err)
         .step = rounds->n - rounds->n_open,
         .total_steps = rounds->n,
     };
-    status = ica_sample_group(&input, rounds->work, &model, &cut, &edges, err);
+    status = sample_group(&input, rounds->work, &model, &cut, &edges, err);
     if (status) {
         goto out;
     }

@@ -6,7 +6,7 @@
  *   3. single linkage tree: the rows join along the edges by weight       merge_tree.h
  *   4. condensed tree: only splits into large enough parts count          condensed_tree.h
  *   5. selection of clusters by excess of mass, or of the leaves          cluster_selection.h
- *   6. labels, membership strengths, persistence (here), outlier scores   outlier_score.h
+ *   6. labels, membership strengths, persistence, outlier scores (here)
  *
  * Of a small set all distances are held; of a larger one they are looked at as they are needed, and
  * memory is O(n) (reach_tree.h). The numbers are those of the
@@ -18,17 +18,45 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "base/error.h"
 #include "base/memory.h"
 #include "base/scratch.h"
 #include "domain/clustering/density/cluster_selection.h"
 #include "domain/clustering/density/condensed_tree.h"
 #include "domain/clustering/density/core_distance.h"
-#include "domain/clustering/density/outlier_score.h"
 #include "domain/clustering/density/reach_tree.h"
 #include "domain/clustering/density/spanning_tree.h"
 #include "domain/vectors/distance_matrix.h"
 
 #define MAX_HELD_ROWS 1024 /* 4 MiB of distances; beyond that the other way is faster */
+
+/* Global-Local Outlier Score from Hierarchies (Campello, Moulavi, Zimek, Sander 2015): with e the
+ * distance at which a row leaves its last cluster C, and e_min the smallest distance at which
+ * anything in C or below is still together, the score is 1 - e_min / e. */
+
+/* scores[i] in [0, 1] for each row of the tree: how much less dense the place of row i is than the
+ * densest place of the cluster that it was last in. ICA_ENOMEM. */
+static enum ica_status outlier_scores(const struct ica_condensed_tree *tree, double *scores,
+                                      struct ica_error *err)
+{
+    double *densest = ica_array_new(tree->n_clusters, sizeof *densest);
+    if (!densest) {
+        return ica_error_nomem(err, "outlier scores");
+    }
+    for (size_t c = tree->n_clusters; c-- > 0;) {
+        size_t parent = tree->clusters[c].parent;
+        densest[c] = fmax(densest[c], tree->clusters[c].death);
+        densest[parent] = fmax(densest[parent], densest[c]);
+    }
+    for (size_t i = 0; i < tree->n; i++) {
+        double lambda = tree->row_lambdas[i];
+        double max_lambda = densest[tree->row_clusters[i]];
+        /* The quotient of two infinities: a row among its twins is as typical as can be. */
+        scores[i] = isinf(lambda) ? 0 : 1 - lambda / max_lambda;
+    }
+    free(densest);
+    return ICA_OK;
+}
 
 /* Number the selected clusters as they come and give each row the one it is in: its last cluster or
  * an ancestor of it. `owners` (per cluster of the tree) receives the numbers.
@@ -120,7 +148,7 @@ static enum ica_status flatten(const struct ica_condensed_tree *tree,
     }
     status = rate_clusters(tree, selected, masses, out, err);
     if (!status) {
-        status = ica_outlier_scores(tree, out->outlier_scores, err);
+        status = outlier_scores(tree, out->outlier_scores, err);
     }
 out:
     ica_scratch_clear(&scratch);
