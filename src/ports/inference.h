@@ -18,7 +18,7 @@
 #define ICA_MAX_TENSOR_NAME  64
 #define ICA_MAX_GRAPH_VALUES 128 /* inputs or outputs of a graph */
 #define ICA_MAX_DEVICES      16
-#define ICA_DYNAMIC          (-1) /* a side that the graph leaves open */
+#define ICA_DYNAMIC          (-1) /* a dimension that the graph leaves open */
 
 enum ica_element {
     ICA_ELEMENT_OTHER, /* a type that the port does not carry */
@@ -33,7 +33,7 @@ struct ica_graph_value {
     char name[ICA_MAX_TENSOR_NAME]; /* a longer one is no name of ours: "" */
     enum ica_element element;
     size_t rank;
-    int64_t sides[ICA_MAX_TENSOR_RANK]; /* > 0, or ICA_DYNAMIC */
+    int64_t shape[ICA_MAX_TENSOR_RANK]; /* > 0, or ICA_DYNAMIC */
 };
 
 struct ica_graph_info {
@@ -43,12 +43,13 @@ struct ica_graph_info {
     struct ica_graph_value outputs[ICA_MAX_GRAPH_VALUES];
 };
 
-/* Memory of the caller that holds the values of one input or output, dense, last side fastest. */
+/* Memory of the caller that holds the values of one input or output, dense, last dimension fastest.
+ */
 struct ica_tensor {
     const char *name;
     enum ica_element element;
     size_t rank;
-    size_t sides[ICA_MAX_TENSOR_RANK];
+    size_t shape[ICA_MAX_TENSOR_RANK];
     void *data;
 };
 
@@ -104,11 +105,11 @@ struct ica_network_ops {
     enum ica_status (*end)(struct ica_network *self, struct ica_network_run *run,
                            struct ica_error *err);
 
-    /* Compute once and tell the shape of output `name`, which a graph with open sides does not say
-     * beforehand. Waits as begin does. ICA_EMODEL, ICA_ENOMEM. */
+    /* Compute once and tell the shape of output `name`, which a graph with dynamic dimensions does
+     * not say beforehand. Waits as begin does. ICA_EMODEL, ICA_ENOMEM. */
     enum ica_status (*measure)(struct ica_network *self, size_t n_inputs,
                                const struct ica_tensor inputs[], const char *name, size_t *rank,
-                               size_t sides[], struct ica_error *err);
+                               size_t shape[], struct ica_error *err);
 
     /* Releases everything, `self` included; no run may be under way. */
     void (*destroy)(struct ica_network *self);
@@ -197,10 +198,10 @@ static inline enum ica_status ica_network_end(struct ica_network *self, struct i
 static inline enum ica_status ica_network_measure(struct ica_network *self, size_t n_inputs,
                                                   const struct ica_tensor inputs[],
                                                   const char *name, size_t *rank,
-                                                  size_t sides[ICA_MAX_TENSOR_RANK],
+                                                  size_t shape[ICA_MAX_TENSOR_RANK],
                                                   struct ica_error *err)
 {
-    return self->ops->measure(self, n_inputs, inputs, name, rank, sides, err);
+    return self->ops->measure(self, n_inputs, inputs, name, rank, shape, err);
 }
 
 /* Begin a run and wait for it. */

@@ -16,7 +16,7 @@ static struct ica_error err;
 static struct ica_graph_value value(const char *name, enum ica_element element, size_t rank,
                                     int64_t a, int64_t b, int64_t c, int64_t d)
 {
-    struct ica_graph_value made = {.element = element, .rank = rank, .sides = {a, b, c, d}};
+    struct ica_graph_value made = {.element = element, .rank = rank, .shape = {a, b, c, d}};
     (void)snprintf(made.name, sizeof made.name, "%s", name);
     return made;
 }
@@ -246,9 +246,9 @@ static void test_text_towers_that_do_not_fit(void **state)
     assert_int_equal(find_text("clip"), ICA_EMODEL);
     assert_non_null(strstr(err.text, "different models"));
     model.dim = 512;
-    info.inputs[0].sides[1] = 100000;
+    info.inputs[0].shape[1] = 100000;
     assert_int_equal(find_text("clip"), ICA_EMODEL);
-    info.inputs[0].sides[1] = ANY;
+    info.inputs[0].shape[1] = ANY;
     assert_int_equal(find_text("dinov2"), ICA_EMODEL); /* that family reads nothing */
     input(value("mask", ICA_ELEMENT_I64, 2, ANY, 77, 0, 0));
     assert_int_equal(find_text("clip"), ICA_EMODEL); /* of another type than the ids */

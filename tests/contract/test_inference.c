@@ -85,7 +85,7 @@ static void prepare(struct product *product, size_t n_rows, float first)
 
 static void check(const struct product *product)
 {
-    for (size_t i = 0; i < product->output.sides[0] * N_OUT; i++) {
+    for (size_t i = 0; i < product->output.shape[0] * N_OUT; i++) {
         double expected = 0;
         for (size_t k = 0; k < N_IN; k++) {
             expected += (double)product->numbers[i / N_OUT * N_IN + k] *
@@ -124,11 +124,11 @@ static void test_a_graph_says_what_it_takes(void **state)
     assert_string_equal(info->inputs[0].name, "image");
     assert_int_equal(info->inputs[0].element, ICA_ELEMENT_F32);
     assert_int_equal(info->inputs[0].rank, 4);
-    assert_int_equal(info->inputs[0].sides[0], ICA_DYNAMIC);
-    assert_int_equal(info->inputs[0].sides[3], 3);
+    assert_int_equal(info->inputs[0].shape[0], ICA_DYNAMIC);
+    assert_int_equal(info->inputs[0].shape[3], 3);
     assert_int_equal(info->n_outputs, 2);
     assert_string_equal(info->outputs[0].name, "logits");
-    assert_int_equal(info->outputs[0].sides[1], 1000);
+    assert_int_equal(info->outputs[0].shape[1], 1000);
     assert_int_equal(ica_inference_inspect(fixture->engine, GRAPHS "clip-text.onnx", info, NULL),
                      ICA_OK);
     assert_int_equal(info->n_inputs, 2);
@@ -195,18 +195,18 @@ static void test_shapes_are_measured(void **state)
     struct ica_network *network;
     struct product product;
     size_t rank = 0;
-    size_t sides[ICA_MAX_TENSOR_RANK];
+    size_t shape[ICA_MAX_TENSOR_RANK];
     prepare(&product, 4, 1);
     assert_int_equal(
         open_graph(fixture, GRAPHS "no-image.onnx", fixture->devices[0].name, &network), ICA_OK);
-    assert_int_equal(ica_network_measure(network, 1, &product.input, "image_embeds", &rank, sides,
+    assert_int_equal(ica_network_measure(network, 1, &product.input, "image_embeds", &rank, shape,
                                          &fixture->err),
                      ICA_OK);
     assert_int_equal(rank, 2);
-    assert_int_equal(sides[0], 4);
-    assert_int_equal(sides[1], N_OUT);
+    assert_int_equal(shape[0], 4);
+    assert_int_equal(shape[1], N_OUT);
     assert_int_equal(
-        ica_network_measure(network, 1, &product.input, "nothing", &rank, sides, &fixture->err),
+        ica_network_measure(network, 1, &product.input, "nothing", &rank, shape, &fixture->err),
         ICA_EMODEL);
     ica_network_destroy(network);
 }
@@ -225,9 +225,9 @@ static void test_tensors_that_do_not_fit(void **state)
         struct ica_tensor output = good.output;
         input.name = wrong == 0 ? "image" : input.name;
         input.element = wrong == 1 ? ICA_ELEMENT_I32 : input.element;
-        input.sides[1] = wrong == 2 ? 2 : input.sides[1];
+        input.shape[1] = wrong == 2 ? 2 : input.shape[1];
         output.name = wrong == 3 ? "logits" : output.name;
-        output.sides[1] = wrong == 4 ? N_OUT - 1 : output.sides[1];
+        output.shape[1] = wrong == 4 ? N_OUT - 1 : output.shape[1];
         size_t n_inputs = wrong != 5;
         fixture->err.text[0] = 0;
         assert_int_equal(ica_network_run(network, n_inputs, &input, 1, &output, &fixture->err),

@@ -128,12 +128,12 @@ static void compare_texts(struct ica_network *network, const struct ica_model *m
         const struct ica_tensor input = {.name = model->text.input,
                                          .element = ICA_ELEMENT_I64,
                                          .rank = 2,
-                                         .sides = {1, n},
+                                         .shape = {1, n},
                                          .data = numbers};
         const struct ica_tensor output = {.name = model->text.output,
                                           .element = ICA_ELEMENT_F32,
                                           .rank = 2,
-                                          .sides = {1, model->dim},
+                                          .shape = {1, model->dim},
                                           .data = vector};
         assert_int_equal(ica_network_run(network, 1, &input, 1, &output, NULL), ICA_OK);
         const json_t *expected = json_object_get(json_array_get(texts, i), "embedding");

@@ -45,8 +45,8 @@ static void list_values(const struct ica_graph_value *values, size_t n, char tex
                                  values[i].name[0] ? values[i].name : "(nameless)");
         for (size_t k = 0; k < values[i].rank && used < MAX_LISTED; k++) {
             char side[24] = "?";
-            if (values[i].sides[k] != ICA_DYNAMIC) {
-                (void)snprintf(side, sizeof side, "%lld", (long long)values[i].sides[k]);
+            if (values[i].shape[k] != ICA_DYNAMIC) {
+                (void)snprintf(side, sizeof side, "%lld", (long long)values[i].shape[k]);
             }
             used += (size_t)snprintf(text + used, MAX_LISTED - used, "%s%s", k ? ", " : "", side);
         }
@@ -77,9 +77,9 @@ static bool is_picture(const struct ica_graph_value *value, enum ica_input_layou
     if (value->rank != 4) {
         return false;
     }
-    bool is_last = value->sides[3] == 3 && value->sides[1] != 3;
+    bool is_last = value->shape[3] == 3 && value->shape[1] != 3;
     *layout = is_last ? ICA_LAYOUT_NHWC : ICA_LAYOUT_NCHW;
-    return is_last || is_open_or(value->sides[1], 3);
+    return is_last || is_open_or(value->shape[1], 3);
 }
 
 static const struct ica_graph_value *find_picture(const struct ica_graph_info *info,
@@ -97,8 +97,8 @@ static const struct ica_graph_value *find_picture(const struct ica_graph_info *i
 static enum ica_status find_side(const struct ica_graph_value *input, enum ica_input_layout layout,
                                  size_t wished, size_t *side, struct ica_error *err)
 {
-    int64_t height = input->sides[layout == ICA_LAYOUT_NCHW ? 2 : 1];
-    int64_t width = input->sides[layout == ICA_LAYOUT_NCHW ? 3 : 2];
+    int64_t height = input->shape[layout == ICA_LAYOUT_NCHW ? 2 : 1];
+    int64_t width = input->shape[layout == ICA_LAYOUT_NCHW ? 3 : 2];
     *side = wished;
     if (height == ICA_DYNAMIC && width == ICA_DYNAMIC) {
         return ICA_OK;
@@ -135,7 +135,7 @@ static enum ica_status check_input(const struct ica_graph_info *info,
             "--text as well, and its --tokenizer.",
             "inputs", info->inputs, info->n_inputs, err);
     }
-    if (!is_open_or(input->sides[0], 1)) {
+    if (!is_open_or(input->shape[0], 1)) {
         return refuse("The graph takes a fixed number of pictures at once: export it for one, or "
                       "with an open batch.",
                       "image input", input, 1, err);
@@ -187,14 +187,14 @@ static const struct ica_graph_value *find_named(const struct ica_graph_info *inf
 
 static bool has_dim(const struct ica_graph_value *value, size_t dim)
 {
-    int64_t last = value->rank ? value->sides[value->rank - 1] : 0;
+    int64_t last = value->rank ? value->shape[value->rank - 1] : 0;
     return value->element == ICA_ELEMENT_F32 &&
            (dim == ANY_DIMENSION || is_open_or(last, (int64_t)dim));
 }
 
 static bool is_logits(const struct ica_graph_value *value)
 {
-    return value->rank == 2 && value->element == ICA_ELEMENT_F32 && value->sides[1] == N_CLASSES;
+    return value->rank == 2 && value->element == ICA_ELEMENT_F32 && value->shape[1] == N_CLASSES;
 }
 
 /* The first output of that rank; class scores are no embedding where there is another. */
@@ -225,7 +225,7 @@ static const struct ica_graph_value *find_vector(const struct ica_graph_info *in
 static enum ica_status take_dim(const struct ica_graph_value *output, struct ica_model *model,
                                 struct ica_error *err)
 {
-    int64_t dim = output->sides[output->rank - 1];
+    int64_t dim = output->shape[output->rank - 1];
     if (dim == ICA_DYNAMIC && model->dim > 0) {
         return ICA_OK;
     }
@@ -314,7 +314,7 @@ static bool is_ids(const struct ica_graph_value *value)
 {
     return value->rank == 2 &&
            (value->element == ICA_ELEMENT_I64 || value->element == ICA_ELEMENT_I32) &&
-           is_open_or(value->sides[0], 1);
+           is_open_or(value->shape[0], 1);
 }
 
 /* Ids, and perhaps a mask of the same type, in any order; nothing else. */
@@ -337,7 +337,7 @@ static bool find_ids(const struct ica_graph_info *info, const struct ica_graph_v
 static enum ica_status find_context(const struct ica_graph_value *ids, size_t usual,
                                     struct ica_text_tower *tower, struct ica_error *err)
 {
-    int64_t context = ids->sides[1] == ICA_DYNAMIC ? (int64_t)usual : ids->sides[1];
+    int64_t context = ids->shape[1] == ICA_DYNAMIC ? (int64_t)usual : ids->shape[1];
     if (context < 2 || context > ICA_MAX_CONTEXT) {
         return refuse(
             "The text tower reads a number of tokens that is not known, or out of bounds (2 to "

@@ -61,12 +61,12 @@ static struct ica_tensor make_input(const struct ica_model *model, const struct 
         .name = model->input.name,
         .element = ICA_ELEMENT_U8,
         .rank = 4,
-        .sides = {1, side, side, ICA_PIXELS_RGB},
+        .shape = {1, side, side, ICA_PIXELS_RGB},
         .data = picture->samples,
     };
     if (model->input.layout == ICA_LAYOUT_NCHW) {
-        input.sides[1] = ICA_PIXELS_RGB;
-        input.sides[3] = side;
+        input.shape[1] = ICA_PIXELS_RGB;
+        input.shape[3] = side;
     }
     if (model->input.is_float) {
         ica_model_pixels_write(&model->input, picture, scratch->input);
@@ -104,14 +104,14 @@ static enum ica_status embed_one(struct network_embedder *embedder, const struct
             .name = model->embedding_output,
             .element = ICA_ELEMENT_F32,
             .rank = is_pooled ? 3 : 2,
-            .sides = {1, is_pooled ? embedder->n_tokens : model->dim, model->dim},
+            .shape = {1, is_pooled ? embedder->n_tokens : model->dim, model->dim},
             .data = is_pooled ? scratch->tokens : vector,
         },
         {
             .name = model->logits_output,
             .element = ICA_ELEMENT_F32,
             .rank = 2,
-            .sides = {1, model->n_classes},
+            .shape = {1, model->n_classes},
             .data = logits,
         },
     };

@@ -63,14 +63,14 @@ static enum ica_status embed_one(struct network_text_embedder *embedder, const c
             .name = model->text.input,
             .element = element,
             .rank = 2,
-            .sides = {1, model->text.context},
+            .shape = {1, model->text.context},
             .data = context.ids,
         },
         {
             .name = model->text.mask,
             .element = element,
             .rank = 2,
-            .sides = {1, model->text.context},
+            .shape = {1, model->text.context},
             .data = context.mask,
         },
     };
@@ -78,7 +78,7 @@ static enum ica_status embed_one(struct network_text_embedder *embedder, const c
         .name = model->text.output,
         .element = ICA_ELEMENT_F32,
         .rank = 2,
-        .sides = {1, model->dim},
+        .shape = {1, model->dim},
         .data = vector,
     };
     return ica_network_run(embedder->network, *model->text.mask ? 2 : 1, inputs, 1, &output, err);

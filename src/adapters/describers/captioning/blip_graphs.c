@@ -68,7 +68,7 @@ void ica_blip_graphs_list_cross(const struct ica_blip_graphs *graphs,
             .name = graphs->cross_names[i],
             .element = ICA_ELEMENT_F32,
             .rank = 4,
-            .sides = {n, shape->n_heads, shape->n_patches, shape->head_size},
+            .shape = {n, shape->n_heads, shape->n_patches, shape->head_size},
             .data = sight->cross + (i * sight->n + begin) * sight->n_numbers,
         };
     }
@@ -85,7 +85,7 @@ static enum ica_status begin(const struct ica_blip_graphs *graphs, struct ica_bl
         .name = model->input.name,
         .element = ICA_ELEMENT_U8,
         .rank = 4,
-        .sides = {1, side, side, ICA_PIXELS_RGB},
+        .shape = {1, side, side, ICA_PIXELS_RGB},
         .data = picture->samples,
     };
     ica_blip_graphs_list_cross(graphs, sight, index, 1, look->cross);

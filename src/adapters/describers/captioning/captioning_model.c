@@ -56,8 +56,8 @@ enum ica_status ica_captioning_encode_picture(const struct ica_captioner_config 
     struct ica_tensor pixels = {
         input->name, ICA_ELEMENT_F32, 4, {1, side, side, ICA_PIXELS_RGB}, values};
     if (input->layout == ICA_LAYOUT_NCHW) {
-        pixels.sides[1] = ICA_PIXELS_RGB;
-        pixels.sides[3] = side;
+        pixels.shape[1] = ICA_PIXELS_RGB;
+        pixels.shape[3] = side;
     }
     ica_model_pixels_write(input, picture, values);
     enum ica_status status = ica_network_run(vision, 1, &pixels, 1, output, err);

@@ -42,7 +42,7 @@ static struct ica_tensor cache_part(const struct ica_kv_cache *cache, const char
         .name = name,
         .element = ICA_ELEMENT_F32,
         .rank = 4,
-        .sides = {cache->n_rows, cache->shape->n_heads, n_slots, cache->shape->head_size},
+        .shape = {cache->n_rows, cache->shape->n_heads, n_slots, cache->shape->head_size},
         .data = data + part * cache->part_size,
     };
 }

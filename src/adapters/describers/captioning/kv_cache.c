@@ -46,7 +46,7 @@ struct ica_tensor ica_kv_cache_tensor(const struct ica_kv_cache *cache, const ch
         .name = name,
         .element = ICA_ELEMENT_F32,
         .rank = 5,
-        .sides = {2 * shape->n_layers, cache->n_rows, shape->n_heads, cache->n_slots,
+        .shape = {2 * shape->n_layers, cache->n_rows, shape->n_heads, cache->n_slots,
                   shape->head_size},
         .data = cache->data,
     };

@@ -15,7 +15,7 @@ static void copy_sides(const ov_partial_shape_t *shape, struct ica_graph_value *
     value->rank = is_known ? (size_t)shape->rank.min : 0;
     for (size_t i = 0; i < value->rank; i++) {
         bool is_fixed = shape->dims[i].min == shape->dims[i].max;
-        value->sides[i] = is_fixed ? shape->dims[i].min : ICA_DYNAMIC;
+        value->shape[i] = is_fixed ? shape->dims[i].min : ICA_DYNAMIC;
     }
 }
 

@@ -50,7 +50,7 @@ static enum ica_status mismatch(const struct ica_tensor *tensor, const char *wha
     size_t used = 0;
     for (size_t i = 0; i < tensor->rank; i++) {
         used += (size_t)snprintf(sides + used, sizeof sides - used, "%s%zu", i ? " x " : "",
-                                 tensor->sides[i]);
+                                 tensor->shape[i]);
     }
     return ica_error_set(err, ICA_EMODEL, "The model has no %s \"%s\" of %s and %s.", what,
                          tensor->name, elements[find(tensor->element)].name, sides);
@@ -63,7 +63,7 @@ enum ica_status ica_openvino_tensor_bind(ov_infer_request_t *request,
     ov_shape_t shape = {0};
     ov_tensor_t *tensor = NULL;
     for (size_t i = 0; i < input->rank; i++) {
-        sides[i] = (int64_t)input->sides[i];
+        sides[i] = (int64_t)input->shape[i];
     }
     ov_status_e code = ov_shape_create((int64_t)input->rank, sides, &shape);
     if (code == OK) {
@@ -83,7 +83,7 @@ static size_t count_bytes(const struct ica_tensor *tensor)
 {
     size_t bytes = elements[find(tensor->element)].bytes;
     for (size_t i = 0; i < tensor->rank; i++) {
-        bytes *= tensor->sides[i];
+        bytes *= tensor->shape[i];
     }
     return bytes;
 }
