@@ -43,31 +43,31 @@ static void count_up(void *argument)
 static void test_every_task_runs_once(void **state)
 {
     struct ica_executor *executor = *state;
-    struct ica_lane *lane;
+    struct ica_task_queue *lane;
     struct ica_task tasks[N_TASKS];
     atomic_size_t count = 0;
-    assert_int_equal(ica_executor_lane_open(executor, MAX_QUEUED, &lane, NULL), ICA_OK);
+    assert_int_equal(ica_executor_queue_open(executor, MAX_QUEUED, &lane, NULL), ICA_OK);
     for (int i = 0; i < N_TASKS; i++) {
         tasks[i] = (struct ica_task){.run = count_up, .argument = &count, .cost = 1};
         assert_true(ica_executor_submit(executor, lane, &tasks[i], FOREVER_MS));
     }
     assert_true(ica_executor_wait(executor, lane, FOREVER_MS));
     assert_int_equal(atomic_load(&count), N_TASKS);
-    ica_executor_lane_close(executor, lane);
+    ica_executor_queue_close(executor, lane);
 }
 
 static void test_close_waits(void **state)
 {
     struct ica_executor *executor = *state;
-    struct ica_lane *lane;
+    struct ica_task_queue *lane;
     struct ica_task tasks[MAX_QUEUED];
     atomic_size_t count = 0;
-    assert_int_equal(ica_executor_lane_open(executor, MAX_QUEUED, &lane, NULL), ICA_OK);
+    assert_int_equal(ica_executor_queue_open(executor, MAX_QUEUED, &lane, NULL), ICA_OK);
     for (int i = 0; i < MAX_QUEUED; i++) {
         tasks[i] = (struct ica_task){.run = count_up, .argument = &count, .cost = 1};
         assert_true(ica_executor_submit(executor, lane, &tasks[i], FOREVER_MS));
     }
-    ica_executor_lane_close(executor, lane);
+    ica_executor_queue_close(executor, lane);
     assert_int_equal(atomic_load(&count), MAX_QUEUED);
 }
 
@@ -155,10 +155,10 @@ static void test_queue_is_bounded(void **state)
 {
     struct ica_executor *executor = *state;
     struct gate gate = CLOSED_GATE;
-    struct ica_lane *lane;
+    struct ica_task_queue *lane;
     struct ica_task waiting = {.run = wait_at_gate, .argument = &gate, .cost = 1};
     struct ica_task tasks[MAX_QUEUED + 1];
-    assert_int_equal(ica_executor_lane_open(executor, MAX_QUEUED, &lane, NULL), ICA_OK);
+    assert_int_equal(ica_executor_queue_open(executor, MAX_QUEUED, &lane, NULL), ICA_OK);
     assert_true(ica_executor_submit(executor, lane, &waiting, FOREVER_MS));
     wait_until_held(&gate);
     for (int i = 0; i < MAX_QUEUED + 1; i++) {
@@ -167,7 +167,7 @@ static void test_queue_is_bounded(void **state)
     }
     assert_false(ica_executor_wait(executor, lane, 5));
     open_gate(&gate);
-    ica_executor_lane_close(executor, lane);
+    ica_executor_queue_close(executor, lane);
     assert_int_equal(gate.n_order, MAX_QUEUED);
 }
 
@@ -184,11 +184,11 @@ static void test_lanes_share_time(void **state)
 {
     struct ica_executor *executor = *state;
     struct gate gate = CLOSED_GATE;
-    struct ica_lane *lanes[3];
+    struct ica_task_queue *lanes[3];
     struct ica_task waiting = {.run = wait_at_gate, .argument = &gate, .cost = 1};
     struct ica_task tasks[3 + MAX_QUEUED];
     for (int i = 0; i < 3; i++) {
-        assert_int_equal(ica_executor_lane_open(executor, MAX_QUEUED, &lanes[i], NULL), ICA_OK);
+        assert_int_equal(ica_executor_queue_open(executor, MAX_QUEUED, &lanes[i], NULL), ICA_OK);
     }
     assert_true(ica_executor_submit(executor, lanes[0], &waiting, FOREVER_MS));
     wait_until_held(&gate);
@@ -199,7 +199,7 @@ static void test_lanes_share_time(void **state)
     }
     open_gate(&gate);
     for (int i = 0; i < 3; i++) {
-        ica_executor_lane_close(executor, lanes[i]);
+        ica_executor_queue_close(executor, lanes[i]);
     }
     assert_int_equal(gate.n_order, 3 + MAX_QUEUED);
     assert_int_equal(gate.order[0], 'L');
@@ -211,7 +211,7 @@ static void test_queue_is_bounded_by_cost(void **state)
 {
     struct ica_executor *executor = *state;
     struct gate gate = CLOSED_GATE;
-    struct ica_lane *lane;
+    struct ica_task_queue *lane;
     struct ica_task waiting = {.run = wait_at_gate, .argument = &gate, .cost = SIZE_MAX};
     struct ica_task tasks[] = {
         {.run = note_large, .argument = &gate, .cost = 60},
@@ -219,7 +219,7 @@ static void test_queue_is_bounded_by_cost(void **state)
         {.run = note_small, .argument = &gate, .cost = 1},
         {.run = note_large, .argument = &gate, .cost = 101},
     };
-    assert_int_equal(ica_executor_lane_open(executor, 100, &lane, NULL), ICA_OK);
+    assert_int_equal(ica_executor_queue_open(executor, 100, &lane, NULL), ICA_OK);
     assert_true(ica_executor_submit(executor, lane, &waiting, FOREVER_MS));
     wait_until_held(&gate);
     assert_true(ica_executor_submit(executor, lane, &tasks[0], 0));
@@ -229,7 +229,7 @@ static void test_queue_is_bounded_by_cost(void **state)
     open_gate(&gate);
     assert_true(ica_executor_submit(executor, lane, &tasks[3], FOREVER_MS));
     assert_true(ica_executor_submit(executor, lane, &tasks[2], FOREVER_MS));
-    ica_executor_lane_close(executor, lane);
+    ica_executor_queue_close(executor, lane);
     assert_memory_equal(gate.order, "LsLs", 4);
 }
 

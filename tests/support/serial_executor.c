@@ -4,12 +4,12 @@
 
 #include <stdlib.h>
 
-struct ica_lane {
+struct ica_task_queue {
     char none; /* nothing ever waits */
 };
 
-static enum ica_status lane_open(struct ica_executor *self, size_t max_queued_cost,
-                                 struct ica_lane **out, struct ica_error *err)
+static enum ica_status queue_open(struct ica_executor *self, size_t max_queued_cost,
+                                  struct ica_task_queue **out, struct ica_error *err)
 {
     (void)self;
     (void)max_queued_cost;
@@ -17,7 +17,7 @@ static enum ica_status lane_open(struct ica_executor *self, size_t max_queued_co
     return *out ? ICA_OK : ica_error_nomem(err, "a lane");
 }
 
-static bool submit(struct ica_executor *self, struct ica_lane *lane, struct ica_task *task,
+static bool submit(struct ica_executor *self, struct ica_task_queue *lane, struct ica_task *task,
                    unsigned timeout_ms)
 {
     (void)self;
@@ -27,7 +27,8 @@ static bool submit(struct ica_executor *self, struct ica_lane *lane, struct ica_
     return true;
 }
 
-static bool wait_for_lane(struct ica_executor *self, struct ica_lane *lane, unsigned timeout_ms)
+static bool wait_for_lane(struct ica_executor *self, struct ica_task_queue *lane,
+                          unsigned timeout_ms)
 {
     (void)self;
     (void)lane;
@@ -35,7 +36,7 @@ static bool wait_for_lane(struct ica_executor *self, struct ica_lane *lane, unsi
     return true;
 }
 
-static void lane_close(struct ica_executor *self, struct ica_lane *lane)
+static void queue_close(struct ica_executor *self, struct ica_task_queue *lane)
 {
     (void)self;
     free(lane);
@@ -56,10 +57,10 @@ static void destroy(struct ica_executor *self)
 }
 
 static const struct ica_executor_ops serial_ops = {
-    .lane_open = lane_open,
+    .queue_open = queue_open,
     .submit = submit,
     .wait = wait_for_lane,
-    .lane_close = lane_close,
+    .queue_close = queue_close,
     .destroy = destroy,
 };
 

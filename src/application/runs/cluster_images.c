@@ -26,7 +26,7 @@ struct ica_run {
     struct ica_run_context context;
     struct ica_run_options options;
     const struct ica_monitor *monitor;
-    struct ica_lane *lane;
+    struct ica_task_queue *lane;
     double started_s;
     bool has_loaded_model;
     struct ica_image_ids ids;
@@ -102,7 +102,7 @@ enum ica_status ica_run_open(struct ica_run **out, const struct ica_engine *engi
     size_t max_cost = options->max_waiting_bytes
                           ? options->max_waiting_bytes
                           : FILES_PER_WORKER * engine->executor->parallel.n_workers;
-    enum ica_status status = ica_executor_lane_open(engine->executor, max_cost, &run->lane, err);
+    enum ica_status status = ica_executor_queue_open(engine->executor, max_cost, &run->lane, err);
     if (status) {
         free(run);
         return status;
@@ -527,7 +527,7 @@ void ica_run_close(struct ica_run *run)
         return;
     }
     atomic_store(&run->context.cancelled, true);
-    ica_executor_lane_close(run->context.engine.executor, run->lane);
+    ica_executor_queue_close(run->context.engine.executor, run->lane);
     for (size_t i = 0; i < run->n_items; i++) {
         ica_run_item_free(run->items[i]);
     }

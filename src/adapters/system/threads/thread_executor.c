@@ -22,9 +22,9 @@
  * at the end; short enough that nobody waits long for a turn. */
 #define TURN_S 0.25
 
-struct ica_lane {
-    struct ica_lane *next; /* ring */
-    struct ica_lane *previous;
+struct ica_task_queue {
+    struct ica_task_queue *next; /* ring */
+    struct ica_task_queue *previous;
     struct ica_task *first; /* queue; NULL: empty */
     struct ica_task *last;  /* has no meaning when it is empty */
     size_t queued_cost;
@@ -41,8 +41,8 @@ struct thread_executor {
     size_t n_threads;
     /* State, guarded by mutex */
     pthread_mutex_t mutex;
-    pthread_cond_t work;     /* a task was queued, or stop */
-    struct ica_lane *cursor; /* NULL: no lane is open */
+    pthread_cond_t work;           /* a task was queued, or stop */
+    struct ica_task_queue *cursor; /* NULL: no lane is open */
     bool stop;
 };
 
@@ -52,17 +52,17 @@ static struct thread_executor *downcast(struct ica_executor *self)
 }
 
 /* The workers' time that the lane had of its turn, up to `now`. */
-static double used(const struct ica_lane *lane, double now)
+static double used(const struct ica_task_queue *lane, double now)
 {
     return lane->used_s + (double)lane->n_running * now;
 }
 
 /* The lane whose turn it is, or NULL when all queues are empty. The cursor stays there until the
  * turn is over. A lane without tasks is passed by, and keeps what is left of its turn. */
-static struct ica_lane *next_lane(struct thread_executor *executor)
+static struct ica_task_queue *next_lane(struct thread_executor *executor)
 {
     double now = ica_now_s();
-    struct ica_lane *lane = executor->cursor;
+    struct ica_task_queue *lane = executor->cursor;
     bool has_tasks = false;
     while (lane) {
         if (lane->first && used(lane, now) < TURN_S) {
@@ -83,7 +83,7 @@ static struct ica_lane *next_lane(struct thread_executor *executor)
 
 /* Take the first task out of a queue. Returned by value: its memory is the caller's again as soon
  * as it runs. */
-static struct ica_task dequeue(struct ica_lane *lane)
+static struct ica_task dequeue(struct ica_task_queue *lane)
 {
     struct ica_task task = *lane->first;
     lane->first = task.next;
@@ -91,7 +91,7 @@ static struct ica_task dequeue(struct ica_lane *lane)
     return task;
 }
 
-static void enqueue(struct ica_lane *lane, struct ica_task *task)
+static void enqueue(struct ica_task_queue *lane, struct ica_task *task)
 {
     task->next = NULL;
     *(lane->first ? &lane->last->next : &lane->first) = task;
@@ -99,7 +99,7 @@ static void enqueue(struct ica_lane *lane, struct ica_task *task)
     lane->queued_cost += task->cost;
 }
 
-static bool has_room(const struct ica_lane *lane, size_t cost)
+static bool has_room(const struct ica_task_queue *lane, size_t cost)
 {
     return !lane->first || (lane->queued_cost <= lane->max_queued_cost &&
                             cost <= lane->max_queued_cost - lane->queued_cost);
@@ -110,7 +110,7 @@ static void *work(void *argument)
     struct thread_executor *executor = argument;
     (void)pthread_mutex_lock(&executor->mutex);
     while (!executor->stop) {
-        struct ica_lane *lane = next_lane(executor);
+        struct ica_task_queue *lane = next_lane(executor);
         if (!lane) {
             (void)pthread_cond_wait(&executor->work, &executor->mutex);
             continue;
@@ -131,11 +131,11 @@ static void *work(void *argument)
 }
 
 /* The new lane comes last: the cursor has to go round before it has its turn. */
-static enum ica_status lane_open(struct ica_executor *self, size_t max_queued_cost,
-                                 struct ica_lane **out, struct ica_error *err)
+static enum ica_status queue_open(struct ica_executor *self, size_t max_queued_cost,
+                                  struct ica_task_queue **out, struct ica_error *err)
 {
     struct thread_executor *executor = downcast(self);
-    struct ica_lane *lane = *out = calloc(1, sizeof *lane);
+    struct ica_task_queue *lane = *out = calloc(1, sizeof *lane);
     if (!lane) {
         return ica_error_nomem(err, "a lane");
     }
@@ -154,7 +154,7 @@ static enum ica_status lane_open(struct ica_executor *self, size_t max_queued_co
     return ICA_OK;
 }
 
-static bool submit(struct ica_executor *self, struct ica_lane *lane, struct ica_task *task,
+static bool submit(struct ica_executor *self, struct ica_task_queue *lane, struct ica_task *task,
                    unsigned timeout_ms)
 {
     struct thread_executor *executor = downcast(self);
@@ -173,7 +173,8 @@ static bool submit(struct ica_executor *self, struct ica_lane *lane, struct ica_
     return queued;
 }
 
-static bool wait_for_lane(struct ica_executor *self, struct ica_lane *lane, unsigned timeout_ms)
+static bool wait_for_lane(struct ica_executor *self, struct ica_task_queue *lane,
+                          unsigned timeout_ms)
 {
     struct thread_executor *executor = downcast(self);
     struct timespec deadline = ica_deadline_after(timeout_ms);
@@ -187,7 +188,7 @@ static bool wait_for_lane(struct ica_executor *self, struct ica_lane *lane, unsi
     return done;
 }
 
-static void lane_close(struct ica_executor *self, struct ica_lane *lane)
+static void queue_close(struct ica_executor *self, struct ica_task_queue *lane)
 {
     struct thread_executor *executor = downcast(self);
     (void)pthread_mutex_lock(&executor->mutex);
@@ -205,7 +206,7 @@ static void lane_close(struct ica_executor *self, struct ica_lane *lane)
 }
 
 /* Forget the tasks that no worker has begun. */
-static void withdraw(struct thread_executor *executor, struct ica_lane *lane)
+static void withdraw(struct thread_executor *executor, struct ica_task_queue *lane)
 {
     (void)pthread_mutex_lock(&executor->mutex);
     lane->first = NULL;
@@ -234,11 +235,11 @@ static void parallel_run(struct ica_parallel *self, size_t count,
     struct thread_executor *executor =
         (struct thread_executor *)((char *)self - offsetof(struct ica_executor, parallel));
     struct loop loop = {.body = body, .context = context, .count = count};
-    struct ica_lane *lane = NULL;
+    struct ica_task_queue *lane = NULL;
     struct ica_task tasks[ICA_MAX_THREADS];
     size_t n_others = executor->n_threads < count ? executor->n_threads : count;
     n_others = n_others > 0 ? n_others - 1 : 0;
-    if (n_others && lane_open(&executor->base, n_others, &lane, NULL) == ICA_OK) {
+    if (n_others && queue_open(&executor->base, n_others, &lane, NULL) == ICA_OK) {
         for (size_t i = 0; i < n_others; i++) {
             tasks[i] = (struct ica_task){.run = run_loop, .argument = &loop, .cost = 1};
             (void)submit(&executor->base, lane, &tasks[i], 0);
@@ -247,7 +248,7 @@ static void parallel_run(struct ica_parallel *self, size_t count,
     run_loop(&loop);
     if (lane) {
         withdraw(executor, lane); /* who has not come to help yet is not needed any more */
-        lane_close(&executor->base, lane);
+        queue_close(&executor->base, lane);
     }
 }
 
@@ -268,10 +269,10 @@ static void destroy(struct ica_executor *self)
 }
 
 static const struct ica_executor_ops thread_ops = {
-    .lane_open = lane_open,
+    .queue_open = queue_open,
     .submit = submit,
     .wait = wait_for_lane,
-    .lane_close = lane_close,
+    .queue_close = queue_close,
     .destroy = destroy,
 };
 
