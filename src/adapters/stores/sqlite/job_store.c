@@ -72,23 +72,23 @@ static void read_job(sqlite3_stmt *row, struct ica_job *out)
 
 /* Run one statement with up to four texts and a number, ?1 to ?4 and ?5; what it returns, if
  * anything, goes into `out`. */
-struct question {
+struct query {
     const char *sql;
     const char *texts[4];
     int64_t number;
 };
 
-static enum ica_status ask(const struct ica_database *database, const struct question *question,
-                           struct ica_job *out, struct ica_error *err)
+static enum ica_status run_query(const struct ica_database *database, const struct query *query,
+                                 struct ica_job *out, struct ica_error *err)
 {
     sqlite3_stmt *statement = NULL;
     bool row = false;
-    enum ica_status status = ica_database_prepare(database, question->sql, &statement, err);
+    enum ica_status status = ica_database_prepare(database, query->sql, &statement, err);
     if (!status) {
         for (int i = 0; i < 4; i++) { /* what the statement does not have is passed over */
-            (void)sqlite3_bind_text(statement, i + 1, question->texts[i], -1, SQLITE_STATIC);
+            (void)sqlite3_bind_text(statement, i + 1, query->texts[i], -1, SQLITE_STATIC);
         }
-        (void)sqlite3_bind_int64(statement, 5, question->number);
+        (void)sqlite3_bind_int64(statement, 5, query->number);
         (void)sqlite3_bind_int64(statement, 6, now_ms());
         status = ica_database_step(database, statement, &row, err);
     }
@@ -106,13 +106,13 @@ static enum ica_status add_within(const struct ica_database *database, const cha
                                   struct ica_error *err)
 {
     char id[ICA_RANDOM_ID_SIZE];
-    const struct question join = {
+    const struct query join = {
         .sql = "UPDATE jobs SET forgets_missing = max(forgets_missing, ?5)"
                " WHERE collection = ?1 AND state = 'waiting' RETURNING " COLUMNS,
         .texts = {collection},
         .number = forgets_missing,
     };
-    const struct question insert = {
+    const struct query insert = {
         .sql = "INSERT INTO jobs (id, collection, state, forgets_missing, created_ms, changed_ms)"
                " SELECT ?2, id, 'waiting', ?5 & 1, ?6, ?6 FROM collections WHERE id = ?1"
                "  AND (SELECT count(*) FROM jobs WHERE state = 'waiting') < ?5 >> 1"
@@ -120,7 +120,7 @@ static enum ica_status add_within(const struct ica_database *database, const cha
         .texts = {collection, id},
         .number = (int64_t)(max_waiting << 1 | forgets_missing),
     };
-    const struct question exists = {
+    const struct query exists = {
         .sql = "SELECT id, id, '', 0, 0, 0, '', 0, 0, '', '' FROM collections WHERE id = ?1",
         .texts = {collection},
     };
@@ -130,15 +130,15 @@ static enum ica_status add_within(const struct ica_database *database, const cha
         " LIMIT -1 OFFSET " MAX_KEPT ")";
     *out = (struct ica_job){0};
     ica_random_id(id);
-    enum ica_status status = ask(database, &join, out, err);
+    enum ica_status status = run_query(database, &join, out, err);
     if (!status && !*out->id) {
-        status = ask(database, &insert, out, err);
+        status = run_query(database, &insert, out, err);
     }
     if (!status && *out->id) {
         return ica_database_run(database, forget, err);
     }
     if (!status) {
-        status = ask(database, &exists, out, err);
+        status = run_query(database, &exists, out, err);
     }
     return status ? status
            : *out->id
@@ -163,7 +163,7 @@ static enum ica_status add(struct ica_job_store *self, const char *collection, b
 static enum ica_status take(struct ica_job_store *self, const char *owner, unsigned lease_ms,
                             const char *collection, struct ica_job *out, struct ica_error *err)
 {
-    const struct question question = {
+    const struct query query = {
         .sql = "UPDATE jobs SET state = 'running', owner = ?1, lease_ms = ?6 + ?5, changed_ms = ?6"
                " WHERE id = (SELECT id FROM jobs AS job"
                "  WHERE (state = 'waiting' OR (state = 'running' AND lease_ms < ?6))"
@@ -175,7 +175,7 @@ static enum ica_status take(struct ica_job_store *self, const char *owner, unsig
         .number = lease_ms,
     };
     *out = (struct ica_job){0};
-    return unlock(self, ask(lock(self), &question, out, err));
+    return unlock(self, run_query(lock(self), &query, out, err));
 }
 
 /* ---- While it runs --------------------------------------------------------------------------- */
@@ -211,26 +211,26 @@ static enum ica_status report(struct ica_job_store *self, const char *owner, uns
 
 static enum ica_status release(struct ica_job_store *self, const char *owner, struct ica_error *err)
 {
-    const struct question question = {
+    const struct query query = {
         .sql = "UPDATE jobs SET state = 'waiting' WHERE owner = ?1 AND state = 'running'",
         .texts = {owner},
     };
-    const struct question free_locks = {.sql = "DELETE FROM locks WHERE owner = ?1", .texts = {owner}};
+    const struct query free_locks = {.sql = "DELETE FROM locks WHERE owner = ?1", .texts = {owner}};
     const struct ica_database *database = lock(self);
-    enum ica_status status = ask(database, &question, NULL, err);
-    return unlock(self, status ? status : ask(database, &free_locks, NULL, err));
+    enum ica_status status = run_query(database, &query, NULL, err);
+    return unlock(self, status ? status : run_query(database, &free_locks, NULL, err));
 }
 
 static enum ica_status cancel(struct ica_job_store *self, const char *id, struct ica_error *err)
 {
-    const struct question question = {
+    const struct query query = {
         .sql = "UPDATE jobs SET changed_ms = iif(state IN ('waiting', 'running'), ?6, changed_ms),"
                "  state = iif(state IN ('waiting', 'running'), 'cancelled', state)"
                " WHERE id = ?1 RETURNING " COLUMNS,
         .texts = {id},
     };
     struct ica_job job = {0};
-    enum ica_status status = unlock(self, ask(lock(self), &question, &job, err));
+    enum ica_status status = unlock(self, run_query(lock(self), &query, &job, err));
     return status || *job.id ? status
                              : ica_error_set(err, ICA_ENOTFOUND, "There is no job %.16s.", id);
 }
@@ -272,19 +272,22 @@ static enum ica_status add_batches(struct ica_job_store *self, const char *job,
     const struct ica_database *database = lock(self);
     enum ica_status status = ica_database_begin(database, err);
     if (!status) {
-        status = ica_database_end(database, ica_job_batches_add(database, job, model, batches, n, err), err);
+        status = ica_database_end(database,
+                                  ica_job_batches_add(database, job, model, batches, n, err), err);
     }
     return unlock(self, status);
 }
 
-static enum ica_status take_batch(struct ica_job_store *self, const struct ica_batch_request *request,
+static enum ica_status take_batch(struct ica_job_store *self,
+                                  const struct ica_batch_request *request,
                                   struct ica_job_batch *out, struct ica_error *err)
 {
     const struct ica_database *database = lock(self);
     enum ica_status status = ica_database_begin(database, err);
     out->id = 0;
     if (!status) {
-        status = ica_database_end(database, ica_job_batches_take(database, request, now_ms(), out, err), err);
+        status = ica_database_end(database,
+                                  ica_job_batches_take(database, request, now_ms(), out, err), err);
     }
     return unlock(self, status);
 }
@@ -293,7 +296,8 @@ static enum ica_status renew_batch(struct ica_job_store *self, const struct ica_
                                    unsigned lease_ms, bool *lost, struct ica_error *err)
 {
     const struct ica_database *database = lock(self);
-    return unlock(self, ica_job_batches_renew(database, lease, lease_ms ? now_ms() + lease_ms : 0, lost, err));
+    return unlock(self, ica_job_batches_renew(database, lease, lease_ms ? now_ms() + lease_ms : 0,
+                                              lost, err));
 }
 
 static enum ica_status sum_batches(struct ica_job_store *self, const char *job,
@@ -306,7 +310,7 @@ static enum ica_status take_lock(struct ica_job_store *self, const char *name, c
                                  unsigned lease_ms, char holder[ICA_MAX_JOB_OWNER],
                                  struct ica_error *err)
 {
-    const struct question question = {
+    const struct query query = {
         .sql = "INSERT INTO locks (name, owner, lease_ms) VALUES (?1, ?2, ?6 + ?5)"
                " ON CONFLICT (name) DO UPDATE SET owner = iif(lease_ms < ?6, ?2, owner),"
                "  lease_ms = iif(lease_ms < ?6 OR owner = ?2, ?6 + ?5, lease_ms)"
@@ -315,7 +319,7 @@ static enum ica_status take_lock(struct ica_job_store *self, const char *name, c
         .number = lease_ms,
     };
     struct ica_job row = {0};
-    enum ica_status status = unlock(self, ask(lock(self), &question, &row, err));
+    enum ica_status status = unlock(self, run_query(lock(self), &query, &row, err));
     memcpy(holder, row.owner, sizeof row.owner);
     return status;
 }
