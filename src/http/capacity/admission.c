@@ -12,22 +12,22 @@ struct ica_http_admission {
     struct ica_http_reminder reminder;
     size_t max;
     uint64_t max_memory;
-    pthread_mutex_t mutex; /* of all that follows */
+    pthread_mutex_t mutex; /* guards the members below */
     struct ica_http_ticket *first;
     size_t n;
     bool memory_is_short;
-    atomic_long told;
+    atomic_long last_warning;
 };
 
 /* Once a second. */
-static void look_at_memory(void *context)
+static void sample_memory(void *context)
 {
     struct ica_http_admission *admission = context;
     bool is_short = ica_memory_own() > admission->max_memory;
     (void)pthread_mutex_lock(&admission->mutex);
     admission->memory_is_short = is_short;
     (void)pthread_mutex_unlock(&admission->mutex);
-    if (is_short && ica_log_is_due(&admission->told)) {
+    if (is_short && ica_log_is_due(&admission->last_warning)) {
         ica_log(ICA_LOG_WARNING, "http",
                 "memory is short: requests with images are taken one at a time");
     }
@@ -42,18 +42,19 @@ static size_t count_of(const struct ica_http_admission *admission, uint64_t call
     return n;
 }
 
-enum ica_http_entrance ica_http_admission_enter(struct ica_http_admission *admission,
-                                                struct ica_http_ticket *ticket, uint64_t caller)
+enum ica_http_admission_result ica_http_admission_enter(struct ica_http_admission *admission,
+                                                        struct ica_http_ticket *ticket,
+                                                        uint64_t caller)
 {
-    enum ica_http_entrance entrance = ICA_HTTP_ENTERED;
+    enum ica_http_admission_result result = ICA_HTTP_ADMITTED;
     (void)pthread_mutex_lock(&admission->mutex);
     if (admission->n == admission->max || (admission->memory_is_short && admission->n > 0)) {
-        entrance = ICA_HTTP_NO_ROOM;
+        result = ICA_HTTP_OVERLOADED;
     } else if (count_of(admission, caller) >= admission->max - admission->n) {
-        entrance = ICA_HTTP_GREEDY;
+        result = ICA_HTTP_OVER_FAIR_SHARE;
     } else {
-        *ticket =
-            (struct ica_http_ticket){.next = admission->first, .caller = caller, .is_inside = true};
+        *ticket = (struct ica_http_ticket){
+            .next = admission->first, .caller = caller, .is_admitted = true};
         if (ticket->next) {
             ticket->next->previous = ticket;
         }
@@ -61,12 +62,12 @@ enum ica_http_entrance ica_http_admission_enter(struct ica_http_admission *admis
         admission->n++;
     }
     (void)pthread_mutex_unlock(&admission->mutex);
-    return entrance;
+    return result;
 }
 
 void ica_http_admission_leave(struct ica_http_admission *admission, struct ica_http_ticket *ticket)
 {
-    if (!ticket->is_inside) {
+    if (!ticket->is_admitted) {
         return;
     }
     (void)pthread_mutex_lock(&admission->mutex);
@@ -76,7 +77,7 @@ void ica_http_admission_leave(struct ica_http_admission *admission, struct ica_h
     }
     admission->n--;
     (void)pthread_mutex_unlock(&admission->mutex);
-    ticket->is_inside = false;
+    ticket->is_admitted = false;
 }
 
 enum ica_status ica_http_admission_open(struct ica_http_admission **out, size_t max,
@@ -90,9 +91,9 @@ enum ica_status ica_http_admission_open(struct ica_http_admission **out, size_t 
     admission->max = max;
     admission->max_memory = max_memory;
     admission->upkeep = upkeep;
-    admission->reminder = (struct ica_http_reminder){.call = look_at_memory, .context = admission};
+    admission->reminder = (struct ica_http_reminder){.call = sample_memory, .context = admission};
     (void)pthread_mutex_init(&admission->mutex, NULL);
-    look_at_memory(admission);
+    sample_memory(admission);
     ica_http_upkeep_start(upkeep, &admission->reminder);
     return ICA_OK;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Who may bring images now. Requests that do are few, and take memory; so when places or memory run
- * short, further ones are refused at once, while those that were let in are finished. One caller
- * can have as many places as are free, so nobody takes them all. Thread-safe. */
+/* Admission control for requests that upload images, which take much memory. When slots or memory
+ * run short, new requests are refused at once and admitted ones finish. A caller gets another slot
+ * only while it holds fewer than are free, so no caller takes them all. Thread-safe. */
 #ifndef ICA_HTTP_CAPACITY_ADMISSION_H
 #define ICA_HTTP_CAPACITY_ADMISSION_H
 
@@ -19,29 +19,30 @@ struct ica_http_ticket {
     struct ica_http_ticket *next;
     struct ica_http_ticket *previous;
     uint64_t caller;
-    bool is_inside;
+    bool is_admitted;
 };
 
-enum ica_http_entrance {
-    ICA_HTTP_ENTERED,
-    ICA_HTTP_NO_ROOM, /* for anybody */
-    ICA_HTTP_GREEDY,  /* the caller has enough places */
+enum ica_http_admission_result {
+    ICA_HTTP_ADMITTED,
+    ICA_HTTP_OVERLOADED,      /* no free slot, or memory is short */
+    ICA_HTTP_OVER_FAIR_SHARE, /* the caller holds its share of the slots */
 };
 
-/* `max` places, and `max_memory` bytes for the whole process. Borrows the upkeep, which looks how
- * much it takes. ICA_ENOMEM. */
+/* `max` slots, and `max_memory` bytes for the whole process. Borrows `upkeep`, which samples the
+ * memory use. ICA_ENOMEM. */
 enum ica_status ica_http_admission_open(struct ica_http_admission **out, size_t max,
                                         uint64_t max_memory, struct ica_http_upkeep *upkeep,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* Let a request of `caller` in, or say why not. Somebody is always let in if nobody is there. */
-enum ica_http_entrance ica_http_admission_enter(struct ica_http_admission *admission,
-                                                struct ica_http_ticket *ticket, uint64_t caller);
+/* Admit a request of `caller`, or say why not. Always admits if no slot is taken. */
+enum ica_http_admission_result ica_http_admission_enter(struct ica_http_admission *admission,
+                                                        struct ica_http_ticket *ticket,
+                                                        uint64_t caller);
 
-/* Nothing happens to one who was not let in. */
+/* Free the ticket's slot. Does nothing if it was not admitted. */
 void ica_http_admission_leave(struct ica_http_admission *admission, struct ica_http_ticket *ticket);
 
-/* All must have left. */
+/* All slots must be free. */
 void ica_http_admission_close(struct ica_http_admission *admission);
 
 #endif

@@ -6,7 +6,7 @@
 
 #include "base/deadline.h"
 
-#define ASK_AGAIN_MS 200 /* whether to go on */
+#define POLL_MS 200 /* between calls of `goes_on` */
 
 struct waiter {
     struct waiter *next;
@@ -17,10 +17,10 @@ struct ica_http_semaphore {
     pthread_mutex_t mutex;
     size_t n;
     size_t n_taken;
-    struct waiter *first; /* of the line; NULL: nobody waits */
+    struct waiter *first; /* head of the queue; NULL if empty */
 };
 
-/* Who is the first may have a place now. The others sleep on: there may be many. */
+/* Wake only the head of the queue: there may be many waiters. */
 static void wake_first(struct ica_http_semaphore *semaphore)
 {
     if (semaphore->first) {
@@ -28,7 +28,7 @@ static void wake_first(struct ica_http_semaphore *semaphore)
     }
 }
 
-static void leave_line(struct ica_http_semaphore *semaphore, const struct waiter *waiter)
+static void dequeue(struct ica_http_semaphore *semaphore, const struct waiter *waiter)
 {
     struct waiter **at = &semaphore->first;
     while (*at != waiter) {
@@ -51,12 +51,12 @@ bool ica_http_semaphore_acquire(struct ica_http_semaphore *semaphore,
     }
     *end = &self;
     while ((semaphore->first != &self || semaphore->n_taken >= semaphore->n) && wanted) {
-        const struct timespec deadline = ica_deadline_after(ASK_AGAIN_MS);
+        const struct timespec deadline = ica_deadline_after(POLL_MS);
         (void)pthread_cond_timedwait(&self.turn, &semaphore->mutex, &deadline);
         wanted = goes_on(context);
     }
     semaphore->n_taken += wanted;
-    leave_line(semaphore, &self);
+    dequeue(semaphore, &self);
     (void)pthread_mutex_unlock(&semaphore->mutex);
     (void)pthread_cond_destroy(&self.turn);
     return wanted;

@@ -116,17 +116,17 @@ static unsigned greedy_status(const struct ica_http_request *request)
     return *request->caller.key ? MHD_HTTP_TOO_MANY_REQUESTS : MHD_HTTP_SERVICE_UNAVAILABLE;
 }
 
-/* Whether there is a place for a request that brings images; else it is refused. */
+/* Admit a request that uploads images, or refuse it. */
 static bool let_in(struct ica_http_request *request)
 {
     switch (ica_http_admission_enter(request->service->admission, &request->ticket,
                                      ica_http_caller_number(request))) {
-    case ICA_HTTP_ENTERED:
+    case ICA_HTTP_ADMITTED:
         return true;
-    case ICA_HTTP_NO_ROOM:
+    case ICA_HTTP_OVERLOADED:
         refuse_for_load(request);
         break;
-    case ICA_HTTP_GREEDY:
+    case ICA_HTTP_OVER_FAIR_SHARE:
         put_off(request, greedy_status(request), greedy);
         break;
     }
