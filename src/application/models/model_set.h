@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The installed models by name. Each serves as an embedder and, where it has a text tower, as a
  * text embedder; its networks are loaded when they are first used and within one budget of memory
- * (application/residents.h), so that many can be offered side by side. Thread-safe. */
+ * (application/models/residents.h), so that many can be offered side by side. Thread-safe. */
 #ifndef ICA_APPLICATION_MODELS_MODEL_SET_H
 #define ICA_APPLICATION_MODELS_MODEL_SET_H
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Where photos were taken, by the rules of the server (src/http/collections/place_facet.h).
+// Where photos were taken, by the rules of the server (src/domain/collection/facets.h).
 
 import { formatNumber, t } from "../i18n.js";
 
