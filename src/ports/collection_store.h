@@ -25,8 +25,9 @@
 /* An image as it is put: what is known of its file, and what a model has seen. All borrowed. */
 struct ica_image_entry {
     struct ica_collection_image image;
-    /* With miniature, colours and `model`'s numbers; NULL: what is there stays, unless the image
-     * says that nobody has seen it. Other models' embeddings stay unless the content differs. */
+    /* With miniature, colours and `model`'s numbers; NULL: the embeddings stay, unless the image
+     * has other content or a problem now. Other models' embeddings stay unless the content differs.
+     */
     const struct ica_image_features *features;
     const struct ica_buffer *preview; /* a small JPEG; likewise */
     bool is_new;                      /* there is none of its number yet; 0 takes the next one */

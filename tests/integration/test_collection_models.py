@@ -6,6 +6,8 @@ import sqlite3
 import server as support
 from collection_server import CollectionTest, Keeper, photo, photos
 
+OTHER_MODEL = (*support.SMALL_MODEL[:2], "--model", "clip-tiny", "--describer", "none")
+
 
 class Models(CollectionTest):
     def embeddings(self):
@@ -21,8 +23,7 @@ class Models(CollectionTest):
         self.write(photos(("red", 2), ("blue", 2)))
         self.command("add", self.photos)
         first = self.embeddings()
-        with Keeper("--collections", str(self.store), *support.SMALL_MODEL[:2], "--model", "clip-tiny",
-                    "--describer", "none") as server:
+        with Keeper("--collections", str(self.store), *OTHER_MODEL) as server:
             address = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
             self.update(server, address)
             self.assertEqual([model["name"] for model in server.get(address)["models"]],
@@ -37,6 +38,16 @@ class Models(CollectionTest):
         self.write([("red-0.png", photo("red", 20))])
         self.command("update", "photos")
         self.assertEqual([name for _, name in both - self.embeddings()], ["red-0.png"] * 2)
+
+    def test_a_move_under_another_model_keeps_the_first_models_embeddings(self):
+        self.write(photos(("red", 2), ("blue", 2)))
+        self.command("add", self.photos)
+        first = {number for number, _ in self.embeddings()}
+        (self.photos / "red-0.png").rename(self.photos / "moved.png")
+        (self.photos / "blue-0.png").unlink()
+        with Keeper("--collections", str(self.store), *OTHER_MODEL) as server:
+            self.update(server, "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"])
+        self.assertLess(first, {number for number, _ in self.embeddings()})
 
 
 if __name__ == "__main__":

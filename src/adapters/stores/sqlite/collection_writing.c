@@ -73,8 +73,8 @@ static const char recount_image[] =
     "  orientation = ?12, taken_at = ?13, date_kind = ?14, utc_offset = ?15, camera = ?16,"        \
     "  lens = ?17, latitude = ?18, longitude = ?19, rating = ?20, notes = ?21, sharpness = ?22,"   \
     "  tags = ?23, colours = ?24, sidecar = ?25, sidecar_naming = ?26, ctime_ns = ?27,"            \
-    "  facts_stamp = ?28, seen_by = iif(?31, seen_by, ?29),"                                       \
-    "  n_seen = iif(?31, n_seen, ?30)"
+    "  facts_stamp = ?28, seen_by = iif(?31 AND sha256 = ?4, seen_by, ?29),"                       \
+    "  n_seen = iif(?31 AND sha256 = ?4, n_seen, ?30)"
 
 static const char *const image_statements[N_STATEMENTS] = {
     [TAKE_NUMBER] = ("UPDATE collections SET next_image = next_image + 1 WHERE id = ?1"
@@ -120,7 +120,7 @@ static void bind_seen(struct binder *binder, const struct image_writer *writer,
         binder->next += 2; /* NULL, as bindings are cleared */
     }
     if (!entry->is_new) {
-        bind_number(binder, !entry->features && entry->image.is_embedded);
+        bind_number(binder, !entry->features && !entry->image.problem);
     }
 }
 
@@ -183,15 +183,15 @@ static enum ica_status put_miniature(struct image_writer *writer, int64_t row,
     return status;
 }
 
-/* Embeddings of all models go when the content changes, or the image is said to have none. */
+/* Embeddings of all models go when the content changes, or can no longer be read. */
 static enum ica_status drop_stale(struct image_writer *writer, const struct ica_image_entry *entry,
                                   struct ica_error *err)
 {
-    if (entry->is_new || (!entry->features && entry->image.is_embedded)) {
+    if (entry->is_new) {
         return ICA_OK;
     }
     return ica_vector_writer_drop(&writer->vectors, entry->image.number,
-                                  entry->features ? entry->image.sha256 : NULL, err);
+                                  entry->image.problem ? NULL : entry->image.sha256, err);
 }
 
 static enum ica_status put_entry(struct image_writer *writer, const struct ica_image_entry *entry,
