@@ -95,8 +95,8 @@ struct ica_job_store_ops {
                               const struct ica_job *job, bool *lost, struct ica_error *err);
 
     /* From now on, each write of the calling thread to any store of this database checks `lease`
-     * in its transaction, and fails with ICA_ECANCELLED if the job is over, or the job or batch has another owner.
-     * The lease is borrowed until the next call; NULL ends the checks. */
+     * in its transaction, and fails with ICA_ECANCELLED if the job is over, or the job or batch has
+     * another owner. The lease is borrowed until the next call; NULL ends the checks. */
     void (*bind)(struct ica_job_store *self, const struct ica_lease *lease);
 
     /* Publish batches of a running job, all or none. */
@@ -106,7 +106,8 @@ struct ica_job_store_ops {
                                    struct ica_error *err);
 
     /* Take the oldest unfinished batch that has no valid lease. */
-    enum ica_status (*take_batch)(struct ica_job_store *self, const struct ica_batch_request *request,
+    enum ica_status (*take_batch)(struct ica_job_store *self,
+                                  const struct ica_batch_request *request,
                                   struct ica_job_batch *out, struct ica_error *err);
 
     /* Keep the batch of `lease` for another `lease_ms`; 0 hands it back. `*lost` if it is finished,

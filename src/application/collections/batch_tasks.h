@@ -25,7 +25,8 @@ bool ica_task_is_shareable(const struct ica_image_task *task);
 
 /* Append up to ICA_IMAGE_CHUNK shareable tasks to `out`. ICA_ETOOLARGE, ICA_ENOMEM. */
 enum ica_status ica_batch_tasks_encode(const struct ica_image_task tasks[], size_t n,
-                                       struct ica_buffer *out, struct ica_error *err) ICA_MUST_CHECK;
+                                       struct ica_buffer *out,
+                                       struct ica_error *err) ICA_MUST_CHECK;
 
 /* Fill the all-zero `out`. ICA_ECORRUPT. */
 enum ica_status ica_batch_tasks_decode(const struct ica_buffer *bytes, struct ica_batch_tasks *out,

@@ -28,11 +28,9 @@ enum ica_status ica_collection_update(struct ica_collections *collections, const
 
 /* The same for the owner of a job, whose `lease` is bound to the calling thread. Other processes
  * can take over batches of the embedding. */
-enum ica_status ica_collection_update_as_job(struct ica_collections *collections,
-                                             struct ica_job_store *jobs, const struct ica_lease *lease,
-                                             const char *id, bool forgets_missing,
-                                             const struct ica_monitor *monitor,
-                                             struct ica_collection_summary *summary,
-                                             struct ica_error *err) ICA_MUST_CHECK;
+enum ica_status ica_collection_update_as_job(
+    struct ica_collections *collections, struct ica_job_store *jobs, const struct ica_lease *lease,
+    const char *id, bool forgets_missing, const struct ica_monitor *monitor,
+    struct ica_collection_summary *summary, struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

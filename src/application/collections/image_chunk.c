@@ -285,21 +285,27 @@ static enum ica_status store_entries(struct chunk *chunk, struct ica_error *err)
 {
     const struct ica_image_intake *intake = chunk->intake;
     struct ica_collection_store *store = ica_collections_config(intake->collections)->store;
-    const struct ica_batch_report report = {.batch = intake->batch, .n_embedded = intake->n_seen, .n_failed = intake->n_failed, .failure = intake->failure};
-    struct ica_collection_change change = {
-        .batch = intake->batch ? &report : NULL, .model = chunk->model, .images = chunk->entries, .is_quiet = true};
+    const struct ica_batch_report report = {.batch = intake->batch,
+                                            .n_embedded = intake->n_seen,
+                                            .n_failed = intake->n_failed,
+                                            .failure = intake->failure};
+    struct ica_collection_change change = {.batch = intake->batch ? &report : NULL,
+                                           .model = chunk->model,
+                                           .images = chunk->entries,
+                                           .is_quiet = true};
     for (size_t i = 0; i < chunk->n; i++) {
         if (!chunk->slots[i].is_unreadable) {
             chunk->entries[change.n_images++] = chunk->entries[i];
         }
     }
-    return change.n_images > 0 || change.batch ? store->ops->change(store, intake->id, 0, &change, NULL, err)
-                               : ICA_OK;
+    return change.n_images > 0 || change.batch
+               ? store->ops->change(store, intake->id, 0, &change, NULL, err)
+               : ICA_OK;
 }
 
 static enum ica_status take_chunk(struct ica_image_intake *intake,
-                                     const struct ica_image_task tasks[], size_t n,
-                                     struct ica_error *err)
+                                  const struct ica_image_task tasks[], size_t n,
+                                  struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(intake->collections);
     struct chunk *chunk = calloc(1, sizeof *chunk);

@@ -19,7 +19,7 @@ struct ica_image_intake {
     struct ica_image_folder *folder; /* NULL: images were sent */
     const struct ica_monitor *monitor;
     int64_t batch; /* of a job, which the next chunk finishes; 0: none */
-    size_t done; /* images, of */
+    size_t done;   /* images, of */
     size_t total;
     size_t n_seen;                    /* by the model */
     size_t n_failed;                  /* that cannot be read */
@@ -34,7 +34,7 @@ void ica_image_intake_read_facts(const struct ica_image_intake *intake,
 /* Embed and store the images of the tasks, ICA_IMAGE_CHUNK per transaction. An image that cannot be
  * read disturbs no other. ICA_ECANCELLED, ICA_EMODEL, ICA_ENOMEM, and what the store fails with. */
 enum ica_status ica_image_chunks_take(struct ica_image_intake *intake,
-                                     const struct ica_image_task tasks[], size_t n,
-                                     struct ica_error *err) ICA_MUST_CHECK;
+                                      const struct ica_image_task tasks[], size_t n,
+                                      struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

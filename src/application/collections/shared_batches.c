@@ -65,7 +65,8 @@ static enum ica_status publish(const struct sharing *sharing, const struct ica_i
     }
     if (!status) {
         status = sharing->store->ops->add_batches(sharing->store, sharing->lease->job,
-                                                  model_of(sharing->intake->collections), batches, n, err);
+                                                  model_of(sharing->intake->collections), batches,
+                                                  n, err);
     }
     for (size_t i = 0; i < n; i++) {
         ica_buffer_clear(&batches[i].tasks);
@@ -103,15 +104,16 @@ static enum ica_status run_or_wait(const struct sharing *sharing, struct ica_err
 static enum ica_status update_totals(struct sharing *sharing, struct ica_error *err)
 {
     const struct ica_image_intake *intake = sharing->intake;
-    enum ica_status status =
-        sharing->store->ops->sum_batches(sharing->store, sharing->lease->job, &sharing->totals, err);
+    enum ica_status status = sharing->store->ops->sum_batches(sharing->store, sharing->lease->job,
+                                                              &sharing->totals, err);
     return status || ica_monitor_step(intake->monitor, ICA_STAGE_EMBEDDING,
                                       intake->done + sharing->totals.n_done, intake->total)
                ? status
                : ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
 }
 
-static enum ica_status finish_batches(struct sharing *sharing, size_t n_tasks, struct ica_error *err)
+static enum ica_status finish_batches(struct sharing *sharing, size_t n_tasks,
+                                      struct ica_error *err)
 {
     struct ica_image_intake *intake = sharing->intake;
     const struct ica_batch_totals *totals = &sharing->totals;
@@ -144,8 +146,8 @@ static size_t select_tasks(const struct ica_image_work *work, bool shareable,
 }
 
 enum ica_status ica_shared_batches_run(struct ica_image_intake *intake, struct ica_job_store *store,
-                                       const struct ica_lease *lease, const struct ica_image_work *work,
-                                       struct ica_error *err)
+                                       const struct ica_lease *lease,
+                                       const struct ica_image_work *work, struct ica_error *err)
 {
     struct sharing sharing = {.intake = intake, .store = store, .lease = lease};
     struct ica_image_task *tasks = ica_array_new(work->n_tasks, sizeof *tasks);
@@ -253,7 +255,8 @@ bool ica_shared_batches_help(struct ica_batch_worker *worker, const atomic_bool 
     struct ica_error error = {0};
     struct ica_job_batch batch = {0};
     ica_buffer_init(&batch.tasks, ICA_MAX_BATCH_BYTES);
-    enum ica_status status = worker->store->ops->take_batch(worker->store, &request, &batch, &error);
+    enum ica_status status =
+        worker->store->ops->take_batch(worker->store, &request, &batch, &error);
     bool has_batch = !status && batch.id != 0;
     if (has_batch) {
         status = run_under_lease(worker, &batch, stop, &error);

@@ -13,7 +13,8 @@
  * intake's monitor and counts include the work of the others. Fails like ica_image_chunks_take().
  */
 enum ica_status ica_shared_batches_run(struct ica_image_intake *intake, struct ica_job_store *store,
-                                       const struct ica_lease *lease, const struct ica_image_work *work,
+                                       const struct ica_lease *lease,
+                                       const struct ica_image_work *work,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
 /* Pointers are borrowed. Belongs to one thread. */

@@ -9,13 +9,13 @@
 
 #include "base/text.h"
 #include "support/curl/defaults.h"
-    
+
 #define MAX_ANSWER_BYTES   ((size_t)1 << 30)
 #define CONNECT_TIMEOUT_MS 10000L
 #define SILENCE_S          60L /* that ends a request */
 #define HTTP_BAD_REQUEST   400
 
-    struct ica_api_client {
+struct ica_api_client {
     char *url;           /* without a slash at its end */
     char *authorization; /* the header; owned; NULL = there is no key */
     CURL *curl;

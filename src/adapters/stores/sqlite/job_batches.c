@@ -28,14 +28,16 @@ enum ica_status ica_job_batches_add(const struct ica_database *database, const c
         bind_model(statement, model);
         bind_text(statement, 4, job);
         (void)sqlite3_bind_int64(statement, 5, (int64_t)batches[i].n_tasks);
-        (void)sqlite3_bind_blob64(statement, 6, batches[i].tasks.data, batches[i].tasks.size, SQLITE_STATIC);
+        (void)sqlite3_bind_blob64(statement, 6, batches[i].tasks.data, batches[i].tasks.size,
+                                  SQLITE_STATIC);
         status = ica_database_execute(database, statement, err);
     }
     (void)sqlite3_finalize(statement);
     return status;
 }
 
-static enum ica_status read_batch(sqlite3_stmt *row, struct ica_job_batch *out, struct ica_error *err)
+static enum ica_status read_batch(sqlite3_stmt *row, struct ica_job_batch *out,
+                                  struct ica_error *err)
 {
     const void *tasks = sqlite3_column_blob(row, 3);
     out->id = sqlite3_column_int64(row, 0);

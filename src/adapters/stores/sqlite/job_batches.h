@@ -17,7 +17,8 @@ enum ica_status ica_job_batches_add(const struct ica_database *database, const c
 /* Within a transaction. */
 enum ica_status ica_job_batches_take(const struct ica_database *database,
                                      const struct ica_batch_request *request, int64_t now_ms,
-                                     struct ica_job_batch *out, struct ica_error *err) ICA_MUST_CHECK;
+                                     struct ica_job_batch *out,
+                                     struct ica_error *err) ICA_MUST_CHECK;
 
 enum ica_status ica_job_batches_renew(const struct ica_database *database,
                                       const struct ica_lease *lease, int64_t until_ms, bool *lost,
@@ -29,6 +30,7 @@ enum ica_status ica_job_batches_finish(const struct ica_database *database,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
 enum ica_status ica_job_batches_sum(const struct ica_database *database, const char *job,
-                                    struct ica_batch_totals *out, struct ica_error *err) ICA_MUST_CHECK;
+                                    struct ica_batch_totals *out,
+                                    struct ica_error *err) ICA_MUST_CHECK;
 
 #endif
