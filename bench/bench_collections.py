@@ -28,6 +28,7 @@ from bench_http import BOUNDARY, Server, form_data
 from measure import MB, machine, percentile
 
 GROUP = 20  # images
+MAIN_DIRECTIONS = 30
 COLD_REQUESTS = {
     "a page of groups": "/groups",
     "a filtered page": "/images?tag=scene+7&taken_from=2010",
@@ -81,15 +82,15 @@ def make_store(program: str, folder: str, photo: str) -> str:
 
 
 def vectors(n: int, dim: int) -> Iterator[bytes]:
-    """Pieces of one long row of random numbers: 60 % of a vector are its group's, the rest its own.
-    Every hundredth is a duplicate of the one before."""
+    """Pieces of one long row of random numbers. As in real embeddings, a few directions have most of
+    the variance: these are the group's, the rest is the image's own. Every hundredth is a duplicate."""
     size = 2_000_000
-    noise = array.array("f", (random.gauss(0, 1) for _ in range(size))).tobytes()
-    shared = dim * 6 // 10
+    noise = array.array("f", (random.gauss(0, 1) for _ in range(size)))
+    weak, strong = noise.tobytes(), array.array("f", (8 * x for x in noise)).tobytes()
     for number in range(2, n + 2):
         group = 4 * (number // GROUP * 61 % (size - dim))
         own = 4 * ((number - (number % 100 == 50)) * 7919 % (size - dim))
-        yield noise[group:group + 4 * shared] + noise[own:own + 4 * (dim - shared)]
+        yield strong[group:group + 4 * MAIN_DIRECTIONS] + weak[own:own + 4 * (dim - MAIN_DIRECTIONS)]
 
 
 def fill_images(database: sqlite3.Connection, n: int) -> int:
