@@ -7,7 +7,7 @@
 #include <sys/resource.h>
 #include <time.h>
 
-#include "adapters/stores/sqlite/sqlite_index.h"
+#include "adapters/stores/sqlite/index/sqlite_index.h"
 #include "application/search/image_search.h"
 #include "base/memory.h"
 #include "domain/vectors/unit_length.h"

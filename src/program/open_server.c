@@ -3,8 +3,8 @@
 #include "adapters/network/fetch/curl_fetcher.h"
 #include "adapters/reports/json/json_report.h"
 #include "adapters/reports/json/json_search_report.h"
-#include "adapters/stores/sqlite/event_log.h"
-#include "adapters/stores/sqlite/server_state.h"
+#include "adapters/stores/sqlite/collections/event_log.h"
+#include "adapters/stores/sqlite/server_state/server_state.h"
 #include "program/backend.h"
 
 struct ica_http_backend ica_program_http_backend(const struct ica_backend *backend)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The index of embedded images, what searches it, and what keeps a folder in it. */
 #include "adapters/codecs/jpeg/jpeg_encoder.h"
-#include "adapters/stores/sqlite/sqlite_index.h"
+#include "adapters/stores/sqlite/index/sqlite_index.h"
 #include "adapters/system/folder/walked_folder.h"
 #include "adapters/system/system_clock/system_clock.h"
 #include "adapters/system/threads/thread_executor.h"

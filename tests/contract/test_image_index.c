@@ -9,7 +9,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "adapters/stores/sqlite/sqlite_index.h"
+#include "adapters/stores/sqlite/index/sqlite_index.h"
 #include "base/buffer.h"
 #include "base/file_io.h"
 #include "support/cmocka_all.h"

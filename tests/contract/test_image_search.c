@@ -9,7 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "adapters/stores/sqlite/sqlite_index.h"
+#include "adapters/stores/sqlite/index/sqlite_index.h"
 #include "adapters/system/system_clock/system_clock.h"
 #include "adapters/system/threads/thread_executor.h"
 #include "application/search/index_generation.h"

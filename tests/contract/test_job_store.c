@@ -9,8 +9,8 @@
 
 #include <sqlite3.h>
 
-#include "adapters/stores/sqlite/collection_store.h"
-#include "adapters/stores/sqlite/job_store.h"
+#include "adapters/stores/sqlite/collections/collection_store.h"
+#include "adapters/stores/sqlite/jobs/job_store.h"
 
 #define N_WAITING   1000
 #define LEASE_MS    60000

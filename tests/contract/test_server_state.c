@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "adapters/stores/sqlite/server_state.h"
+#include "adapters/stores/sqlite/server_state/server_state.h"
 #include "base/file_io.h"
 
 static double time_s;

@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "application/collections/collection_run.h"
-#include "application/collections/copy_check.h"
-#include "application/collections/duplicate_sets.h"
+#include "application/collections/derived/copy_check.h"
+#include "application/collections/derived/duplicate_sets.h"
 #include "application/collections/grouping_settings.h"
 #include "base/memory.h"
 #include "base/text.h"

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "application/access/share_collection.h"
-#include "application/collections/upkeep.h"
+#include "application/jobs/upkeep.h"
 
 struct local_client {
     struct ica_collection_client base;

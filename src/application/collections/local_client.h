@@ -3,7 +3,7 @@
 #ifndef ICA_APPLICATION_COLLECTIONS_LOCAL_CLIENT_H
 #define ICA_APPLICATION_COLLECTIONS_LOCAL_CLIENT_H
 
-#include "application/collections/jobs.h"
+#include "application/jobs/jobs.h"
 #include "ports/collection_client.h"
 
 /* `jobs` is copied. ICA_ENOMEM. */

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "application/collections/collection_search.h"
-#include "application/collections/folder_labels.h"
+#include "application/collections/derived/folder_labels.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "cli/collections/collection_verbs.h"

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "application/collections/grouping_settings.h"
-#include "application/collections/upkeep.h"
+#include "application/jobs/upkeep.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
 #include "cli/progress.h"

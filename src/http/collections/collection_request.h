@@ -5,8 +5,8 @@
 
 #include <jansson.h>
 
-#include "application/collections/jobs.h"
 #include "application/collections/lookups.h"
+#include "application/jobs/jobs.h"
 #include "base/option.h"
 #include "http/replies/reply.h"
 

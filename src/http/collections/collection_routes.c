@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "application/collections/grouping_settings.h"
-#include "application/collections/jobs.h"
-#include "application/collections/upkeep.h"
+#include "application/jobs/jobs.h"
+#include "application/jobs/upkeep.h"
 #include "http/collections/access_routes.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"

@@ -2,7 +2,7 @@
 /* GET /v1/collections/{id}/duplicates */
 #include <stdlib.h>
 
-#include "application/collections/duplicate_list.h"
+#include "application/collections/derived/duplicate_list.h"
 #include "domain/best_copy.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/collection_routes.h"

@@ -3,7 +3,7 @@
 #include <stdio.h>
 
 #include "application/collections/grouping_import.h"
-#include "application/collections/jobs.h"
+#include "application/jobs/jobs.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/collection_routes.h"

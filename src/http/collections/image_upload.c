@@ -5,7 +5,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "application/collections/jobs.h"
+#include "application/jobs/jobs.h"
 #include "base/log.h"
 #include "base/memory.h"
 #include "http/capacity/memory_budget.h"

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/collections/folder_labels.h"
+#include "application/collections/derived/folder_labels.h"
 #include "base/text.h"
 #include "domain/agreement/regrouped.h"
 #include "http/collections/collection_json.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Work on collections that goes on in the background. */
-#include "application/collections/jobs.h"
+#include "application/jobs/jobs.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/collection_routes.h"

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "application/collections/collection_search.h"
-#include "application/collections/outliers.h"
+#include "application/collections/derived/outliers.h"
 #include "base/memory.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"

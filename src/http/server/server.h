@@ -11,7 +11,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "application/collections/jobs.h"
+#include "application/jobs/jobs.h"
 #include "application/models/model_change.h"
 #include "application/runs/cluster_images.h"
 #include "application/search/library.h"

@@ -9,7 +9,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "adapters/stores/sqlite/server_state.h"
+#include "adapters/stores/sqlite/server_state/server_state.h"
 #include "adapters/system/system_clock/system_clock.h"
 #include "support/cmocka_all.h"
 #include "support/serial_executor.h"

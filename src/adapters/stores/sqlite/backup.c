@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "adapters/stores/sqlite/check.h"
-#include "adapters/stores/sqlite/collection_schema.h"
+#include "adapters/stores/sqlite/collections/collection_schema.h"
 #include "adapters/stores/sqlite/connection.h"
 #include "adapters/stores/sqlite/store_folder.h"
 #include "base/file_io.h"

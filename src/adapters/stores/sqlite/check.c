@@ -4,9 +4,9 @@
 #include <stdint.h>
 #include <string.h>
 
-#include "adapters/stores/sqlite/collection_schema.h"
+#include "adapters/stores/sqlite/collections/collection_schema.h"
 #include "adapters/stores/sqlite/connection.h"
-#include "adapters/stores/sqlite/index_schema.h"
+#include "adapters/stores/sqlite/index/index_schema.h"
 
 /* SQLite answers "ok", or what is wrong first. */
 static enum ica_status read_all(const struct ica_database *database, const char *remedy,

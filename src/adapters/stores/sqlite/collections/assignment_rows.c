@@ -1,0 +1,208 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "adapters/stores/sqlite/collections/assignment_rows.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "adapters/stores/sqlite/collections/collection_database.h"
+#include "base/memory.h"
+
+#define COLUMNS                                                                                    \
+    "SELECT number, ifnull(group_id, -1), ifnull(position, -1), found_position, taken_at"
+#define SAME_IMAGE " ON a.collection = images.collection AND grouping = ?2 AND image = number"
+#define OF_IMAGES                                                                                  \
+    COLUMNS " FROM images LEFT JOIN assignments a" SAME_IMAGE                                      \
+            " WHERE images.collection = ?1 AND" ICA_SQL_IS_SHOWN
+#define OF_GROUP                                                                                   \
+    COLUMNS " FROM assignments a CROSS JOIN images" SAME_IMAGE                                     \
+            " WHERE a.collection = ?1 AND group_id = ?3 AND" ICA_SQL_IS_SHOWN
+
+static enum ica_status add_row(void *context, sqlite3_stmt *row, struct ica_error *err)
+{
+    struct ica_assignment_rows *rows = context;
+    if (!ica_array_reserve((void **)&rows->items, &rows->capacity, rows->n + 1, SIZE_MAX,
+                           sizeof *rows->items)) {
+        return ica_error_nomem(err, "the groups");
+    }
+    struct ica_assignment_row *item = &rows->items[rows->n++];
+    const char *taken_at = ica_row_text(row, 4);
+    *item = (struct ica_assignment_row){.image = sqlite3_column_int64(row, 0),
+                                        .group = sqlite3_column_int64(row, 1),
+                                        .position = sqlite3_column_int64(row, 2),
+                                        .found_position = (uint32_t)sqlite3_column_int64(row, 3)};
+    memcpy(item->taken_at, taken_at, strnlen(taken_at, sizeof item->taken_at - 1));
+    return ICA_OK;
+}
+
+static enum ica_status list_numbers(struct ica_assignment_rows *rows, struct ica_error *err)
+{
+    rows->numbers = ica_array_new(rows->n, sizeof *rows->numbers);
+    if (!rows->numbers) {
+        return ica_error_nomem(err, "the groups");
+    }
+    for (size_t i = 0; i < rows->n; i++) {
+        rows->numbers[i] = rows->items[i].image;
+    }
+    return ICA_OK;
+}
+
+enum ica_status ica_assignment_rows_read_all(struct ica_assignment_rows *rows,
+                                             struct ica_error *err)
+{
+    const struct ica_sql sql = {OF_IMAGES " ORDER BY number", rows->collection, {rows->grouping}};
+    enum ica_status status = ica_sql_run(rows->database, &sql, add_row, rows, err);
+    return status ? status : list_numbers(rows, err);
+}
+
+/* Run the query with each of the numbers as ?3. */
+static enum ica_status read_each(struct ica_assignment_rows *rows, const char *text,
+                                 const int64_t numbers[], size_t n, struct ica_error *err)
+{
+    const struct ica_sql sql = {text, rows->collection, {rows->grouping}};
+    sqlite3_stmt *statement = NULL;
+    enum ica_status status = ica_sql_prepare(rows->database, &sql, &statement, err);
+    for (size_t i = 0; i < n && !status; i++) {
+        (void)sqlite3_bind_int64(statement, 3, numbers[i]);
+        status = ica_rows_visit(rows->database, statement, add_row, rows, err);
+    }
+    (void)sqlite3_finalize(statement);
+    return status;
+}
+
+/* Note the groups of the rows so far, and `own`. */
+static enum ica_status list_groups(struct ica_assignment_rows *rows, int64_t own,
+                                   struct ica_error *err)
+{
+    size_t n = 0;
+    rows->groups = ica_array_new(rows->n + 1, sizeof *rows->groups);
+    if (!rows->groups) {
+        return ica_error_nomem(err, "the groups");
+    }
+    for (size_t i = 0; i <= rows->n; i++) {
+        int64_t group = i < rows->n ? rows->items[i].group : own;
+        if (group != ICA_NO_CLUSTER) {
+            rows->groups[n++] = group;
+        }
+    }
+    rows->n_groups = ica_numbers_sort_unique(rows->groups, n);
+    return ICA_OK;
+}
+
+static int compare_rows(const void *a, const void *b)
+{
+    return ica_number_compare(&((const struct ica_assignment_row *)a)->image,
+                              &((const struct ica_assignment_row *)b)->image);
+}
+
+static void sort_unique(struct ica_assignment_rows *rows)
+{
+    size_t n = 0;
+    if (rows->items) {
+        qsort(rows->items, rows->n, sizeof *rows->items, compare_rows);
+    }
+    for (size_t i = 0; rows->items && i < rows->n; i++) {
+        if (n == 0 || rows->items[i].image != rows->items[n - 1].image) {
+            rows->items[n++] = rows->items[i];
+        }
+    }
+    rows->n = n;
+}
+
+enum ica_status ica_assignment_rows_read_affected(struct ica_assignment_rows *rows,
+                                                  const struct ica_decision *decision,
+                                                  struct ica_error *err)
+{
+    static const char of_image[] = OF_IMAGES " AND number = ?3";
+    enum ica_status status = read_each(rows, of_image, decision->images, decision->n_images, err);
+    if (!status) {
+        status = read_each(rows, of_image, decision->witnesses, decision->n_witnesses, err);
+    }
+    status = status ? status : list_groups(rows, decision->group, err);
+    status = status ? status : read_each(rows, OF_GROUP, rows->groups, rows->n_groups, err);
+    sort_unique(rows);
+    return status ? status : list_numbers(rows, err);
+}
+
+static enum ica_status write_assignments(const struct ica_assignment_rows *rows,
+                                         const struct ica_assignment found[], size_t n_found,
+                                         const struct ica_decided_groups *outcome,
+                                         struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        "INSERT OR REPLACE INTO assignments (collection, grouping, image, group_id, position,"
+        " found_position) VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
+        rows->collection,
+        {rows->grouping}};
+    sqlite3_stmt *statement = NULL;
+    size_t next = 0;
+    enum ica_status status = ica_sql_prepare(rows->database, &sql, &statement, err);
+    for (size_t i = 0; i < rows->n && !status; i++) {
+        const struct ica_assignment_row *row = &rows->items[i];
+        while (next < n_found && found[next].image < row->image) {
+            next++;
+        }
+        bool is_found = next < n_found && found[next].image == row->image;
+        uint32_t found_position = is_found ? found[next].position : ICA_LAST_POSITION;
+        int64_t group = outcome->groups[i];
+        int64_t position = group == ICA_NO_CLUSTER ? 0 : (int64_t)outcome->positions[i];
+        if (group != row->group || position != row->position ||
+            found_position != row->found_position) {
+            (void)sqlite3_bind_int64(statement, 3, row->image);
+            (void)sqlite3_bind_int64(statement, 4, group);
+            (void)sqlite3_bind_int64(statement, 5, position);
+            (void)sqlite3_bind_int64(statement, 6, found_position);
+            status = ica_database_execute(rows->database, statement, err);
+        }
+    }
+    (void)sqlite3_finalize(statement);
+    return status;
+}
+
+static const char *last_taken_at(const struct ica_assignment_rows *rows,
+                                 const struct ica_decided_group *group)
+{
+    const char *last = "";
+    for (size_t m = 0; m < group->n_members; m++) {
+        const char *taken_at = rows->items[group->members[m]].taken_at;
+        last = strcmp(taken_at, last) > 0 ? taken_at : last;
+    }
+    return last;
+}
+
+static enum ica_status write_groups(const struct ica_assignment_rows *rows,
+                                    const struct ica_decided_groups *outcome, struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        "INSERT INTO groups (collection, grouping, id, size, last_taken_at)"
+        " VALUES (?1, ?2, ?3, ?4, ?5)"
+        " ON CONFLICT (collection, grouping, id) DO UPDATE SET size = ?4, last_taken_at = ?5",
+        rows->collection,
+        {rows->grouping}};
+    sqlite3_stmt *statement = NULL;
+    enum ica_status status = ica_sql_prepare(rows->database, &sql, &statement, err);
+    for (size_t g = 0; g < outcome->n_groups && !status; g++) {
+        const struct ica_decided_group *group = &outcome->items[g];
+        (void)sqlite3_bind_int64(statement, 3, group->id);
+        (void)sqlite3_bind_int64(statement, 4, (int64_t)group->n_members);
+        (void)sqlite3_bind_text(statement, 5, last_taken_at(rows, group), -1, SQLITE_STATIC);
+        status = ica_database_execute(rows->database, statement, err);
+    }
+    (void)sqlite3_finalize(statement);
+    return status;
+}
+
+enum ica_status ica_assignment_rows_write(const struct ica_assignment_rows *rows,
+                                          const struct ica_assignment found[], size_t n_found,
+                                          const struct ica_decided_groups *outcome,
+                                          struct ica_error *err)
+{
+    enum ica_status status = write_assignments(rows, found, n_found, outcome, err);
+    return status ? status : write_groups(rows, outcome, err);
+}
+
+void ica_assignment_rows_clear(struct ica_assignment_rows *rows)
+{
+    free(rows->items);
+    free(rows->numbers);
+    free(rows->groups);
+}

@@ -1,0 +1,349 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "adapters/stores/sqlite/collections/collection_queries.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "adapters/stores/sqlite/collections/collection_database.h"
+#include "adapters/stores/sqlite/collections/image_filter.h"
+#include "base/memory.h"
+
+struct queries {
+    struct ica_collection_queries base;
+    struct ica_read_pool *pool;
+    struct ica_database database;
+};
+
+/* `self` is the queries or their reader. */
+static const struct ica_database *database_of(const void *self)
+{
+    return &((const struct queries *)self)->database;
+}
+
+static const char *id_of(const void *self)
+{
+    return ((const struct ica_collection_reader *)self)->collection.id;
+}
+
+/* A caller's visitor, of the one kind that the query has. */
+struct visit {
+    const struct ica_database *database;
+    void *context;
+    union {
+        ica_visit_image *image;
+        ica_visit_assigned_image *assigned_image;
+        ica_visit_grouping_summary *grouping;
+        ica_visit_group *group;
+        ica_visit_assignment *assignment;
+    };
+};
+
+/* ---- Images ---------------------------------------------------------------------------------- */
+
+static enum ica_status visit_image(void *context, sqlite3_stmt *row, struct ica_error *err)
+{
+    const struct visit *visit = context;
+    struct ica_image_row read;
+    return ica_collection_read_image(row, &read) ? visit->image(visit->context, &read.image, err)
+                                                 : ica_collection_damaged(visit->database, err);
+}
+
+static enum ica_status all_images(struct ica_collection_reader *self, ica_visit_image *visit,
+                                  void *context, struct ica_error *err)
+{
+    const struct ica_image_query all = {.limit = SIZE_MAX};
+    struct visit rows = {.database = database_of(self), .context = context, .image = visit};
+    return ica_image_filter_run(rows.database, id_of(self), ICA_SQL_SELECT_IMAGE " FROM images",
+                                &all, visit_image, &rows, err);
+}
+
+static enum ica_status visit_assigned_image(void *context, sqlite3_stmt *row, struct ica_error *err)
+{
+    const struct visit *visit = context;
+    int last = sqlite3_column_count(row) - 1;
+    struct ica_image_row read;
+    if (!ica_collection_read_image(row, &read)) {
+        return ica_collection_damaged(visit->database, err);
+    }
+    const struct ica_assignment assignment = {read.image.number,
+                                              sqlite3_column_int64(row, last - 1),
+                                              (uint32_t)sqlite3_column_int64(row, last)};
+    return visit->assigned_image(visit->context, &read.image, &assignment, err);
+}
+
+static enum ica_status images(struct ica_collection_queries *self,
+                              const struct ica_image_query *query, ica_visit_assigned_image *visit,
+                              void *context, struct ica_error *err)
+{
+    struct visit rows = {
+        .database = database_of(self), .context = context, .assigned_image = visit};
+    return ica_image_filter_run(rows.database, id_of(self),
+                                ICA_SQL_SELECT_IMAGE
+                                ", ifnull(a.group_id, -1), a.position FROM images"
+                                " LEFT JOIN assignments a"
+                                " ON a.collection = ?1 AND a.grouping = ?2 AND a.image = number",
+                                query, visit_assigned_image, &rows, err);
+}
+
+struct tally {
+    size_t n;
+    struct ica_facets *facets;
+};
+
+static enum ica_status count_image(void *context, sqlite3_stmt *row, struct ica_error *err)
+{
+    struct tally *tally = context;
+    tally->n++;
+    if (!tally->facets) {
+        return ICA_OK;
+    }
+    const char *camera = ica_row_text(row, 3);
+    struct ica_photo_facts facts = {.has_place = sqlite3_column_type(row, 4) != SQLITE_NULL,
+                                    .latitude = sqlite3_column_double(row, 4),
+                                    .longitude = sqlite3_column_double(row, 5)};
+    memcpy(facts.camera, camera, strnlen(camera, sizeof facts.camera - 1));
+    return ica_facets_add(tally->facets, sqlite3_column_int64(row, 0), ica_row_text(row, 1),
+                          (uint32_t)sqlite3_column_int(row, 2), &facts)
+               ? ICA_OK
+               : ica_error_nomem(err, "the facets");
+}
+
+static enum ica_status count(struct ica_collection_queries *self,
+                             const struct ica_image_query *query, size_t *n,
+                             struct ica_facets *facets, struct ica_error *err)
+{
+    const struct ica_image_query all = {
+        .grouping = query->grouping, .filter = query->filter, .limit = SIZE_MAX};
+    struct tally tally = {.facets = facets};
+    if (!facets && ica_image_filter_is_empty(&query->filter)) {
+        *n = self->reader.collection.n_images;
+        return ICA_OK;
+    }
+    enum ica_status status = ica_image_filter_run(
+        database_of(self), id_of(self),
+        facets ? "SELECT number, tags, colours, camera, latitude, longitude FROM images"
+               : "SELECT number FROM images",
+        &all, count_image, &tally, err);
+    *n = tally.n;
+    return status;
+}
+
+static enum ica_status preview(struct ica_collection_queries *self, int64_t image,
+                               struct ica_buffer *out, struct ica_error *err)
+{
+    return ica_collection_read_preview(database_of(self), id_of(self), image, out, err);
+}
+
+/* ---- Groupings and groups -------------------------------------------------------------------- */
+
+static enum ica_status all_groupings(struct ica_collection_reader *self, ica_visit_grouping *visit,
+                                     void *context, struct ica_error *err)
+{
+    return ica_collection_read_groupings(database_of(self), id_of(self), 0, visit, context, err);
+}
+
+static enum ica_status visit_grouping(void *context, sqlite3_stmt *row, struct ica_error *err)
+{
+    const struct visit *visit = context;
+    const struct ica_grouping_summary summary = {
+        .grouping = {.id = sqlite3_column_int64(row, 0),
+                     .name = ica_row_text(row, 1),
+                     .settings = ica_row_text(row, 2),
+                     .reason = ica_row_text(row, 3),
+                     .is_due = sqlite3_column_int(row, 4) != 0},
+        .n_groups = (size_t)sqlite3_column_int64(row, 5)};
+    return visit->grouping(visit->context, &summary, err);
+}
+
+static enum ica_status groupings(struct ica_collection_queries *self,
+                                 ica_visit_grouping_summary *visit, void *context,
+                                 struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        "SELECT id, name, settings, reason, is_due,"
+        "  (SELECT count(*) FROM groups WHERE collection = ?1 AND grouping = groupings.id)"
+        " FROM groupings WHERE collection = ?1 ORDER BY id",
+        id_of(self),
+        {0}};
+    struct visit rows = {.context = context, .grouping = visit};
+    return ica_sql_run(database_of(self), &sql, visit_grouping, &rows, err);
+}
+
+static enum ica_status visit_group(void *context, sqlite3_stmt *row, struct ica_error *err)
+{
+    const struct visit *visit = context;
+    struct ica_group group = {.id = sqlite3_column_int64(row, 0),
+                              .n_images = (size_t)sqlite3_column_int64(row, 1),
+                              .name = (const char *)sqlite3_column_text(row, 2),
+                              .description = (const char *)sqlite3_column_text(row, 3),
+                              .is_hidden = sqlite3_column_int(row, 4) != 0,
+                              .is_pinned = sqlite3_column_int(row, 5) != 0,
+                              .text = (const char *)sqlite3_column_text(row, 7),
+                              .score = sqlite3_column_double(row, 8),
+                              .cover = sqlite3_column_int64(row, 9)};
+    ica_collection_iso_date(ica_row_text(row, 6), group.last_taken_at);
+    return visit->group(visit->context, &group, err);
+}
+
+/* The chosen cover counts while it is in the group. */
+#define MEMBERS "SELECT image FROM assignments WHERE collection = ?1 AND grouping = ?2 AND"
+#define SELECT_GROUPS                                                                              \
+    "SELECT id, size, name, description, is_hidden, is_pinned, last_taken_at, text, score,"        \
+    "  ifnull((" MEMBERS " image = g.cover AND +group_id = g.id),"                                 \
+    "   (" MEMBERS " group_id = g.id AND position = 0))"                                           \
+    " FROM groups g LEFT JOIN group_texts t"                                                       \
+    "  ON t.collection = ?1 AND t.grouping = ?2 AND t.group_id = id"                               \
+    " WHERE g.collection = ?1 AND g.grouping = ?2"
+#define IN_ORDER " ORDER BY is_pinned DESC, size DESC, id LIMIT -1 OFFSET ?3"
+
+static enum ica_status groups(struct ica_collection_queries *self,
+                              const struct ica_group_query *query, ica_visit_group *visit,
+                              void *context, struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        query->group ? SELECT_GROUPS " AND id = ?3" : SELECT_GROUPS IN_ORDER,
+        id_of(self),
+        {query->grouping,
+         query->group ? *query->group : (int64_t)ica_size_min(query->offset, INT64_MAX)}};
+    struct visit rows = {.context = context, .group = visit};
+    enum ica_status status = ica_sql_run(database_of(self), &sql, visit_group, &rows, err);
+    return status == ICA_ECANCELLED ? ICA_OK : status;
+}
+
+static enum ica_status all_groups(struct ica_collection_reader *self, int64_t grouping,
+                                  ica_visit_group *visit, void *context, struct ica_error *err)
+{
+    const struct ica_sql sql = {SELECT_GROUPS IN_ORDER, id_of(self), {grouping}};
+    struct visit rows = {.context = context, .group = visit};
+    return ica_sql_run(database_of(self), &sql, visit_group, &rows, err);
+}
+
+static enum ica_status visit_assignment(void *context, sqlite3_stmt *row, struct ica_error *err)
+{
+    const struct visit *visit = context;
+    const struct ica_assignment assignment = {sqlite3_column_int64(row, 0),
+                                              sqlite3_column_int64(row, 1),
+                                              (uint32_t)sqlite3_column_int64(row, 2)};
+    return visit->assignment(visit->context, &assignment, err);
+}
+
+#define SELECT_ASSIGNMENTS                                                                         \
+    "SELECT image, group_id, position FROM assignments WHERE collection = ?1 AND grouping = ?2"
+
+static enum ica_status members(struct ica_collection_queries *self, int64_t grouping, int64_t group,
+                               size_t limit, ica_visit_assignment *visit, void *context,
+                               struct ica_error *err)
+{
+    const struct ica_sql sql = {SELECT_ASSIGNMENTS " AND group_id = ?3 ORDER BY position LIMIT ?4",
+                                id_of(self),
+                                {grouping, group, (int64_t)ica_size_min(limit, INT64_MAX)}};
+    struct visit rows = {.context = context, .assignment = visit};
+    return ica_sql_run(database_of(self), &sql, visit_assignment, &rows, err);
+}
+
+static enum ica_status all_assignments(struct ica_collection_reader *self, int64_t grouping,
+                                       ica_visit_assignment *visit, void *context,
+                                       struct ica_error *err)
+{
+    const struct ica_sql sql = {SELECT_ASSIGNMENTS " ORDER BY image", id_of(self), {grouping}};
+    struct visit rows = {.context = context, .assignment = visit};
+    return ica_sql_run(database_of(self), &sql, visit_assignment, &rows, err);
+}
+
+/* ---- Decisions ------------------------------------------------------------------------------- */
+
+static enum ica_status all_decisions(struct ica_collection_reader *self, ica_visit_decision *visit,
+                                     void *context, struct ica_error *err)
+{
+    return ica_collection_read_decisions(database_of(self), id_of(self), visit, context, err);
+}
+
+static enum ica_status take_history(void *context, sqlite3_stmt *row, struct ica_error *err)
+{
+    (void)err;
+    *(struct ica_collection_history *)context =
+        (struct ica_collection_history){sqlite3_column_int64(row, 0), sqlite3_column_int64(row, 1),
+                                        sqlite3_column_int64(row, 2), sqlite3_column_int64(row, 3)};
+    return ICA_OK;
+}
+
+static enum ica_status history(struct ica_collection_queries *self,
+                               struct ica_collection_history *out, struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        "SELECT (SELECT number FROM images WHERE collection = ?1 AND" ICA_SQL_IS_SHOWN
+        "   ORDER BY number DESC),"
+        "  (SELECT max(number) FROM decisions WHERE collection = ?1),"
+        "  (SELECT max(number) FROM decisions WHERE collection = ?1 AND is_undone = 0),"
+        "  (SELECT min(number) FROM decisions WHERE collection = ?1 AND is_undone = 1)",
+        id_of(self),
+        {0}};
+    return ica_sql_run(database_of(self), &sql, take_history, out, err);
+}
+
+/* ---- Opening --------------------------------------------------------------------------------- */
+
+static void close_queries(struct ica_collection_reader *self)
+{
+    struct queries *queries = (struct queries *)self;
+    ica_read_pool_give_back(queries->pool, &queries->database);
+    free(queries);
+}
+
+static const struct ica_collection_reader_ops reader_ops = {
+    .images = all_images,
+    .groupings = all_groupings,
+    .groups = all_groups,
+    .assignments = all_assignments,
+    .decisions = all_decisions,
+    .close = close_queries,
+};
+
+static const struct ica_collection_queries_ops ops = {
+    .images = images,
+    .count = count,
+    .groupings = groupings,
+    .groups = groups,
+    .members = members,
+    .history = history,
+    .preview = preview,
+};
+
+static enum ica_status take_collection(void *context, const struct ica_collection *collection,
+                                       struct ica_error *err)
+{
+    (void)err;
+    *(struct ica_collection *)context = *collection;
+    return ICA_OK;
+}
+
+enum ica_status ica_sqlite_queries_open(struct ica_collection_queries **out,
+                                        struct ica_read_pool *pool, const char *id,
+                                        struct ica_error *err)
+{
+    struct queries *queries = calloc(1, sizeof *queries);
+    *out = NULL;
+    if (!queries) {
+        return ica_error_nomem(err, "a collection");
+    }
+    enum ica_status status = ica_read_pool_take(pool, &queries->database, err);
+    if (status) {
+        free(queries);
+        return status;
+    }
+    struct ica_collection *collection = &queries->base.reader.collection;
+    queries->base.reader.ops = &reader_ops;
+    queries->base.ops = &ops;
+    queries->pool = pool;
+    status = ica_collection_list(&queries->database, id, take_collection, collection, err);
+    if (!status && !*collection->id) {
+        status = ica_error_set(err, ICA_ENOTFOUND, "There is no collection %.16s.", id);
+    }
+    if (status) {
+        close_queries(&queries->base.reader);
+        return status;
+    }
+    *out = &queries->base;
+    return ICA_OK;
+}

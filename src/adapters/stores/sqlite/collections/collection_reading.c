@@ -1,0 +1,483 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reading one collection. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "adapters/stores/sqlite/collections/collection_database.h"
+#include "adapters/stores/sqlite/collections/vector_rows.h"
+#include "adapters/stores/sqlite/rows.h"
+#include "base/memory.h"
+#include "domain/image/exif.h"
+#include "domain/image/format.h"
+
+enum ica_status ica_collection_damaged(const struct ica_database *database, struct ica_error *err)
+{
+    return ica_error_set(err, ICA_ECORRUPT,
+                         "The %s %.200s holds what no version of this program writes.",
+                         database->schema->what, database->path);
+}
+
+/* The model has embedded the image. `seen_by`, the last model that did, mostly saves the lookup. */
+#define OF_MODEL                                                                                   \
+    " ((n_seen = ?5 AND seen_by = " ICA_SQL_MODEL                                                  \
+    ") OR EXISTS (SELECT 1 FROM vectors WHERE" ICA_SQL_VECTOR_OF_IMAGE "))"
+
+static enum ica_status visit_rows(const struct ica_database *database, const char *sql,
+                                  const char *id, const struct ica_model *model,
+                                  enum ica_status (*visit)(void *context, sqlite3_stmt *row,
+                                                           struct ica_error *err),
+                                  void *context, struct ica_error *err)
+{
+    sqlite3_stmt *statement = NULL;
+    bool row = true;
+    enum ica_status status = ica_database_prepare(database, sql, &statement, err);
+    if (!status) {
+        ica_vector_rows_bind(statement, id, model);
+    }
+    while (!status && row) {
+        status = ica_database_step(database, statement, &row, err);
+        if (!status && row) {
+            status = visit(context, statement, err);
+        }
+    }
+    (void)sqlite3_finalize(statement);
+    return status;
+}
+
+/* A text that may not be NULL. */
+static const char *text_at(sqlite3_stmt *row, int column)
+{
+    const char *text = (const char *)sqlite3_column_text(row, column);
+    return text ? text : "";
+}
+
+/* A copy of a column of 64-bit numbers, as the column itself may lie at any address; `*n` gets how
+ * many there are. NULL when memory is short or they are not whole. */
+static int64_t *numbers_at(sqlite3_stmt *row, int column, size_t *n)
+{
+    const void *bytes = sqlite3_column_blob(row, column);
+    size_t size = (size_t)sqlite3_column_bytes(row, column);
+    int64_t *numbers = size % sizeof *numbers ? NULL : malloc(size + 1);
+    *n = size / sizeof *numbers;
+    if (numbers && size) {
+        memcpy(numbers, bytes, size);
+    }
+    return numbers;
+}
+
+/* ---- Images ---------------------------------------------------------------------------------- */
+
+struct image_visit {
+    const struct ica_database *database;
+    ica_visit_image *visit;
+    void *context;
+};
+
+/* From column 14 on. */
+static void read_facts(sqlite3_stmt *row, struct ica_photo_facts *facts)
+{
+    facts->date_kind = (enum ica_date_kind)sqlite3_column_int(row, 14);
+    (void)snprintf(facts->utc_offset, sizeof facts->utc_offset, "%s", text_at(row, 15));
+    (void)snprintf(facts->camera, sizeof facts->camera, "%s", text_at(row, 16));
+    (void)snprintf(facts->lens, sizeof facts->lens, "%s", text_at(row, 17));
+    facts->has_place = sqlite3_column_type(row, 18) != SQLITE_NULL;
+    facts->latitude = sqlite3_column_double(row, 18);
+    facts->longitude = sqlite3_column_double(row, 19);
+    facts->rating = sqlite3_column_int(row, 20);
+}
+
+bool ica_collection_read_image(sqlite3_stmt *row, struct ica_image_row *out)
+{
+    const struct ica_format *format = ica_format_find(text_at(row, 7));
+    struct ica_collection_image image = {
+        .number = sqlite3_column_int64(row, 0),
+        .path = out->path,
+        .size_bytes = (uint64_t)sqlite3_column_int64(row, 3),
+        .mtime_ns = sqlite3_column_int64(row, 4),
+        .problem = (const char *)sqlite3_column_text(row, 5),
+        .is_gone = sqlite3_column_int(row, 6) != 0,
+        .info =
+            {
+                .format = format ? format->name : "",
+                .foreign = format && format->foreign,
+                .width = (uint32_t)sqlite3_column_int64(row, 8),
+                .height = (uint32_t)sqlite3_column_int64(row, 9),
+                .orientation = (unsigned)sqlite3_column_int(row, 10),
+            },
+        .sharpness = sqlite3_column_double(row, 12),
+        .tags = text_at(row, 13),
+        .notes = (const char *)sqlite3_column_text(row, 21),
+        .colours = (uint32_t)sqlite3_column_int(row, 22),
+        .sidecar = {.naming = (enum ica_sidecar_naming)sqlite3_column_int(row, 24)},
+        .ctime_ns = sqlite3_column_int64(row, 25),
+        .facts_stamp = sqlite3_column_int64(row, 26),
+        .is_embedded = sqlite3_column_int(row, 27) != 0,
+    };
+    read_facts(row, &image.info.facts);
+    (void)snprintf(image.sha256, sizeof image.sha256, "%s", text_at(row, 2));
+    (void)snprintf(image.sidecar.sha256, sizeof image.sidecar.sha256, "%s", text_at(row, 23));
+    (void)snprintf(image.info.taken_at, sizeof image.info.taken_at, "%s", text_at(row, 11));
+    out->image = image;
+    return ica_column_text(row, 1, out->path, sizeof out->path);
+}
+
+static enum ica_status visit_image(void *context, sqlite3_stmt *row, struct ica_error *err)
+{
+    const struct image_visit *visit = context;
+    struct ica_image_row read;
+    return ica_collection_read_image(row, &read) ? visit->visit(visit->context, &read.image, err)
+                                                 : ica_collection_damaged(visit->database, err);
+}
+
+#define SELECT_IMAGES ICA_SQL_SELECT_IMAGE
+#define IN_COLLECTION " FROM images WHERE collection = ?1 ORDER BY number"
+
+enum ica_status ica_collection_read_images(const struct ica_database *database, const char *id,
+                                           const struct ica_model *model, ica_visit_image *visit,
+                                           void *context, struct ica_error *err)
+{
+    struct image_visit rows = {.database = database, .visit = visit, .context = context};
+    return visit_rows(
+        database, model ? SELECT_IMAGES " AND" OF_MODEL IN_COLLECTION : SELECT_IMAGES IN_COLLECTION,
+        id, model, visit_image, &rows, err);
+}
+
+void ica_collection_iso_date(const char *taken_at, char out[ICA_TAKEN_AT_SIZE])
+{
+    struct ica_image_info info = {0};
+    memcpy(info.taken_at, taken_at, strnlen(taken_at, sizeof info.taken_at - 1));
+    ica_image_date(&info, out);
+}
+
+static enum ica_status append_preview(void *context, sqlite3_stmt *row, struct ica_error *err)
+{
+    const void *bytes = sqlite3_column_blob(row, 0);
+    return ica_buffer_append(context, bytes, (size_t)sqlite3_column_bytes(row, 0), err);
+}
+
+enum ica_status ica_collection_read_preview(const struct ica_database *database, const char *id,
+                                            int64_t image, struct ica_buffer *out,
+                                            struct ica_error *err)
+{
+    const struct ica_sql sql = {"SELECT jpeg FROM previews JOIN images ON image = images.id"
+                                " WHERE collection = ?1 AND number = ?2",
+                                id,
+                                {image}};
+    return ica_sql_run(database, &sql, append_preview, out, err);
+}
+
+/* ---- Features -------------------------------------------------------------------------------- */
+
+struct features_visit {
+    const struct ica_model *model;
+    const struct ica_miniature_source *shelf;
+    ica_visit_features *visit;
+    void *context;
+    float *numbers;
+};
+
+/* Copy a column of that very size; false if it has another. */
+static bool copy_column(sqlite3_stmt *row, int column, void *out, size_t size)
+{
+    const void *bytes = sqlite3_column_blob(row, column);
+    if ((size_t)sqlite3_column_bytes(row, column) != size) {
+        return false;
+    }
+    if (size) {
+        memcpy(out, bytes, size);
+    }
+    return true;
+}
+
+/* Columns: number, id, vector, classes, colours, width, height and colours of the miniature, then
+ * sharpness. */
+static enum ica_status visit_features(struct features_visit *visit, sqlite3_stmt *row,
+                                      struct ica_error *err)
+{
+    const struct ica_model *model = visit->model;
+    struct ica_image_features features = {
+        .sharpness = sqlite3_column_double(row, 8),
+        .n_numbers = model->dim + model->n_classes,
+        .numbers = visit->numbers,
+        .miniature =
+            {
+                .shelf = visit->shelf,
+                .place = (uint64_t)sqlite3_column_int64(row, 1),
+                .width = (uint16_t)sqlite3_column_int(row, 5),
+                .height = (uint16_t)sqlite3_column_int(row, 6),
+            },
+    };
+    bool good =
+        copy_column(row, 2, visit->numbers, model->dim * sizeof(float)) &&
+        copy_column(row, 3, visit->numbers + model->dim, model->n_classes * sizeof(float)) &&
+        (model->dim == 0 || copy_column(row, 4, &features.colours, sizeof features.colours));
+    if (!copy_column(row, 7, features.miniature.colours, sizeof features.miniature.colours)) {
+        features.miniature = (struct ica_miniature){0};
+    }
+    return good ? visit->visit(visit->context, sqlite3_column_int64(row, 0), &features, err)
+                : ICA_OK;
+}
+
+#define SELECT_FEATURES                                                                            \
+    "SELECT number, images.id, vector, classes, looks.colours, miniatures.width,"                  \
+    "  miniatures.height, miniatures.colours, sharpness FROM images"                               \
+    " CROSS JOIN vectors ON" ICA_SQL_VECTOR_OF_IMAGE                                               \
+    " CROSS JOIN looks ON looks.image = images.id AND looks.model = vectors.model"                 \
+    " LEFT JOIN miniatures ON miniatures.image = images.id WHERE collection = ?1"
+
+#define SELECT_MINIATURE                                                                           \
+    "SELECT number, images.id, NULL, NULL, NULL, miniatures.width, miniatures.height,"             \
+    "  miniatures.colours, sharpness FROM images"                                                  \
+    " CROSS JOIN miniatures ON miniatures.image = images.id WHERE collection = ?1 AND number = ?7"
+
+/* All rows from the one that the statement is ready for. */
+static enum ica_status step_features(const struct ica_database *database, sqlite3_stmt *statement,
+                                     struct features_visit *visit, struct ica_error *err)
+{
+    bool row = true;
+    enum ica_status status = ICA_OK;
+    while (!status && row) {
+        status = ica_database_step(database, statement, &row, err);
+        if (!status && row) {
+            status = visit_features(visit, statement, err);
+        }
+    }
+    (void)sqlite3_reset(statement);
+    return status;
+}
+
+enum ica_status ica_collection_read_features(const struct ica_database *database, const char *id,
+                                             const struct ica_model *model, const int64_t which[],
+                                             size_t n, const struct ica_miniature_source *shelf,
+                                             ica_visit_features *visit, void *context,
+                                             struct ica_error *err)
+{
+    static const struct ica_model no_numbers = {0};
+    struct features_visit rows = {
+        .model = model ? model : &no_numbers, .shelf = shelf, .visit = visit, .context = context};
+    sqlite3_stmt *statement = NULL;
+    enum ica_status status = ica_database_prepare(database,
+                                                  !model  ? SELECT_MINIATURE
+                                                  : which ? SELECT_FEATURES " AND number = ?7"
+                                                          : SELECT_FEATURES " ORDER BY number",
+                                                  &statement, err);
+    rows.numbers = ica_array_new(rows.model->dim + rows.model->n_classes, sizeof *rows.numbers);
+    if (!status && !rows.numbers) {
+        status = ica_error_nomem(err, "what was seen in images");
+    }
+    if (!status) {
+        ica_vector_rows_bind(statement, id, model);
+    }
+    for (size_t i = 0; i < n && which && !status; i++) {
+        (void)sqlite3_bind_int64(statement, 7, which[i]);
+        status = step_features(database, statement, &rows, err);
+    }
+    if (!which && !status) {
+        status = step_features(database, statement, &rows, err);
+    }
+    (void)sqlite3_finalize(statement);
+    free(rows.numbers);
+    return status;
+}
+
+/* ---- Groupings ------------------------------------------------------------------------------- */
+
+struct texts {
+    struct ica_group_text *items;
+    size_t n;
+    size_t capacity;
+};
+
+struct grouping_visit {
+    const struct ica_database *database;
+    const char *id;
+    ica_visit_grouping *visit;
+    void *context;
+};
+
+static void texts_clear(struct texts *texts)
+{
+    for (size_t i = 0; i < texts->n; i++) {
+        free((void *)texts->items[i].text);
+    }
+    free(texts->items);
+}
+
+static enum ica_status read_texts(const struct ica_database *database, const char *id,
+                                  int64_t grouping, struct texts *out, struct ica_error *err)
+{
+    sqlite3_stmt *statement = NULL;
+    bool row = true;
+    enum ica_status status = ica_database_prepare(
+        database,
+        "SELECT group_id, text, score FROM group_texts WHERE collection = ?1 AND grouping = ?2"
+        " ORDER BY group_id",
+        &statement, err);
+    if (!status) {
+        (void)sqlite3_bind_text(statement, 1, id, -1, SQLITE_STATIC);
+        (void)sqlite3_bind_int64(statement, 2, grouping);
+    }
+    while (!status && row) {
+        status = ica_database_step(database, statement, &row, err);
+        if (status || !row) {
+            break;
+        }
+        char *text = strdup(text_at(statement, 1));
+        if (!text || !ica_array_reserve((void **)&out->items, &out->capacity, out->n + 1, SIZE_MAX,
+                                        sizeof *out->items)) {
+            free(text);
+            status = ica_error_nomem(err, "the groups' texts");
+            break;
+        }
+        out->items[out->n++] = (struct ica_group_text){
+            .group = sqlite3_column_int64(statement, 0),
+            .text = text,
+            .score = sqlite3_column_double(statement, 2),
+        };
+    }
+    (void)sqlite3_finalize(statement);
+    return status;
+}
+
+/* Three numbers each: image, group, position. An image that was in no group comes last wherever it
+ * is moved. */
+static struct ica_assignment *places_at(sqlite3_stmt *row, int column, size_t *n)
+{
+    size_t n_numbers;
+    int64_t *numbers = numbers_at(row, column, &n_numbers);
+    *n = n_numbers / 3;
+    struct ica_assignment *assignments = numbers ? ica_array_new(*n, sizeof *assignments) : NULL;
+    for (size_t i = 0; i < *n && assignments; i++) {
+        int64_t group = numbers[3 * i + 1];
+        assignments[i] = (struct ica_assignment){
+            .image = numbers[3 * i],
+            .group = group,
+            .position = group == ICA_NO_CLUSTER ? ICA_LAST_POSITION : (uint32_t)numbers[3 * i + 2]};
+    }
+    free(numbers);
+    return assignments;
+}
+
+static enum ica_status visit_grouping(void *context, sqlite3_stmt *row, struct ica_error *err)
+{
+    const struct grouping_visit *visit = context;
+    struct texts texts = {0};
+    struct ica_grouping grouping = {
+        .id = sqlite3_column_int64(row, 0),
+        .name = text_at(row, 1),
+        .settings = text_at(row, 2),
+        .reason = text_at(row, 3),
+        .is_due = sqlite3_column_int(row, 4) != 0,
+    };
+    struct ica_assignment *assignments = places_at(row, 5, &grouping.n_assignments);
+    enum ica_status status = assignments
+                                 ? read_texts(visit->database, visit->id, grouping.id, &texts, err)
+                                 : ica_error_nomem(err, "a grouping");
+    if (!status) {
+        grouping.assignments = assignments;
+        grouping.texts = texts.items;
+        grouping.n_texts = texts.n;
+        status = visit->visit(visit->context, &grouping, err);
+    }
+    texts_clear(&texts);
+    free(assignments);
+    return status;
+}
+
+enum ica_status ica_collection_read_groupings(const struct ica_database *database, const char *id,
+                                              int64_t grouping, ica_visit_grouping *visit,
+                                              void *context, struct ica_error *err)
+{
+    struct grouping_visit rows = {
+        .database = database, .id = id, .visit = visit, .context = context};
+    const struct ica_sql sql = {"SELECT id, name, settings, reason, is_due, places FROM groupings"
+                                " WHERE collection = ?1 AND ?2 IN (0, id) ORDER BY id",
+                                id,
+                                {grouping}};
+    return ica_sql_run(database, &sql, visit_grouping, &rows, err);
+}
+
+/* ---- The map --------------------------------------------------------------------------------- */
+
+struct map_visit {
+    ica_visit_map_place *visit;
+    void *context;
+};
+
+static enum ica_status visit_map(void *context, sqlite3_stmt *row, struct ica_error *err)
+{
+    const struct map_visit *visit = context;
+    struct ica_map_place place;
+    const char *bytes = sqlite3_column_blob(row, 0);
+    size_t n = (size_t)sqlite3_column_bytes(row, 0) / sizeof place;
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < n && !status; i++) {
+        memcpy(&place, bytes + i * sizeof place, sizeof place);
+        status = visit->visit(visit->context, &place, err);
+    }
+    return status;
+}
+
+enum ica_status ica_collection_read_map(const struct ica_database *database, const char *id,
+                                        ica_visit_map_place *visit, void *context,
+                                        struct ica_error *err)
+{
+    struct map_visit rows = {.visit = visit, .context = context};
+    return visit_rows(database, "SELECT places FROM maps WHERE collection = ?1", id, NULL,
+                      visit_map, &rows, err);
+}
+
+/* ---- Decisions ------------------------------------------------------------------------------- */
+
+struct decision_visit {
+    const struct ica_database *database;
+    ica_visit_decision *visit;
+    void *context;
+};
+
+static enum ica_status visit_decision(void *context, sqlite3_stmt *row, struct ica_error *err)
+{
+    const struct decision_visit *visit = context;
+    int kind = ICA_DECISION_UNSET;
+    (void)ica_choice_find(ica_decision_kinds, text_at(row, 1), &kind);
+    struct ica_decision decision = {
+        .number = sqlite3_column_int64(row, 0),
+        .kind = (enum ica_decision_kind)kind,
+        .is_undone = sqlite3_column_int(row, 2) != 0,
+        .is_past = sqlite3_column_int(row, 2) > 1,
+        .decided_s = sqlite3_column_int64(row, 3),
+        .group = sqlite3_column_int64(row, 4),
+        .last_image = sqlite3_column_int64(row, 5),
+        .group_size = (size_t)sqlite3_column_int64(row, 6),
+        .text = text_at(row, 9),
+        .holds = sqlite3_column_int(row, 10) != 0,
+    };
+    int64_t *witnesses = numbers_at(row, 7, &decision.n_witnesses);
+    int64_t *images = numbers_at(row, 8, &decision.n_images);
+    enum ica_status status;
+    if (!witnesses || !images) {
+        status = ica_error_nomem(err, "a decision");
+    } else if (decision.kind == ICA_DECISION_UNSET) {
+        status = ica_collection_damaged(visit->database, err);
+    } else {
+        decision.witnesses = witnesses;
+        decision.images = images;
+        status = visit->visit(visit->context, &decision, err);
+    }
+    free(witnesses);
+    free(images);
+    return status;
+}
+
+enum ica_status ica_collection_read_decisions(const struct ica_database *database, const char *id,
+                                              ica_visit_decision *visit, void *context,
+                                              struct ica_error *err)
+{
+    struct decision_visit rows = {.database = database, .visit = visit, .context = context};
+    return visit_rows(database,
+                      "SELECT number, kind, is_undone, decided, group_id, last_image, group_size,"
+                      "  witnesses, images, text, is_undone = 0 AND number NOT IN"
+                      "  (SELECT number FROM void_decisions WHERE collection = ?1)"
+                      " FROM decisions WHERE collection = ?1 ORDER BY number",
+                      id, NULL, visit_decision, &rows, err);
+}

@@ -1,0 +1,376 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The tables of collections. What is read for every page (images) is apart from what is large and
+ * read seldom (vectors, miniatures, previews). Lists of numbers are 64-bit numbers one after the
+ * other, vectors 32-bit floats, both with the low byte first. */
+#include "adapters/stores/sqlite/collections/collection_schema.h"
+
+#include "adapters/stores/sqlite/collections/assignments.h"
+#include "adapters/stores/sqlite/jobs/job_lease.h"
+
+/* What users did cannot be made again, so each commit waits for the disk. */
+static const char settings[] = "PRAGMA page_size = 16384;"
+                               "PRAGMA auto_vacuum = INCREMENTAL;"
+                               "PRAGMA journal_mode = WAL;"
+                               "PRAGMA synchronous = FULL;"
+                               "PRAGMA foreign_keys = ON;";
+
+/* Derived from groupings and decisions: assignments.h. */
+#define ASSIGNMENT_TABLES(create)                                                                  \
+    create                                                                                         \
+        " replays ("                                                                               \
+        "  collection TEXT NOT NULL, grouping INTEGER NOT NULL, has_followers INTEGER NOT NULL,"   \
+        "  PRIMARY KEY (collection, grouping), " OF_GROUPING ");" create " assignments ("          \
+        "  collection TEXT NOT NULL, grouping INTEGER NOT NULL, image INTEGER NOT NULL,"           \
+        "  group_id INTEGER NOT NULL," /* -1: none */                                              \
+        "  position INTEGER NOT NULL, found_position INTEGER NOT NULL,"                            \
+        "  PRIMARY KEY (collection, grouping, image), " OF_GROUPING ") WITHOUT ROWID;"             \
+        "CREATE INDEX assignments_by_group ON assignments (collection, grouping, group_id, "       \
+        "position);" create " groups ("                                                            \
+        "  collection TEXT NOT NULL, grouping INTEGER NOT NULL, id INTEGER NOT NULL,"              \
+        "  size INTEGER NOT NULL, last_taken_at TEXT NOT NULL, name TEXT, description TEXT,"       \
+        "  cover INTEGER NOT NULL DEFAULT 0," /* that a user chose */                              \
+        "  is_hidden INTEGER NOT NULL DEFAULT 0, is_pinned INTEGER NOT NULL DEFAULT 0,"            \
+        "  PRIMARY KEY (collection, grouping, id), " OF_GROUPING ") WITHOUT ROWID;"                \
+        "CREATE INDEX groups_in_order ON groups (collection, grouping, is_pinned DESC, size "      \
+        "DESC, id);" create " void_decisions (" /* that do not apply to the first grouping */      \
+        "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"                \
+        "  number INTEGER NOT NULL, PRIMARY KEY (collection, number)) WITHOUT ROWID;"
+#define OF_GROUPING                                                                                \
+    "FOREIGN KEY (collection, grouping) REFERENCES groupings (collection, id) ON DELETE CASCADE"
+
+static const struct ica_upgrade upgrades[] = {
+    {.version = 1,
+     .sql = "CREATE TABLE collections ("
+            "  id TEXT PRIMARY KEY NOT NULL,"
+            "  name TEXT NOT NULL,"
+            "  folder BLOB UNIQUE," /* NULL: its images were uploaded */
+            "  created INTEGER NOT NULL,"
+            "  next_image INTEGER NOT NULL DEFAULT 1,"
+            "  next_group INTEGER NOT NULL DEFAULT 0,"
+            "  revision INTEGER NOT NULL DEFAULT 1,"
+            "  images_revision INTEGER NOT NULL DEFAULT 1,"
+            "  groupings_revision INTEGER NOT NULL DEFAULT 1,"
+            "  decisions_revision INTEGER NOT NULL DEFAULT 1);"
+
+            "CREATE TABLE images ("
+            "  id INTEGER PRIMARY KEY,"
+            "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"
+            "  number INTEGER NOT NULL,"
+            "  path BLOB NOT NULL,"
+            "  sha256 TEXT NOT NULL,"
+            "  size INTEGER NOT NULL,"
+            "  mtime_ns INTEGER NOT NULL,"
+            "  problem TEXT,"
+            "  is_gone INTEGER NOT NULL,"
+            "  format TEXT,"
+            "  width INTEGER NOT NULL,"
+            "  height INTEGER NOT NULL,"
+            "  orientation INTEGER NOT NULL,"
+            "  taken_at TEXT NOT NULL,"
+            "  date_kind INTEGER NOT NULL,"
+            "  utc_offset TEXT NOT NULL,"
+            "  camera TEXT NOT NULL,"
+            "  lens TEXT NOT NULL,"
+            "  latitude REAL," /* both NULL: no place is known */
+            "  longitude REAL,"
+            "  rating INTEGER NOT NULL,"
+            "  notes TEXT," /* a title, then keywords, each ended by a line feed */
+            "  sharpness REAL NOT NULL,"
+            "  tags TEXT NOT NULL,"
+            "  UNIQUE (collection, number));"
+            "CREATE INDEX images_by_content ON images (sha256);"
+
+            "CREATE TABLE models ("
+            "  id INTEGER PRIMARY KEY,"
+            "  name TEXT NOT NULL,"
+            "  version TEXT NOT NULL,"
+            "  weights_sha256 TEXT NOT NULL,"
+            "  UNIQUE (name, version, weights_sha256));"
+            "CREATE TABLE vectors ("
+            "  image INTEGER PRIMARY KEY REFERENCES images (id) ON DELETE CASCADE,"
+            "  model INTEGER NOT NULL REFERENCES models (id),"
+            "  vector BLOB NOT NULL);"
+            "CREATE TABLE looks (" /* what else was seen: how likely each class is, and colours */
+            "  image INTEGER PRIMARY KEY REFERENCES images (id) ON DELETE CASCADE,"
+            "  classes BLOB NOT NULL,"
+            "  colours BLOB NOT NULL);"
+            "CREATE TABLE miniatures ("
+            "  image INTEGER PRIMARY KEY REFERENCES images (id) ON DELETE CASCADE,"
+            "  width INTEGER NOT NULL,"
+            "  height INTEGER NOT NULL,"
+            "  colours BLOB NOT NULL,"
+            "  samples BLOB NOT NULL);"
+            "CREATE TABLE previews ("
+            "  image INTEGER PRIMARY KEY REFERENCES images (id) ON DELETE CASCADE,"
+            "  jpeg BLOB NOT NULL);"
+
+            "CREATE TABLE groupings ("
+            "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"
+            "  id INTEGER NOT NULL,"
+            "  name TEXT NOT NULL,"
+            "  settings TEXT NOT NULL,"
+            "  reason TEXT NOT NULL,"
+            "  is_due INTEGER NOT NULL,"
+            "  places BLOB NOT NULL," /* image, group, position */
+            "  PRIMARY KEY (collection, id));"
+            "CREATE TABLE group_texts ("
+            "  collection TEXT NOT NULL,"
+            "  grouping INTEGER NOT NULL,"
+            "  group_id INTEGER NOT NULL,"
+            "  text TEXT NOT NULL,"
+            "  score REAL NOT NULL,"
+            "  PRIMARY KEY (collection, grouping, group_id),"
+            "  FOREIGN KEY (collection, grouping) REFERENCES groupings (collection, id) ON DELETE "
+            "CASCADE);"
+
+            "CREATE TABLE maps ("
+            "  collection TEXT PRIMARY KEY NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"
+            "  places BLOB NOT NULL);" /* image, then two 64-bit floats */
+
+            "CREATE TABLE decisions ("
+            "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"
+            "  number INTEGER NOT NULL,"
+            "  kind TEXT NOT NULL,"
+            "  is_undone INTEGER NOT NULL," /* 2 = for good */
+            "  decided INTEGER NOT NULL,"
+            "  group_id INTEGER NOT NULL,"
+            "  last_image INTEGER NOT NULL,"
+            "  group_size INTEGER NOT NULL,"
+            "  witnesses BLOB NOT NULL,"
+            "  images BLOB NOT NULL,"
+            "  text TEXT NOT NULL,"
+            "  PRIMARY KEY (collection, number));"
+
+            "CREATE TABLE jobs ("
+            "  id TEXT PRIMARY KEY NOT NULL,"
+            "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"
+            "  state TEXT NOT NULL,"
+            "  forgets_missing INTEGER NOT NULL,"
+            "  created_ms INTEGER NOT NULL,"
+            "  changed_ms INTEGER NOT NULL,"
+            "  owner TEXT NOT NULL DEFAULT '',"
+            "  lease_ms INTEGER NOT NULL DEFAULT 0," /* until when the owner has it */
+            "  stage TEXT NOT NULL DEFAULT '',"
+            "  done INTEGER NOT NULL DEFAULT 0,"
+            "  total INTEGER NOT NULL DEFAULT 0,"
+            "  message TEXT NOT NULL DEFAULT '');"
+            "CREATE INDEX jobs_by_state ON jobs (state, created_ms);"},
+
+    /* Counting 100,000 images, or looking for their vectors, takes longer than all else that a page
+     * of groups needs. */
+    {.version = 2,
+     .sql = "ALTER TABLE collections ADD COLUMN n_images INTEGER NOT NULL DEFAULT 0;"
+            "ALTER TABLE collections ADD COLUMN has_news INTEGER NOT NULL DEFAULT 0;"
+            "UPDATE collections SET n_images ="
+            "  (SELECT count(*) FROM images WHERE collection = collections.id AND NOT is_gone"
+            "   AND problem IS NOT '');"
+            "ALTER TABLE images ADD COLUMN seen_by INTEGER;" /* the model; NULL: nobody has */
+            "ALTER TABLE images ADD COLUMN n_seen INTEGER;"  /* numbers that it gave */
+            "UPDATE images SET (seen_by, n_seen) = (SELECT model, (length(vector) + "
+            "length(classes)) / 4"
+            "  FROM vectors JOIN looks ON looks.image = vectors.image WHERE vectors.image = "
+            "images.id);"},
+
+    /* The id of the key that it belongs to. */
+    {.version = 3, .sql = "ALTER TABLE collections ADD COLUMN owner TEXT NOT NULL DEFAULT '';"},
+
+    /* The colours that an image shows, a bit for each, as lists are filtered by them: those whose
+     * share is 0.25, as a 32-bit float 0x3e800000, or more. */
+    {.version = 4,
+     .sql =
+         "ALTER TABLE images ADD COLUMN colours INTEGER NOT NULL DEFAULT 0;"
+         "UPDATE images SET colours = ("
+         "  WITH RECURSIVE colour (i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM colour WHERE i < 10)"
+         "  SELECT ifnull(sum((hex(substr(looks.colours, 4 * i + 4, 1)) ||"
+         "    hex(substr(looks.colours, 4 * i + 3, 1)) >= '3E80') << i), 0)"
+         "  FROM looks, colour WHERE image = images.id);"},
+
+    /* The content of the XMP file that was sent with an image, and how it was called. */
+    {.version = 5,
+     .sql = "ALTER TABLE images ADD COLUMN sidecar TEXT;"
+            "ALTER TABLE images ADD COLUMN sidecar_naming INTEGER NOT NULL DEFAULT 0;"
+            "CREATE INDEX images_by_sidecar ON images (sidecar) WHERE sidecar IS NOT NULL;"},
+
+    /* Decisions of the kinds keep, label and fits, which older programs would take for damage. */
+    {.version = 6, .sql = ""},
+
+    /* What shows that a file was replaced or that its sidecars changed, and the keys that a
+     * collection is shared with. */
+    {.version = 7,
+     .sql = "ALTER TABLE images ADD COLUMN ctime_ns INTEGER NOT NULL DEFAULT 0;"
+            "ALTER TABLE images ADD COLUMN facts_stamp INTEGER NOT NULL DEFAULT 0;"
+            /* Read again what may have a date in UTC or of 1970, or a camera in Exif 3.0. */
+            "UPDATE images SET facts_stamp = 1 WHERE sidecar IS NOT NULL"
+            "  OR substr(taken_at, 1, 10) IN ('1969:12:31', '1970:01:01')"
+            "  OR (camera = '' AND date_kind = 3 AND taken_at >= '2023');"
+            "CREATE TABLE grants ("
+            "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"
+            "  key TEXT NOT NULL,"
+            "  can_write INTEGER NOT NULL,"
+            "  PRIMARY KEY (collection, key));"},
+
+    /* Embeddings by image and model. An id is never reused, so it tells a cached row from its
+     * replacement. The index answers which images have one without reading the vectors. */
+    {.version = 8,
+     .sql = "ALTER TABLE vectors RENAME TO old_vectors;"
+            "ALTER TABLE looks RENAME TO old_looks;"
+            "CREATE TABLE vectors ("
+            "  id INTEGER PRIMARY KEY AUTOINCREMENT,"
+            "  image INTEGER NOT NULL REFERENCES images (id) ON DELETE CASCADE,"
+            "  model INTEGER NOT NULL REFERENCES models (id),"
+            "  n_numbers INTEGER NOT NULL," /* of the vector and the classes together */
+            "  vector BLOB NOT NULL,"
+            "  UNIQUE (image, model));"
+            "CREATE INDEX vectors_by_model ON vectors (model, image, n_numbers);"
+            "INSERT INTO vectors SELECT image, image, model, ifnull(n_seen, 0), vector"
+            "  FROM old_vectors JOIN images ON images.id = image;"
+            "DROP TABLE old_vectors;"
+            "CREATE TABLE looks ("
+            "  image INTEGER NOT NULL,"
+            "  model INTEGER NOT NULL,"
+            "  classes BLOB NOT NULL,"
+            "  colours BLOB NOT NULL,"
+            "  UNIQUE (image, model),"
+            "  FOREIGN KEY (image, model) REFERENCES vectors (image, model) ON DELETE CASCADE);"
+            "INSERT INTO looks SELECT image, model, classes, colours"
+            "  FROM old_looks JOIN vectors USING (image);"
+            "DROP TABLE old_looks;"
+            "CREATE TABLE collection_models ("
+            "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"
+            "  model INTEGER NOT NULL REFERENCES models (id),"
+            "  revision INTEGER NOT NULL," /* grows with each change of images, also a quiet one */
+            "  PRIMARY KEY (collection, model));"
+            "INSERT INTO collection_models SELECT DISTINCT collection, model, 1"
+            "  FROM vectors JOIN images ON images.id = image;"},
+
+    /* Derived results. */
+    {.version = 8,
+     .sql = "CREATE TABLE derived_results ("
+            "  id INTEGER PRIMARY KEY," /* the newest has the highest */
+            "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"
+            "  name TEXT NOT NULL,"
+            "  inputs TEXT NOT NULL,"
+            "  content BLOB NOT NULL,"
+            "  UNIQUE (collection, name));"},
+
+    /* Batches, by which processes share a job, and locks for what only one of them should do. */
+    {.version = 8,
+     .sql = "CREATE TABLE job_batches ("
+            "  id INTEGER PRIMARY KEY AUTOINCREMENT,"
+            "  job TEXT NOT NULL REFERENCES jobs (id) ON DELETE CASCADE,"
+            "  model TEXT NOT NULL,"
+            "  n_tasks INTEGER NOT NULL,"
+            "  owner TEXT NOT NULL DEFAULT '',"
+            "  lease_ms INTEGER NOT NULL DEFAULT 0,"
+            "  is_done INTEGER NOT NULL DEFAULT 0,"
+            "  n_embedded INTEGER NOT NULL DEFAULT 0,"
+            "  n_failed INTEGER NOT NULL DEFAULT 0,"
+            "  failure TEXT NOT NULL DEFAULT '',"
+            "  tasks BLOB NOT NULL);"
+            "CREATE INDEX job_batches_by_state ON job_batches (is_done, id);"
+            "CREATE INDEX job_batches_by_job"
+            "  ON job_batches (job, is_done, n_tasks, n_embedded, n_failed);"
+            /* A new owner plans anew, so the old plan must not be written any more. */
+            "CREATE TRIGGER drop_job_batches AFTER UPDATE OF state, owner ON jobs"
+            "  WHEN new.state <> 'running' OR new.owner <> old.owner"
+            "  BEGIN DELETE FROM job_batches WHERE job = old.id; END;"
+            "CREATE TABLE locks ("
+            "  name TEXT PRIMARY KEY NOT NULL,"
+            "  owner TEXT NOT NULL,"
+            "  lease_ms INTEGER NOT NULL);"},
+
+    /* The event log. Triggers write it, so that each change has its event in its own transaction.
+     * The newest row is never deleted, so ids are consecutive. */
+    {.version = 8,
+     .sql = "CREATE TABLE events ("
+            "  id INTEGER PRIMARY KEY,"
+            "  kind TEXT NOT NULL," /* changed, deleted or job */
+            "  collection TEXT NOT NULL,"
+            "  revision INTEGER,"
+            "  job TEXT, state TEXT, stage TEXT, done INTEGER, total INTEGER, message TEXT,"
+            "  created_ms INTEGER, changed_ms INTEGER);"
+            "CREATE TRIGGER events_pruned AFTER INSERT ON events BEGIN"
+            "  DELETE FROM events WHERE id <= new.id - 1000; END;" /* ICA_MAX_LOGGED_EVENTS */
+            "CREATE TRIGGER collection_changed AFTER UPDATE OF revision ON collections"
+            " WHEN new.revision != old.revision BEGIN"
+            "  INSERT INTO events (kind, collection, revision)"
+            "  VALUES ('changed', new.id, new.revision); END;"
+            "CREATE TRIGGER collection_deleted BEFORE DELETE ON collections BEGIN"
+            "  UPDATE jobs SET state = 'cancelled', changed_ms = strftime('%s', 'now') * 1000"
+            "  WHERE collection = old.id AND state IN ('waiting', 'running');"
+            "  INSERT INTO events (kind, collection, revision)"
+            "  VALUES ('deleted', old.id, old.revision); END;"
+            "CREATE TRIGGER job_changed AFTER UPDATE OF state, stage, done, total ON jobs"
+            " WHEN (new.state, new.stage, new.done, new.total)"
+            "  != (old.state, old.stage, old.done, old.total) BEGIN"
+            "  INSERT INTO events (kind, collection, job, state, stage, done, total, message,"
+            "   created_ms, changed_ms)"
+            "  VALUES ('job', new.collection, new.id, new.state, new.stage, new.done, new.total,"
+            "   new.message, new.created_ms, new.changed_ms); END;"},
+
+    /* Effective assignments and groups. Filters scan an index that has all they need. */
+    {.version = 8,
+     .sql = ASSIGNMENT_TABLES(
+         "CREATE TABLE") "CREATE INDEX decisions_by_state ON decisions (collection, is_undone, "
+                         "number);"
+                         "CREATE INDEX images_to_filter ON images (collection, number, is_gone, "
+                         "problem, size,"
+                         "  colours, taken_at, camera, latitude, longitude, tags, path);",
+     .run = ica_assignments_build},
+
+};
+
+/* Before format 8 an image had one embedding, and nothing derived was stored. */
+static const char vector_views[] =
+    "CREATE TEMP VIEW vectors AS SELECT id, id AS image, seen_by AS model, n_seen AS n_numbers,"
+    "  (SELECT vector FROM main.vectors WHERE image = images.id) AS vector"
+    "  FROM main.images WHERE seen_by IS NOT NULL;"
+    "CREATE TEMP VIEW looks AS SELECT id AS image, seen_by AS model, classes, old.colours"
+    "  FROM main.images JOIN main.looks AS old ON old.image = id;"
+    "CREATE TEMP VIEW collection_models AS SELECT DISTINCT collection, seen_by AS model,"
+    "  1 AS revision FROM main.images WHERE seen_by IS NOT NULL;"
+    "CREATE TEMP VIEW derived_results (collection, name, inputs, content)"
+    "  AS SELECT '', '', '', '' WHERE 0;";
+
+static bool can_run(const struct ica_database *database, const char *sql)
+{
+    return sqlite3_exec(database->handle, sql, NULL, NULL, NULL) == SQLITE_OK;
+}
+
+/* Formats 5 and 6 have the same tables; views add what format 7 has. */
+static enum ica_status adapt_to_format_7(const struct ica_database *database, struct ica_error *err)
+{
+    static const char views[] =
+        "CREATE TEMP VIEW images AS SELECT *, 0 AS ctime_ns, 0 AS facts_stamp FROM main.images;"
+        "CREATE TEMP VIEW grants (collection, key, can_write) AS SELECT '', '', 0 WHERE 0;";
+    if (can_run(database, "SELECT ctime_ns FROM main.images LIMIT 0")) {
+        return ICA_OK;
+    }
+    return can_run(database, "SELECT sidecar_naming FROM main.images LIMIT 0")
+               ? ica_database_run(database, views, err)
+               : ica_database_refuse_write(database, err);
+}
+
+/* The assignments of format 8 are derived in memory. */
+static enum ica_status adapt(const struct ica_database *database, struct ica_error *err)
+{
+    enum ica_status status =
+        ica_database_run(database, "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = OFF", err);
+    status = status ? status : adapt_to_format_7(database, err);
+    status = status ? status : ica_database_run(database, vector_views, err);
+    status =
+        status ? status : ica_database_run(database, ASSIGNMENT_TABLES("CREATE TEMP TABLE"), err);
+    return status ? status : ica_assignments_build(database, err);
+}
+
+const struct ica_schema ica_collection_schema = {
+    .what = "store of collections",
+    .option = "--collections",
+    .application = 0x49434143, /* "ICAC" */
+    .settings = settings,
+    .upgrades = upgrades,
+    .n_upgrades = sizeof upgrades / sizeof *upgrades,
+    .version = 8,
+    .adapt = adapt,
+    .check_write = ica_job_lease_check,
+};

@@ -1,0 +1,386 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* SQLite has no vector index, so a search compares with every row of a cached matrix. There is one
+ * matrix, that of the collection and model used last. */
+#include "adapters/stores/sqlite/collections/vector_store.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "adapters/stores/sqlite/collections/collection_database.h"
+#include "adapters/stores/sqlite/collections/vector_rows.h"
+#include "base/memory.h"
+#include "base/top_k.h"
+#include "domain/vectors/dot.h"
+
+#define BLOCK 1024 /* rows that a worker compares at a time */
+
+#define FROM_VECTORS                                                                               \
+    " FROM images CROSS JOIN vectors WHERE collection = ?1 AND NOT is_gone "                       \
+    "AND" ICA_SQL_VECTOR_OF_IMAGE
+
+typedef enum ica_status visit_row(void *context, sqlite3_stmt *row, struct ica_error *err);
+
+static struct ica_sqlite_vector_store *store_of(struct ica_vector_store *self)
+{
+    return (struct ica_sqlite_vector_store *)self;
+}
+
+static enum ica_status prepare(const struct ica_database *database, const char *sql, const char *id,
+                               const struct ica_model *model, sqlite3_stmt **out,
+                               struct ica_error *err)
+{
+    enum ica_status status = ica_database_prepare(database, sql, out, err);
+    if (!status) {
+        ica_vector_rows_bind(*out, id, model);
+    }
+    return status;
+}
+
+/* Visit all rows, and reset the statement. */
+static enum ica_status step_all(const struct ica_database *database, sqlite3_stmt *statement,
+                                visit_row *visit, void *context, struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (bool row = true; row && !status;) {
+        status = ica_database_step(database, statement, &row, err);
+        status = !status && row ? visit(context, statement, err) : status;
+    }
+    (void)sqlite3_reset(statement);
+    return status;
+}
+
+static enum ica_status select_all(const struct ica_database *database, const char *sql,
+                                  const char *id, const struct ica_model *model, visit_row *visit,
+                                  void *context, struct ica_error *err)
+{
+    sqlite3_stmt *statement = NULL;
+    enum ica_status status = prepare(database, sql, id, model, &statement, err);
+    status = status ? status : step_all(database, statement, visit, context, err);
+    (void)sqlite3_finalize(statement);
+    return status;
+}
+
+static enum ica_status take_number(void *context, sqlite3_stmt *row, struct ica_error *err)
+{
+    (void)err;
+    *(int64_t *)context = sqlite3_column_int64(row, 0);
+    return ICA_OK;
+}
+
+/* ---- put ---- */
+
+static enum ica_status put_entry(struct ica_vector_writer *writer, sqlite3_stmt *mark,
+                                 const struct ica_vector_entry *entry, struct ica_error *err)
+{
+    int64_t row = 0;
+    (void)sqlite3_bind_int64(mark, 6, entry->image);
+    (void)sqlite3_bind_text(mark, 7, entry->features->sha256, -1, SQLITE_STATIC);
+    enum ica_status status = step_all(writer->database, mark, take_number, &row, err);
+    if (!status && row == 0) {
+        return ica_error_set(err, ICA_ECONFLICT,
+                             "Image %lld was changed or removed while it was embedded.",
+                             (long long)entry->image);
+    }
+    return status ? status : ica_vector_writer_put(writer, row, entry->features, err);
+}
+
+static enum ica_status put_entries(const struct ica_database *database, const char *id,
+                                   const struct ica_model *model,
+                                   const struct ica_vector_entry entries[], size_t n,
+                                   struct ica_error *err)
+{
+    struct ica_vector_writer writer = {0};
+    sqlite3_stmt *mark = NULL;
+    enum ica_status status = ica_vector_writer_open(&writer, database, id, model, err);
+    if (!status) {
+        status = prepare(database,
+                         "UPDATE images SET seen_by = " ICA_SQL_MODEL ", n_seen = ?5"
+                         " WHERE collection = ?1 AND number = ?6 AND sha256 = ?7 RETURNING id",
+                         id, model, &mark, err);
+    }
+    for (size_t i = 0; i < n && !status; i++) {
+        status = put_entry(&writer, mark, &entries[i], err);
+    }
+    (void)sqlite3_finalize(mark);
+    ica_vector_writer_close(&writer);
+    const struct ica_collection_change announce = {.ends_quiet = true};
+    int64_t revision;
+    return status ? status : ica_collection_write(database, id, 0, &announce, &revision, err);
+}
+
+static enum ica_status put(struct ica_vector_store *self, const char *id,
+                           const struct ica_model *model, const struct ica_vector_entry entries[],
+                           size_t n, struct ica_error *err)
+{
+    const struct ica_database *database = ica_connection_lock(store_of(self)->brief);
+    enum ica_status status = ica_database_begin(database, err);
+    if (!status) {
+        status = ica_database_end(database, put_entries(database, id, model, entries, n, err), err);
+    }
+    return ica_connection_unlock(store_of(self)->brief, status);
+}
+
+/* ---- scan ---- */
+
+/* False if the column has another length. */
+static bool copy_vector(sqlite3_stmt *row, int column, float *out, size_t dim)
+{
+    const void *bytes = sqlite3_column_blob(row, column);
+    bool fits = bytes && (size_t)sqlite3_column_bytes(row, column) == dim * sizeof *out;
+    if (fits) {
+        memcpy(out, bytes, dim * sizeof *out);
+    }
+    return fits;
+}
+
+struct scanning {
+    float *vector;
+    size_t dim;
+    ica_visit_vector *visit;
+    void *context;
+};
+
+static enum ica_status visit_vector(void *context, sqlite3_stmt *row, struct ica_error *err)
+{
+    const struct scanning *scanning = context;
+    return copy_vector(row, 1, scanning->vector, scanning->dim)
+               ? scanning->visit(scanning->context, sqlite3_column_int64(row, 0), scanning->vector,
+                                 err)
+               : ICA_OK;
+}
+
+static enum ica_status scan(struct ica_vector_store *self, const char *id,
+                            const struct ica_model *model, const int64_t which[], size_t n,
+                            ica_visit_vector *visit, void *context, struct ica_error *err)
+{
+    struct scanning scanning = {ica_array_new(model->dim, sizeof(float)), model->dim, visit,
+                                context};
+    if (!scanning.vector) {
+        return ica_error_nomem(err, "an embedding");
+    }
+    const struct ica_database *database = ica_connection_lock(store_of(self)->bulk);
+    sqlite3_stmt *statement = NULL;
+    enum ica_status status = prepare(database,
+                                     "SELECT number, vector" FROM_VECTORS
+                                     " AND number BETWEEN ?6 AND ?7 ORDER BY number",
+                                     id, model, &statement, err);
+    for (size_t i = 0; i < (which ? n : 1) && !status; i++) {
+        (void)sqlite3_bind_int64(statement, 6, which ? which[i] : 0);
+        (void)sqlite3_bind_int64(statement, 7, which ? which[i] : INT64_MAX);
+        status = step_all(database, statement, visit_vector, &scanning, err);
+    }
+    (void)sqlite3_finalize(statement);
+    free(scanning.vector);
+    return ica_connection_unlock(store_of(self)->bulk, status);
+}
+
+/* ---- matrix ---- */
+
+struct loading {
+    const struct ica_database *database;
+    sqlite3_stmt *select; /* one vector */
+    size_t dim;
+    struct ica_vector_key *keys;
+    size_t n;
+    size_t capacity;
+};
+
+static enum ica_status add_key(void *context, sqlite3_stmt *row, struct ica_error *err)
+{
+    struct loading *loading = context;
+    if (!ica_array_reserve((void **)&loading->keys, &loading->capacity, loading->n + 1, SIZE_MAX,
+                           sizeof *loading->keys)) {
+        return ica_error_nomem(err, "the embeddings");
+    }
+    loading->keys[loading->n++] =
+        (struct ica_vector_key){sqlite3_column_int64(row, 0), sqlite3_column_int64(row, 1)};
+    return ICA_OK;
+}
+
+static enum ica_status read_vector(void *context, struct ica_vector_key key, float *out,
+                                   struct ica_error *err)
+{
+    const struct loading *loading = context;
+    bool row = false;
+    (void)sqlite3_bind_int64(loading->select, 1, key.version);
+    enum ica_status status = ica_database_step(loading->database, loading->select, &row, err);
+    if (!status && !(row && copy_vector(loading->select, 0, out, loading->dim))) {
+        status = ica_collection_damaged(loading->database, err);
+    }
+    (void)sqlite3_reset(loading->select);
+    return status;
+}
+
+/* Replace the cached matrix; its rows are reused. */
+static enum ica_status load(struct ica_sqlite_vector_store *store, const char *id,
+                            const struct ica_model *model, struct ica_error *err)
+{
+    struct loading loading = {.database = store->bulk.database, .dim = model->dim};
+    struct ica_vector_matrix *loaded = NULL;
+    enum ica_status status =
+        select_all(loading.database, "SELECT number, vectors.id" FROM_VECTORS " ORDER BY number",
+                   id, model, add_key, &loading, err);
+    if (!status) {
+        status = ica_database_prepare(loading.database, "SELECT vector FROM vectors WHERE id = ?1",
+                                      &loading.select, err);
+    }
+    if (!status) {
+        const struct ica_vector_source source = {loading.keys, loading.n, model->dim, read_vector,
+                                                 &loading};
+        status = ica_vector_matrix_make(&loaded, &source, store->cache.matrix, err);
+    }
+    (void)sqlite3_finalize(loading.select);
+    free(loading.keys);
+    ica_vector_matrix_release(store->cache.matrix);
+    store->cache.matrix = loaded;
+    return status;
+}
+
+static enum ica_status refresh(struct ica_sqlite_vector_store *store, const char *id,
+                               const struct ica_model *model, struct ica_error *err)
+{
+    const struct ica_model *cached = &store->cache.model;
+    if (strcmp(store->cache.collection, id) != 0 || !ica_model_is_same(cached, model) ||
+        cached->dim != model->dim || cached->n_classes != model->n_classes) {
+        ica_sqlite_vector_store_clear(store);
+        (void)snprintf(store->cache.collection, sizeof store->cache.collection, "%s", id);
+        store->cache.model = *model;
+    }
+    int64_t revision = 0;
+    enum ica_status status = select_all(
+        store->bulk.database,
+        "SELECT revision FROM collection_models WHERE collection = ?1 AND model = " ICA_SQL_MODEL,
+        id, model, take_number, &revision, err);
+    if (status || (store->cache.matrix && store->cache.revision == revision)) {
+        return status;
+    }
+    store->cache.revision = revision;
+    return load(store, id, model, err);
+}
+
+static enum ica_status matrix(struct ica_vector_store *self, const char *id,
+                              const struct ica_model *model, struct ica_vector_matrix **out,
+                              struct ica_error *err)
+{
+    struct ica_sqlite_vector_store *store = store_of(self);
+    const struct ica_database *database = ica_connection_lock(store->bulk);
+    /* One read transaction, so that revision, keys and rows agree. */
+    enum ica_status status = ica_database_run(database, "BEGIN", err);
+    if (!status) {
+        status = ica_database_end(database, refresh(store, id, model, err), err);
+    }
+    *out = status ? NULL : ica_vector_matrix_keep(store->cache.matrix);
+    return ica_connection_unlock(store->bulk, status);
+}
+
+/* ---- nearest ---- */
+
+struct search {
+    const struct ica_vector_matrix *matrix;
+    const struct ica_vector_query *query;
+    double *scores; /* per row; below -1 where the filter excludes it */
+};
+
+static void score_block(void *context, size_t block)
+{
+    const struct search *search = context;
+    const struct ica_vector_matrix *all = search->matrix;
+    const struct ica_vector_query *query = search->query;
+    size_t end = ica_size_min((block + 1) * BLOCK, all->n);
+    for (size_t i = block * BLOCK; i < end; i++) {
+        bool passes = !query->among ||
+                      ica_number_find(query->among, query->n_among, all->keys[i].image) != SIZE_MAX;
+        search->scores[i] =
+            passes ? ica_dot(query->vector, all->rows + i * all->dim, all->dim) : -2;
+    }
+}
+
+static int compare_hits(const void *a, const void *b)
+{
+    const struct ica_vector_hit *left = a;
+    const struct ica_vector_hit *right = b;
+    if (left->score != right->score) {
+        return left->score > right->score ? -1 : 1;
+    }
+    return (left->image > right->image) - (left->image < right->image);
+}
+
+static enum ica_status nearest(struct ica_vector_store *self, const char *id,
+                               const struct ica_model *model, const struct ica_vector_query *query,
+                               struct ica_vector_hit hits[], size_t *n, struct ica_error *err)
+{
+    struct ica_vector_matrix *all = NULL;
+    *n = 0;
+    enum ica_status status = matrix(self, id, model, &all, err);
+    if (status) {
+        return status;
+    }
+    struct search search = {all, query, ica_array_new(all->n, sizeof(double))};
+    if (!search.scores) {
+        ica_vector_matrix_release(all);
+        return ica_error_nomem(err, "a search");
+    }
+    struct ica_top_k top = {hits, 0, query->limit, sizeof *hits, compare_hits};
+    ica_parallel_run(query->parallel, (all->n + BLOCK - 1) / BLOCK, score_block, &search);
+    for (size_t i = 0; i < all->n; i++) {
+        if (search.scores[i] >= query->threshold) {
+            ica_top_k_offer(&top, &(struct ica_vector_hit){all->keys[i].image, search.scores[i]});
+        }
+    }
+    ica_top_k_sort(&top);
+    *n = top.n;
+    free(search.scores);
+    ica_vector_matrix_release(all);
+    return ICA_OK;
+}
+
+/* ---- models ---- */
+
+struct model_visit {
+    ica_visit_model *visit;
+    void *context;
+};
+
+static enum ica_status visit_model(void *context, sqlite3_stmt *row, struct ica_error *err)
+{
+    const struct model_visit *visit = context;
+    const char *name = (const char *)sqlite3_column_text(row, 0);
+    const char *version = (const char *)sqlite3_column_text(row, 1);
+    const char *weights = (const char *)sqlite3_column_text(row, 2);
+    return name && version && weights ? visit->visit(visit->context, name, version, weights, err)
+                                      : ica_error_nomem(err, "the list of models");
+}
+
+static enum ica_status models(struct ica_vector_store *self, const char *id, ica_visit_model *visit,
+                              void *context, struct ica_error *err)
+{
+    struct model_visit rows = {visit, context};
+    enum ica_status status =
+        select_all(ica_connection_lock(store_of(self)->brief),
+                   "SELECT name, version, weights_sha256 FROM collection_models"
+                   " JOIN models ON models.id = model WHERE collection = ?1 ORDER BY 1, 2, 3",
+                   id, NULL, visit_model, &rows, err);
+    return ica_connection_unlock(store_of(self)->brief, status);
+}
+
+static const struct ica_vector_store_ops ops = {
+    .put = put,
+    .scan = scan,
+    .nearest = nearest,
+    .matrix = matrix,
+    .models = models,
+};
+
+void ica_sqlite_vector_store_init(struct ica_sqlite_vector_store *store,
+                                  struct ica_shared_connection brief,
+                                  struct ica_shared_connection bulk)
+{
+    *store = (struct ica_sqlite_vector_store){.base = {&ops}, .brief = brief, .bulk = bulk};
+}
+
+void ica_sqlite_vector_store_clear(struct ica_sqlite_vector_store *store)
+{
+    ica_vector_matrix_release(store->cache.matrix);
+    store->cache.matrix = NULL;
+}

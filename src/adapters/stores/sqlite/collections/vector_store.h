@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The vector store port in the database of collections. */
+#ifndef ICA_ADAPTERS_STORES_SQLITE_COLLECTIONS_VECTOR_STORE_H
+#define ICA_ADAPTERS_STORES_SQLITE_COLLECTIONS_VECTOR_STORE_H
+
+#include "adapters/stores/sqlite/shared_connection.h"
+#include "domain/collection/collection.h"
+#include "ports/vector_store.h"
+
+struct ica_sqlite_vector_store {
+    struct ica_vector_store base;
+    struct ica_shared_connection brief; /* for writes and short reads */
+    struct ica_shared_connection bulk;  /* for the matrix; its mutex also guards the cache */
+    struct {
+        struct ica_vector_matrix *matrix; /* NULL: none is cached */
+        char collection[ICA_COLLECTION_ID_SIZE];
+        struct ica_model model;
+        int64_t revision; /* of collection_models */
+    } cache;
+};
+
+void ica_sqlite_vector_store_init(struct ica_sqlite_vector_store *store,
+                                  struct ica_shared_connection brief,
+                                  struct ica_shared_connection bulk);
+
+void ica_sqlite_vector_store_clear(struct ica_sqlite_vector_store *store);
+
+#endif

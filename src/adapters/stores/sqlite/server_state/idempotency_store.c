@@ -1,0 +1,195 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The idempotency store port in the server state. */
+#include <stdatomic.h>
+#include <stdlib.h>
+
+#include "adapters/stores/sqlite/server_state/state_database.h"
+
+#define QUOTED(text)    #text
+#define TEXT_OF(number) QUOTED(number)
+#define RENEWAL_S       (ICA_CLAIM_LEASE_S / 3.0)
+
+struct idempotency_store {
+    struct ica_idempotency_store base;
+    struct ica_state_database state;
+    char owner[ICA_RANDOM_ID_SIZE];
+    atomic_size_t n_claims; /* not finished yet */
+    _Atomic double renewed_s;
+};
+
+/* ---- Claiming ---- */
+
+struct claiming {
+    const char *owner;
+    const char *key;
+    const char *request;
+    enum ica_claim result;
+    struct ica_stored_response *response;
+};
+
+static enum ica_status read_entry(sqlite3_stmt *row, void *out, struct ica_error *err)
+{
+    struct claiming *claiming = out;
+    struct ica_stored_response *response = claiming->response;
+    claiming->result = sqlite3_column_int(row, 0)   ? ICA_CLAIM_MISMATCH
+                       : sqlite3_column_int(row, 1) ? ICA_CLAIM_PENDING
+                                                    : ICA_CLAIM_ANSWERED;
+    if (claiming->result != ICA_CLAIM_ANSWERED) {
+        return ICA_OK;
+    }
+    const void *body = sqlite3_column_blob(row, 5);
+    size_t size = (size_t)sqlite3_column_bytes(row, 5);
+    response->status = (unsigned)sqlite3_column_int(row, 2);
+    (void)ica_column_text(row, 3, response->location, sizeof response->location);
+    (void)ica_column_text(row, 4, response->etag, sizeof response->etag);
+    ica_buffer_clear(&response->body); /* of a first attempt whose commit failed */
+    ica_buffer_init(&response->body, size);
+    return size ? ica_buffer_append(&response->body, body, size, err) : ICA_OK;
+}
+
+/* Drop the oldest responses, but no claims, to make room for this one. */
+static enum ica_status insert_claim(struct ica_state_database *state, struct claiming *claiming,
+                                    struct ica_error *err)
+{
+    const struct ica_state_query make_room = {
+        .sql = "DELETE FROM responses WHERE id IN (SELECT id FROM responses WHERE owner IS NULL"
+               " ORDER BY id LIMIT max(0, (SELECT count(*) FROM responses) + 1 - ?6))",
+        .number = ICA_MAX_STORED_RESPONSES,
+    };
+    const struct ica_state_query insert = {
+        .sql = "INSERT INTO responses (key, request, owner, expires)"
+               " SELECT ?1, ?2, ?3, ?7 + ?6"
+               " WHERE (SELECT count(*) FROM responses) < " TEXT_OF(ICA_MAX_STORED_RESPONSES),
+        .texts = {claiming->key, claiming->request, claiming->owner},
+        .number = ICA_CLAIM_LEASE_S,
+    };
+    enum ica_status status = ica_state_step(state, &make_room, err);
+    status = status ? status : ica_state_step(state, &insert, err);
+    claiming->result =
+        sqlite3_changes(state->database.handle) ? ICA_CLAIM_GRANTED : ICA_CLAIM_NO_ROOM;
+    return status;
+}
+
+static enum ica_status claim_within(struct ica_state_database *state, void *context,
+                                    struct ica_error *err)
+{
+    struct claiming *claiming = context;
+    const struct ica_state_query expire = {.sql = "DELETE FROM responses WHERE expires < ?7"};
+    const struct ica_state_query select = {
+        .sql = "SELECT request != ?2, owner IS NOT NULL, status, location, etag, body"
+               " FROM responses WHERE key = ?1",
+        .texts = {claiming->key, claiming->request},
+        .read = read_entry,
+        .out = claiming,
+    };
+    claiming->result = ICA_CLAIM_GRANTED;
+    enum ica_status status = ica_state_step(state, &expire, err);
+    status = status ? status : ica_state_step(state, &select, err);
+    return status || claiming->result != ICA_CLAIM_GRANTED ? status
+                                                           : insert_claim(state, claiming, err);
+}
+
+static enum ica_status claim(struct ica_idempotency_store *self, const char *key,
+                             const char *request, enum ica_claim *out,
+                             struct ica_stored_response *response, struct ica_error *err)
+{
+    struct idempotency_store *store = (struct idempotency_store *)self;
+    struct claiming claiming = {
+        .owner = store->owner, .key = key, .request = request, .response = response};
+    *response = (struct ica_stored_response){0};
+    enum ica_status status = ica_state_write(&store->state, claim_within, &claiming, err);
+    if (status || claiming.result != ICA_CLAIM_ANSWERED) {
+        ica_buffer_clear(&response->body);
+    }
+    if (!status && claiming.result == ICA_CLAIM_GRANTED) {
+        atomic_fetch_add(&store->n_claims, 1);
+    }
+    *out = claiming.result;
+    return status;
+}
+
+/* ---- Finishing ---- */
+
+static enum ica_status store_and_prune(struct ica_state_database *state, void *context,
+                                       struct ica_error *err)
+{
+    const struct ica_state_query *update = context;
+    const struct ica_state_query prune = {
+        .sql = "DELETE FROM responses WHERE key != ?1 AND id IN (SELECT id FROM"
+               " (SELECT id, sum(size) OVER (ORDER BY is_new DESC, id DESC) AS total FROM"
+               "  (SELECT id, key = ?1 AS is_new, length(body) AS size FROM responses"
+               "   WHERE owner IS NULL LIMIT -1))" /* the limit keeps bodies out of the sort */
+               " WHERE total > ?6)",
+        .texts = {update->texts[0]},
+        .number = (double)ICA_MAX_STORED_RESPONSE_BYTES,
+    };
+    enum ica_status status = ica_state_step(state, update, err);
+    return status ? status : ica_state_step(state, &prune, err);
+}
+
+static enum ica_status store_response(struct idempotency_store *store, const char *key,
+                                      const struct ica_stored_response *response,
+                                      struct ica_error *err)
+{
+    struct ica_state_query update = {
+        .sql =
+            "UPDATE responses SET owner = NULL, location = ?3, etag = ?4, status = ?6, body = ?8,"
+            " expires = ?7 + " TEXT_OF(ICA_STORED_RESPONSE_S) " WHERE key = ?1 AND owner = ?2",
+        .texts = {key, store->owner, response->location, response->etag},
+        .number = response->status,
+        .blob = &response->body,
+    };
+    return ica_state_write(&store->state, store_and_prune, &update, err);
+}
+
+static enum ica_status finish(struct ica_idempotency_store *self, const char *key,
+                              const struct ica_stored_response *response, struct ica_error *err)
+{
+    struct idempotency_store *store = (struct idempotency_store *)self;
+    const struct ica_state_query release = {
+        .sql = "DELETE FROM responses WHERE key = ?1 AND owner = ?2", .texts = {key, store->owner}};
+    atomic_fetch_sub(&store->n_claims, 1);
+    return response ? store_response(store, key, response, err)
+                    : ica_state_run(&store->state, &release, err);
+}
+
+/* A claim whose finish() failed is renewed only as long as other claims are open. */
+static enum ica_status renew(struct ica_idempotency_store *self, struct ica_error *err)
+{
+    struct idempotency_store *store = (struct idempotency_store *)self;
+    const struct ica_state_query query = {
+        .sql = "UPDATE responses SET expires = ?7 + ?6 WHERE owner = ?1 AND expires >= ?7",
+        .texts = {store->owner},
+        .number = ICA_CLAIM_LEASE_S,
+    };
+    double now_s = ica_state_now_s(&store->state);
+    double age_s = now_s - atomic_load(&store->renewed_s);
+    if (atomic_load(&store->n_claims) == 0 || (age_s >= 0 && age_s < RENEWAL_S)) {
+        return ICA_OK;
+    }
+    atomic_store(&store->renewed_s, now_s);
+    return ica_state_run(&store->state, &query, err);
+}
+
+static void destroy(struct ica_idempotency_store *self)
+{
+    ica_state_close(&((struct idempotency_store *)self)->state);
+    free(self);
+}
+
+static const struct ica_idempotency_store_ops ops = {
+    .claim = claim, .finish = finish, .renew = renew, .destroy = destroy};
+
+enum ica_status ica_sqlite_idempotency_store_open(struct ica_idempotency_store **out,
+                                                  const char *path, struct ica_clock *clock,
+                                                  struct ica_error *err)
+{
+    struct idempotency_store *store = calloc(1, sizeof *store);
+    if (!store) {
+        return ica_error_nomem(err, "the idempotency keys");
+    }
+    store->base.ops = &ops;
+    ica_random_id(store->owner);
+    *out = &store->base;
+    return ica_state_open(&store->state, path, clock, err);
+}

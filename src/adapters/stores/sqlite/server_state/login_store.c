@@ -1,0 +1,98 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The login store port in the server state. */
+#include <stdlib.h>
+
+#include "adapters/stores/sqlite/server_state/state_database.h"
+
+struct login_store {
+    struct ica_login_store base;
+    struct ica_state_database state;
+};
+
+static struct ica_state_database *state_of(struct ica_login_store *self)
+{
+    return &((struct login_store *)self)->state;
+}
+
+static enum ica_status insert_and_prune(struct ica_state_database *state, void *insert,
+                                        struct ica_error *err)
+{
+    const struct ica_state_query prune = {
+        .sql = "DELETE FROM logins WHERE expires <= ?7 OR rowid IN"
+               " (SELECT rowid FROM logins ORDER BY rowid DESC LIMIT -1 OFFSET ?6)",
+        .number = ICA_MAX_LOGINS,
+    };
+    enum ica_status status = ica_state_step(state, insert, err);
+    return status ? status : ica_state_step(state, &prune, err);
+}
+
+static enum ica_status add(struct ica_login_store *self, const char *token_hash,
+                           const char *key_hash, struct ica_error *err)
+{
+    struct ica_state_query insert = {
+        .sql = "INSERT OR REPLACE INTO logins VALUES (?1, ?2, ?7 + ?6)",
+        .texts = {token_hash, key_hash},
+        .number = ICA_LOGIN_S,
+    };
+    return ica_state_write(state_of(self), insert_and_prune, &insert, err);
+}
+
+static enum ica_status read_hash(sqlite3_stmt *row, void *out, struct ica_error *err)
+{
+    (void)err;
+    (void)ica_column_text(row, 0, out, ICA_SHA256_TEXT_SIZE);
+    return ICA_OK;
+}
+
+static enum ica_status find(struct ica_login_store *self, const char *token_hash,
+                            char key_hash[ICA_SHA256_TEXT_SIZE], struct ica_error *err)
+{
+    const struct ica_state_query query = {
+        .sql = "SELECT key_hash FROM logins WHERE token_hash = ?1 AND expires > ?7",
+        .texts = {token_hash},
+        .read = read_hash,
+        .out = key_hash,
+    };
+    key_hash[0] = 0;
+    return ica_state_run(state_of(self), &query, err);
+}
+
+/* No fallback to memory: the log-in would stay valid on other servers, and the user must know. */
+static enum ica_status remove_login(struct ica_login_store *self, const char *token_hash,
+                                    struct ica_error *err)
+{
+    const struct ica_state_query query = {.sql = "DELETE FROM logins WHERE token_hash = ?1",
+                                          .texts = {token_hash}};
+    return ica_state_run(state_of(self), &query, err);
+}
+
+static void destroy(struct ica_login_store *self)
+{
+    ica_state_close(state_of(self));
+    free(self);
+}
+
+static const struct ica_login_store_ops ops = {
+    .add = add, .find = find, .remove = remove_login, .destroy = destroy};
+
+static enum ica_status read_realm(sqlite3_stmt *row, void *out, struct ica_error *err)
+{
+    (void)err;
+    (void)ica_column_text(row, 0, out, ICA_RANDOM_ID_SIZE);
+    return ICA_OK;
+}
+
+enum ica_status ica_sqlite_login_store_open(struct ica_login_store **out, const char *path,
+                                            struct ica_clock *clock, struct ica_error *err)
+{
+    struct login_store *store = calloc(1, sizeof *store);
+    if (!store) {
+        return ica_error_nomem(err, "the log-ins");
+    }
+    const struct ica_state_query realm = {
+        .sql = "SELECT id FROM realm", .read = read_realm, .out = store->base.realm};
+    store->base.ops = &ops;
+    *out = &store->base;
+    enum ica_status status = ica_state_open(&store->state, path, clock, err);
+    return status ? status : ica_state_run(&store->state, &realm, err);
+}

@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The quota store port in the server state. */
+#include <stdlib.h>
+
+#include "adapters/stores/sqlite/server_state/state_database.h"
+#include "domain/access/allowance.h"
+
+struct quota_store {
+    struct ica_quota_store base;
+    struct ica_state_database state;
+};
+
+struct taking {
+    const struct ica_quota *quota;
+    double wait_s;
+};
+
+static enum ica_status read_allowance(sqlite3_stmt *row, void *out, struct ica_error *err)
+{
+    (void)err;
+    ((struct ica_allowance *)out)->whole_s = sqlite3_column_double(row, 0);
+    return ICA_OK;
+}
+
+static enum ica_status take_within(struct ica_state_database *state, void *context,
+                                   struct ica_error *err)
+{
+    struct taking *taking = context;
+    const struct ica_quota *quota = taking->quota;
+    struct ica_allowance allowance = {0};
+    /* The cap matters when the system's clock was set back. */
+    const struct ica_state_query select = {
+        .sql = "SELECT min(refilled, ?7 + ?6) FROM quotas WHERE key = ?1 AND unit = ?2",
+        .texts = {quota->key, quota->unit},
+        .number = quota->period_s,
+        .read = read_allowance,
+        .out = &allowance,
+    };
+    enum ica_status status = ica_state_step(state, &select, err);
+    taking->wait_s =
+        ica_allowance_take(&allowance, quota->max, quota->period_s, ica_state_now_s(state));
+    const struct ica_state_query update = {
+        .sql = "INSERT INTO quotas VALUES (?1, ?2, ?6)"
+               " ON CONFLICT (key, unit) DO UPDATE SET refilled = ?6 WHERE refilled != ?6",
+        .texts = {quota->key, quota->unit},
+        .number = allowance.whole_s,
+    };
+    return status ? status : ica_state_step(state, &update, err);
+}
+
+static enum ica_status take(struct ica_quota_store *self, const struct ica_quota *quota,
+                            double *wait_s, struct ica_error *err)
+{
+    struct quota_store *store = (struct quota_store *)self;
+    struct taking taking = {.quota = quota};
+    enum ica_status status =
+        quota->max ? ica_state_write(&store->state, take_within, &taking, err) : ICA_OK;
+    *wait_s = status ? 0 : taking.wait_s;
+    return status;
+}
+
+static void destroy(struct ica_quota_store *self)
+{
+    ica_state_close(&((struct quota_store *)self)->state);
+    free(self);
+}
+
+static const struct ica_quota_store_ops ops = {.take = take, .destroy = destroy};
+
+enum ica_status ica_sqlite_quota_store_open(struct ica_quota_store **out, const char *path,
+                                            struct ica_clock *clock, struct ica_error *err)
+{
+    struct quota_store *store = calloc(1, sizeof *store);
+    if (!store) {
+        return ica_error_nomem(err, "the quotas");
+    }
+    store->base.ops = &ops;
+    *out = &store->base;
+    return ica_state_open(&store->state, path, clock, err);
+}

@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "application/collections/derived/copy_check.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/file_io.h"
+#include "base/memory.h"
+
+static bool is_in_store(struct ica_blob_store *blobs, const char *sha256)
+{
+    char found[ICA_SHA256_TEXT_SIZE];
+    char *path = blobs ? blobs->ops->locate(blobs, sha256) : NULL;
+    bool is_intact = path && !ica_file_hash(path, found, NULL) && strcmp(found, sha256) == 0;
+    free(path);
+    return is_intact;
+}
+
+static enum ica_status check_upload(struct ica_blob_store *blobs,
+                                    const struct ica_collection_image *image,
+                                    struct ica_copy_facts *out, struct ica_error *err)
+{
+    const char *sidecar = image->sidecar.sha256;
+    out->is_changed = !(out->is_untouched || is_in_store(blobs, image->sha256)) ||
+                      (*sidecar && !is_in_store(blobs, sidecar));
+    if (!*sidecar) {
+        return ICA_OK;
+    }
+    out->companions = malloc(sizeof *out->companions);
+    if (!out->companions) {
+        return ica_error_nomem(err, "related files");
+    }
+    memcpy(out->companions[out->n_companions++], sidecar, sizeof *out->companions);
+    return ICA_OK;
+}
+
+static enum ica_status check_folder(const struct ica_collections_config *config, const char *folder,
+                                    const struct ica_collection_image *const images[],
+                                    struct ica_result *result, struct ica_error *err)
+{
+    struct ica_image_folder *opened = NULL; /* knows the folder's path without links */
+    char **paths = ica_array_new(result->n_images, sizeof *paths);
+    if (!paths) {
+        return ica_error_nomem(err, "the images' paths");
+    }
+    enum ica_status status = config->open_folder(config->context, folder, &opened, err);
+    for (size_t i = 0; i < result->n_images && !status; i++) {
+        paths[i] = ica_file_path(opened->path[1] ? opened->path : "", images[i]->path);
+        status = paths[i] ? ICA_OK : ica_error_nomem(err, "the images' paths");
+    }
+    if (!status) {
+        status = config->inspect_copies(result, (const char *const *)paths, true, err);
+    }
+    for (size_t i = 0; i < result->n_images; i++) {
+        free(paths[i]);
+    }
+    free(paths);
+    ica_image_folder_destroy(opened);
+    return status;
+}
+
+char *ica_copy_path(const struct ica_collections_config *config,
+                    const struct ica_collection *collection,
+                    const struct ica_collection_image *image)
+{
+    if (*collection->folder) {
+        return ica_file_path(collection->folder, image->path);
+    }
+    return config->blobs ? config->blobs->ops->locate(config->blobs, image->sha256) : strdup("");
+}
+
+/* An upload is named by its hash and never rewritten; its times are not recorded. */
+static bool is_untouched(const struct ica_collections_config *config,
+                         const struct ica_collection *collection,
+                         const struct ica_collection_image *image)
+{
+    char *path = ica_copy_path(config, collection, image);
+    const struct ica_file_stamp stamp = ica_file_stamp(path ? path : "");
+    free(path);
+    return stamp.size_bytes > 0 && stamp.size_bytes == image->size_bytes &&
+           (!*collection->folder ||
+            (stamp.mtime_ns == image->mtime_ns && stamp.ctime_ns == image->ctime_ns));
+}
+
+void ica_copies_trust_stamps(const struct ica_collections_config *config,
+                             const struct ica_collection *collection,
+                             const struct ica_collection_image *const images[],
+                             struct ica_result *result)
+{
+    for (size_t row = 0; row < result->n_images; row++) {
+        result->images[row].copy.is_untouched =
+            result->clustering.memberships[row].duplicate_set != ICA_NOISE &&
+            is_untouched(config, collection, images[row]);
+    }
+}
+
+enum ica_status ica_copies_check(const struct ica_collections_config *config,
+                                 const struct ica_collection *collection,
+                                 const struct ica_collection_image *const images[],
+                                 struct ica_result *result, struct ica_error *err)
+{
+    const struct ica_near_duplicates *found = &result->clustering.near_duplicates;
+    if (*collection->folder && config->inspect_copies && found->n_sets > 0) {
+        return check_folder(config, collection->folder, images, result, err);
+    }
+    enum ica_status status = ICA_OK;
+    for (size_t s = 0; s < found->n_sets; s++) {
+        for (size_t m = 0; m < found->sets[s].n_members && !status; m++) {
+            size_t row = found->sets[s].members[m];
+            struct ica_copy_facts *copy = &result->images[row].copy;
+            copy->is_changed = true;
+            status =
+                *collection->folder ? ICA_OK : check_upload(config->blobs, images[row], copy, err);
+        }
+    }
+    return status;
+}

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Compare what is stored of a collection's near-duplicates with their files as they are now. */
+#ifndef ICA_APPLICATION_COLLECTIONS_DERIVED_COPY_CHECK_H
+#define ICA_APPLICATION_COLLECTIONS_DERIVED_COPY_CHECK_H
+
+#include "application/collections/collections.h"
+
+/* Fill in the facts from the disk (struct ica_copy_facts) for the result, which has a row for each
+ * of `images`. Reads every near-duplicate and its related files. ICA_ENOMEM. */
+enum ica_status ica_copies_check(const struct ica_collections_config *config,
+                                 const struct ica_collection *collection,
+                                 const struct ica_collection_image *const images[],
+                                 struct ica_result *result, struct ica_error *err) ICA_MUST_CHECK;
+
+/* Before that: mark the near-duplicates whose files have the stored size and times, which spares
+ * reading them. Enough for a listing, but not for moving files. */
+void ica_copies_trust_stamps(const struct ica_collections_config *config,
+                             const struct ica_collection *collection,
+                             const struct ica_collection_image *const images[],
+                             struct ica_result *result);
+
+/* Where the image's file is; owned. NULL when memory is short. */
+char *ica_copy_path(const struct ica_collections_config *config,
+                    const struct ica_collection *collection,
+                    const struct ica_collection_image *image);
+
+#endif

@@ -1,0 +1,202 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "application/collections/update/collection_update.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "application/collections/derived/duplicate_sets.h"
+#include "application/collections/lookups.h"
+#include "application/collections/update/collection_map.h"
+#include "application/collections/update/grouping_update.h"
+#include "application/collections/update/image_chunk.h"
+#include "application/collections/update/image_identity.h"
+#include "application/collections/update/image_work.h"
+#include "application/folders/folder_files.h"
+#include "application/ingest/folder_diff.h"
+#include "application/jobs/shared_batches.h"
+#include "base/memory.h"
+
+struct update {
+    struct ica_collections *collections;
+    struct ica_job_store *jobs; /* NULL: the update is no job */
+    const struct ica_lease *lease;
+    struct ica_collection collection;
+    bool forgets_missing;
+    const struct ica_monitor *monitor;
+    struct ica_collection_summary *summary;
+    struct ica_image_folder *folder; /* NULL: images were sent */
+    struct ica_folder_files files;
+    struct ica_snapshot_images *images; /* all of them */
+    struct ica_image_work work;
+};
+
+static enum ica_status open_folder(struct update *update, struct ica_error *err)
+{
+    const struct ica_collections_config *config = ica_collections_config(update->collections);
+    const struct ica_collection *collection = &update->collection;
+    struct ica_error failure = {0};
+    enum ica_status status =
+        config->open_folder(config->context, collection->folder, &update->folder, &failure);
+    if (status == ICA_ENOTFOUND) {
+        return ica_error_set(
+            err, status,
+            "%.300s If it has moved, run `image-cluster-ai collections relocate %s "
+            "DIR`, or PATCH the collection's \"folder\".",
+            failure.text, collection->id);
+    }
+    return status ? ica_error_set(err, status, "%s", failure.text) : ICA_OK;
+}
+
+static enum ica_status find_work(struct update *update, struct ica_error *err)
+{
+    const struct ica_collections_config *config = ica_collections_config(update->collections);
+    const struct ica_collection *collection = &update->collection;
+    enum ica_status status = ICA_OK;
+    if (*collection->folder) {
+        status = open_folder(update, err);
+        if (!status) {
+            status = ica_image_folder_list(update->folder, update->monitor, &update->files, err);
+        }
+    }
+    if (!status) {
+        status = ica_snapshot_images_load(&update->images, config->store, collection->id,
+                                          &config->engine->embedder->model, true, err);
+    }
+    return status ? status
+                  : ica_image_work_find(&update->work, update->images, update->folder,
+                                        update->folder ? &update->files : NULL, err);
+}
+
+static enum ica_status take_images(struct update *update, struct ica_error *err)
+{
+    struct ica_image_work *work = &update->work;
+    struct ica_image_intake intake = {
+        .collections = update->collections,
+        .id = update->collection.id,
+        .folder = update->folder,
+        .monitor = update->monitor,
+        .total = work->n_tasks,
+    };
+    enum ica_status status = update->folder ? ica_image_identity_settle(&intake, update->images,
+                                                                        work, update->summary, err)
+                                            : ICA_OK;
+    if (!status) {
+        status = update->jobs
+                     ? ica_shared_batches_run(&intake, update->jobs, update->lease, work, err)
+                     : ica_image_chunks_take(&intake, work->tasks, work->n_tasks, err);
+    }
+    update->summary->n_seen = intake.n_seen;
+    update->summary->n_failed = intake.n_failed;
+    memcpy(update->summary->failure, intake.failure, sizeof intake.failure);
+    return status;
+}
+
+/* Note which images are gone, with all that is known of them. Readers have to look again after
+ * that. */
+static enum ica_status note_files(struct update *update, struct ica_error *err)
+{
+    const struct ica_image_work *work = &update->work;
+    struct ica_collection_store *store = ica_collections_config(update->collections)->store;
+    struct ica_image_entry *entries = ica_array_new(work->n_lost, sizeof *entries);
+    struct ica_collection_change change = {.images = entries, .ends_quiet = true};
+    if (!entries) {
+        return ica_error_nomem(err, "the list of images");
+    }
+    size_t n_lost = 0;
+    for (size_t i = 0; i < work->n_lost; i++) {
+        n_lost += ica_image_counts(work->lost[i]);
+    }
+    bool is_loss = !update->forgets_missing &&
+                   ica_disk_seems_unmounted(n_lost + work->n_there, n_lost, work->n_there);
+    for (size_t i = 0; i < work->n_lost && !is_loss; i++) {
+        if (!work->lost[i]->is_gone) {
+            entries[change.n_images].image = *work->lost[i];
+            entries[change.n_images++].image.is_gone = true;
+        }
+    }
+    update->summary->n_gone += is_loss ? 0 : n_lost;
+    update->summary->n_missing = is_loss ? n_lost : 0;
+    /* Also of an update that was killed before it came to this point. */
+    bool has_news = change.n_images > 0 || work->n_tasks > 0 || update->collection.has_news;
+    enum ica_status status =
+        has_news ? store->ops->change(store, update->collection.id, 0, &change, NULL, err) : ICA_OK;
+    free(entries);
+    return status;
+}
+
+static void update_clear(struct update *update)
+{
+    ica_image_work_clear(&update->work);
+    ica_snapshot_images_release(update->images);
+    ica_folder_files_clear(&update->files);
+    ica_image_folder_destroy(update->folder);
+}
+
+static enum ica_status update_images(struct update *update, struct ica_error *err)
+{
+    enum ica_status status = find_work(update, err);
+    if (!status) {
+        status = take_images(update, err);
+    }
+    if (!status) {
+        status = note_files(update, err);
+    }
+    update_clear(update);
+    return status;
+}
+
+static enum ica_status add_grouping_id(void *context, const struct ica_grouping_summary *summary,
+                                       struct ica_error *err)
+{
+    return ica_number_list_add(context, summary->grouping.id, err);
+}
+
+static enum ica_status update_groupings(struct ica_collections *collections, const char *id,
+                                        const struct ica_monitor *monitor, struct ica_error *err)
+{
+    struct ica_number_list ids = {0};
+    struct ica_collection_queries *queries = NULL;
+    enum ica_status status = ica_collections_query(collections, id, &queries, err);
+    status = status ? status : queries->ops->groupings(queries, add_grouping_id, &ids, err);
+    ica_collection_queries_close(queries);
+    for (size_t i = 0; i < ids.n && !status; i++) {
+        status = ica_grouping_update(collections, id, ids.items[i], monitor, err);
+    }
+    free(ids.items);
+    return status;
+}
+
+enum ica_status
+ica_collection_update_as_job(struct ica_collections *collections, struct ica_job_store *jobs,
+                             const struct ica_lease *lease, const char *id, bool forgets_missing,
+                             const struct ica_monitor *monitor,
+                             struct ica_collection_summary *summary, struct ica_error *err)
+{
+    struct ica_collection_store *store = ica_collections_config(collections)->store;
+    struct update update = {.collections = collections,
+                            .jobs = jobs,
+                            .lease = lease,
+                            .forgets_missing = forgets_missing,
+                            .monitor = monitor,
+                            .summary = summary};
+    *summary = (struct ica_collection_summary){0};
+    enum ica_status status = ica_collection_read(store, id, &update.collection, err);
+    if (!status) {
+        status = update_images(&update, err);
+    }
+    if (!status) {
+        status = update_groupings(collections, id, monitor, err);
+    }
+    if (!status) {
+        status = ica_collection_map_update(collections, id, monitor, err);
+    }
+    return status ? status : ica_duplicate_sets_refresh(collections, id, monitor, err);
+}
+
+enum ica_status ica_collection_update(struct ica_collections *collections, const char *id,
+                                      bool forgets_missing, const struct ica_monitor *monitor,
+                                      struct ica_collection_summary *summary, struct ica_error *err)
+{
+    return ica_collection_update_as_job(collections, NULL, NULL, id, forgets_missing, monitor,
+                                        summary, err);
+}

@@ -1,0 +1,394 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "application/collections/update/grouping_growth.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "application/collections/collection_run.h"
+#include "application/collections/grouping_settings.h"
+#include "application/collections/update/growth_selection.h"
+#include "base/memory.h"
+#include "domain/clustering/growth/growth.h"
+#include "domain/clustering/growth/growth_context.h"
+
+/* ---- What is compared ------------------------------------------------------------------------ */
+
+/* All images that the model has seen: those that have a place first, then the new ones. */
+struct growing {
+    const struct ica_snapshot *snapshot;
+    const struct ica_grouping *grouping;
+    const struct ica_decided_groups *groups;
+    const struct ica_model *model;
+    size_t *rows; /* owned, per image of the snapshot */
+    size_t n_known;
+    size_t n;
+    int64_t *numbers; /* owned, per row */
+    int64_t *clusters;
+    float *embeddings;
+    float *probabilities;
+    bool *is_embedded;
+    int64_t *homes; /* owned, per id of a group so far: the one that it is a part of now */
+};
+
+static void growing_clear(struct growing *growing)
+{
+    free(growing->rows);
+    free(growing->numbers);
+    free(growing->clusters);
+    free(growing->embeddings);
+    free(growing->probabilities);
+    free(growing->is_embedded);
+    free(growing->homes);
+}
+
+/* Groups that a user has merged grow each by itself: a new shoe is like the shoes, but not like
+ * shoes and shirts on average. This is the part for an image that was `found` in one group and is
+ * `now` in another. */
+static int64_t part_of(struct growing *growing, int64_t found, int64_t now)
+{
+    if (found < 0 || found >= growing->snapshot->collection.next_group || now == ICA_NO_CLUSTER) {
+        return now;
+    }
+    if (growing->homes[found] == ICA_NO_CLUSTER) {
+        growing->homes[found] = now;
+    }
+    return growing->homes[found] == now ? found : now;
+}
+
+static int64_t home_of(const struct growing *growing, int64_t part)
+{
+    return part >= 0 && part < growing->snapshot->collection.next_group ? growing->homes[part]
+                                                                        : part;
+}
+
+/* Let the known rows stand for the parts of their groups. */
+static enum ica_status find_parts(struct growing *growing, struct ica_error *err)
+{
+    const struct ica_grouping *grouping = growing->grouping;
+    size_t n_ids = (size_t)growing->snapshot->collection.next_group;
+    growing->homes = ica_array_new(n_ids, sizeof *growing->homes);
+    if (!growing->homes) {
+        return ica_error_nomem(err, "the groups");
+    }
+    for (size_t id = 0; id < n_ids; id++) {
+        growing->homes[id] = ICA_NO_CLUSTER;
+    }
+    for (size_t g = 0; g < growing->groups->n_groups; g++) {
+        int64_t id = growing->groups->items[g].id;
+        (void)part_of(growing, id, id); /* it is its own home */
+    }
+    for (size_t p = 0; p < grouping->n_assignments; p++) {
+        size_t image = ica_snapshot_find_image(growing->snapshot, grouping->assignments[p].image);
+        if (image != SIZE_MAX) {
+            int64_t *cluster = &growing->clusters[growing->rows[image]];
+            *cluster = part_of(growing, grouping->assignments[p].group, *cluster);
+        }
+    }
+    return ICA_OK;
+}
+
+/* Give each image a row. */
+static enum ica_status growing_init(struct growing *growing, struct ica_error *err)
+{
+    const struct ica_snapshot_images *images = growing->snapshot->images;
+    const struct ica_grouping *grouping = growing->grouping;
+    size_t next = 0;
+    growing->rows = ica_array_new(images->n, sizeof *growing->rows);
+    growing->numbers = ica_array_new(images->n, sizeof *growing->numbers);
+    growing->clusters = ica_array_new(images->n, sizeof *growing->clusters);
+    growing->is_embedded = ica_array_new(images->n, sizeof *growing->is_embedded);
+    growing->embeddings =
+        ica_array_new(images->n * growing->model->dim, sizeof *growing->embeddings);
+    growing->probabilities =
+        ica_array_new(images->n * growing->model->n_classes, sizeof *growing->probabilities);
+    if (!growing->rows || !growing->numbers || !growing->clusters || !growing->is_embedded ||
+        !growing->embeddings || !growing->probabilities) {
+        return ica_error_nomem(err, "the images that are compared");
+    }
+    size_t n_new = 0;
+    for (size_t i = 0; i < images->n; i++) {
+        while (next < grouping->n_assignments &&
+               grouping->assignments[next].image < images->numbers[i]) {
+            next++;
+        }
+        bool is_known = next < grouping->n_assignments &&
+                        grouping->assignments[next].image == images->numbers[i];
+        growing->rows[i] = is_known ? growing->n_known++ : SIZE_MAX - n_new++;
+    }
+    for (size_t i = 0; i < images->n; i++) {
+        size_t *row = &growing->rows[i];
+        *row = *row < images->n ? *row : growing->n_known + (SIZE_MAX - *row);
+        growing->numbers[*row] = images->numbers[i];
+        growing->clusters[*row] = growing->groups->groups[i];
+    }
+    growing->n = images->n;
+    return find_parts(growing, err);
+}
+
+static enum ica_status take_features(void *context, int64_t number,
+                                     const struct ica_image_features *seen, struct ica_error *err)
+{
+    struct growing *growing = context;
+    size_t dim = growing->model->dim;
+    size_t n_classes = growing->model->n_classes;
+    size_t image = ica_snapshot_find_image(growing->snapshot, number);
+    (void)err;
+    if (image != SIZE_MAX) {
+        size_t row = growing->rows[image];
+        memcpy(growing->embeddings + row * dim, seen->numbers, dim * sizeof(float));
+        memcpy(growing->probabilities + row * n_classes, seen->numbers + dim,
+               n_classes * sizeof(float));
+        growing->is_embedded[row] = true;
+    }
+    return ICA_OK;
+}
+
+/* Leave out the rows of images whose features were not read. */
+static void drop_unseen(struct growing *growing)
+{
+    size_t dim = growing->model->dim;
+    size_t n_classes = growing->model->n_classes;
+    size_t n = 0;
+    size_t n_known = 0;
+    for (size_t row = 0; row < growing->n; row++) {
+        if (!growing->is_embedded[row]) {
+            continue;
+        }
+        n_known += row < growing->n_known;
+        if (n < row) {
+            growing->numbers[n] = growing->numbers[row];
+            growing->clusters[n] = growing->clusters[row];
+            memmove(growing->embeddings + n * dim, growing->embeddings + row * dim,
+                    dim * sizeof(float));
+            memmove(growing->probabilities + n * n_classes,
+                    growing->probabilities + row * n_classes, n_classes * sizeof(float));
+        }
+        n++;
+    }
+    growing->n = n;
+    growing->n_known = n_known;
+}
+
+static enum ica_status read_features(struct ica_collections *collections, struct growing *growing,
+                                     const struct ica_monitor *monitor, struct ica_error *err)
+{
+    struct ica_collection_store *store = ica_collections_config(collections)->store;
+    const struct ica_growth_rows rows = {growing->rows, growing->clusters, growing->n_known};
+    struct ica_number_list which = {0};
+    bool selects = ica_growth_context_pays(growing->n_known, growing->n - growing->n_known);
+    enum ica_status status =
+        selects ? ica_growth_select(collections, growing->snapshot, &rows, monitor, &which, err)
+                : ICA_OK;
+    if (!status && (!selects || which.n > 0)) {
+        status = store->ops->features(store, growing->snapshot->collection.id, growing->model,
+                                      which.items, which.n, take_features, growing, err);
+    }
+    free(which.items);
+    drop_unseen(growing);
+    return status;
+}
+
+/* ---- What comes of it ------------------------------------------------------------------------ */
+
+/* The old assignments, but for images that were in no group and are in one now, and those of new
+ * ones. Who came later stands behind the others. */
+static struct ica_assignment *make_places(const struct growing *growing,
+                                          const struct ica_growth *growth, size_t *n)
+{
+    const struct ica_grouping *grouping = growing->grouping;
+    struct ica_assignment *assignments =
+        ica_array_new(grouping->n_assignments + growing->n, sizeof *assignments);
+    if (!assignments) {
+        return NULL;
+    }
+    if (grouping->n_assignments) {
+        memcpy(assignments, grouping->assignments, grouping->n_assignments * sizeof *assignments);
+    }
+    *n = grouping->n_assignments;
+    for (size_t row = 0; row < growing->n; row++) {
+        struct ica_assignment place = {.image = growing->numbers[row],
+                                       .group = home_of(growing, growth->clusters[row]),
+                                       .position = UINT32_MAX};
+        if (row >= growing->n_known) {
+            assignments[(*n)++] = place;
+        } else if (growth->changes[row] != ICA_GROWTH_KEPT) {
+            *(struct ica_assignment *)bsearch(&place, assignments, grouping->n_assignments,
+                                              sizeof *assignments, ica_assignment_compare) = place;
+        }
+    }
+    qsort(assignments, *n, sizeof *assignments, ica_assignment_compare);
+    return assignments;
+}
+
+/* Put the images of new groups into a run of their own, with their groups as labels. */
+static enum ica_status describe_born(struct ica_collections *collections,
+                                     const struct growing *growing, const struct ica_growth *growth,
+                                     int64_t first, struct ica_result *result,
+                                     struct ica_error *err)
+{
+    const struct ica_collections_config *config = ica_collections_config(collections);
+    struct ica_grouping_options options;
+    struct ica_collection_run run = {0};
+    struct ica_assignment *born = ica_array_new(growing->n, sizeof *born);
+    int64_t *which = ica_array_new(growing->n, sizeof *which);
+    int32_t *labels = ica_array_new(growing->n, sizeof *labels);
+    size_t n = 0;
+    enum ica_status status =
+        born && which && labels ? ICA_OK : ica_error_nomem(err, "the new groups");
+    for (size_t row = 0; row < growing->n && !status; row++) {
+        if (growth->clusters[row] >= first) {
+            born[n++] = (struct ica_assignment){.image = growing->numbers[row],
+                                                .group = growth->clusters[row] - first};
+        }
+    }
+    if (!status) {
+        qsort(born, n, sizeof *born, ica_assignment_compare);
+        for (size_t i = 0; i < n; i++) {
+            which[i] = born[i].image;
+            labels[i] = (int32_t)born[i].group;
+        }
+        status = ica_grouping_settings_read(growing->grouping->settings, &config->grouping,
+                                            &options, err);
+    }
+    if (!status) {
+        status = ica_collection_run_open(&run, collections, growing->snapshot, which, n, NULL, err);
+    }
+    if (!status && run.n == n) {
+        options.clustering.duplicate_threshold = 0;
+        status =
+            ica_run_finish_groups(run.run, labels, growth->n_born, NULL, &options, result, err);
+    }
+    for (size_t c = 0; c < result->clustering.n_clusters && !status; c++) {
+        struct ica_cluster *cluster = &result->clustering.clusters[c];
+        cluster->medoid = (size_t)labels[cluster->members[0]]; /* which group it is */
+    }
+    ica_collection_run_close(&run);
+    free(born);
+    free(which);
+    free(labels);
+    return status;
+}
+
+/* The old texts, then those of the new groups, which have higher ids. */
+static struct ica_group_text *make_texts(const struct ica_grouping *grouping,
+                                         const struct ica_result *born, int64_t first, size_t *n)
+{
+    size_t n_born = born->clustering.n_clusters;
+    struct ica_group_text *texts = ica_array_new(grouping->n_texts + n_born, sizeof *texts);
+    if (!texts) {
+        return NULL;
+    }
+    if (grouping->n_texts) {
+        memcpy(texts, grouping->texts, grouping->n_texts * sizeof *texts);
+    }
+    *n = grouping->n_texts + n_born;
+    for (size_t c = 0; c < n_born; c++) {
+        size_t group = born->clustering.clusters[c].medoid;
+        texts[grouping->n_texts + group] =
+            (struct ica_group_text){.group = first + (int64_t)group,
+                                    .text = born->descriptions[c].text,
+                                    .score = born->descriptions[c].score};
+    }
+    return texts;
+}
+
+static enum ica_status keep(struct ica_collections *collections, const struct growing *growing,
+                            const struct ica_growth *growth, int64_t first, struct ica_error *err)
+{
+    struct ica_grouping out = *growing->grouping;
+    struct ica_result born = {0};
+    enum ica_status status =
+        growth->n_born ? describe_born(collections, growing, growth, first, &born, err) : ICA_OK;
+    struct ica_assignment *assignments = make_places(growing, growth, &out.n_assignments);
+    struct ica_group_text *texts = make_texts(growing->grouping, &born, first, &out.n_texts);
+    if (!status && (!assignments || !texts)) {
+        status = ica_error_nomem(err, "a grouping");
+    }
+    if (!status) {
+        out.assignments = assignments;
+        out.texts = texts;
+        status = ica_grouping_put(collections, growing->snapshot, &out, growth->next_id, err);
+    }
+    ica_result_clear(&born);
+    free(assignments);
+    free(texts);
+    return status;
+}
+
+/* ---- All of it ------------------------------------------------------------------------------- */
+
+static enum ica_status grow(struct ica_collections *collections, const struct growing *growing,
+                            const struct ica_monitor *monitor, struct ica_error *err)
+{
+    const struct ica_collections_config *config = ica_collections_config(collections);
+    int64_t first = growing->snapshot->collection.next_group;
+    const struct ica_growth_input input = {
+        .features =
+            {
+                .n = growing->n,
+                .dim = growing->model->dim,
+                .embeddings = growing->embeddings,
+                .n_classes = growing->model->n_classes,
+                .n_everyday = growing->model->n_everyday,
+                .probabilities = growing->model->n_classes ? growing->probabilities : NULL,
+            },
+        .n_known = growing->n_known,
+        .clusters = growing->clusters,
+        .next_id = first,
+    };
+    struct ica_growth growth = {0};
+    enum ica_status status =
+        ica_growth_run(&input, (struct ica_work){&config->engine->executor->parallel, monitor},
+                       &growth, NULL, err);
+    if (!status) {
+        status = keep(collections, growing, &growth, first, err);
+    }
+    ica_growth_clear(&growth);
+    return status;
+}
+
+enum ica_status ica_grouping_grow(struct ica_collections *collections,
+                                  const struct ica_snapshot *snapshot, size_t grouping,
+                                  const struct ica_monitor *monitor, struct ica_error *err)
+{
+    const struct ica_collections_config *config = ica_collections_config(collections);
+    struct growing growing = {
+        .snapshot = snapshot,
+        .grouping = &snapshot->groupings->items[grouping],
+        .groups = &snapshot->groups[grouping],
+        .model = &config->engine->embedder->model,
+    };
+    enum ica_status status = growing_init(&growing, err);
+    if (!status && growing.n_known < growing.n) {
+        status = read_features(collections, &growing, monitor, err);
+    }
+    if (!status && growing.n_known < growing.n) {
+        status = grow(collections, &growing, monitor, err);
+    }
+    growing_clear(&growing);
+    return status;
+}
+
+enum ica_status ica_grouping_put(struct ica_collections *collections,
+                                 const struct ica_snapshot *snapshot,
+                                 const struct ica_grouping *grouping, int64_t next_group,
+                                 struct ica_error *err)
+{
+    struct ica_collection_store *store = ica_collections_config(collections)->store;
+    const struct ica_collection *seen = &snapshot->collection;
+    const struct ica_collection_change change = {.grouping = grouping, .next_group = next_group};
+    enum ica_status status = ICA_ECONFLICT;
+    while (status == ICA_ECONFLICT) {
+        struct ica_collection now;
+        status = ica_collection_read(store, seen->id, &now, err);
+        if (status) {
+            return status;
+        }
+        if (now.groupings_revision != seen->groupings_revision ||
+            now.next_group != seen->next_group) {
+            return ica_error_set(err, ICA_ECONFLICT, "The groups have changed meanwhile.");
+        }
+        status = store->ops->change(store, seen->id, now.revision, &change, NULL, err);
+    }
+    return status;
+}

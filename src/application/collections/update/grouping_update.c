@@ -1,0 +1,174 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "application/collections/update/grouping_update.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "application/collections/collection_run.h"
+#include "application/collections/grouping_settings.h"
+#include "application/collections/update/grouping_growth.h"
+#include "base/memory.h"
+
+struct update {
+    struct ica_collections *collections;
+    struct ica_snapshot *snapshot;
+    size_t grouping; /* index in the snapshot */
+    const struct ica_monitor *monitor;
+    struct ica_grouping out;
+    int64_t next_group;
+    struct ica_assignment *assignments; /* owned */
+    struct ica_group_text *texts;       /* owned */
+};
+
+/* Ids of groups are compared with those of this grouping, or, if it has none yet, of the first one
+ * that has: what was decided about groups there holds here too. */
+static const struct ica_grouping *find_older(const struct update *update)
+{
+    const struct ica_snapshot_groupings *groupings = update->snapshot->groupings;
+    const struct ica_grouping *older = &groupings->items[update->grouping];
+    for (size_t i = 0; i < groupings->n && older->n_assignments == 0; i++) {
+        older = &groupings->items[i];
+    }
+    return older;
+}
+
+/* The group in which each row of the run was before. */
+static void find_old_groups(const struct update *update, const struct ica_collection_run *run,
+                            int64_t groups[])
+{
+    const struct ica_grouping *older = find_older(update);
+    size_t next = 0;
+    for (size_t i = 0; i < run->n; i++) {
+        int64_t number = run->images[i]->number;
+        while (next < older->n_assignments && older->assignments[next].image < number) {
+            next++;
+        }
+        bool is_known = next < older->n_assignments && older->assignments[next].image == number;
+        groups[i] = is_known ? older->assignments[next].group : ICA_NO_CLUSTER;
+    }
+}
+
+/* Images that a strategy leaves alone are in no group. */
+static void take_result(struct update *update, const struct ica_collection_run *run,
+                        const struct ica_result *result, const int64_t ids[])
+{
+    struct ica_grouping *out = &update->out;
+    for (size_t c = 0; c < result->clustering.n_clusters; c++) {
+        const struct ica_cluster *cluster = &result->clustering.clusters[c];
+        int64_t id = cluster->unclustered ? ICA_NO_CLUSTER : ids[c];
+        for (size_t m = 0; m < cluster->n_members; m++) {
+            update->assignments[out->n_assignments++] =
+                (struct ica_assignment){.image = run->images[cluster->members[m]]->number,
+                                        .group = id,
+                                        .position = (uint32_t)m};
+        }
+        if (id != ICA_NO_CLUSTER) {
+            update->texts[out->n_texts++] =
+                (struct ica_group_text){.group = id,
+                                        .text = result->descriptions[c].text,
+                                        .score = result->descriptions[c].score};
+        }
+    }
+    qsort(update->assignments, out->n_assignments, sizeof *update->assignments,
+          ica_assignment_compare);
+    qsort(update->texts, out->n_texts, sizeof *update->texts, ica_group_text_compare);
+    out->assignments = update->assignments;
+    out->texts = update->texts;
+}
+
+/* Which groups continue old ones. */
+static enum ica_status name_groups(struct update *update, const struct ica_collection_run *run,
+                                   const struct ica_result *result, int64_t ids[],
+                                   struct ica_error *err)
+{
+    size_t n_clusters = result->clustering.n_clusters;
+    int64_t *old_ids = ica_array_new(run->n, sizeof *old_ids);
+    int32_t *labels = ica_array_new(run->n, sizeof *labels);
+    enum ica_status status = old_ids && labels ? ICA_OK : ica_error_nomem(err, "a grouping");
+    for (size_t i = 0; i < run->n && !status; i++) {
+        int32_t cluster = result->clustering.memberships[i].cluster;
+        labels[i] = result->clustering.clusters[cluster].unclustered ? ICA_NOISE : cluster;
+    }
+    if (!status) {
+        find_old_groups(update, run, old_ids);
+        status = ica_cluster_ids_carry_over(old_ids, labels, run->n, n_clusters,
+                                            &update->next_group, ids, err);
+    }
+    free(old_ids);
+    free(labels);
+    return status;
+}
+
+/* Group all that was seen, anew. */
+static enum ica_status regroup(struct update *update, struct ica_error *err)
+{
+    const struct ica_collections_config *config = ica_collections_config(update->collections);
+    struct ica_grouping_options options;
+    struct ica_collection_run run = {0};
+    struct ica_result result = {0};
+    int64_t *ids = NULL;
+    enum ica_status status =
+        ica_grouping_settings_read(update->out.settings, &config->grouping, &options, err);
+    options.clustering.duplicate_threshold = 0; /* they do not depend on the grouping */
+    if (!status) {
+        status = ica_collection_run_open(&run, update->collections, update->snapshot, NULL, 0,
+                                         update->monitor, err);
+    }
+    update->out.n_assignments = 0;
+    update->out.n_texts = 0;
+    update->out.is_due = false;
+    if (!status && run.n > 0) {
+        status = ica_run_finish(run.run, &options, &result, err);
+    }
+    if (!status && run.n > 0) {
+        size_t n_clusters = result.clustering.n_clusters;
+        ids = ica_array_new(n_clusters, sizeof *ids);
+        update->assignments = ica_array_new(run.n, sizeof *update->assignments);
+        update->texts = ica_array_new(n_clusters, sizeof *update->texts);
+        status = ids && update->assignments && update->texts
+                     ? name_groups(update, &run, &result, ids, err)
+                     : ica_error_nomem(err, "a grouping");
+    }
+    if (!status && run.n > 0) {
+        take_result(update, &run, &result, ids);
+        update->out.reason = result.reason;
+    }
+    if (!status) {
+        status = ica_grouping_put(update->collections, update->snapshot, &update->out,
+                                  update->next_group, err);
+    }
+    free(ids);
+    ica_result_clear(&result);
+    ica_collection_run_close(&run);
+    return status;
+}
+
+#define MAX_ATTEMPTS 8 /* where users change the collection meanwhile */
+
+enum ica_status ica_grouping_update(struct ica_collections *collections, const char *id,
+                                    int64_t grouping, const struct ica_monitor *monitor,
+                                    struct ica_error *err)
+{
+    enum ica_status status = ICA_ECONFLICT;
+    for (int i = 0; i < MAX_ATTEMPTS && status == ICA_ECONFLICT; i++) {
+        struct update update = {.collections = collections, .monitor = monitor};
+        status = ica_collections_snapshot(collections, id, &update.snapshot, err);
+        if (status) {
+            return status;
+        }
+        update.grouping = ica_snapshot_find_grouping(update.snapshot, grouping);
+        if (update.grouping == SIZE_MAX) {
+            ica_snapshot_release(update.snapshot);
+            return ICA_OK; /* it was removed meanwhile */
+        }
+        update.out = update.snapshot->groupings->items[update.grouping];
+        update.next_group = update.snapshot->collection.next_group;
+        status = update.out.is_due ? regroup(&update, err)
+                                   : ica_grouping_grow(collections, update.snapshot,
+                                                       update.grouping, monitor, err);
+        free(update.assignments);
+        free(update.texts);
+        ica_snapshot_release(update.snapshot);
+    }
+    return status;
+}

@@ -1,0 +1,342 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "application/collections/update/image_chunk.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "application/folders/outside_facts.h"
+#include "base/memory.h"
+#include "base/text.h"
+#include "ports/sidecar.h"
+
+#define MAX_PREVIEW_BYTES ((size_t)256 << 10)
+#define MAX_TAGS_BYTES    256
+
+/* What is to be kept of one image. */
+struct slot {
+    const struct ica_image_task *task;
+    struct ica_image_entry *entry;
+    bool is_unreadable; /* nothing is stored, so the next update tries again */
+    struct ica_image_features features;
+    struct ica_buffer preview;
+    char problem[ICA_MAX_ERROR_TEXT];
+    char tags[MAX_TAGS_BYTES];
+};
+
+struct chunk {
+    struct ica_image_intake *intake;
+    const struct ica_engine *engine;
+    const struct ica_model *model;
+    struct ica_image_entry entries[ICA_IMAGE_CHUNK];
+    struct slot slots[ICA_IMAGE_CHUNK]; /* of the entries */
+    size_t n;
+};
+
+/* Count an image that cannot be read; of the first one it is said why. */
+static void note_failure(struct ica_image_intake *intake, const char *path, const char *why)
+{
+    if (intake->n_failed++ == 0) {
+        (void)snprintf(intake->failure, sizeof intake->failure, "%.200s: %.250s", path, why);
+    }
+}
+
+/* ---- What a run has seen --------------------------------------------------------------------- */
+
+/* Whether it is not the image's fault. */
+static bool ends_all(enum ica_status status)
+{
+    return status == ICA_ECANCELLED || status == ICA_EMODEL || status == ICA_ENOMEM;
+}
+
+static enum ica_status copy_features(struct slot *slot, const struct ica_image_features *seen,
+                                     struct ica_error *err)
+{
+    slot->features = *seen;
+    slot->features.miniature = (struct ica_miniature){0};
+    slot->features.notes = NULL; /* those of the run go with it */
+    slot->features.numbers = ica_array_new(seen->n_numbers, sizeof *seen->numbers);
+    if (!slot->features.numbers) {
+        return ica_error_nomem(err, "what was seen in images");
+    }
+    slot->features.notes = seen->notes ? ica_text_copy(seen->notes) : NULL;
+    memcpy(slot->features.numbers, seen->numbers, seen->n_numbers * sizeof *seen->numbers);
+    if (seen->miniature.width) { /* else copies of it are told by their vectors alone */
+        (void)ica_miniature_take(&seen->miniature, &slot->features.miniature);
+    }
+    return ICA_OK;
+}
+
+void ica_image_intake_read_facts(const struct ica_image_intake *intake,
+                                 const struct ica_image_task *task, struct ica_image_info *info,
+                                 char **notes)
+{
+    const struct ica_collections_config *config = ica_collections_config(intake->collections);
+    const struct ica_fact_readers readers = {config->sidecar, config->takeout};
+    const char *path = task->file ? task->file->path : task->known->path;
+    const char *sent = task->file ? "" : task->known->sidecar.sha256;
+    struct ica_buffer content;
+    ica_outside_facts_read(&readers, intake->folder, path, &task->beside, info, notes);
+    ica_buffer_init(&content, ICA_MAX_SIDECAR_BYTES);
+    if (*sent && config->sidecar &&
+        !config->blobs->ops->read(config->blobs, sent, &content, NULL)) {
+        ica_outside_facts_take_xmp(config->sidecar, &content, info, notes);
+    }
+    ica_buffer_clear(&content);
+}
+
+/* The entry has the file's own facts, the slot its own notes. */
+static void add_outside_facts(const struct chunk *chunk, struct ica_image_entry *entry,
+                              struct slot *slot)
+{
+    ica_image_intake_read_facts(chunk->intake, slot->task, &entry->image.info,
+                                &slot->features.notes);
+    entry->image.notes = slot->features.notes;
+    entry->image.facts_stamp = slot->task->facts_stamp;
+}
+
+static enum ica_status take_features(struct chunk *chunk, struct slot *slot,
+                                     const struct ica_batch_result *result, struct ica_error *err)
+{
+    struct ica_image_entry *entry = slot->entry;
+    const struct ica_image_features *features = result->features;
+    enum ica_status status = copy_features(slot, features, err);
+    if (!status) {
+        status =
+            ica_buffer_append(&slot->preview, result->preview->data, result->preview->size, err);
+    }
+    memcpy(entry->image.sha256, features->sha256, sizeof entry->image.sha256);
+    entry->image.info = features->info;
+    add_outside_facts(chunk, entry, slot);
+    entry->image.sharpness = features->sharpness;
+    entry->image.colours = ica_colour_shares_shown(&features->colours);
+    entry->image.is_embedded = true;
+    entry->features = &slot->features;
+    entry->preview = slot->preview.size ? &slot->preview : NULL;
+    chunk->intake->n_seen++;
+    return status;
+}
+
+static enum ica_status take_result(void *context, const struct ica_batch_result *result,
+                                   struct ica_error *err)
+{
+    struct chunk *chunk = context;
+    struct slot *slot = result->item->tag;
+    const struct ica_error *failure = result->failure;
+    if (result->outcome == ICA_BATCH_EMBEDDED) {
+        return take_features(chunk, slot, result, err);
+    }
+    if (result->outcome == ICA_BATCH_FAILED && ends_all(failure->status)) {
+        return ica_error_set(err, failure->status, "%s", failure->text);
+    }
+    if (result->outcome != ICA_BATCH_NO_IMAGE) {
+        note_failure(chunk->intake, slot->entry->image.path, failure->text);
+        (void)snprintf(slot->problem, sizeof slot->problem, "%s", failure->text);
+    }
+    slot->entry->image.problem = slot->problem;
+    slot->is_unreadable = result->outcome == ICA_BATCH_UNREADABLE;
+    return ICA_OK;
+}
+
+/* "dog, outdoors" */
+static void write_tags(const struct ica_image_tags *tags, char text[MAX_TAGS_BYTES])
+{
+    size_t used = 0;
+    for (size_t i = 0; i < tags->n && used < MAX_TAGS_BYTES; i++) {
+        used += (size_t)snprintf(text + used, MAX_TAGS_BYTES - used, "%s%s", i ? ", " : "",
+                                 tags->items[i].name);
+    }
+}
+
+/* Say in words what each image shows, where the model has classes and the engine words for them. */
+static enum ica_status tag(struct chunk *chunk, struct ica_error *err)
+{
+    struct ica_describer *describer = chunk->engine->describers[0];
+    size_t n_classes = chunk->model->n_classes;
+    if (n_classes == 0 || !describer || !describer->ops->tag) {
+        return ICA_OK;
+    }
+    float *probabilities = ica_array_new(chunk->n * n_classes, sizeof *probabilities);
+    struct ica_image_tags *tags = ica_array_new(chunk->n, sizeof *tags);
+    size_t rows[ICA_IMAGE_CHUNK];
+    struct ica_features features = {.dim = chunk->model->dim,
+                                    .n_classes = n_classes,
+                                    .n_everyday = chunk->model->n_everyday,
+                                    .probabilities = probabilities};
+    enum ica_status status = probabilities && tags ? ICA_OK : ica_error_nomem(err, "the tags");
+    for (size_t i = 0; i < chunk->n && !status; i++) {
+        if (chunk->slots[i].features.numbers) {
+            memcpy(probabilities + features.n * n_classes,
+                   chunk->slots[i].features.numbers + features.dim, n_classes * sizeof(float));
+            rows[features.n++] = i;
+        }
+    }
+    if (!status && features.n > 0) {
+        status = describer->ops->tag(describer, &features, tags, err);
+    }
+    for (size_t i = 0; i < features.n && !status; i++) {
+        write_tags(&tags[i], chunk->slots[rows[i]].tags);
+        chunk->entries[rows[i]].image.tags = chunk->slots[rows[i]].tags;
+    }
+    free(probabilities);
+    free(tags);
+    return status;
+}
+
+/* ---- Files on their way into the run --------------------------------------------------------- */
+
+/* The entry of an image as its file is now. */
+static struct ica_image_entry *add_entry(struct chunk *chunk, const struct ica_image_task *task)
+{
+    struct ica_image_entry *entry = &chunk->entries[chunk->n];
+    struct slot *slot = &chunk->slots[chunk->n++];
+    slot->task = task;
+    slot->entry = entry;
+    ica_buffer_init(&slot->preview, MAX_PREVIEW_BYTES);
+    entry->is_new = task->known == NULL;
+    entry->image = task->known ? *task->known
+                               : (struct ica_collection_image){
+                                     .info = {.format = "", .orientation = ICA_ORIENTATION_UPRIGHT},
+                                     .tags = "",
+                                 };
+    entry->image.is_gone = false;
+    if (task->file) {
+        entry->image.path = task->file->path;
+        entry->image.size_bytes = task->file->size_bytes;
+        entry->image.mtime_ns = task->file->mtime_ns;
+        entry->image.ctime_ns = task->file->ctime_ns;
+    }
+    return entry;
+}
+
+/* Whether what is stored suffices. Facts that older sidecars have overridden are in the file alone.
+ */
+static bool needs_no_look(const struct ica_image_task *task)
+{
+    const struct ica_collection_image *known = task->known;
+    if (!task->is_same || known->problem) {
+        return task->is_same;
+    }
+    return known->is_embedded &&
+           (known->facts_stamp == task->facts_stamp || known->facts_stamp == 0);
+}
+
+static enum ica_status add_unchanged(struct chunk *chunk, const struct ica_image_task *task,
+                                     struct ica_error *err)
+{
+    struct slot *slot = &chunk->slots[chunk->n];
+    struct ica_image_entry *entry = add_entry(chunk, task);
+    if (entry->image.problem || entry->image.facts_stamp == task->facts_stamp) {
+        return ICA_OK;
+    }
+    slot->features.notes = entry->image.notes ? ica_text_copy(entry->image.notes) : NULL;
+    if (entry->image.notes && !slot->features.notes) {
+        return ica_error_nomem(err, "the notes of an image");
+    }
+    add_outside_facts(chunk, entry, slot);
+    return ICA_OK;
+}
+
+static void add_to_batch(struct chunk *chunk, struct ica_batch *batch,
+                         const struct ica_image_task *task)
+{
+    struct slot *slot = &chunk->slots[chunk->n];
+    struct ica_collection_image *image = &add_entry(chunk, task)->image;
+    image->is_embedded = false;
+    image->problem = NULL;
+    batch->items[batch->n_items++] = (struct ica_batch_item){
+        .file = task->file, .name = image->path, .sha256 = image->sha256, .tag = slot};
+}
+
+/* ---- All of it ------------------------------------------------------------------------------- */
+
+static enum ica_status embed(struct chunk *chunk, const struct ica_image_task tasks[], size_t n,
+                             struct ica_error *err)
+{
+    const struct ica_image_intake *intake = chunk->intake;
+    const struct ica_collections_config *config = ica_collections_config(intake->collections);
+    struct ica_batch batch = {
+        .engine = chunk->engine,
+        .folder = intake->folder,
+        .blobs = config->blobs,
+        .max_upload_bytes = config->max_file_bytes,
+        .preview_side = ICA_PREVIEW_SIDE,
+        .monitor = intake->monitor,
+        .done = intake->done,
+        .total = intake->total,
+        .sink = take_result,
+        .context = chunk,
+    };
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < n && !status; i++) {
+        if (needs_no_look(&tasks[i])) {
+            status = add_unchanged(chunk, &tasks[i], err);
+        } else {
+            add_to_batch(chunk, &batch, &tasks[i]);
+        }
+    }
+    if (!status) {
+        status = ica_batch_embed(&batch, err);
+    }
+    return status ? status : tag(chunk, err);
+}
+
+static enum ica_status store_entries(struct chunk *chunk, struct ica_error *err)
+{
+    const struct ica_image_intake *intake = chunk->intake;
+    struct ica_collection_store *store = ica_collections_config(intake->collections)->store;
+    const struct ica_batch_report report = {.batch = intake->batch,
+                                            .n_embedded = intake->n_seen,
+                                            .n_failed = intake->n_failed,
+                                            .failure = intake->failure};
+    struct ica_collection_change change = {.batch = intake->batch ? &report : NULL,
+                                           .model = chunk->model,
+                                           .images = chunk->entries,
+                                           .is_quiet = true};
+    for (size_t i = 0; i < chunk->n; i++) {
+        if (!chunk->slots[i].is_unreadable) {
+            chunk->entries[change.n_images++] = chunk->entries[i];
+        }
+    }
+    return change.n_images > 0 || change.batch
+               ? store->ops->change(store, intake->id, 0, &change, NULL, err)
+               : ICA_OK;
+}
+
+static enum ica_status take_chunk(struct ica_image_intake *intake,
+                                  const struct ica_image_task tasks[], size_t n,
+                                  struct ica_error *err)
+{
+    const struct ica_collections_config *config = ica_collections_config(intake->collections);
+    struct chunk *chunk = calloc(1, sizeof *chunk);
+    if (!chunk) {
+        return ica_error_nomem(err, "a part of the collection");
+    }
+    chunk->intake = intake;
+    chunk->engine = config->engine;
+    chunk->model = &config->engine->embedder->model;
+    enum ica_status status = embed(chunk, tasks, n, err);
+    if (!status) {
+        status = store_entries(chunk, err);
+    }
+    intake->done += n;
+    for (size_t i = 0; i < chunk->n; i++) {
+        free(chunk->slots[i].features.numbers);
+        free(chunk->slots[i].features.notes);
+        ica_miniature_clear(&chunk->slots[i].features.miniature);
+        ica_buffer_clear(&chunk->slots[i].preview);
+    }
+    free(chunk);
+    return status;
+}
+
+enum ica_status ica_image_chunks_take(struct ica_image_intake *intake,
+                                      const struct ica_image_task tasks[], size_t n,
+                                      struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < n && !status; i += ICA_IMAGE_CHUNK) {
+        status = take_chunk(intake, tasks + i, ica_size_min(ICA_IMAGE_CHUNK, n - i), err);
+    }
+    return status;
+}

@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Claims of files to known images: the evidence that image_identity.c weighs. */
+#ifndef ICA_APPLICATION_COLLECTIONS_UPDATE_IMAGE_CLAIMS_H
+#define ICA_APPLICATION_COLLECTIONS_UPDATE_IMAGE_CLAIMS_H
+
+#include "application/collections/update/image_chunk.h"
+
+/* The strongest first. */
+enum ica_claim_kind {
+    ICA_CLAIM_BYTES,   /* the same file */
+    ICA_CLAIM_PICTURE, /* the same picture, with other metadata or encoded again */
+    ICA_CLAIM_PATH,    /* an edit in place, or a file that cannot be compared */
+};
+
+struct ica_claim {
+    enum ica_claim_kind kind;
+    double distance; /* between the pictures */
+    struct ica_image_task *task;
+    const struct ica_collection_image *image;
+};
+
+/* Starts all zero; `items` is to be freed. */
+struct ica_claims {
+    struct ica_claim *items;
+    size_t n;
+    size_t capacity;
+};
+
+/* What is still to be matched; borrowed. */
+struct ica_unmatched {
+    struct ica_image_task **tasks; /* `known` is the image that was at the file's path */
+    size_t n_tasks;
+    const struct ica_collection_image **images; /* ascending by number */
+    size_t n_images;
+};
+
+/* ICA_ENOMEM. */
+enum ica_status ica_claims_add(struct ica_claims *claims, const struct ica_claim *claim,
+                               struct ica_error *err) ICA_MUST_CHECK;
+
+/* Decode the files, compare them with the stored miniatures of the images, and add the claims by
+ * picture and by path. ICA_ECANCELLED, ICA_ENOMEM, and what the store fails with. */
+enum ica_status ica_claims_by_picture(struct ica_claims *claims,
+                                      const struct ica_image_intake *intake,
+                                      const struct ica_unmatched *unmatched,
+                                      struct ica_error *err) ICA_MUST_CHECK;
+
+#endif

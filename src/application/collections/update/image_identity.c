@@ -1,0 +1,336 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Files claim images, first by their bytes, then by their pictures. The strongest claims are
+ * granted first, over the whole folder, so the order of the files does not matter. */
+#include "application/collections/update/image_identity.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "application/collections/update/image_claims.h"
+#include "base/memory.h"
+#include "domain/stages.h"
+
+struct task_state {
+    const struct ica_collection_image *image; /* granted */
+    bool is_copy;                             /* some image has its bytes */
+};
+
+struct image_state {
+    bool is_open; /* its file has changed or is missing */
+    bool is_granted;
+};
+
+struct matching {
+    const struct ica_image_intake *intake;
+    const struct ica_snapshot_images *images;
+    struct ica_image_work *work;
+    struct task_state *of_tasks;
+    struct image_state *of_images;
+    const struct ica_collection_image **by_content; /* all that were ever read */
+    size_t n_by_content;
+    struct ica_unmatched unmatched;
+    struct ica_claims claims;
+};
+
+static struct image_state *state_of(const struct matching *matching,
+                                    const struct ica_collection_image *image)
+{
+    return &matching->of_images[image - matching->images->items];
+}
+
+static bool is_open(const struct ica_image_task *task)
+{
+    return !task->is_same && !task->file->failure;
+}
+
+static void list_unmatched(struct matching *matching)
+{
+    struct ica_unmatched *unmatched = &matching->unmatched;
+    unmatched->n_tasks = unmatched->n_images = 0;
+    for (size_t i = 0; i < matching->work->n_tasks; i++) {
+        if (is_open(&matching->work->tasks[i]) && !matching->of_tasks[i].image) {
+            unmatched->tasks[unmatched->n_tasks++] = &matching->work->tasks[i];
+        }
+    }
+    for (size_t i = 0; i < matching->images->n; i++) {
+        if (matching->of_images[i].is_open && !matching->of_images[i].is_granted) {
+            unmatched->images[unmatched->n_images++] = &matching->images->items[i];
+        }
+    }
+}
+
+/* ---- Granting ---- */
+
+/* How many bytes of the file's path end the image's too; the same path has the most. */
+static size_t common_end(const struct ica_claim *claim)
+{
+    const char *a = claim->task->file->path;
+    const char *b = claim->image->path;
+    size_t i = strlen(a);
+    size_t k = strlen(b);
+    size_t n = 0;
+    while (n < i && n < k && a[i - 1 - n] == b[k - 1 - n]) {
+        n++;
+    }
+    return n == i && n == k ? SIZE_MAX : n;
+}
+
+#define ORDER(a, b) (((a) > (b)) - ((a) < (b)))
+
+/* Short of the same bytes, an image that was there until now comes before one that had gone. */
+static int rank(const struct ica_claim *claim)
+{
+    bool comes_last = claim->image->is_gone && claim->kind != ICA_CLAIM_BYTES;
+    return (int)claim->kind + (comes_last ? ICA_CLAIM_PATH : 0);
+}
+
+static int by_strength(const void *a, const void *b)
+{
+    const struct ica_claim *x = a;
+    const struct ica_claim *y = b;
+    int order = ORDER(rank(x), rank(y));
+    order = order ? order : ORDER(x->distance, y->distance);
+    order = order ? order : ORDER(x->image->is_gone, y->image->is_gone);
+    order = order ? order : ORDER(common_end(y), common_end(x));
+    order = order ? order : ORDER(x->task, y->task);
+    return order ? order : strcmp(x->image->path, y->image->path);
+}
+
+/* A copy of a known file is no edit of what was at its path, however alike they are. */
+static void grant_claims(struct matching *matching)
+{
+    struct ica_claims *claims = &matching->claims;
+    if (claims->n > 0) {
+        qsort(claims->items, claims->n, sizeof *claims->items, by_strength);
+    }
+    for (size_t i = 0; i < claims->n; i++) {
+        const struct ica_claim *claim = &claims->items[i];
+        struct task_state *task = &matching->of_tasks[claim->task - matching->work->tasks];
+        struct image_state *image = state_of(matching, claim->image);
+        bool is_copy = task->is_copy && (claim->kind == ICA_CLAIM_PATH || claim->distance > 0);
+        if (!task->image && !image->is_granted && !is_copy) {
+            task->image = claim->image;
+            image->is_granted = true;
+            claim->task->is_same = claim->kind == ICA_CLAIM_BYTES && !claim->image->problem;
+        }
+    }
+    claims->n = 0;
+    list_unmatched(matching);
+}
+
+/* ---- Claims by bytes ---- */
+
+static int compare_content(const struct ica_collection_image *image, uint64_t size,
+                           const char *sha256)
+{
+    return image->size_bytes != size ? ORDER(image->size_bytes, size)
+                                     : strcmp(image->sha256, sha256);
+}
+
+static int by_content(const void *a, const void *b)
+{
+    const struct ica_collection_image *other = *(const struct ica_collection_image *const *)b;
+    return compare_content(*(const struct ica_collection_image *const *)a, other->size_bytes,
+                           other->sha256);
+}
+
+static size_t lower_bound(const struct matching *matching, uint64_t size, const char *sha256)
+{
+    size_t first = 0;
+    for (size_t end = matching->n_by_content; first < end;) {
+        size_t middle = first + (end - first) / 2;
+        if (compare_content(matching->by_content[middle], size, sha256) < 0) {
+            first = middle + 1;
+        } else {
+            end = middle;
+        }
+    }
+    return first;
+}
+
+/* A file is read only if an image has its size. */
+static bool hash_file(const struct matching *matching, const struct ica_folder_file *file,
+                      char sha256[ICA_SHA256_TEXT_SIZE])
+{
+    struct ica_image_folder *folder = matching->intake->folder;
+    size_t first = lower_bound(matching, file->size_bytes, "");
+    struct ica_buffer content;
+    struct ica_sha256 state;
+    ica_buffer_init(&content, folder->max_file_bytes);
+    bool is_read = first < matching->n_by_content &&
+                   matching->by_content[first]->size_bytes == file->size_bytes &&
+                   !ica_image_folder_read(folder, file->path, 0, &content, NULL);
+    if (is_read) {
+        ica_sha256_init(&state);
+        ica_sha256_add(&state, content.data, content.size);
+        ica_sha256_text(&state, sha256);
+    }
+    ica_buffer_clear(&content);
+    return is_read;
+}
+
+static enum ica_status claim_by_bytes(struct matching *matching, struct ica_image_task *task,
+                                      struct ica_error *err)
+{
+    struct task_state *state = &matching->of_tasks[task - matching->work->tasks];
+    uint64_t size = task->file->size_bytes;
+    char sha256[ICA_SHA256_TEXT_SIZE];
+    enum ica_status status = ICA_OK;
+    if (!hash_file(matching, task->file, sha256)) {
+        return ICA_OK;
+    }
+    for (size_t i = lower_bound(matching, size, sha256);
+         i < matching->n_by_content && !status &&
+         compare_content(matching->by_content[i], size, sha256) == 0;
+         i++) {
+        const struct ica_claim claim = {ICA_CLAIM_BYTES, 0, task, matching->by_content[i]};
+        state->is_copy = true;
+        if (state_of(matching, claim.image)->is_open) {
+            status = ica_claims_add(&matching->claims, &claim, err);
+        }
+    }
+    return status;
+}
+
+static enum ica_status claim_all_by_bytes(struct matching *matching, struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < matching->images->n; i++) {
+        if (*matching->images->items[i].sha256) {
+            matching->by_content[matching->n_by_content++] = &matching->images->items[i];
+        }
+    }
+    qsort(matching->by_content, matching->n_by_content, sizeof *matching->by_content, by_content);
+    for (size_t i = 0; i < matching->unmatched.n_tasks && !status; i++) {
+        status = ica_monitor_step(matching->intake->monitor, ICA_STAGE_FINDING, i, 0)
+                     ? claim_by_bytes(matching, matching->unmatched.tasks[i], err)
+                     : ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+    }
+    return status;
+}
+
+/* ---- The outcome ---- */
+
+/* Set the task's image, and add what has to be stored for it to `entries`. */
+static void apply(const struct matching *matching, size_t i, struct ica_image_entry **entries,
+                  struct ica_collection_summary *summary)
+{
+    struct ica_image_task *task = &matching->work->tasks[i];
+    const struct ica_collection_image *before = task->known;
+    const struct ica_collection_image *now = matching->of_tasks[i].image;
+    if (!now && (!is_open(task) || !before || !state_of(matching, before)->is_open)) {
+        return;
+    }
+    task->known = now;
+    if (before && !before->is_gone && !state_of(matching, before)->is_granted) {
+        summary->n_gone += ica_image_counts(before);
+        (*entries)->image = *before;
+        (*entries)++->image.is_gone = true;
+    }
+    if (now && now != before) {
+        summary->n_moved++;
+        (*entries)->image = *now;
+        (*entries)->image.is_gone = false;
+        (*entries)->image.ctime_ns = -1; /* no file's: it is compared again after an interruption */
+        (*entries)++->image.path = task->file->path;
+    }
+}
+
+static enum ica_status store_outcome(const struct matching *matching,
+                                     struct ica_collection_summary *summary, struct ica_error *err)
+{
+    struct ica_image_work *work = matching->work;
+    struct ica_collection_store *store =
+        ica_collections_config(matching->intake->collections)->store;
+    struct ica_image_entry *entries = ica_array_new(matching->images->n, sizeof *entries);
+    struct ica_image_entry *end = entries;
+    if (!entries) {
+        return ica_error_nomem(err, "the list of moved images");
+    }
+    for (size_t i = 0; i < work->n_tasks; i++) {
+        apply(matching, i, &end, summary);
+    }
+    size_t n_lost = 0;
+    for (size_t i = 0; i < work->n_lost; i++) {
+        if (state_of(matching, work->lost[i])->is_granted) {
+            work->n_there++;
+        } else {
+            work->lost[n_lost++] = work->lost[i];
+        }
+    }
+    work->n_lost = n_lost;
+    const struct ica_collection_change change = {
+        .images = entries, .n_images = (size_t)(end - entries), .is_quiet = true};
+    enum ica_status status =
+        end > entries ? store->ops->change(store, matching->intake->id, 0, &change, NULL, err)
+                      : ICA_OK;
+    free(entries);
+    return status;
+}
+
+/* Files that never were images stay with their paths. */
+static void open_images(const struct matching *matching)
+{
+    const struct ica_image_work *work = matching->work;
+    for (size_t i = 0; i < work->n_lost; i++) {
+        state_of(matching, work->lost[i])->is_open = *work->lost[i]->sha256;
+    }
+    for (size_t i = 0; i < work->n_tasks; i++) {
+        const struct ica_image_task *task = &work->tasks[i];
+        if (task->known && is_open(task)) {
+            state_of(matching, task->known)->is_open = *task->known->sha256;
+        }
+    }
+}
+
+static bool has_more(const struct ica_unmatched *unmatched)
+{
+    return unmatched->n_tasks > 0 && unmatched->n_images > 0;
+}
+
+static enum ica_status match(struct matching *matching, struct ica_collection_summary *summary,
+                             struct ica_error *err)
+{
+    open_images(matching);
+    list_unmatched(matching);
+    if (!has_more(&matching->unmatched)) {
+        return ICA_OK;
+    }
+    enum ica_status status = claim_all_by_bytes(matching, err);
+    grant_claims(matching);
+    if (!status && has_more(&matching->unmatched)) {
+        status =
+            ica_claims_by_picture(&matching->claims, matching->intake, &matching->unmatched, err);
+        grant_claims(matching);
+    }
+    return status ? status : store_outcome(matching, summary, err);
+}
+
+enum ica_status ica_image_identity_settle(const struct ica_image_intake *intake,
+                                          const struct ica_snapshot_images *images,
+                                          struct ica_image_work *work,
+                                          struct ica_collection_summary *summary,
+                                          struct ica_error *err)
+{
+    struct matching matching = {
+        .intake = intake,
+        .images = images,
+        .work = work,
+        .of_tasks = ica_array_new(work->n_tasks, sizeof *matching.of_tasks),
+        .of_images = ica_array_new(images->n, sizeof *matching.of_images),
+        .by_content = ica_array_new(images->n, sizeof *matching.by_content),
+        .unmatched.tasks = ica_array_new(work->n_tasks, sizeof *matching.unmatched.tasks),
+        .unmatched.images = ica_array_new(images->n, sizeof *matching.unmatched.images),
+    };
+    enum ica_status status = matching.of_tasks && matching.of_images && matching.by_content &&
+                                     matching.unmatched.tasks && matching.unmatched.images
+                                 ? match(&matching, summary, err)
+                                 : ica_error_nomem(err, "the list of images");
+    free(matching.of_tasks);
+    free(matching.of_images);
+    free(matching.by_content);
+    free(matching.unmatched.tasks);
+    free(matching.unmatched.images);
+    free(matching.claims.items);
+    return status;
+}

@@ -1,0 +1,136 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "application/collections/update/image_work.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "application/folders/outside_facts.h"
+#include "application/ingest/folder_diff.h"
+#include "base/memory.h"
+#include "domain/clustering/index_sort.h"
+
+static bool is_done(const struct ica_collection_image *image)
+{
+    return image->is_embedded || image->problem;
+}
+
+/* Those whose files are there come before one that is gone and was called the same. */
+static int compare_paths(const void *context, size_t a, size_t b)
+{
+    const struct ica_collection_image *items = context;
+    int order = strcmp(items[a].path, items[b].path);
+    return order ? order : items[a].is_gone - items[b].is_gone;
+}
+
+/* What one comparison works with. */
+struct comparison {
+    struct ica_image_work *work;
+    struct ica_folder_diff diff;
+    struct ica_fact_files fact_files;
+};
+
+/* Add the task unless there is nothing to do. */
+static void add_task(struct ica_image_work *work, const struct ica_image_task *task)
+{
+    const struct ica_collection_image *image = task->known;
+    if (!task->is_same || !is_done(image) || image->is_gone ||
+        (task->file && image->ctime_ns != task->file->ctime_ns) ||
+        (!image->problem && image->facts_stamp != task->facts_stamp)) {
+        work->tasks[work->n_tasks++] = *task;
+    }
+}
+
+/* `image` is the one known at the file's path, or NULL. */
+static void compare_file(struct comparison *comparison, const struct ica_collection_image *image,
+                         const struct ica_folder_file *file)
+{
+    struct ica_image_task task = {
+        .known = image,
+        .file = file,
+        .is_same = image && image->size_bytes == file->size_bytes &&
+                   image->mtime_ns == file->mtime_ns &&
+                   (image->ctime_ns == file->ctime_ns || image->ctime_ns == 0),
+        .beside = ica_fact_files_of(&comparison->fact_files, file->path),
+    };
+    task.facts_stamp = ica_outside_facts_stamp(file->path, &task.beside, "");
+    comparison->work->n_there += image && ica_image_counts(image);
+    if (!image || !file->failure) { /* what is known holds until the file can be read again */
+        add_task(comparison->work, &task);
+    }
+}
+
+static void add_new_file(void *context, const struct ica_folder_file *file)
+{
+    compare_file(context, NULL, file);
+}
+
+static void compare_folder(struct comparison *comparison, const struct ica_snapshot_images *images,
+                           const size_t order[])
+{
+    struct ica_image_work *work = comparison->work;
+    for (size_t i = 0; i < images->n; i++) {
+        const struct ica_collection_image *image = &images->items[order[i]];
+        const struct ica_folder_file *file = ica_folder_diff_match(&comparison->diff, image->path);
+        if (file) {
+            compare_file(comparison, image, file);
+        } else if (image->is_gone || !ica_folder_diff_hides(&comparison->diff, image->path)) {
+            work->lost[work->n_lost++] = image;
+        }
+    }
+    ica_folder_diff_finish(&comparison->diff);
+}
+
+static enum ica_status find_in_folder(struct comparison *comparison,
+                                      const struct ica_snapshot_images *images,
+                                      const struct ica_folder_files *files, struct ica_error *err)
+{
+    size_t *order = ica_array_new(images->n, sizeof *order);
+    if (!order) {
+        return ica_error_nomem(err, "the list of images");
+    }
+    ica_index_fill(order, images->n);
+    enum ica_status status = ica_index_sort(order, images->n, compare_paths, images->items)
+                                 ? ica_folder_diff_begin(&comparison->diff, err)
+                                 : ica_error_nomem(err, "the list of images");
+    if (!status) {
+        status = ica_fact_files_index(&comparison->fact_files, files, err);
+    }
+    if (!status) {
+        compare_folder(comparison, images, order);
+    }
+    ica_fact_files_clear(&comparison->fact_files);
+    ica_folder_diff_clear(&comparison->diff);
+    free(order);
+    return status;
+}
+
+enum ica_status ica_image_work_find(struct ica_image_work *work,
+                                    const struct ica_snapshot_images *images,
+                                    const struct ica_image_folder *folder,
+                                    const struct ica_folder_files *files, struct ica_error *err)
+{
+    struct comparison comparison = {
+        .work = work,
+        .diff = {.folder = folder, .files = files, .on_new = add_new_file, .context = &comparison},
+    };
+    work->tasks = ica_array_new(images->n + (files ? files->n_items : 0), sizeof *work->tasks);
+    work->lost = ica_array_new(images->n, sizeof *work->lost);
+    if (!work->tasks || !work->lost) {
+        return ica_error_nomem(err, "the list of images");
+    }
+    for (size_t i = 0; i < images->n && !files; i++) {
+        const struct ica_collection_image *image = &images->items[i];
+        struct ica_image_task task = {.known = image, .is_same = true};
+        task.facts_stamp =
+            ica_outside_facts_stamp(image->path, &task.beside, image->sidecar.sha256);
+        add_task(work, &task);
+    }
+    return files ? find_in_folder(&comparison, images, files, err) : ICA_OK;
+}
+
+void ica_image_work_clear(struct ica_image_work *work)
+{
+    free(work->tasks);
+    free(work->lost);
+    *work = (struct ica_image_work){0};
+}

@@ -1,0 +1,465 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "application/jobs/jobs.h"
+
+#include <pthread.h>
+#include <stdatomic.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "application/ingest/scheduler.h"
+#include "application/jobs/job_owner.h"
+#include "application/jobs/shared_batches.h"
+#include "application/jobs/upkeep.h"
+#include "base/deadline.h"
+#include "base/log.h"
+#include "domain/stages.h"
+
+#define AREA            "jobs"
+#define REPORT_MS       500 /* between two reports of progress */
+#define BEATS_PER_LEASE 4
+#define LOOK_MS         1000 /* how often jobs of other processes are looked for */
+#define SHARING_MS      200  /* how often one looks whether another process is done */
+#define SWEEP_S         3600 /* how often files are looked for that nobody needs */
+#define SWEEP_LOCK_MS   (2 * SWEEP_S * 1000)
+#define UNUSED_S        86400 /* after which a file without an image is one: an upload may go on */
+
+/* A job on its way. */
+struct work {
+    const struct ica_jobs_config *config;
+    const char *owner;
+    const struct ica_monitor *monitor; /* of who waits; may be NULL */
+    const atomic_bool *is_over;        /* the process ends; may be NULL */
+    atomic_bool is_cancelled;
+    atomic_bool is_lost; /* it is another's, or was cancelled elsewhere */
+    double reported_s;
+    pthread_mutex_t *mutex; /* of what follows */
+    bool has_progress;      /* since the last report */
+    struct ica_job job;
+};
+
+static unsigned lease_ms(const struct ica_jobs_config *config)
+{
+    return 1000 * (config->lease_s ? config->lease_s : ICA_DEFAULT_LEASE_S);
+}
+
+static void lock(const struct work *work)
+{
+    (void)pthread_mutex_lock(work->mutex);
+}
+
+static void unlock(const struct work *work)
+{
+    (void)pthread_mutex_unlock(work->mutex);
+}
+
+/* Store the job's state, which renews its lease. */
+static void report(struct work *work)
+{
+    struct ica_error error = {0};
+    struct ica_job_store *store = work->config->store;
+    bool is_lost = false;
+    lock(work);
+    const struct ica_job job = work->job;
+    work->has_progress = false;
+    unlock(work);
+    work->reported_s = ica_now_s();
+    if (store->ops->report(store, work->owner, lease_ms(work->config), &job, &is_lost, &error)) {
+        ica_log(ICA_LOG_WARNING, AREA, "%s", error.text); /* it is tried again soon */
+    }
+    if (is_lost) {
+        atomic_store(&work->is_lost, true);
+    }
+}
+
+/* The heartbeat has its own thread, because a stage may go long without reporting progress. */
+static unsigned beat(void *context, const atomic_bool *stop)
+{
+    struct work *work = context;
+    double silent_ms = 1000 * (ica_now_s() - work->reported_s);
+    (void)stop;
+    lock(work);
+    bool has_progress = work->has_progress;
+    unlock(work);
+    if ((has_progress && silent_ms >= REPORT_MS) ||
+        silent_ms * BEATS_PER_LEASE >= lease_ms(work->config)) {
+        report(work);
+    }
+    return REPORT_MS;
+}
+
+static bool step(void *context, const char *stage, size_t done, size_t total)
+{
+    struct work *work = context;
+    lock(work);
+    (void)snprintf(work->job.stage, sizeof work->job.stage, "%s", stage);
+    work->job.done = done;
+    work->job.total = total;
+    work->has_progress = true;
+    unlock(work);
+    return !atomic_load(&work->is_lost) && !atomic_load(&work->is_cancelled) &&
+           !(work->is_over && atomic_load(work->is_over)) &&
+           ica_monitor_step(work->monitor, stage, done, total);
+}
+
+static enum ica_status update_under_lease(struct work *work, struct ica_collection_summary *summary,
+                                          struct ica_error *err)
+{
+    const struct ica_monitor monitor = {.step = step, .context = work};
+    const struct ica_lease lease = {.job = work->job.id, .owner = work->owner};
+    struct ica_job_store *store = work->config->store;
+    struct ica_scheduler *heartbeat = NULL;
+    work->reported_s = ica_now_s();
+    enum ica_status status = ica_scheduler_start(&heartbeat, beat, work, err);
+    if (status) {
+        return status;
+    }
+    store->ops->bind(store, &lease);
+    status =
+        ica_collection_update_as_job(work->config->collections, store, &lease, work->job.collection,
+                                     work->job.forgets_missing, &monitor, summary, err);
+    store->ops->bind(store, NULL);
+    ica_scheduler_stop(heartbeat);
+    return status;
+}
+
+/* What users want to know of an update that has succeeded. */
+static void note_summary(struct ica_job *job, const struct ica_collection_summary *summary)
+{
+    if (summary->n_missing > 0) {
+        (void)snprintf(job->message, sizeof job->message,
+                       "%zu images are not in the folder any more, nearly all: perhaps a disk is "
+                       "not mounted. They are kept until an update is told to forget them.",
+                       summary->n_missing);
+    } else if (summary->n_failed > 0) {
+        (void)snprintf(job->message, sizeof job->message, "%zu images cannot be read. %.460s",
+                       summary->n_failed, summary->failure);
+    }
+}
+
+/* Do a job that was taken. One that the end of the process has interrupted waits again. */
+static enum ica_status run(struct work *work, struct ica_collection_summary *summary,
+                           struct ica_error *err)
+{
+    struct ica_error error = {0};
+    enum ica_status status = update_under_lease(work, summary, &error);
+    bool is_interrupted = status == ICA_ECANCELLED && !atomic_load(&work->is_cancelled) &&
+                          work->is_over && atomic_load(work->is_over);
+    lock(work);
+    work->job.message[0] = 0;
+    work->job.state = !status                    ? ICA_JOB_DONE
+                      : is_interrupted           ? ICA_JOB_WAITING
+                      : status == ICA_ECANCELLED ? ICA_JOB_CANCELLED
+                                                 : ICA_JOB_FAILED;
+    if (status) {
+        (void)snprintf(work->job.message, sizeof work->job.message, "%s", error.text);
+    } else {
+        note_summary(&work->job, summary);
+    }
+    unlock(work);
+    report(work);
+    return status ? ica_error_set(err, status, "%s", error.text) : ICA_OK;
+}
+
+/* ---- For a user who waits -------------------------------------------------------------------- */
+
+static enum ica_status take_job(void *context, const struct ica_job *job, struct ica_error *err)
+{
+    (void)err;
+    *(struct ica_job *)context = *job;
+    return ICA_OK;
+}
+
+/* Another process works on the collection: show how far it is, and wait. */
+static enum ica_status watch(const struct ica_jobs_config *config, struct ica_job *job,
+                             const struct ica_monitor *monitor, struct ica_error *err)
+{
+    const struct timespec pause = {.tv_nsec = SHARING_MS * 1000000L};
+    const char *stage = *job->stage ? ICA_STAGE_EMBEDDING : ICA_STAGE_FINDING;
+    (void)nanosleep(&pause, NULL);
+    enum ica_status status =
+        config->store->ops->list(config->store, NULL, job->id, take_job, job, err);
+    return status || ica_monitor_step(monitor, stage, job->done, job->total)
+               ? status
+               : ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+}
+
+static void release_dead(struct ica_job_store *store);
+
+enum ica_status ica_jobs_run_now(const struct ica_jobs_config *config, const char *collection,
+                                 bool forgets_missing, const struct ica_monitor *monitor,
+                                 struct ica_collection_summary *summary, struct ica_error *err)
+{
+    char owner[ICA_MAX_JOB_OWNER];
+    struct ica_job_store *store = config->store;
+    pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+    struct work work = {.config = config, .owner = owner, .monitor = monitor, .mutex = &mutex};
+    struct ica_job wanted;
+    ica_job_owner_name(owner);
+    *summary = (struct ica_collection_summary){0};
+    release_dead(store);
+    enum ica_status status =
+        store->ops->add(store, collection, forgets_missing, ICA_MAX_WAITING_JOBS + 1, &wanted, err);
+    while (!status && (wanted.state == ICA_JOB_WAITING || wanted.state == ICA_JOB_RUNNING)) {
+        status = store->ops->take(store, owner, lease_ms(config), collection, &work.job, err);
+        if (!status && *work.job.id) {
+            return run(&work, summary, err);
+        }
+        if (!status) {
+            status = watch(config, &wanted, monitor, err);
+        }
+    }
+    return !status && wanted.state == ICA_JOB_FAILED
+               ? ica_error_set(err, ICA_EIO, "%s", wanted.message)
+               : status;
+}
+
+/* ---- The thread ------------------------------------------------------------------------------ */
+
+struct ica_jobs {
+    struct ica_jobs_config config;
+    char owner[ICA_MAX_JOB_OWNER];
+    struct ica_scheduler *scheduler; /* NULL: this process runs no jobs */
+    struct ica_batch_worker batches;
+    bool has_resumed;
+    pthread_mutex_t mutex; /* of what follows */
+    struct work work;      /* at hand; without an id: none */
+    double looked_s;       /* at the folders */
+    double swept_s;        /* files that nobody needs */
+    bool has_failed;       /* to take a job; that is said once */
+};
+
+static enum ica_status release_one(void *context, const struct ica_job *job, struct ica_error *err)
+{
+    char *owner = context;
+    (void)err;
+    if (!*owner && job->state == ICA_JOB_RUNNING && ica_job_owner_is_gone(job->owner)) {
+        (void)snprintf(owner, ICA_MAX_JOB_OWNER, "%s", job->owner);
+    }
+    return ICA_OK;
+}
+
+/* Take jobs from processes of this machine that are dead, without waiting for their leases. */
+static void release_dead(struct ica_job_store *store)
+{
+    char owner[ICA_MAX_JOB_OWNER];
+    enum ica_status status;
+    do {
+        owner[0] = 0;
+        status = store->ops->list(store, NULL, NULL, release_one, owner, NULL);
+        if (!status && *owner) {
+            status = store->ops->release(store, owner, NULL);
+        }
+    } while (!status && *owner);
+}
+
+static enum ica_status request_update(void *context, const struct ica_collection *collection,
+                                      struct ica_error *err)
+{
+    struct ica_job_store *jobs = ((struct ica_jobs *)context)->config.store;
+    struct ica_job job;
+    return *collection->folder
+               ? jobs->ops->add(jobs, collection->id, false, ICA_MAX_WAITING_JOBS, &job, err)
+               : ICA_OK;
+}
+
+/* Ask for an update of each collection that is a folder, if it is time. */
+static void look_at_folders(struct ica_jobs *jobs)
+{
+    struct ica_collection_store *store = ica_collections_config(jobs->config.collections)->store;
+    struct ica_error error = {0};
+    if (jobs->config.interval_s == 0 ||
+        ica_now_s() - jobs->looked_s < (double)jobs->config.interval_s) {
+        return;
+    }
+    jobs->looked_s = ica_now_s();
+    if (store->ops->list(store, NULL, request_update, jobs, &error)) {
+        ica_log(ICA_LOG_WARNING, AREA, "%s", error.text);
+    }
+}
+
+/* The lock outlasts the interval, so one process stays the sweeper until it ends. */
+static bool is_sweeper(const struct ica_jobs *jobs)
+{
+    struct ica_job_store *store = jobs->config.store;
+    char holder[ICA_MAX_JOB_OWNER];
+    enum ica_status status =
+        store->ops->lock(store, "sweep", jobs->owner, SWEEP_LOCK_MS, holder, NULL);
+    if (!status && ica_job_owner_is_gone(holder) && !store->ops->release(store, holder, NULL)) {
+        status = store->ops->lock(store, "sweep", jobs->owner, SWEEP_LOCK_MS, holder, NULL);
+    }
+    /* A full disk has no room for the lock, and needs the sweep most. */
+    return status ? status == ICA_EFULL : strcmp(holder, jobs->owner) == 0;
+}
+
+/* Remove files that nobody needs, if it is time. */
+static void sweep(struct ica_jobs *jobs, const atomic_bool *stop)
+{
+    struct ica_files_room room;
+    struct ica_error error = {0};
+    if (ica_now_s() - jobs->swept_s < SWEEP_S) {
+        return;
+    }
+    jobs->swept_s = ica_now_s();
+    if (!is_sweeper(jobs)) {
+        return;
+    }
+    enum ica_status status = ica_upkeep_sweep(jobs->config.collections,
+                                              (int64_t)time(NULL) - UNUSED_S, stop, &room, &error);
+    if (status && status != ICA_ECANCELLED) {
+        ica_log(ICA_LOG_WARNING, AREA, "%s", error.text);
+    }
+}
+
+/* Take and do a job, if there is one. */
+static bool do_next(struct ica_jobs *jobs, const atomic_bool *stop)
+{
+    struct ica_job_store *store = jobs->config.store;
+    struct ica_error error = {0};
+    struct ica_job job;
+    struct ica_collection_summary summary;
+    if (store->ops->take(store, jobs->owner, lease_ms(&jobs->config), NULL, &job, &error)) {
+        if (!jobs->has_failed) {
+            ica_log(ICA_LOG_WARNING, AREA, "Jobs are waiting: %s", error.text);
+        }
+        jobs->has_failed = true;
+        return false;
+    }
+    jobs->has_failed = false;
+    if (!*job.id) {
+        return false;
+    }
+    (void)pthread_mutex_lock(&jobs->mutex);
+    jobs->work = (struct work){.config = &jobs->config,
+                               .owner = jobs->owner,
+                               .is_over = stop,
+                               .mutex = &jobs->mutex,
+                               .job = job};
+    (void)pthread_mutex_unlock(&jobs->mutex);
+    enum ica_status status = run(&jobs->work, &summary, &error);
+    if (status) {
+        ica_log(status == ICA_EFULL ? ICA_LOG_WARNING : ICA_LOG_INFO, AREA, "collection %s: %s",
+                job.collection, error.text);
+    }
+    (void)pthread_mutex_lock(&jobs->mutex);
+    jobs->work.job.id[0] = 0;
+    (void)pthread_mutex_unlock(&jobs->mutex);
+    return true;
+}
+
+/* Pick up what ended processes have left undone. */
+static void resume(struct ica_jobs *jobs)
+{
+    struct ica_error error = {0};
+    jobs->has_resumed = true;
+    release_dead(jobs->config.store);
+    if (ica_upkeep_resume(jobs->config.collections, jobs->config.store, &error)) {
+        ica_log(ICA_LOG_WARNING, AREA, "%s", error.text);
+    }
+}
+
+static unsigned work_on_jobs(void *context, const atomic_bool *stop)
+{
+    struct ica_jobs *jobs = context;
+    if (!jobs->has_resumed) {
+        resume(jobs);
+    }
+    look_at_folders(jobs);
+    if (do_next(jobs, stop) ||
+        (!jobs->has_failed && ica_shared_batches_help(&jobs->batches, stop))) {
+        return 0;
+    }
+    sweep(jobs, stop);
+    return LOOK_MS;
+}
+
+enum ica_status ica_jobs_open(struct ica_jobs **out, const struct ica_jobs_config *config,
+                              struct ica_error *err)
+{
+    *out = NULL;
+    struct ica_jobs *jobs = calloc(1, sizeof *jobs);
+    if (!jobs) {
+        return ica_error_nomem(err, "the jobs");
+    }
+    jobs->config = *config;
+    jobs->looked_s = jobs->swept_s = -1e9; /* at once */
+    ica_job_owner_name(jobs->owner);
+    jobs->batches = (struct ica_batch_worker){.collections = config->collections,
+                                              .store = config->store,
+                                              .owner = jobs->owner,
+                                              .lease_ms = lease_ms(config)};
+    (void)pthread_mutex_init(&jobs->mutex, NULL);
+    enum ica_status status = config->only_queues
+                                 ? ICA_OK
+                                 : ica_scheduler_start(&jobs->scheduler, work_on_jobs, jobs, err);
+    if (status) {
+        ica_jobs_close(jobs);
+        return status;
+    }
+    *out = jobs;
+    return ICA_OK;
+}
+
+enum ica_status ica_jobs_request(struct ica_jobs *jobs, const char *collection,
+                                 bool forgets_missing, struct ica_job *out, struct ica_error *err)
+{
+    struct ica_job_store *store = jobs->config.store;
+    enum ica_status status =
+        store->ops->add(store, collection, forgets_missing, ICA_MAX_WAITING_JOBS, out, err);
+    ica_scheduler_wake(jobs->scheduler);
+    return status;
+}
+
+enum ica_status ica_jobs_find(struct ica_jobs *jobs, const char *id, struct ica_job *out,
+                              struct ica_error *err)
+{
+    struct ica_job_store *store = jobs->config.store;
+    *out = (struct ica_job){0};
+    enum ica_status status = store->ops->list(store, NULL, id, take_job, out, err);
+    if (status || !*out->id) {
+        return status ? status : ica_error_set(err, ICA_ENOTFOUND, "There is no job %.16s.", id);
+    }
+    (void)pthread_mutex_lock(&jobs->mutex);
+    if (strcmp(jobs->work.job.id, id) == 0 && out->state == ICA_JOB_RUNNING) {
+        *out = jobs->work.job; /* nearer to the truth than what was written down */
+    }
+    (void)pthread_mutex_unlock(&jobs->mutex);
+    return ICA_OK;
+}
+
+enum ica_status ica_jobs_list(struct ica_jobs *jobs, const char *collection, ica_visit_job *visit,
+                              void *context, struct ica_error *err)
+{
+    struct ica_job_store *store = jobs->config.store;
+    return store->ops->list(store, collection, NULL, visit, context, err);
+}
+
+enum ica_status ica_jobs_cancel(struct ica_jobs *jobs, const char *id, struct ica_error *err)
+{
+    struct ica_job_store *store = jobs->config.store;
+    (void)pthread_mutex_lock(&jobs->mutex);
+    if (strcmp(jobs->work.job.id, id) == 0) {
+        atomic_store(&jobs->work.is_cancelled, true);
+    }
+    (void)pthread_mutex_unlock(&jobs->mutex);
+    return store->ops->cancel(store, id, err);
+}
+
+void ica_jobs_halt(struct ica_jobs *jobs)
+{
+    ica_scheduler_halt(jobs ? jobs->scheduler : NULL);
+}
+
+void ica_jobs_close(struct ica_jobs *jobs)
+{
+    if (!jobs) {
+        return;
+    }
+    if (jobs->scheduler) {
+        ica_scheduler_stop(jobs->scheduler);
+        (void)jobs->config.store->ops->release(jobs->config.store, jobs->owner, NULL);
+    }
+    (void)pthread_mutex_destroy(&jobs->mutex);
+    free(jobs);
+}

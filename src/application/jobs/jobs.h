@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Work on collections that nobody waits for: a thread takes one job after the other, and looks for
+ * new images in the folders of collections from time to time. */
+#ifndef ICA_APPLICATION_JOBS_JOBS_H
+#define ICA_APPLICATION_JOBS_JOBS_H
+
+#include "application/collections/update/collection_update.h"
+#include "ports/job_store.h"
+
+#define ICA_MAX_WAITING_JOBS 10000
+#define ICA_DEFAULT_LEASE_S  15
+
+/* All borrowed. */
+struct ica_jobs_config {
+    struct ica_collections *collections;
+    struct ica_job_store *store;
+    unsigned interval_s; /* between two looks at the folders; 0 = only when it is asked for */
+    unsigned lease_s;    /* after which others take over from a silent process; 0 = the default */
+    bool only_queues;    /* run no jobs: other processes do */
+};
+
+struct ica_jobs;
+
+/* Begin to work, first on what another process has left undone. ICA_ENOMEM. */
+enum ica_status ica_jobs_open(struct ica_jobs **out, const struct ica_jobs_config *config,
+                              struct ica_error *err) ICA_MUST_CHECK;
+
+/* Have the collection brought up to date soon. Thread-safe. Fails like the store's add. */
+enum ica_status ica_jobs_request(struct ica_jobs *jobs, const char *collection,
+                                 bool forgets_missing, struct ica_job *out,
+                                 struct ica_error *err) ICA_MUST_CHECK;
+
+/* A job as it is at this moment. Thread-safe. ICA_ENOTFOUND. */
+enum ica_status ica_jobs_find(struct ica_jobs *jobs, const char *id, struct ica_job *out,
+                              struct ica_error *err) ICA_MUST_CHECK;
+
+/* The newest first; only those of `collection` unless it is NULL. Thread-safe. */
+enum ica_status ica_jobs_list(struct ica_jobs *jobs, const char *collection, ica_visit_job *visit,
+                              void *context, struct ica_error *err) ICA_MUST_CHECK;
+
+/* End a job soon; what it has done stays. Thread-safe. ICA_ENOTFOUND. */
+enum ica_status ica_jobs_cancel(struct ica_jobs *jobs, const char *id,
+                                struct ica_error *err) ICA_MUST_CHECK;
+
+/* End the background work for good; all other calls still work. Accepts NULL. */
+void ica_jobs_halt(struct ica_jobs *jobs);
+
+/* End the job at hand, which goes on after the next start, and the thread. `jobs` may be NULL. */
+void ica_jobs_close(struct ica_jobs *jobs);
+
+/* Bring a collection up to date now, in this thread, for a user who waits. If another process does
+ * so already, wait for it. Fails like the update. */
+enum ica_status ica_jobs_run_now(const struct ica_jobs_config *config, const char *collection,
+                                 bool forgets_missing, const struct ica_monitor *monitor,
+                                 struct ica_collection_summary *summary,
+                                 struct ica_error *err) ICA_MUST_CHECK;
+
+#endif

@@ -1,0 +1,270 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "application/jobs/shared_batches.h"
+
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "application/ingest/scheduler.h"
+#include "application/jobs/batch_tasks.h"
+#include "base/log.h"
+#include "base/memory.h"
+#include "domain/stages.h"
+
+#define POLL_MS         100 /* while the last batches are with other processes */
+#define BEATS_PER_LEASE 4
+/* The owner's batches need no heartbeat: they are dropped when it loses the job. */
+#define OWNER_LEASE_MS UINT_MAX
+
+static const struct ica_model *model_of(const struct ica_collections *collections)
+{
+    return &ica_collections_config(collections)->engine->embedder->model;
+}
+
+/* Embed and store a batch. `intake` has no counts yet. */
+static enum ica_status run_batch(struct ica_image_intake *intake, const struct ica_job_batch *batch,
+                                 struct ica_error *err)
+{
+    struct ica_batch_tasks *tasks = calloc(1, sizeof *tasks);
+    if (!tasks) {
+        return ica_error_nomem(err, "a batch");
+    }
+    intake->batch = batch->id;
+    enum ica_status status = ica_batch_tasks_decode(&batch->tasks, tasks, err);
+    if (!status) {
+        status = ica_image_chunks_take(intake, tasks->items, tasks->n, err);
+    }
+    free(tasks);
+    return status;
+}
+
+/* ---- The job's owner ------------------------------------------------------------------------- */
+
+struct sharing {
+    struct ica_image_intake *intake;
+    struct ica_job_store *store;
+    const struct ica_lease *lease;
+    struct ica_batch_totals totals;
+};
+
+static enum ica_status publish(const struct sharing *sharing, const struct ica_image_task tasks[],
+                               size_t n_tasks, struct ica_error *err)
+{
+    size_t n = (n_tasks + ICA_IMAGE_CHUNK - 1) / ICA_IMAGE_CHUNK;
+    struct ica_new_batch *batches = ica_array_new(n, sizeof *batches);
+    if (!batches) {
+        return ica_error_nomem(err, "the batches");
+    }
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < n && !status; i++) {
+        size_t first = i * ICA_IMAGE_CHUNK;
+        batches[i].n_tasks = ica_size_min(ICA_IMAGE_CHUNK, n_tasks - first);
+        ica_buffer_init(&batches[i].tasks, ICA_MAX_BATCH_BYTES);
+        status = ica_batch_tasks_encode(tasks + first, batches[i].n_tasks, &batches[i].tasks, err);
+    }
+    if (!status) {
+        status = sharing->store->ops->add_batches(sharing->store, sharing->lease->job,
+                                                  model_of(sharing->intake->collections), batches,
+                                                  n, err);
+    }
+    for (size_t i = 0; i < n; i++) {
+        ica_buffer_clear(&batches[i].tasks);
+    }
+    free(batches);
+    return status;
+}
+
+static enum ica_status run_or_wait(const struct sharing *sharing, struct ica_error *err)
+{
+    static const struct timespec pause = {.tv_nsec = POLL_MS * 1000000L};
+    const struct ica_image_intake *whole = sharing->intake;
+    const struct ica_batch_request request = {.owner = sharing->lease->owner,
+                                              .lease_ms = OWNER_LEASE_MS,
+                                              .model = model_of(whole->collections),
+                                              .job = sharing->lease->job};
+    struct ica_image_intake intake = {.collections = whole->collections,
+                                      .id = whole->id,
+                                      .folder = whole->folder,
+                                      .monitor = whole->monitor,
+                                      .done = whole->done + sharing->totals.n_done,
+                                      .total = whole->total};
+    struct ica_job_batch batch = {0};
+    ica_buffer_init(&batch.tasks, ICA_MAX_BATCH_BYTES);
+    enum ica_status status = sharing->store->ops->take_batch(sharing->store, &request, &batch, err);
+    if (!status && batch.id) {
+        status = run_batch(&intake, &batch, err);
+    } else if (!status) {
+        (void)nanosleep(&pause, NULL);
+    }
+    ica_buffer_clear(&batch.tasks);
+    return status;
+}
+
+static enum ica_status update_totals(struct sharing *sharing, struct ica_error *err)
+{
+    const struct ica_image_intake *intake = sharing->intake;
+    enum ica_status status = sharing->store->ops->sum_batches(sharing->store, sharing->lease->job,
+                                                              &sharing->totals, err);
+    return status || ica_monitor_step(intake->monitor, ICA_STAGE_EMBEDDING,
+                                      intake->done + sharing->totals.n_done, intake->total)
+               ? status
+               : ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+}
+
+static enum ica_status finish_batches(struct sharing *sharing, size_t n_tasks,
+                                      struct ica_error *err)
+{
+    struct ica_image_intake *intake = sharing->intake;
+    const struct ica_batch_totals *totals = &sharing->totals;
+    enum ica_status status = ICA_OK;
+    /* Batches vanish with a lost job; take_batch() then fails its lease check. */
+    while (!status && totals->n_done < n_tasks) {
+        status = run_or_wait(sharing, err);
+        status = status ? status : update_totals(sharing, err);
+    }
+    if (intake->n_failed == 0) {
+        memcpy(intake->failure, totals->failure, sizeof intake->failure);
+    }
+    intake->done += totals->n_done;
+    intake->n_seen += totals->n_embedded;
+    intake->n_failed += totals->n_failed;
+    return status;
+}
+
+/* Copy the tasks that are shareable, or those that are not; returns how many. */
+static size_t select_tasks(const struct ica_image_work *work, bool shareable,
+                           struct ica_image_task out[])
+{
+    size_t n = 0;
+    for (size_t i = 0; i < work->n_tasks; i++) {
+        if (ica_task_is_shareable(&work->tasks[i]) == shareable) {
+            out[n++] = work->tasks[i];
+        }
+    }
+    return n;
+}
+
+enum ica_status ica_shared_batches_run(struct ica_image_intake *intake, struct ica_job_store *store,
+                                       const struct ica_lease *lease,
+                                       const struct ica_image_work *work, struct ica_error *err)
+{
+    struct sharing sharing = {.intake = intake, .store = store, .lease = lease};
+    struct ica_image_task *tasks = ica_array_new(work->n_tasks, sizeof *tasks);
+    if (!tasks) {
+        return ica_error_nomem(err, "the batches");
+    }
+    size_t n_shared = select_tasks(work, true, tasks);
+    if (n_shared <= ICA_IMAGE_CHUNK) {
+        free(tasks);
+        return ica_image_chunks_take(intake, work->tasks, work->n_tasks, err);
+    }
+    enum ica_status status = publish(&sharing, tasks, n_shared, err);
+    if (!status) {
+        status = ica_image_chunks_take(intake, tasks, select_tasks(work, false, tasks), err);
+    }
+    free(tasks);
+    return status ? status : finish_batches(&sharing, n_shared, err);
+}
+
+/* ---- The other processes --------------------------------------------------------------------- */
+
+struct help {
+    const struct ica_batch_worker *worker;
+    const atomic_bool *stop;
+    struct ica_lease lease;
+    bool has_beaten;
+    atomic_bool is_lost;
+};
+
+static void renew(struct help *help, unsigned lease_ms)
+{
+    struct ica_job_store *store = help->worker->store;
+    bool is_lost = false;
+    if (!store->ops->renew_batch(store, &help->lease, lease_ms, &is_lost, NULL) && is_lost) {
+        atomic_store(&help->is_lost, true);
+    }
+}
+
+static unsigned beat(void *context, const atomic_bool *stop)
+{
+    struct help *help = context;
+    (void)stop;
+    if (help->has_beaten) { /* at first the lease is fresh */
+        renew(help, help->worker->lease_ms);
+    }
+    help->has_beaten = true;
+    return help->worker->lease_ms / BEATS_PER_LEASE;
+}
+
+static bool goes_on(void *context, const char *stage, size_t done, size_t total)
+{
+    const struct help *help = context;
+    (void)stage;
+    (void)done;
+    (void)total;
+    return !atomic_load(help->stop) && !atomic_load(&help->is_lost);
+}
+
+static enum ica_status open_and_run(struct help *help, const struct ica_job_batch *batch,
+                                    struct ica_error *err)
+{
+    const struct ica_collections_config *config = ica_collections_config(help->worker->collections);
+    const struct ica_monitor monitor = {.step = goes_on, .context = help};
+    struct ica_image_intake intake = {
+        .collections = help->worker->collections, .id = batch->collection, .monitor = &monitor};
+    struct ica_collection collection;
+    enum ica_status status = ica_collection_read(config->store, intake.id, &collection, err);
+    if (!status && *collection.folder) {
+        status = config->open_folder(config->context, collection.folder, &intake.folder, err);
+    }
+    if (!status) {
+        status = run_batch(&intake, batch, err);
+    }
+    ica_image_folder_destroy(intake.folder);
+    return status;
+}
+
+static enum ica_status run_under_lease(const struct ica_batch_worker *worker,
+                                       const struct ica_job_batch *batch, const atomic_bool *stop,
+                                       struct ica_error *err)
+{
+    struct help help = {.worker = worker,
+                        .stop = stop,
+                        .lease = {.job = batch->job, .owner = worker->owner, .batch = batch->id}};
+    struct ica_scheduler *heartbeat = NULL;
+    enum ica_status status = ica_scheduler_start(&heartbeat, beat, &help, err);
+    if (!status) {
+        worker->store->ops->bind(worker->store, &help.lease);
+        status = open_and_run(&help, batch, err);
+        worker->store->ops->bind(worker->store, NULL);
+    }
+    ica_scheduler_stop(heartbeat);
+    if (status) {
+        renew(&help, 0);
+    }
+    return status;
+}
+
+bool ica_shared_batches_help(struct ica_batch_worker *worker, const atomic_bool *stop)
+{
+    const struct ica_batch_request request = {.owner = worker->owner,
+                                              .lease_ms = worker->lease_ms,
+                                              .model = model_of(worker->collections),
+                                              .except_job = worker->failed_job};
+    struct ica_error error = {0};
+    struct ica_job_batch batch = {0};
+    ica_buffer_init(&batch.tasks, ICA_MAX_BATCH_BYTES);
+    enum ica_status status =
+        worker->store->ops->take_batch(worker->store, &request, &batch, &error);
+    bool has_batch = !status && batch.id != 0;
+    if (has_batch) {
+        status = run_under_lease(worker, &batch, stop, &error);
+    }
+    if (status && status != ICA_ECANCELLED) {
+        ica_log(ICA_LOG_WARNING, "jobs", "a batch is left to other processes: %s", error.text);
+        memcpy(worker->failed_job, batch.job, sizeof batch.job);
+    }
+    ica_buffer_clear(&batch.tasks);
+    return has_batch;
+}

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Care for what is kept of images that were sent: their files, and images that
+ * nobody has looked at because a process was killed. */
+#ifndef ICA_APPLICATION_JOBS_UPKEEP_H
+#define ICA_APPLICATION_JOBS_UPKEEP_H
+
+#include <stdatomic.h>
+
+#include "application/collections/collections.h"
+#include "ports/job_store.h"
+
+/* How much room the files take. */
+struct ica_files_room {
+    size_t n;
+    uint64_t bytes;
+    size_t n_unused; /* files of them that no image needs any more */
+    uint64_t unused_bytes;
+};
+
+/* Measure the files, and remove those that no image needs and that nobody has sent since `until_s`,
+ * as what is sent at this moment has no image yet; 0 removes none. Ends with ICA_ECANCELLED once
+ * `is_over` is true; it may be NULL. Fails like both stores. */
+enum ica_status ica_upkeep_sweep(struct ica_collections *collections, int64_t until_s,
+                                 const atomic_bool *is_over, struct ica_files_room *room,
+                                 struct ica_error *err) ICA_MUST_CHECK;
+
+/* Ask for an update of each collection with images that were sent and that nobody has looked at,
+ * if no job does. Fails like both stores. */
+enum ica_status ica_upkeep_resume(struct ica_collections *collections, struct ica_job_store *jobs,
+                                  struct ica_error *err) ICA_MUST_CHECK;
+
+/* ica_collections_remove(); on a nearly full disk the collection's uploads go at once instead of
+ * with a later sweep. */
+enum ica_status ica_upkeep_remove(struct ica_collections *collections, const char *id,
+                                  struct ica_error *err) ICA_MUST_CHECK;
+
+#endif
