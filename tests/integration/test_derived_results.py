@@ -16,7 +16,7 @@ LONG_THREADS = 4
 
 def metric(server, name):
     text = server.request("GET", "/metrics").body.decode()
-    return float(re.search(rf"^image_cluster_ai_{re.escape(name)} (\S+)$", text, re.M).group(1))
+    return float(re.search(rf"^image_cluster_ai_{re.escape(name)} (\S+)$", text, re.MULTILINE).group(1))
 
 
 class DerivedResults(CollectionTest):
