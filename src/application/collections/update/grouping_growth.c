@@ -19,7 +19,7 @@ struct growing {
     const struct ica_grouping *grouping;
     const struct ica_decided_groups *groups;
     const struct ica_model *model;
-    size_t *rows; /* owned, per image of the snapshot */
+    size_t *rows; /* owned, per image of the snapshot; not valid for images that were left out */
     size_t n_known;
     size_t n;
     int64_t *numbers; /* owned, per row */
@@ -97,12 +97,8 @@ static enum ica_status growing_init(struct growing *growing, struct ica_error *e
     growing->numbers = ica_array_new(images->n, sizeof *growing->numbers);
     growing->clusters = ica_array_new(images->n, sizeof *growing->clusters);
     growing->is_embedded = ica_array_new(images->n, sizeof *growing->is_embedded);
-    growing->embeddings =
-        ica_array_new(images->n * growing->model->dim, sizeof *growing->embeddings);
-    growing->probabilities =
-        ica_array_new(images->n * growing->model->n_classes, sizeof *growing->probabilities);
-    if (!growing->rows || !growing->numbers || !growing->clusters || !growing->is_embedded ||
-        !growing->embeddings || !growing->probabilities) {
+
+    if (!growing->rows || !growing->numbers || !growing->clusters || !growing->is_embedded) {
         return ica_error_nomem(err, "the images that are compared");
     }
     size_t n_new = 0;
@@ -169,6 +165,24 @@ static void drop_unseen(struct growing *growing)
     growing->n_known = n_known;
 }
 
+/* Leave out the rows of all images but `which`. */
+static void keep_only(struct growing *growing, const struct ica_number_list *which)
+{
+    size_t n = 0;
+    size_t n_known = 0;
+    for (size_t row = 0; row < growing->n; row++) {
+        int64_t number = growing->numbers[row];
+        if (ica_number_find(which->items, which->n, number) != SIZE_MAX) {
+            n_known += row < growing->n_known;
+            growing->rows[ica_snapshot_find_image(growing->snapshot, number)] = n;
+            growing->numbers[n] = number;
+            growing->clusters[n++] = growing->clusters[row];
+        }
+    }
+    growing->n = n;
+    growing->n_known = n_known;
+}
+
 static enum ica_status read_features(struct ica_collections *collections, struct growing *growing,
                                      const struct ica_monitor *monitor, struct ica_error *err)
 {
@@ -179,7 +193,17 @@ static enum ica_status read_features(struct ica_collections *collections, struct
     enum ica_status status =
         selects ? ica_growth_select(collections, growing->snapshot, &rows, monitor, &which, err)
                 : ICA_OK;
-    if (!status && (!selects || which.n > 0)) {
+    if (selects) {
+        keep_only(growing, &which);
+    }
+    growing->embeddings =
+        ica_array_new(growing->n * growing->model->dim, sizeof *growing->embeddings);
+    growing->probabilities =
+        ica_array_new(growing->n * growing->model->n_classes, sizeof *growing->probabilities);
+    if (!status && (!growing->embeddings || !growing->probabilities)) {
+        status = ica_error_nomem(err, "the images that are compared");
+    }
+    if (!status && growing->n > 0) {
         status = store->ops->features(store, growing->snapshot->collection.id, growing->model,
                                       which.items, which.n, take_features, growing, err);
     }

@@ -6,7 +6,8 @@
 #include "base/memory.h"
 #include "domain/clustering/neighbours/list_search.h"
 
-#define BATCH 16 /* tasks between two calls of the monitor */
+#define BATCH     16 /* tasks between two calls of the monitor */
+#define TASK_ROWS 64 /* each task packs all others, which costs as much as comparing 50 rows */
 
 /* Compare each row with all others, some rows at a time. */
 static enum ica_status search(const struct ica_list_search *lists, struct ica_work work,
@@ -25,10 +26,10 @@ static enum ica_status search(const struct ica_list_search *lists, struct ica_wo
         if (!ica_monitor_step(work.monitor, stage, first, n)) {
             status = ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
         }
-        for (; !status && n_tasks < BATCH && first < n; first += ICA_PACK_ROWS) {
+        for (; !status && n_tasks < BATCH && first < n; first += TASK_ROWS) {
             tasks[n_tasks++] = (struct ica_list_task){
                 .rows = numbers + first,
-                .n_rows = ica_size_min(n - first, ICA_PACK_ROWS),
+                .n_rows = ica_size_min(n - first, TASK_ROWS),
                 .others = numbers,
                 .n_others = n_others,
             };

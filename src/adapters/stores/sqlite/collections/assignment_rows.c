@@ -14,7 +14,7 @@
     COLUMNS " FROM images LEFT JOIN assignments a" SAME_IMAGE                                      \
             " WHERE images.collection = ?1 AND" ICA_SQL_IS_SHOWN
 #define OF_GROUP                                                                                   \
-    COLUMNS " FROM assignments a CROSS JOIN images" SAME_IMAGE                                     \
+    COLUMNS " FROM assignments a INDEXED BY assignments_by_group CROSS JOIN images" SAME_IMAGE     \
             " WHERE a.collection = ?1 AND group_id = ?3 AND" ICA_SQL_IS_SHOWN
 
 static enum ica_status add_row(void *context, sqlite3_stmt *row, struct ica_error *err)

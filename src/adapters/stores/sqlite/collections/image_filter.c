@@ -228,12 +228,12 @@ enum ica_status ica_image_filter_run(const struct ica_database *database, const 
     sqlite3_stmt *statement = NULL;
     struct ica_buffer text;
     ica_buffer_init(&text, MAX_SQL_BYTES);
-    /* A unary plus keeps the planner off an index: a hash finds its few images faster. */
+    /* A unary plus keeps the planner off an index: a hash or a group finds its images faster. */
     /* ?4 is named before the conditions, whose parameters are numbered after it. */
-    const char *plus = filter->sha256 ? "+" : "";
+
     enum ica_status status = ica_buffer_printf(
-        &text, err, "%s WHERE %simages.collection = ?1 AND number > ?3 AND ?4 > 0 AND%s", select,
-        plus, ICA_SQL_IS_SHOWN);
+        &text, err, "%s WHERE %simages.collection = ?1 AND %snumber > ?3 AND ?4 > 0 AND%s", select,
+        filter->sha256 ? "+" : "", filter->group ? "+" : "", ICA_SQL_IS_SHOWN);
     status = status ? status : append_conditions(&text, filter, err);
     status = status ? status : ica_buffer_append_text(&text, " ORDER BY number LIMIT ?4", err);
     if (!status) {
