@@ -71,7 +71,7 @@ class IdleConnections(TestCase):
         self.assertTrue(all(self.is_open(connection) for connection in idle))
 
     def test_the_oldest_are_closed_where_files_are_few(self):
-        server = self.start(max_files=40)
+        server = self.start(max_files=108)
         idle = [self.keep(server) for _ in range(100)]
         self.assert_healthy(server)
         are_open = [self.is_open(connection) for connection in idle]
@@ -80,7 +80,7 @@ class IdleConnections(TestCase):
         self.assertIn("places for connections are taken", server.read_log())
 
     def test_silent_ones_make_room_too(self):
-        server = self.start(max_files=40)
+        server = self.start(max_files=108)
         for _ in range(60):
             self.dial(server)
         self.keep(server)
@@ -99,7 +99,7 @@ class SlowUploads(TestCase):
             self.assertIn(b"200 OK", client.recv(1000))
 
     def test_health_has_a_way_in(self):
-        server = self.start(max_files=40)
+        server = self.start(max_files=108)
         for _ in range(40):
             begin_upload(self.dial(server), RED)
             self.assert_healthy(server)

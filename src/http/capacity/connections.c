@@ -15,7 +15,7 @@
 /* One open file of so many is left to everything else, and never less than the program itself
  * needs: its libraries, the index, collections, a temporary file for each large upload. */
 #define OTHERS_SHARE 4
-#define MIN_OTHERS   28
+#define MIN_OTHERS   96 /* an idle server with a store has 43 open, and each query two more */
 /* One place of so many is for those who ask whether the server is well. */
 #define RESERVE_SHARE 8
 #define MAX_RESERVE   16
