@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "adapters/stores/sqlite/rows.h"
 
+#include <string.h>
+
 enum ica_status ica_sql_prepare(const struct ica_database *database, const struct ica_sql *sql,
                                 sqlite3_stmt **out, struct ica_error *err)
 {
@@ -57,4 +59,12 @@ const char *ica_row_text(sqlite3_stmt *row, int column)
 {
     const char *text = (const char *)sqlite3_column_text(row, column);
     return text ? text : "";
+}
+
+void ica_row_copy_text(sqlite3_stmt *row, int column, char *out, size_t size)
+{
+    const char *text = ica_row_text(row, column);
+    size_t length = strnlen(text, size - 1);
+    memcpy(out, text, length);
+    out[length] = 0;
 }

@@ -40,4 +40,7 @@ enum ica_status ica_sql_number(const struct ica_database *database, const struct
 /* A column as text; "" for NULL. */
 const char *ica_row_text(sqlite3_stmt *row, int column);
 
+/* Copy it, cut to fit `size` bytes with its end. */
+void ica_row_copy_text(sqlite3_stmt *row, int column, char *out, size_t size);
+
 #endif

@@ -1,90 +1,85 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Rows go in batches, so that one pass over the matrix serves many. Products in float choose the
- * candidates; the exact distance and the miniatures decide. */
+/* Rows go in batches. Their nearest neighbours are the candidates; the miniatures decide. */
 #include "domain/clustering/duplicates/new_rows.h"
 
 #include "base/memory.h"
 #include "base/scratch.h"
-#include "base/top_k.h"
 #include "domain/clustering/cancellation.h"
 #include "domain/clustering/canonical_order.h"
 #include "domain/clustering/duplicates/near_duplicates.h"
-#include "domain/vectors/dot.h"
+#include "domain/clustering/neighbours/cross_search.h"
 
-#define BATCH      64
-#define COLUMNS    64   /* rows of the matrix that a worker takes at a time */
+#define BATCH      256
 #define ALL_CHECKS 1500 /* rows; as in close_pairs.c */
 #define MAX_CHECKS 32   /* per new row, among more than that */
 
 struct candidate {
     size_t row;
-    float product;
+    double distance;
     bool is_copy;
 };
 
 struct batch {
     const struct ica_duplicate_search *search;
-    struct ica_cosine_distance distance;
     struct ica_miniature *miniatures;
     struct ica_disjoint_sets *sets;
     const size_t *rows;
     size_t n_rows;
-    float *products;              /* BATCH x all rows */
-    struct candidate *candidates; /* BATCH x max_checks */
+    struct ica_cosine_distance others; /* the rows that are not excluded */
+    size_t *other_rows;                /* of these */
+    struct candidate *candidates;      /* BATCH x max_checks */
     size_t n_candidates[BATCH];
     size_t max_checks;
     size_t *needed; /* room for all rows: whose miniatures are to be loaded */
     bool *is_needed;
 };
 
-static void multiply(void *context, size_t task)
+static void take_candidates(struct batch *batch, const struct ica_neighbour_lists *near, size_t r)
 {
-    const struct batch *batch = context;
-    const struct ica_cosine_distance *all = &batch->distance;
-    size_t first = task * COLUMNS;
-    size_t n_columns = ica_size_min(COLUMNS, all->base.n - first);
-    const float *rows[BATCH];
-    double products[BATCH * COLUMNS];
-    for (size_t r = 0; r < batch->n_rows; r++) {
-        rows[r] = all->rows[batch->rows[r]];
-    }
-    ica_dot_block_fast(rows, batch->n_rows, all->rows + first, n_columns, all->dim, products);
-    for (size_t r = 0; r < batch->n_rows; r++) {
-        bool is_zero = all->squared_norms[batch->rows[r]] == 0;
-        for (size_t c = 0; c < n_columns; c++) {
-            bool are_zero = is_zero && all->squared_norms[first + c] == 0;
-            batch->products[r * all->base.n + first + c] =
-                are_zero ? 1 : (float)products[r * n_columns + c];
+    const struct ica_neighbour *list = ica_neighbours_of(near, r);
+    struct candidate *candidates = batch->candidates + r * batch->max_checks;
+    size_t n = 0;
+    for (size_t k = 0; k < near->k && n < batch->max_checks && list[k].row != ICA_NO_NEIGHBOUR;
+         k++) {
+        size_t row = batch->other_rows[list[k].row];
+        if (row != batch->rows[r] && list[k].distance <= batch->search->threshold) {
+            candidates[n++] = (struct candidate){.row = row, .distance = list[k].distance};
         }
     }
+    batch->n_candidates[r] = n;
 }
 
-static int compare_candidates(const void *a, const void *b)
+static enum ica_status find_candidates(struct batch *batch, struct ica_error *err)
 {
-    const struct candidate *left = a;
-    const struct candidate *right = b;
-    if (left->product != right->product) {
-        return left->product > right->product ? -1 : 1;
+    const struct ica_vector_matrix *matrix = batch->search->matrix;
+    const struct ica_work work = {.parallel = batch->search->work.parallel};
+    struct ica_cosine_distance rows = {0};
+    struct ica_neighbour_lists near = {0};
+    enum ica_status status =
+        ica_cosine_distance_init(&rows, matrix->rows, batch->n_rows, matrix->dim, batch->rows, err);
+    if (!status) { /* one neighbour is the row itself */
+        status = ica_cross_search(&rows, &batch->others, batch->max_checks + 1, work,
+                                  ICA_STAGE_CLUSTERING, &near, err);
     }
-    return (left->row > right->row) - (left->row < right->row);
+    for (size_t r = 0; r < batch->n_rows && !status; r++) {
+        take_candidates(batch, &near, r);
+    }
+    ica_neighbour_lists_clear(&near);
+    ica_cosine_distance_clear(&rows);
+    return status;
 }
 
-static void choose_candidates(void *context, size_t r)
+static enum ica_status list_others(struct batch *batch, struct ica_error *err)
 {
-    struct batch *batch = context;
     const struct ica_duplicate_search *search = batch->search;
-    size_t n = search->matrix->n;
-    double least = 1 - search->threshold - 2 * ica_dot_fast_error(search->matrix->dim);
-    struct ica_top_k top = {batch->candidates + r * batch->max_checks, 0, batch->max_checks,
-                            sizeof *batch->candidates, compare_candidates};
-    for (size_t row = 0; row < n; row++) {
-        float product = batch->products[r * n + row];
-        if (product >= least && row != batch->rows[r] &&
-            !(search->is_excluded && search->is_excluded[row])) {
-            ica_top_k_offer(&top, &(struct candidate){.row = row, .product = product});
+    size_t n = 0;
+    for (size_t row = 0; row < search->matrix->n; row++) {
+        if (!search->is_excluded || !search->is_excluded[row]) {
+            batch->other_rows[n++] = row;
         }
     }
-    batch->n_candidates[r] = top.n;
+    return ica_cosine_distance_init(&batch->others, search->matrix->rows, n, search->matrix->dim,
+                                    batch->other_rows, err);
 }
 
 static enum ica_status load_miniatures(struct batch *batch, struct ica_error *err)
@@ -107,7 +102,7 @@ static enum ica_status load_miniatures(struct batch *batch, struct ica_error *er
 }
 
 /* In canonical order, like the search of all pairs: comparing pictures is not quite symmetric. */
-static bool are_copies(const struct batch *batch, size_t a, size_t b)
+static bool are_copies(const struct batch *batch, size_t a, size_t b, double distance)
 {
     const struct ica_vector_matrix *matrix = batch->search->matrix;
     const struct ica_features all = {
@@ -115,9 +110,7 @@ static bool are_copies(const struct batch *batch, size_t a, size_t b)
     int order = ica_canonical_compare(&all, a, b);
     size_t first = order < 0 || (order == 0 && a < b) ? a : b;
     size_t second = first == a ? b : a;
-    double distance = ica_cosine_distance_pair(&batch->distance, first, second);
-    return distance <= batch->search->threshold &&
-           ica_near_duplicates_confirm(&batch->miniatures[first], &batch->miniatures[second],
+    return ica_near_duplicates_confirm(&batch->miniatures[first], &batch->miniatures[second],
                                        distance);
 }
 
@@ -134,16 +127,16 @@ static void check_candidates(void *context, size_t r)
             is_joined = candidates[i].is_copy &&
                         ica_disjoint_sets_root(batch->sets, candidates[i].row) == set;
         }
-        candidates[k].is_copy = !is_joined && are_copies(batch, batch->rows[r], candidates[k].row);
+        candidates[k].is_copy = !is_joined && are_copies(batch, batch->rows[r], candidates[k].row,
+                                                         candidates[k].distance);
     }
 }
 
 static enum ica_status join_batch(struct batch *batch, struct ica_error *err)
 {
     struct ica_parallel *parallel = batch->search->work.parallel;
-    ica_parallel_run(parallel, (batch->search->matrix->n + COLUMNS - 1) / COLUMNS, multiply, batch);
-    ica_parallel_run(parallel, batch->n_rows, choose_candidates, batch);
-    enum ica_status status = load_miniatures(batch, err);
+    enum ica_status status = find_candidates(batch, err);
+    status = status ? status : load_miniatures(batch, err);
     if (status) {
         return status;
     }
@@ -170,7 +163,7 @@ enum ica_status ica_new_rows_join(const struct ica_duplicate_search *search, con
                           .miniatures = miniatures,
                           .sets = sets,
                           .max_checks = matrix->n <= ALL_CHECKS ? matrix->n : MAX_CHECKS};
-    batch.products = ica_scratch_array(&scratch, most * matrix->n, sizeof *batch.products);
+    batch.other_rows = ica_scratch_array(&scratch, matrix->n, sizeof *batch.other_rows);
     batch.candidates =
         ica_scratch_array(&scratch, most * batch.max_checks, sizeof *batch.candidates);
     batch.needed = ica_scratch_array(&scratch, matrix->n, sizeof *batch.needed);
@@ -179,15 +172,15 @@ enum ica_status ica_new_rows_join(const struct ica_duplicate_search *search, con
         ica_scratch_clear(&scratch);
         return ica_error_nomem(err, "near-duplicates");
     }
-    enum ica_status status =
-        ica_cosine_distance_init(&batch.distance, matrix->rows, matrix->n, matrix->dim, NULL, err);
+    enum ica_status status = n > 0 ? list_others(&batch, err) : ICA_OK;
     for (size_t done = 0; done < n && !status; done += batch.n_rows) {
         batch.rows = rows + done;
         batch.n_rows = ica_size_min(n - done, BATCH);
         status = ica_clustering_look(search->work.monitor, done, n, err);
         status = status ? status : join_batch(&batch, err);
     }
-    ica_cosine_distance_clear(&batch.distance);
+
+    ica_cosine_distance_clear(&batch.others);
     ica_scratch_clear(&scratch);
     return status;
 }

@@ -11,7 +11,7 @@
 #include "base/parallel.h"
 #include "domain/vectors/cosine_distance.h"
 
-#define ICA_GROWTH_BACKGROUND 4096 /* images of the even sample */
+#define ICA_GROWTH_BACKGROUND 2048 /* images of the even sample */
 
 /* Whether choosing leaves out enough to be worth it. */
 bool ica_growth_context_pays(size_t n_known, size_t n_new);

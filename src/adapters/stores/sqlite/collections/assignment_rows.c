@@ -25,12 +25,12 @@ static enum ica_status add_row(void *context, sqlite3_stmt *row, struct ica_erro
         return ica_error_nomem(err, "the groups");
     }
     struct ica_assignment_row *item = &rows->items[rows->n++];
-    const char *taken_at = ica_row_text(row, 4);
+
     *item = (struct ica_assignment_row){.image = sqlite3_column_int64(row, 0),
                                         .group = sqlite3_column_int64(row, 1),
                                         .position = sqlite3_column_int64(row, 2),
                                         .found_position = (uint32_t)sqlite3_column_int64(row, 3)};
-    memcpy(item->taken_at, taken_at, strnlen(taken_at, sizeof item->taken_at - 1));
+    ica_row_copy_text(row, 4, item->taken_at, sizeof item->taken_at);
     return ICA_OK;
 }
 

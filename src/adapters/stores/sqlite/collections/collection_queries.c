@@ -98,11 +98,11 @@ static enum ica_status count_image(void *context, sqlite3_stmt *row, struct ica_
     if (!tally->facets) {
         return ICA_OK;
     }
-    const char *camera = ica_row_text(row, 3);
+
     struct ica_photo_facts facts = {.has_place = sqlite3_column_type(row, 4) != SQLITE_NULL,
                                     .latitude = sqlite3_column_double(row, 4),
                                     .longitude = sqlite3_column_double(row, 5)};
-    memcpy(facts.camera, camera, strnlen(camera, sizeof facts.camera - 1));
+    ica_row_copy_text(row, 3, facts.camera, sizeof facts.camera);
     return ica_facets_add(tally->facets, sqlite3_column_int64(row, 0), ica_row_text(row, 1),
                           (uint32_t)sqlite3_column_int(row, 2), &facts)
                ? ICA_OK

@@ -44,13 +44,6 @@ static enum ica_status visit_rows(const struct ica_database *database, const cha
     return status;
 }
 
-/* A text that may not be NULL. */
-static const char *text_at(sqlite3_stmt *row, int column)
-{
-    const char *text = (const char *)sqlite3_column_text(row, column);
-    return text ? text : "";
-}
-
 /* A copy of a column of 64-bit numbers, as the column itself may lie at any address; `*n` gets how
  * many there are. NULL when memory is short or they are not whole. */
 static int64_t *numbers_at(sqlite3_stmt *row, int column, size_t *n)
@@ -77,9 +70,9 @@ struct image_visit {
 static void read_facts(sqlite3_stmt *row, struct ica_photo_facts *facts)
 {
     facts->date_kind = (enum ica_date_kind)sqlite3_column_int(row, 14);
-    (void)snprintf(facts->utc_offset, sizeof facts->utc_offset, "%s", text_at(row, 15));
-    (void)snprintf(facts->camera, sizeof facts->camera, "%s", text_at(row, 16));
-    (void)snprintf(facts->lens, sizeof facts->lens, "%s", text_at(row, 17));
+    ica_row_copy_text(row, 15, facts->utc_offset, sizeof facts->utc_offset);
+    ica_row_copy_text(row, 16, facts->camera, sizeof facts->camera);
+    ica_row_copy_text(row, 17, facts->lens, sizeof facts->lens);
     facts->has_place = sqlite3_column_type(row, 18) != SQLITE_NULL;
     facts->latitude = sqlite3_column_double(row, 18);
     facts->longitude = sqlite3_column_double(row, 19);
@@ -88,7 +81,7 @@ static void read_facts(sqlite3_stmt *row, struct ica_photo_facts *facts)
 
 bool ica_collection_read_image(sqlite3_stmt *row, struct ica_image_row *out)
 {
-    const struct ica_format *format = ica_format_find(text_at(row, 7));
+    const struct ica_format *format = ica_format_find(ica_row_text(row, 7));
     struct ica_collection_image image = {
         .number = sqlite3_column_int64(row, 0),
         .path = out->path,
@@ -105,7 +98,7 @@ bool ica_collection_read_image(sqlite3_stmt *row, struct ica_image_row *out)
                 .orientation = (unsigned)sqlite3_column_int(row, 10),
             },
         .sharpness = sqlite3_column_double(row, 12),
-        .tags = text_at(row, 13),
+        .tags = ica_row_text(row, 13),
         .notes = (const char *)sqlite3_column_text(row, 21),
         .colours = (uint32_t)sqlite3_column_int(row, 22),
         .sidecar = {.naming = (enum ica_sidecar_naming)sqlite3_column_int(row, 24)},
@@ -114,9 +107,9 @@ bool ica_collection_read_image(sqlite3_stmt *row, struct ica_image_row *out)
         .is_embedded = sqlite3_column_int(row, 27) != 0,
     };
     read_facts(row, &image.info.facts);
-    (void)snprintf(image.sha256, sizeof image.sha256, "%s", text_at(row, 2));
-    (void)snprintf(image.sidecar.sha256, sizeof image.sidecar.sha256, "%s", text_at(row, 23));
-    (void)snprintf(image.info.taken_at, sizeof image.info.taken_at, "%s", text_at(row, 11));
+    ica_row_copy_text(row, 2, image.sha256, sizeof image.sha256);
+    ica_row_copy_text(row, 23, image.sidecar.sha256, sizeof image.sidecar.sha256);
+    ica_row_copy_text(row, 11, image.info.taken_at, sizeof image.info.taken_at);
     out->image = image;
     return ica_column_text(row, 1, out->path, sizeof out->path);
 }
@@ -322,7 +315,7 @@ static enum ica_status read_texts(const struct ica_database *database, const cha
         if (status || !row) {
             break;
         }
-        char *text = strdup(text_at(statement, 1));
+        char *text = strdup(ica_row_text(statement, 1));
         if (!text || !ica_array_reserve((void **)&out->items, &out->capacity, out->n + 1, SIZE_MAX,
                                         sizeof *out->items)) {
             free(text);
@@ -364,9 +357,9 @@ static enum ica_status visit_grouping(void *context, sqlite3_stmt *row, struct i
     struct texts texts = {0};
     struct ica_grouping grouping = {
         .id = sqlite3_column_int64(row, 0),
-        .name = text_at(row, 1),
-        .settings = text_at(row, 2),
-        .reason = text_at(row, 3),
+        .name = ica_row_text(row, 1),
+        .settings = ica_row_text(row, 2),
+        .reason = ica_row_text(row, 3),
         .is_due = sqlite3_column_int(row, 4) != 0,
     };
     struct ica_assignment *assignments = places_at(row, 5, &grouping.n_assignments);
@@ -439,7 +432,7 @@ static enum ica_status visit_decision(void *context, sqlite3_stmt *row, struct i
 {
     const struct decision_visit *visit = context;
     int kind = ICA_DECISION_UNSET;
-    (void)ica_choice_find(ica_decision_kinds, text_at(row, 1), &kind);
+    (void)ica_choice_find(ica_decision_kinds, ica_row_text(row, 1), &kind);
     struct ica_decision decision = {
         .number = sqlite3_column_int64(row, 0),
         .kind = (enum ica_decision_kind)kind,
@@ -449,7 +442,7 @@ static enum ica_status visit_decision(void *context, sqlite3_stmt *row, struct i
         .group = sqlite3_column_int64(row, 4),
         .last_image = sqlite3_column_int64(row, 5),
         .group_size = (size_t)sqlite3_column_int64(row, 6),
-        .text = text_at(row, 9),
+        .text = ica_row_text(row, 9),
         .holds = sqlite3_column_int(row, 10) != 0,
     };
     int64_t *witnesses = numbers_at(row, 7, &decision.n_witnesses);
