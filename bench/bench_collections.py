@@ -172,7 +172,7 @@ def measure_cold(program: str, folder: str, path: str) -> None:
     """Each request is the first one of a new server; the system has the file in its cache."""
     for name, rest in COLD_REQUESTS.items():
         waits = []
-        for _ in range(3):
+        for _ in range(5):
             with Server(program, folder, "--collections", folder) as server:
                 waits.append(timed(functools.partial(Client(server).ask, "GET", path + rest)))
         print(f"{name}, cold: {1e3 * statistics.median(waits):.1f} ms", flush=True)
@@ -195,6 +195,7 @@ def measure_warm(client: Client, path: str, n: int) -> None:
         client, 20, lambda i: change("/decisions", {"kind": "gather", "group": numbers[i], "groups": [numbers[i + 20]]})))
     print("undo:", time_requests(client, 5, lambda _: change("/undo", {})))
     print(f"memory before any search: {client.memory() / MB:.0f} MB")
+    print(f"duplicates after a change: {timed(lambda: client.ask('GET', path + '/duplicates')):.2f} s")
     print(f"the first search: {timed(lambda: client.ask('GET', path + '/search?images=2')):.2f} s")
     print("neighbours of one image:", time_requests(
         client, 50, lambda i: client.ask("GET", f"{path}/search?images={i * 97 % n + 1}")))
