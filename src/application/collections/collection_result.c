@@ -288,14 +288,17 @@ static enum ica_status make(struct ica_collection_result *out, struct ica_collec
     if (!status && !wish->finds_duplicates) {
         options.clustering.duplicate_threshold = 0;
     }
+    size_t n_groups = snapshot->groups[wish->grouping].n_groups;
     if (!status && wish->only_duplicates) {
         options.describer = ICA_NO_DESCRIBER;
         options.clustering.hierarchy = false;
+        /* One group for all: rating each copy against each group would take quadratic time. */
+        memset(shown->labels, 0, shown->n * sizeof *shown->labels);
+        n_groups = 1;
     }
     if (!status) {
-        status = ica_run_finish_groups(run->run, shown->labels,
-                                       snapshot->groups[wish->grouping].n_groups, shown->sets,
-                                       &options, &out->result, err);
+        status = ica_run_finish_groups(run->run, shown->labels, n_groups, shown->sets, &options,
+                                       &out->result, err);
     }
     if (status) {
         return status;
@@ -306,7 +309,9 @@ static enum ica_status make(struct ica_collection_result *out, struct ica_collec
     if (!out->groups) {
         return ica_error_nomem(err, "the groups");
     }
-    name_clusters(out, snapshot, wish->grouping, shown);
+    if (!wish->only_duplicates) {
+        name_clusters(out, snapshot, wish->grouping, shown);
+    }
     if (is_as_found(snapshot)) {
         (void)snprintf(out->result.reason, sizeof out->result.reason, "%s",
                        snapshot->groupings->items[wish->grouping].reason);

@@ -23,7 +23,7 @@ struct ica_collection_result {
 struct ica_result_wish {
     size_t grouping; /* index in the snapshot */
     bool finds_duplicates;
-    bool only_duplicates; /* leave out the images that have no near-duplicate; may leave none */
+    bool only_duplicates; /* only images with a near-duplicate, as one group; may leave none */
     bool trusts_stamps;   /* see ica_copies_trust_stamps() */
     bool previews;
     const struct ica_monitor *monitor;
