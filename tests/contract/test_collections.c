@@ -114,7 +114,7 @@ static void write_photo(const struct fixture *f, const char *name, const char *c
 static void update(struct fixture *f, const char *id)
 {
     enum ica_status status =
-        ica_collection_update(f->collections, id, false, NULL, &f->summary, &f->err);
+        ica_collection_update(f->collections, NULL, NULL, id, false, NULL, &f->summary, &f->err);
     if (status) {
         fail_msg("%s", f->err.text);
     }

@@ -48,7 +48,7 @@ static enum ica_status explain_missing(struct ica_collection_store *store, const
     status = status ? status : queries->ops->images(queries, &query, refuse_unreadable, NULL, err);
     ica_collection_queries_close(queries);
     return status ? status
-                  : ica_error_set(err, ICA_ENOTFOUND, "There is no image %lld that was looked at.",
+                  : ica_error_set(err, ICA_ENOTFOUND, "There is no image %lld with an embedding.",
                                   (long long)number);
 }
 

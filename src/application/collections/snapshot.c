@@ -274,7 +274,6 @@ static enum ica_status fill(struct ica_snapshot *snapshot, struct ica_collection
         return ica_error_nomem(err, "a collection");
     }
     snapshot->collection = reader->collection;
-    images->revision = reader->collection.images_revision;
     enum ica_status status = reader->ops->images(reader, add_image, images, err);
     status = status ? status : list_numbers(images, err);
     status = status ? status : reader->ops->groupings(reader, add_grouping, groupings, err);

@@ -12,7 +12,6 @@
 #include "ports/collection_store.h"
 
 struct ica_snapshot_images {
-    int64_t revision;
     size_t n;
     size_t capacity;
     struct ica_collection_image *items; /* owned with their texts; ascending by number */
@@ -40,9 +39,9 @@ enum ica_status ica_collection_read(struct ica_collection_store *store, const ch
                                     struct ica_collection *out,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* The images of a collection that users see, or with `all` also those whose files are gone and what
- * is no image. Whether `model` has seen them is said (NULL: any). `*out` is to be released whatever
- * is returned. Fails like the store. */
+/* The images of a collection that users see, or with `all` also missing files and non-images.
+ * `is_embedded` refers to `model` (NULL: any). `*out` is to be released whatever is returned. Fails
+ * like the store. */
 enum ica_status ica_snapshot_images_load(struct ica_snapshot_images **out,
                                          struct ica_collection_store *store, const char *id,
                                          const struct ica_model *model, bool all,

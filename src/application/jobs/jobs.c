@@ -116,9 +116,8 @@ static enum ica_status update_under_lease(struct work *work, struct ica_collecti
         return status;
     }
     store->ops->bind(store, &lease);
-    status =
-        ica_collection_update_as_job(work->config->collections, store, &lease, work->job.collection,
-                                     work->job.forgets_missing, &monitor, summary, err);
+    status = ica_collection_update(work->config->collections, store, &lease, work->job.collection,
+                                   work->job.forgets_missing, &monitor, summary, err);
     store->ops->bind(store, NULL);
     ica_scheduler_stop(heartbeat);
     return status;

@@ -166,11 +166,11 @@ static enum ica_status update_groupings(struct ica_collections *collections, con
     return status;
 }
 
-enum ica_status
-ica_collection_update_as_job(struct ica_collections *collections, struct ica_job_store *jobs,
-                             const struct ica_lease *lease, const char *id, bool forgets_missing,
-                             const struct ica_monitor *monitor,
-                             struct ica_collection_summary *summary, struct ica_error *err)
+enum ica_status ica_collection_update(struct ica_collections *collections,
+                                      struct ica_job_store *jobs, const struct ica_lease *lease,
+                                      const char *id, bool forgets_missing,
+                                      const struct ica_monitor *monitor,
+                                      struct ica_collection_summary *summary, struct ica_error *err)
 {
     struct ica_collection_store *store = ica_collections_config(collections)->store;
     struct update update = {.collections = collections,
@@ -191,12 +191,4 @@ ica_collection_update_as_job(struct ica_collections *collections, struct ica_job
         status = ica_collection_map_update(collections, id, monitor, err);
     }
     return status ? status : ica_duplicate_sets_refresh(collections, id, monitor, err);
-}
-
-enum ica_status ica_collection_update(struct ica_collections *collections, const char *id,
-                                      bool forgets_missing, const struct ica_monitor *monitor,
-                                      struct ica_collection_summary *summary, struct ica_error *err)
-{
-    return ica_collection_update_as_job(collections, NULL, NULL, id, forgets_missing, monitor,
-                                        summary, err);
 }

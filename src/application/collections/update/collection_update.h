@@ -20,17 +20,15 @@ struct ica_collection_summary {
 /* Do it; one at a time for a collection, which is up to the caller. `monitor`, which may be NULL,
  * hears of the stages "finding", "embedding", "clustering" and "describing". ICA_ENOTFOUND (the
  * collection or its folder), ICA_ECANCELLED, ICA_EMODEL, ICA_ENOMEM, and what folder and store fail
- * with. */
-enum ica_status ica_collection_update(struct ica_collections *collections, const char *id,
-                                      bool forgets_missing, const struct ica_monitor *monitor,
+ * with.
+ *
+ * With `jobs` and a `lease`, which is bound to the calling thread, other processes can take over
+ * batches of the embedding; both may be NULL. */
+enum ica_status ica_collection_update(struct ica_collections *collections,
+                                      struct ica_job_store *jobs, const struct ica_lease *lease,
+                                      const char *id, bool forgets_missing,
+                                      const struct ica_monitor *monitor,
                                       struct ica_collection_summary *summary,
                                       struct ica_error *err) ICA_MUST_CHECK;
-
-/* The same for the owner of a job, whose `lease` is bound to the calling thread. Other processes
- * can take over batches of the embedding. */
-enum ica_status ica_collection_update_as_job(
-    struct ica_collections *collections, struct ica_job_store *jobs, const struct ica_lease *lease,
-    const char *id, bool forgets_missing, const struct ica_monitor *monitor,
-    struct ica_collection_summary *summary, struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -24,21 +24,13 @@ enum ica_status ica_collection_damaged(const struct ica_database *database, stru
 
 static enum ica_status visit_rows(const struct ica_database *database, const char *sql,
                                   const char *id, const struct ica_model *model,
-                                  enum ica_status (*visit)(void *context, sqlite3_stmt *row,
-                                                           struct ica_error *err),
-                                  void *context, struct ica_error *err)
+                                  ica_visit_row *visit, void *context, struct ica_error *err)
 {
     sqlite3_stmt *statement = NULL;
-    bool row = true;
     enum ica_status status = ica_database_prepare(database, sql, &statement, err);
     if (!status) {
         ica_vector_rows_bind(statement, id, model);
-    }
-    while (!status && row) {
-        status = ica_database_step(database, statement, &row, err);
-        if (!status && row) {
-            status = visit(context, statement, err);
-        }
+        status = ica_rows_visit(database, statement, visit, context, err);
     }
     (void)sqlite3_finalize(statement);
     return status;
@@ -184,9 +176,9 @@ static bool copy_column(sqlite3_stmt *row, int column, void *out, size_t size)
 
 /* Columns: number, id, vector, classes, colours, width, height and colours of the miniature, then
  * sharpness. */
-static enum ica_status visit_features(struct features_visit *visit, sqlite3_stmt *row,
-                                      struct ica_error *err)
+static enum ica_status visit_features(void *context, sqlite3_stmt *row, struct ica_error *err)
 {
+    const struct features_visit *visit = context;
     const struct ica_model *model = visit->model;
     struct ica_image_features features = {
         .sharpness = sqlite3_column_double(row, 8),
@@ -223,22 +215,6 @@ static enum ica_status visit_features(struct features_visit *visit, sqlite3_stmt
     "  miniatures.colours, sharpness FROM images"                                                  \
     " CROSS JOIN miniatures ON miniatures.image = images.id WHERE collection = ?1 AND number = ?7"
 
-/* All rows from the one that the statement is ready for. */
-static enum ica_status step_features(const struct ica_database *database, sqlite3_stmt *statement,
-                                     struct features_visit *visit, struct ica_error *err)
-{
-    bool row = true;
-    enum ica_status status = ICA_OK;
-    while (!status && row) {
-        status = ica_database_step(database, statement, &row, err);
-        if (!status && row) {
-            status = visit_features(visit, statement, err);
-        }
-    }
-    (void)sqlite3_reset(statement);
-    return status;
-}
-
 enum ica_status ica_collection_read_features(const struct ica_database *database, const char *id,
                                              const struct ica_model *model, const int64_t which[],
                                              size_t n, const struct ica_miniature_source *shelf,
@@ -263,10 +239,10 @@ enum ica_status ica_collection_read_features(const struct ica_database *database
     }
     for (size_t i = 0; i < n && which && !status; i++) {
         (void)sqlite3_bind_int64(statement, 7, which[i]);
-        status = step_features(database, statement, &rows, err);
+        status = ica_rows_visit(database, statement, visit_features, &rows, err);
     }
     if (!which && !status) {
-        status = step_features(database, statement, &rows, err);
+        status = ica_rows_visit(database, statement, visit_features, &rows, err);
     }
     (void)sqlite3_finalize(statement);
     free(rows.numbers);

@@ -270,7 +270,7 @@ static const struct ica_upgrade upgrades[] = {
             "CREATE INDEX job_batches_by_state ON job_batches (is_done, id);"
             "CREATE INDEX job_batches_by_job"
             "  ON job_batches (job, is_done, n_tasks, n_embedded, n_failed);"
-            /* A new owner plans anew, so the old plan must not be written any more. */
+            /* A new owner makes its own batches, so the old ones must not be written. */
             "CREATE TRIGGER drop_job_batches AFTER UPDATE OF state, owner ON jobs"
             "  WHEN new.state <> 'running' OR new.owner <> old.owner"
             "  BEGIN DELETE FROM job_batches WHERE job = old.id; END;"

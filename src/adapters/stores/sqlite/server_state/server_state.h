@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Log-ins, quotas and idempotency keys in a SQLite file of their own. It is disposable: it is never
- * synced to disk or backed up, and is made anew when it is damaged. */
+ * synced to disk or backed up, and is recreated when it is damaged. */
 #ifndef ICA_ADAPTERS_STORES_SQLITE_SERVER_STATE_SERVER_STATE_H
 #define ICA_ADAPTERS_STORES_SQLITE_SERVER_STATE_SERVER_STATE_H
 

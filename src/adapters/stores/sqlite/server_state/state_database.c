@@ -78,7 +78,8 @@ void ica_state_discard_damaged(const char *path)
     if (!is_damaged(path)) {
         return;
     }
-    ica_log(ICA_LOG_WARNING, AREA, "%s is damaged and is made anew: log-ins have ended", path);
+    ica_log(ICA_LOG_WARNING, AREA, "%s is damaged and is being recreated: all users are logged out",
+            path);
     for (size_t i = 0; i < sizeof suffixes / sizeof *suffixes; i++) {
         char name[PATH_MAX];
         (void)snprintf(name, sizeof name, "%s%s", path, suffixes[i]);
