@@ -4,7 +4,7 @@
 #
 #   tools/setup.sh                      what run.sh needs
 #   tools/setup.sh test                 what test.sh needs besides
-#   tools/setup.sh test all             and what test.sh all needs: sanitizers, linters
+#   tools/setup.sh test all             and what test.sh all needs: sanitizers, linters, Ray
 #   tools/setup.sh node                 only the pinned Node.js, which tests and linters use
 #   tools/setup.sh models NAME...|all   further models
 #
@@ -308,6 +308,15 @@ node_tools() {
     mv "$scratch/$1" "$folder"
 }
 
+# Ray, pyarrow and DuckDB go to deps/ray, for the python3 that runs the tests.
+ray_packages() {
+    if [[ ! -d $deps/ray ]]; then
+        say "Fetching Ray, pyarrow and DuckDB (200 MB) ..."
+    fi
+    python3 -B "$root/tests/python/ray_environment.py" ||
+        die "the packages of tests/python/ray.txt could not be installed (pip's last line is above)."
+}
+
 # ---- main ----------------------------------------------------------------------------------------
 
 usage() {
@@ -341,6 +350,9 @@ main() {
             node_runtime
             node_tools browser tests/browser "what drives the browser in tests (5 MB)"
             node_tools eslint tests/style "what checks JavaScript (4 MB)"
+            if [[ ${2:-} == all ]]; then
+                ray_packages
+            fi
             ;;
         node) node_runtime ;;
         models)
