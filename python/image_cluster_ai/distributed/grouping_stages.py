@@ -1,0 +1,40 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The passes of grouping.py as Ray Data stages."""
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+
+import pyarrow as pa
+import ray.data
+
+from ..options import Option
+from .grouping import Join, Model, embeddings_of, find_groups, join_embeddings
+
+_BATCH_ROWS = 16_384
+
+
+def group(features: ray.data.Dataset, options: Mapping[str, Option] | None = None, *, n_rows: int | None = None,
+          join: Join = join_embeddings, join_columns: Sequence[str] = ()) -> Model:
+    """Find the groups of a feature table without failed rows. It is read at least three times, so it should be stored.
+
+    `n_rows` saves counting them. See find_groups() for the rest."""
+    def scan(function: Callable[[pa.Table], pa.Table], columns: Sequence[str]) -> Iterable[pa.Table]:
+        def scan_features(batch: pa.Table) -> pa.Table:
+            return function(batch)
+
+        results = features.select_columns(list(columns)).map_batches(scan_features, batch_format="pyarrow", batch_size=_BATCH_ROWS)
+        batches: Iterable[pa.Table] = results.iter_batches(batch_format="pyarrow", batch_size=None)
+        return (batch for batch in batches if len(batch))
+
+    return find_groups(scan, features.count() if n_rows is None else n_rows, options, join=join, join_columns=join_columns)
+
+
+def assign(features: ray.data.Dataset, model: Model) -> ray.data.Dataset:
+    """The table with the columns `cluster`, `probability` and `outlier_score` added."""
+    assigner = model.assigner
+
+    def assign_groups(batch: pa.Table) -> pa.Table:
+        for name, values in assigner.assign(embeddings_of(batch))._asdict().items():
+            batch = batch.append_column(name, pa.array(values))
+        return batch
+
+    return features.map_batches(assign_groups, batch_format="pyarrow", batch_size=_BATCH_ROWS)
