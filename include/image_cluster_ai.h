@@ -60,6 +60,7 @@ enum icai_purpose {
     ICAI_EMBED,
     ICAI_CLUSTER,
     ICAI_CLUSTER_AND_SHOW, /* also make thumbnails */
+    ICAI_EXTRACT_FEATURES, /* for icai_run_features() */
 };
 
 /* Images on their way into groups or vectors. They are worked on while more are added. Belongs to
@@ -97,8 +98,66 @@ struct icai_result;
 /* Wait for the images, group and describe them. To be called once. */
 int icai_run_cluster(struct icai_run *run, struct icai_result **out, struct icai_error *err);
 
+/* Like icai_run_cluster() where the groups are known: `groups` has a number from 0 to n_groups - 1,
+ * or -1, for each image that was added. The result numbers them its own way, larger ones first. */
+int icai_run_describe(struct icai_run *run, const int32_t groups[], size_t n_groups,
+                      struct icai_result **out, struct icai_error *err);
+
 /* Cancels what is under way. Accepts NULL. */
 void icai_run_close(struct icai_run *run);
+
+/* ---- Stored features --------------------------------------------------------------------------
+ * Extract features once, store them, and group, describe or deduplicate them later or elsewhere. */
+
+struct icai_bytes {
+    const void *data;
+    size_t size;
+};
+
+/* In this order: blurred, dark, overexposed, blank, tiny, odd_aspect_ratio. */
+#define ICAI_N_QUALITY_SCORES 6
+
+struct icai_features {
+    const char *error;      /* why the image could not be read, and all else is zero; or NULL */
+    const float *embedding; /* not normalised */
+    size_t dim;
+    /* Opaque and versioned; they carry a checksum. */
+    struct icai_bytes details;   /* class probabilities, colours, metadata: about 5 KB */
+    struct icai_bytes miniature; /* confirms near-duplicates: about 22 KB; may be empty */
+    /* For the caller's information; `details` has them too. */
+    const char *sha256; /* of the file, in hexadecimal */
+    const char *format; /* "jpeg", "png", ... */
+    uint64_t file_bytes;
+    uint32_t width; /* as stored, before orientation */
+    uint32_t height;
+    double quality[ICAI_N_QUALITY_SCORES]; /* 0 to 1, higher is worse */
+    unsigned flags;                        /* bit i: quality[i] is bad enough to be flagged */
+};
+
+/* Receives the features of image number `image`, borrowed for the call. Returning 0 ends the work,
+ * with ICAI_CANCELLED. */
+typedef int icai_features_visit(void *context, size_t image, const struct icai_features *features);
+
+/* Wait for the images of a run with ICAI_EXTRACT_FEATURES, and pass each to `visit` in the order in
+ * which they were added. Only the first 100,000 of a run get a miniature. To be called once. */
+int icai_run_features(struct icai_run *run, icai_features_visit *visit, void *context,
+                      struct icai_error *err);
+
+/* Add an image to a run to cluster by its `error`, or by its `embedding`, `dim`, `details` and
+ * `miniature`. The miniature is borrowed until the run is closed; the rest is copied. Features of
+ * another model are refused with 2, damaged ones with 3. */
+int icai_run_add_features(struct icai_run *run, const char *name,
+                          const struct icai_features *features, struct icai_error *err);
+
+/* Find the near-duplicates among `n` images, as icai_run_cluster() does: close embeddings,
+ * confirmed by their miniatures. If one of two has an empty miniature, only almost equal embeddings
+ * count; if `miniatures` is NULL, the threshold alone decides, as in icai_cluster_vectors(). `sets`
+ * gets each image's set, from 0 on, or -1. Uses the options duplicate-threshold and threads, and
+ * needs no engine. The monitor may be NULL. */
+int icai_near_duplicates(const float vectors[], size_t n, size_t dim,
+                         const struct icai_bytes miniatures[], const char *const options[],
+                         const struct icai_monitor *monitor, int32_t sets[],
+                         struct icai_error *err);
 
 /* ---- Vectors ----------------------------------------------------------------------------------
  */

@@ -95,7 +95,7 @@ set(ica_exports ${CMAKE_CURRENT_SOURCE_DIR}/capi/exports.map)
 file(GLOB capi CONFIGURE_DEPENDS capi/*.c)
 add_library(image_cluster_ai SHARED ${capi})
 target_include_directories(image_cluster_ai PUBLIC ${PROJECT_SOURCE_DIR}/include)
-target_link_libraries(image_cluster_ai PRIVATE ica_options ica_program)
+target_link_libraries(image_cluster_ai PRIVATE ica_options ica_program ica_pkg_zlib)
 target_link_options(image_cluster_ai PRIVATE -Wl,--version-script=${ica_exports})
 set_target_properties(image_cluster_ai PROPERTIES
   LINK_DEPENDS ${ica_exports} SOVERSION 1 LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib)

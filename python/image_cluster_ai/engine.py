@@ -5,10 +5,10 @@ import ctypes
 import functools
 import os
 import weakref
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from enum import IntEnum
-from typing import Literal
+from typing import TYPE_CHECKING, Literal
 
 import numpy as np
 import numpy.typing as npt
@@ -21,11 +21,15 @@ from .result import Result
 from .vectors import are_vectors, cluster_vectors, pointer
 from .watching import Watch, in_notebook, watch
 
+if TYPE_CHECKING:
+    import pyarrow as pa
+
 
 class _Purpose(IntEnum):
     EMBED = 0
     CLUSTER = 1
     CLUSTER_AND_SHOW = 2
+    EXTRACT_FEATURES = 3
 
 
 def _close(engine: ctypes.c_void_p, process: int) -> None:
@@ -86,6 +90,44 @@ class Engine:
         with self._run(images, _Purpose.CLUSTER_AND_SHOW if shows else _Purpose.CLUSTER, progress, options) as (watching, run):
             watching.call("icai_run_cluster", run, ctypes.byref(result))
         return Result(result, self)
+
+    def features(self, names: Sequence[str], contents: Iterable[bytes], **options: Option) -> "pa.Table":
+        """A row of `features.schema()` for each image file in a batch. An image that cannot be read has only `path`
+        and `error`. Needs pyarrow."""
+        from . import features
+
+        with self._run([], _Purpose.EXTRACT_FEATURES, False, options) as (watching, run):
+            return features.extract(watching, run, names, contents)
+
+    def cluster_features(self, table: "pa.Table", *, progress: bool = True, **options: Option) -> Result:
+        """What cluster() gives for the images of a table from features(), without decoding or embedding them again.
+        Describers that look at pictures fall back to the stored features."""
+        from . import features
+
+        result = ctypes.c_void_p()
+        with self._run([], _Purpose.CLUSTER, progress, options) as (watching, run):
+            features.add_to_run(run, table)
+            watching.call("icai_run_cluster", run, ctypes.byref(result))
+        return Result(result, self)
+
+    def describe_features(self, table: "pa.Table", labels: npt.ArrayLike, **options: Option) -> dict[int, str]:
+        """A description for each label, given a table from features() and a label for each row; negative means none."""
+        from . import features
+
+        given = np.asarray(labels)
+        if given.shape != (len(table),):
+            raise ValueError(f"Expected one label for each of {len(table)} rows, not an array of shape {given.shape}.")
+        distinct = np.unique(given[given >= 0])
+        if not len(distinct):
+            return {}
+        groups = np.where(given >= 0, np.searchsorted(distinct, given), -1).astype(np.int32)
+        handle = ctypes.c_void_p()
+        with self._run([], _Purpose.CLUSTER, False, {**options, "duplicate_threshold": 0}) as (watching, run):
+            features.add_to_run(run, table)
+            watching.call("icai_run_describe", run, pointer(groups), len(distinct), ctypes.byref(handle))
+        result = Result(handle, self)
+        return {int(label): result.groups[found].description
+                for label, found in zip(given, result.labels, strict=True) if label >= 0 and found >= 0}
 
 
 @functools.cache

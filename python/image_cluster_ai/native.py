@@ -12,6 +12,9 @@ from ctypes import (
     c_int32,
     c_int64,
     c_size_t,
+    c_uint,
+    c_uint32,
+    c_uint64,
     c_void_p,
 )
 
@@ -29,6 +32,21 @@ class Failure(ctypes.Structure):
     _fields_ = (("code", c_int), ("text", ctypes.c_char * 512))
 
 
+class Bytes(ctypes.Structure):
+    _fields_ = (("data", c_void_p), ("size", c_size_t))
+
+
+QUALITY_SCORES = ("blurred", "dark", "overexposed", "blank", "tiny", "odd_aspect_ratio")
+
+
+class Features(ctypes.Structure):
+    _fields_ = (("error", c_char_p), ("embedding", c_void_p), ("dim", c_size_t), ("details", Bytes), ("miniature", Bytes),
+                ("sha256", c_char_p), ("format", c_char_p), ("file_bytes", c_uint64), ("width", c_uint32),
+                ("height", c_uint32), ("quality", c_double * len(QUALITY_SCORES)), ("flags", c_uint))
+
+
+VISIT = ctypes.CFUNCTYPE(c_int, c_void_p, c_size_t, POINTER(Features))
+
 _TEXTS = POINTER(c_char_p)
 _OUT = POINTER(c_void_p)
 
@@ -43,6 +61,11 @@ _DECLARATIONS = {
     "icai_run_dimensions": (c_size_t, c_void_p),
     "icai_run_embed": (c_int, c_void_p, POINTER(c_float), POINTER(c_size_t)),
     "icai_run_cluster": (c_int, c_void_p, _OUT),
+    "icai_run_describe": (c_int, c_void_p, POINTER(c_int32), c_size_t, _OUT),
+    "icai_run_features": (c_int, c_void_p, VISIT, c_void_p),
+    "icai_run_add_features": (c_int, c_void_p, c_char_p, POINTER(Features)),
+    "icai_near_duplicates": (c_int, POINTER(c_float), c_size_t, c_size_t, POINTER(Bytes), _TEXTS, POINTER(Monitor),
+                             POINTER(c_int32)),
     "icai_run_close": (None, c_void_p),
     "icai_cluster_vectors": (c_int, POINTER(c_float), c_size_t, c_size_t, _TEXTS, POINTER(Monitor), _OUT),
     "icai_neighbours": (c_int, POINTER(c_float), c_size_t, c_size_t, POINTER(c_float), c_size_t, c_size_t,

@@ -5,6 +5,7 @@
 #define ICA_CAPI_CAPI_H
 
 #include "base/parallel.h"
+#include "cli/feed.h"
 #include "cli/settings.h"
 #include "domain/result.h"
 #include "image_cluster_ai.h"
@@ -49,6 +50,16 @@ struct icai_engine {
     struct ica_capi_settings settings;
     struct program program;
     struct ica_engine ports;
+};
+
+struct icai_run {
+    struct ica_file_source files; /* first: see read_again() in run.c */
+    struct ica_capi_settings settings;
+    struct ica_capi_monitor monitor;
+    struct ica_engine engine;
+    struct ica_feed feed; /* of the paths */
+    struct ica_run *run;
+    size_t n_contents; /* images that were given as bytes or features */
 };
 
 struct icai_result {

@@ -6,20 +6,9 @@
 #include "adapters/metadata/xmp/xmp_sidecar.h"
 #include "capi/capi.h"
 #include "cli/cluster_run.h"
-#include "cli/feed.h"
 #include "cli/sidecars.h"
 
 #define THUMBNAIL_SIDE 160
-
-struct icai_run {
-    struct ica_file_source files; /* first: see read_again() */
-    struct ica_capi_settings settings;
-    struct ica_capi_monitor monitor;
-    struct ica_engine engine;
-    struct ica_feed feed; /* of the paths */
-    struct ica_run *run;
-    size_t n_contents; /* images that were given as bytes */
-};
 
 /* The file source, for a second look. */
 static enum ica_status read_again(struct ica_file_source *self, size_t file, struct ica_buffer *out,
@@ -42,13 +31,19 @@ static enum ica_status choose_model(struct icai_run *run, struct icai_engine *en
                  : ICA_OK;
 }
 
+static bool only_embeds(enum icai_purpose purpose)
+{
+    return purpose == ICAI_EMBED || purpose == ICAI_EXTRACT_FEATURES;
+}
+
 static enum ica_status open_run(struct icai_run *run, enum icai_purpose purpose,
                                 struct ica_error *err)
 {
     const struct ica_settings *settings = &run->settings.base;
-    if (purpose == ICAI_EMBED) {
+    if (only_embeds(purpose)) {
         const struct ica_run_options options = {
             .max_images = (size_t)settings->max_images,
+            .miniature_pixels = purpose == ICAI_EXTRACT_FEATURES ? ICA_MINIATURE_PIXELS : 0,
             .exact_pixels = settings->exact_pixels,
         };
         return ica_run_open(&run->run, &run->engine, &options, &run->monitor.base, err);
@@ -66,7 +61,7 @@ int icai_run_open(struct icai_run **out, struct icai_engine *engine, enum icai_p
     struct icai_run *run = calloc(1, sizeof *run);
     enum ica_status status =
         run ? ica_capi_settings_read(
-                  &run->settings, purpose == ICAI_EMBED ? ICA_CAPI_EMBEDDING : ICA_CAPI_CLUSTERING,
+                  &run->settings, only_embeds(purpose) ? ICA_CAPI_EMBEDDING : ICA_CAPI_CLUSTERING,
                   options, &reason)
             : ica_error_nomem(&reason, "a run");
     if (!status) {
@@ -75,7 +70,7 @@ int icai_run_open(struct icai_run **out, struct icai_engine *engine, enum icai_p
             .read = read_again,
             .max_file_bytes = (size_t)run->settings.base.max_file_size_bytes,
         };
-        run->feed.every_name = purpose == ICAI_EMBED;
+        run->feed.every_name = only_embeds(purpose);
         run->feed.monitor = &run->monitor.base;
         ica_capi_monitor_init(&run->monitor, monitor);
         status = choose_model(run, engine, &reason);
@@ -173,8 +168,11 @@ int icai_run_embed(struct icai_run *run, float vectors[], size_t *n_failed, stru
     return ica_capi_finish(status, status ? &reason : &rows.first_failure, err);
 }
 
-int icai_run_cluster(struct icai_run *run, struct icai_result **out, struct icai_error *err)
+/* Without `groups` they are to be found. */
+static int finish(struct icai_run *run, const int32_t groups[], size_t n_groups,
+                  struct icai_result **out, struct icai_error *err)
 {
+    struct ica_grouping_options *options = &run->settings.base.grouping;
     struct ica_error reason = {0};
     struct icai_result *result = calloc(1, sizeof *result);
     enum ica_status status = result ? ICA_OK : ica_error_nomem(&reason, "the result");
@@ -183,8 +181,10 @@ int icai_run_cluster(struct icai_run *run, struct icai_result **out, struct icai
         ica_sidecars_attach(&sidecars, run->run);
     }
     if (!status) {
-        run->settings.base.grouping.clustering.hierarchy = true;
-        status = ica_run_finish(run->run, &run->settings.base.grouping, &result->base, &reason);
+        options->clustering.hierarchy = !groups;
+        status = groups ? ica_run_finish_groups(run->run, groups, n_groups, NULL, options,
+                                                &result->base, &reason)
+                        : ica_run_finish(run->run, options, &result->base, &reason);
     }
     if (!status) {
         ica_feed_give_skipped(&run->feed, &result->base);
@@ -195,6 +195,28 @@ int icai_run_cluster(struct icai_run *run, struct icai_result **out, struct icai
     }
     *out = result;
     return ica_capi_finish(status, &reason, err);
+}
+
+int icai_run_cluster(struct icai_run *run, struct icai_result **out, struct icai_error *err)
+{
+    return finish(run, NULL, 0, out, err);
+}
+
+int icai_run_describe(struct icai_run *run, const int32_t groups[], size_t n_groups,
+                      struct icai_result **out, struct icai_error *err)
+{
+    for (size_t i = 0; i < icai_run_size(run); i++) {
+        if (groups[i] < ICA_NOISE || (groups[i] >= 0 && (size_t)groups[i] >= n_groups)) {
+            struct ica_error reason = {0};
+            *out = NULL;
+            return ica_capi_finish(
+                ica_error_set(&reason, ICA_EINVALID,
+                              "Image %zu is in group %d, but there are %zu groups.", i,
+                              (int)groups[i], n_groups),
+                &reason, err);
+        }
+    }
+    return finish(run, groups, n_groups, out, err);
 }
 
 void icai_run_close(struct icai_run *run)

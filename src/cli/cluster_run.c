@@ -12,6 +12,7 @@ enum ica_status ica_cluster_run_open(struct ica_run **out, const struct ica_engi
             settings->grouping.clustering.duplicate_threshold > 0 ? ICA_MINIATURE_PIXELS : 0,
         .max_images = (size_t)settings->max_images,
         .exact_pixels = settings->exact_pixels,
+        .rescores_foreign = true,
         .thumbnails = thumbnail_side ? ICA_THUMBNAILS_ALL : ICA_THUMBNAILS_NONE,
         .thumbnail_side = thumbnail_side,
         .thumbnails_are_cut = true, /* by the gallery's tiles */

@@ -433,7 +433,7 @@ static enum ica_status group(struct ica_run *run, const struct ica_grouping_opti
         return cancel(run, err);
     }
     enum ica_status status = cluster(run, options, known, features, result, err);
-    if (!status && !run->has_known_images) {
+    if (!status && (!run->has_known_images || run->options.rescores_foreign)) {
         const struct ica_work work = {&engine->executor->parallel, run->monitor};
         status = ica_run_find_foreign(&features->view, work, result, err);
     }

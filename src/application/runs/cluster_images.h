@@ -75,6 +75,7 @@ struct ica_run_options {
     bool exact_pixels;    /* models see what PyTorch's transforms would make, see ports/decoder.h */
     bool skips_embedding; /* for ica_run_embed(): findings need have only `info` and `quality` */
     bool is_background;   /* the files of all other runs go first */
+    bool rescores_foreign; /* known images do not bring that score along: it depends on the set */
     enum ica_thumbnails thumbnails;
     uint32_t thumbnail_side; /* the longer one */
     bool thumbnails_are_cut; /* as in the decoder's request */
