@@ -1,0 +1,129 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A shard is the unit of work: one task reads it, and a resumed run skips it as a whole."""
+
+import functools
+import hashlib
+import os
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Collection, Iterator
+from dataclasses import dataclass
+from typing import IO, NamedTuple
+
+import numpy as np
+import numpy.typing as npt
+
+from .storage import File
+
+MAX_IMAGE_BYTES = 1 << 30  # the default of --max-file-size
+EMBEDDINGS_PER_SHARD = 32_768
+
+
+class Row(NamedTuple):
+    """An image file's content, an embedding, or the reason why there is neither."""
+    path: str
+    content: bytes | None = None
+    embedding: npt.NDArray[np.float32] | None = None
+    error: str | None = None
+
+
+# A row, or a function that reads it, so that rows nobody wants cost nothing. It is valid until the next entry is taken.
+Entry = Row | Callable[[], Row]
+
+
+class UnsuitableFileError(Exception):
+    """A file is intact, but holds neither images nor embeddings."""
+
+
+class Shard(ABC):
+    """Subclasses are frozen dataclasses of files with their sizes and modification times."""
+
+    dimensions: int = 0  # of its embeddings; 0 if it holds images
+
+    @property
+    def key(self) -> str:
+        """The same in every process and run, until the data changes."""
+        return hashlib.sha256(ascii(self).encode()).hexdigest()[:32]
+
+    @property
+    @abstractmethod
+    def n_rows(self) -> int | None:
+        """None if only reading it would tell."""
+
+    @abstractmethod
+    def entries(self) -> Iterator[Entry]:
+        """Always in the same order. Damaged data gives error rows; only StorageError is raised."""
+
+
+def read_rows(shard: Shard, numbers: Collection[int] | None = None) -> Iterator[Row]:
+    """All rows of a shard, or those with the given numbers, counted from 0 with error rows. Both in the shard's order."""
+    wanted = None if numbers is None else set(numbers)
+    for number, entry in enumerate(shard.entries()):
+        if wanted is None or number in wanted:
+            yield entry if isinstance(entry, Row) else entry()
+        if wanted is not None:
+            wanted.discard(number)
+            if not wanted:
+                return
+
+
+def reason_of(failure: Exception) -> str:
+    """One line that can end a sentence."""
+    text = getattr(failure, "strerror", None) or str(failure) or type(failure).__name__
+    return " ".join(text.encode(errors="backslashreplace").decode().split()).rstrip(".") + "."
+
+
+def image_row(path: str, stream: IO[bytes], size: int) -> Row:
+    if size > MAX_IMAGE_BYTES:
+        return Row(path, error=f"The file has {size:,} bytes; the limit is {MAX_IMAGE_BYTES:,}.")
+    return Row(path, stream.read())
+
+
+def file_row(path: str, file: File) -> Row:
+    try:
+        if file.is_folder:
+            raise OSError("The folder cannot be listed")
+        with file.open() as stream:
+            size = stream.seek(0, os.SEEK_END)
+            stream.seek(0)
+            return image_row(path, stream, size)
+    except (OSError, ValueError) as failure:  # ValueError: a path with a null byte
+        return Row(path, error=f"Cannot read {file.name}: {reason_of(failure)}")
+
+
+def embedding_row(path: str, values: npt.ArrayLike, dimensions: int) -> Row:
+    embedding = np.asarray(values, np.float32)
+    if embedding.shape != (dimensions,):
+        return Row(path, error=f"The embedding has {embedding.size} dimensions instead of {dimensions}.")
+    if not np.isfinite(embedding).all():
+        return Row(path, error="The embedding contains NaN or infinity.")
+    if not embedding.any():
+        return Row(path, error="The embedding is all zeros.")
+    return Row(path, embedding=embedding)
+
+
+@dataclass(frozen=True)
+class FileShard(Shard):
+    """Image files."""
+    files: tuple[File, ...]
+
+    @property
+    def n_rows(self) -> int:
+        return len(self.files)
+
+    def entries(self) -> Iterator[Entry]:
+        return (functools.partial(file_row, file.name, file) for file in self.files)
+
+
+@dataclass(frozen=True)
+class BrokenShard(Shard):
+    """A file that is missing or could not be opened: one error row."""
+    file: File
+    error: str
+    dimensions: int = 0
+
+    @property
+    def n_rows(self) -> int:
+        return 1
+
+    def entries(self) -> Iterator[Entry]:
+        yield Row(self.file.name, error=self.error)
