@@ -2,7 +2,7 @@
 """Grouping a feature table that no process holds in full.
 
 1. Partition: spherical k-means on a uniform sample.
-2. Summarise: the workers pick exemplars from each partition, in proportion to its size but never only a handful.
+2. Summarise: the workers pick exemplars from each partition, in proportion to its size, and extra ones from small partitions.
 3. Join: the engine groups the exemplars. They are real rows, not centroids, because `auto` is calibrated on images.
 4. Assign: the workers put every row into its nearest group, and count.
 
@@ -11,6 +11,7 @@ batches, so nothing is shuffled and a huge partition needs no more memory than a
 `id`, so the result does not depend on batch sizes, their order or the number of workers.
 """
 
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TypeAlias
@@ -20,9 +21,17 @@ import numpy.typing as npt
 import pyarrow as pa
 
 from ..engine import cluster
+from ..errors import InvalidInputError
 from ..options import Option
 from .assignment import OUTLIER, Assigner, Assignment, Profile, profiles_of
-from .partitions import Integers, Partitions, Vectors, fit_partitions, partition_count, sample_size, unit
+from .partitions import (
+    Integers,
+    Partitions,
+    Vectors,
+    fit_partitions,
+    partition_count,
+    sample_size,
+)
 
 # Applies a function to every batch of the given columns of the feature table, and yields the results in any order.
 Scan: TypeAlias = Callable[[Callable[[pa.Table], pa.Table], Sequence[str]], Iterable[pa.Table]]
@@ -31,8 +40,11 @@ Join: TypeAlias = Callable[[pa.Table, Mapping[str, Option]], npt.ArrayLike]
 
 EXEMPLARS = 20_000  # per round
 REPRESENTATIVES = 16  # per group
+MAX_CLUSTERS = EXEMPLARS // 4  # that can be asked for: each needs a few exemplars
+_COMPLETE_LINKAGE_EXEMPLARS = 15_000  # the engine takes 20,000, and small partitions add up to a quarter
+_LEAST_DENSITY_COUNT = 5  # with fewer neighbours, HDBSCAN finds groups in sampling noise
 _MAX_ROUNDS = 4
-_SETTLED = 0.05  # with at most this fraction of outliers, another round is not worth two more passes
+_SETTLED = 0.05  # of all rows: if no more are left, or a round placed no more, another is not worth two passes
 _LEAST_QUOTA = 0.25  # of the mean number of exemplars per partition
 _DENSITY_STRATEGIES = ("hdbscan", "poc")
 
@@ -79,7 +91,7 @@ def find_partitions(scan: Scan, n_rows: int) -> Partitions:
     rate = sample_size(n_partitions) / max(n_rows, 1)
     sample = _gather(scan(lambda batch: batch.filter(_draws(batch, 0) < rate), ["id", "embedding"]))
     if sample is None:
-        raise ValueError("There are no embeddings to group.")
+        raise InvalidInputError("There are no embeddings to group.")
     return fit_partitions(embeddings_of(sample), n_partitions)
 
 
@@ -122,24 +134,36 @@ def _rates(sizes: npt.NDArray[np.float64], n_exemplars: int) -> npt.NDArray[np.f
 
 
 def _join_options(options: Mapping[str, Option], rate: float) -> dict[str, Option]:
-    """Options that count images are scaled to the exemplars."""
+    """Options that grow with the number of images are scaled to the exemplars, which are the fraction `rate` of them."""
     scaled = {**options, "duplicate_threshold": 0}
     for name in ("min_cluster_size", "min_samples"):
         if count := int(str(options.get(name) or 0)):
-            scaled[name] = max(round(count * min(rate, 1)), min(count, 5))
+            scaled[name] = max(round(count * rate), min(count, _LEAST_DENSITY_COUNT))
+    if options.get("linkage") == "ward" and (cost := float(str(options.get("distance_threshold") or 0))) > 0:
+        scaled["distance_threshold"] = cost * rate
     return scaled
 
 
-def _representatives(ids: Integers, embeddings: Vectors, assigner: Assigner, n_groups: int) -> list[list[int]]:
+def _representatives(candidates: pa.Table, assigner: Assigner) -> tuple[pa.Table, Integers]:
+    """The most central candidates of each group, the best first, and their groups."""
+    embeddings = embeddings_of(candidates)
     assigned = assigner.assign(embeddings)
-    chosen: list[list[int]] = [[] for _ in range(n_groups)]
-    seen: set[bytes] = set()  # copies of one image would fill the list
-    for row in np.lexsort((ids, -assigned.probability, assigned.outlier_score)):
-        group = assigned.cluster[row]
-        if group != OUTLIER and len(chosen[group]) < REPRESENTATIVES and (content := embeddings[row].tobytes()) not in seen:
-            seen.add(content)
-            chosen[group].append(int(ids[row]))
-    return chosen
+    chosen: list[int] = []
+    seen: defaultdict[int, set[bytes]] = defaultdict(set)  # copies of one image would fill a group's list
+    for row in np.lexsort((candidates["id"].to_numpy(), assigned.outlier_score)):
+        group, content = assigned.cluster[row], embeddings[row].tobytes()
+        if group != OUTLIER and len(seen[group]) < REPRESENTATIVES and content not in seen[group]:
+            seen[group].add(content)
+            chosen.append(row)
+    return candidates.take(np.array(chosen, np.int64)), assigned.cluster[chosen].astype(np.int64)
+
+
+def check_options(options: Mapping[str, Option]) -> None:
+    """Reject what cannot be done from exemplars. Cheap, so that a run can fail before it embeds anything."""
+    if options.get("strategy") == "events":
+        raise InvalidInputError("The strategy events needs all images on one machine. Choose another strategy for a distributed run.")
+    if int(str(options.get("clusters") or 0)) > MAX_CLUSTERS:
+        raise InvalidInputError(f"A distributed run can be asked for at most {MAX_CLUSTERS:,} clusters, not {options['clusters']}.")
 
 
 def find_groups(scan: Scan, n_rows: int, options: Mapping[str, Option] | None = None, *, partitions: Partitions | None = None,
@@ -148,15 +172,19 @@ def find_groups(scan: Scan, n_rows: int, options: Mapping[str, Option] | None = 
 
     `options` are the engine's options for finding groups. `join` gets `join_columns` besides those two."""
     options = options or {}
+    check_options(options)
     strategy = options.get("strategy") or "auto"
-    is_count_given = bool(options.get("clusters"))
+    is_count_given = int(str(options.get("clusters") or 0)) > 0
     keep_outliers = strategy != "kmeans" and options.get("noise") != "assign" and not is_count_given
     n_rounds = _MAX_ROUNDS if strategy == "auto" and keep_outliers and not options.get("granularity") else 1
+    if options.get("linkage") == "complete":
+        n_exemplars = min(n_exemplars, _COMPLETE_LINKAGE_EXEMPLARS)
     partitions = partitions or find_partitions(scan, n_rows)
 
     profiles: list[Profile] = []
-    candidates: dict[int, Vectors] = {}  # for representatives, by id
-    sizes, ungrouped = np.zeros(0, np.int64), partitions.shares * n_rows
+    representatives: list[pa.Table] = []
+    ids = groups = sizes = np.zeros(0, np.int64)
+    ungrouped = partitions.shares * n_rows
     for number in range(1, n_rounds + 1):
         summariser = _Summariser(partitions, _rates(ungrouped, n_exemplars), Assigner(profiles), seed=number)
         exemplars = _gather(scan(summariser, ["id", "embedding", *join_columns]))
@@ -164,29 +192,28 @@ def find_groups(scan: Scan, n_rows: int, options: Mapping[str, Option] | None = 
             break
         embeddings = embeddings_of(exemplars)
         labels = np.asarray(join(exemplars, _join_options(options, len(exemplars) / n_rows)), np.int64)
+        if (labels == OUTLIER).all():
+            break
         # Dense regions can have any shape, so they get an anchor in each partition that they reach.
         cells = partitions.nearest(embeddings)[:, 0] if strategy in _DENSITY_STRATEGIES else np.zeros_like(labels)
-        found = profiles_of(embeddings, labels, cells, keep_outliers=keep_outliers)
-        if not found:
-            break
-        profiles += found
-        grouped = labels != OUTLIER
-        candidates.update(zip(exemplars["id"].to_numpy()[grouped].tolist(), unit(embeddings[grouped]), strict=True))
+        profiles += profiles_of(embeddings, labels, cells, keep_outliers=keep_outliers)
+        assigner = Assigner(profiles)
+        chosen, groups = _representatives(pa.concat_tables([*representatives, exemplars.select(["id", "embedding"])]), assigner)
+        representatives, ids = [chosen], chosen["id"].to_numpy()
+
         n_before = ungrouped.sum()
-        sizes, outliers = _count(scan, partitions, Assigner(profiles), len(profiles))
+        sizes, outliers = _count(scan, partitions, assigner, len(profiles))
         ungrouped = outliers.astype(np.float64)
         if min(ungrouped.sum(), n_before - ungrouped.sum()) <= _SETTLED * n_rows:
             break
-    return _number_by_size(partitions, profiles, sizes, candidates, n_rows)
+    return _number_by_size(partitions, profiles, sizes, [ids[groups == group].tolist() for group in range(len(profiles))], n_rows)
 
 
-def _number_by_size(partitions: Partitions, profiles: list[Profile], sizes: Integers, candidates: dict[int, Vectors],
+def _number_by_size(partitions: Partitions, profiles: list[Profile], sizes: Integers, representatives: list[list[int]],
                     n_rows: int) -> Model:
     """A group that ends up with a single row, or with none of the exemplars, is dropped: its rows become outliers."""
-    chosen = _representatives(np.array(list(candidates), np.int64), np.array(list(candidates.values())), Assigner(profiles),
-                              len(profiles))
-    kept = [group for group in np.argsort(-sizes, kind="stable") if sizes[group] > 1 and chosen[group]]
+    kept = [group for group in np.argsort(-sizes, kind="stable") if sizes[group] > 1 and representatives[group]]
     numbers = np.full(len(profiles), OUTLIER)
     numbers[kept] = np.arange(len(kept))
-    return Model(partitions, Assigner(profiles, numbers), sizes[kept].tolist(), [chosen[group] for group in kept],
+    return Model(partitions, Assigner(profiles, numbers), sizes[kept].tolist(), [representatives[group] for group in kept],
                  n_rows - int(sizes[kept].sum()))

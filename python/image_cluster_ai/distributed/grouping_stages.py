@@ -9,7 +9,7 @@ import ray.data
 from ..options import Option
 from .grouping import Join, Model, embeddings_of, find_groups, join_embeddings
 
-_BATCH_ROWS = 16_384
+_BATCH_ROWS = 4096
 
 
 def group(features: ray.data.Dataset, options: Mapping[str, Option] | None = None, *, n_rows: int | None = None,

@@ -25,8 +25,11 @@ _SCALE = 2048
 def unit(embeddings: npt.ArrayLike) -> Vectors:
     """The rows at length 1. A row of zeros stays as it is."""
     rows = np.ascontiguousarray(embeddings, np.float32)
-    lengths = np.sqrt(np.square(rows, dtype=np.float64).sum(axis=1, keepdims=True))
-    return np.asarray(rows / np.where(lengths > 0, lengths, 1), np.float32)
+    scaled = np.empty_like(rows)
+    for chunk in chunks(*rows.shape):
+        lengths = np.sqrt(np.square(rows[chunk], dtype=np.float64).sum(axis=1, keepdims=True))
+        scaled[chunk] = rows[chunk] / np.where(lengths > 0, lengths, 1)
+    return scaled
 
 
 def fixed_point(rows: Vectors) -> Vectors:
