@@ -1,0 +1,33 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Naming groups from the stored features of their representatives."""
+
+from collections.abc import Sequence
+
+import pyarrow as pa
+import pyarrow.compute as pc
+
+from ..engine import Engine
+from ..options import Option
+from .grouping import Scan
+
+_COLUMNS = ["id", "path", "embedding", "details"]
+_GROUPS_AT_ONCE = 1000  # groups that are described together get names that tell them apart
+
+
+def name_groups(engine: Engine, scan: Scan, representatives: Sequence[Sequence[int]], **options: Option) -> list[str]:
+    """A name for each group, given the ids of its representatives. Only their rows are gathered, 10 KB each by default.
+
+    The engine has the model that made the features. The options are those of describing: `describer`, `language`."""
+    wanted = pa.array([row_id for ids in representatives for row_id in ids], pa.int64())
+    if not len(wanted):
+        return [""] * len(representatives)
+    features = pa.concat_tables(scan(lambda batch: batch.filter(pc.is_in(batch["id"], wanted)), _COLUMNS))
+    rows = {row_id: row for row, row_id in enumerate(features["id"].to_pylist())}
+    names: dict[int, str] = {}
+    for start in range(0, len(representatives), _GROUPS_AT_ONCE):
+        members = [(rows[row_id], group)
+                   for group, ids in enumerate(representatives[start:start + _GROUPS_AT_ONCE], start) for row_id in ids]
+        if members:
+            chosen, labels = zip(*members, strict=True)
+            names |= engine.describe_features(features.take(list(chosen)), labels, **options)
+    return [names.get(group, "") for group in range(len(representatives))]
