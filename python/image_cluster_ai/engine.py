@@ -8,14 +8,17 @@ import weakref
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from enum import IntEnum
+from itertools import chain
 from typing import TYPE_CHECKING, Literal
 
 import numpy as np
 import numpy.typing as npt
 
 from . import native
-from .errors import Error
-from .images import Image, as_file, name_of, split_paths
+from .datasets import Row
+from .errors import Error, InvalidInputError
+from .images import Image, as_file, name_of
+from .inputs import Inputs, cluster_embeddings
 from .options import Option, as_texts
 from .result import Result
 from .vectors import are_vectors, cluster_vectors, pointer
@@ -37,6 +40,15 @@ def _close(engine: ctypes.c_void_p, process: int) -> None:
         native.library.icai_engine_close(engine)
 
 
+def _add(watching: Watch, run: ctypes.c_void_p, image: Image | Row, number: int) -> None:
+    if isinstance(image, Row) and image.error is not None:
+        failure = native.Features(error=image.error.encode())
+        watching.call("icai_run_add_features", run, image.path.encode(), ctypes.byref(failure))
+        return
+    name, content = (image.path.encode(), image.content or b"") if isinstance(image, Row) else (name_of(image, number), as_file(image))
+    watching.call("icai_run_add_image", run, name, content, len(content))
+
+
 class Engine:
     """The models and the threads that work with them. Options concern these: model, device, threads, precision, ...
 
@@ -50,20 +62,21 @@ class Engine:
         weakref.finalize(self, _close, self._engine, os.getpid())
 
     @contextmanager
-    def _run(self, images: Image | Iterable[Image], purpose: _Purpose, progress: bool,
+    def _run(self, images: Image | Iterable[Image] | Inputs, purpose: _Purpose, progress: bool,
              options: dict[str, Option]) -> Iterator[tuple[Watch, ctypes.c_void_p]]:
         """A run that has got the images, and who watches it."""
+        inputs = images if isinstance(images, Inputs) else Inputs(images, options)
+        if inputs.are_embeddings:
+            raise InvalidInputError("The input holds embeddings, not images. Pass it to cluster().")
         run = ctypes.c_void_p()
-        texts = native.texts([text.encode() for text in as_texts(options)])
+        texts = native.texts([text.encode() for text in as_texts(inputs.options)])
         with watch(progress) as watching:
             native.call("icai_run_open", ctypes.byref(run), self._engine, purpose, texts, watching.monitor)
             try:
-                paths, others = split_paths(images)
-                if paths:
-                    watching.call("icai_run_add_paths", run, native.texts(paths), len(paths))
-                for number, image in enumerate(others, len(paths)):
-                    content = as_file(image)
-                    watching.call("icai_run_add_image", run, name_of(image, number), content, len(content))
+                if inputs.paths:
+                    watching.call("icai_run_add_paths", run, native.texts(inputs.paths), len(inputs.paths))
+                for number, image in enumerate(chain(inputs.rows(), inputs.others), len(inputs.paths)):
+                    _add(watching, run, image, number)
                 yield watching, run
             finally:
                 native.library.icai_run_close(run)
@@ -84,10 +97,13 @@ class Engine:
     def cluster(self, images: Image | Iterable[Image], *, thumbnails: bool | None = None, progress: bool = True,
                 **options: Option) -> Result:
         """Group images by what they show, and describe the groups. `thumbnails` are for showing the result; unless this is
-        said, they are made in a notebook."""
+        said, they are made in a notebook. Paths may also be datasets: tar, Parquet, stored embeddings, URIs and patterns."""
+        inputs = Inputs(images, options)
+        if inputs.are_embeddings:
+            return cluster_embeddings(inputs, progress)
         shows = in_notebook() if thumbnails is None else thumbnails
         result = ctypes.c_void_p()
-        with self._run(images, _Purpose.CLUSTER_AND_SHOW if shows else _Purpose.CLUSTER, progress, options) as (watching, run):
+        with self._run(inputs, _Purpose.CLUSTER_AND_SHOW if shows else _Purpose.CLUSTER, progress, options) as (watching, run):
             watching.call("icai_run_cluster", run, ctypes.byref(result))
         return Result(result, self)
 

@@ -2,6 +2,7 @@
 """What the program says when something fails, as exceptions."""
 
 INVALID_INPUT = 2
+NO_IMAGE = 3
 NOT_FOUND = 5
 
 

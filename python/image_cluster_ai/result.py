@@ -14,6 +14,7 @@ import numpy as np
 import numpy.typing as npt
 
 from . import native
+from .datasets.storage import require_pyarrow
 from .vectors import pointer
 from .wall import Tile, draw_wall
 
@@ -163,6 +164,18 @@ class Result:
         facts = pd.DataFrame({**image, **image.get("place", {}), **scores.get(image["id"], {})} for image in self.document["images"])
         facts = facts.rename(columns={"id": "image"}).drop(columns=["place", "quality"], errors="ignore")
         return table.merge(facts.drop(columns=["cluster", "probability", "outlier_score", "noise"]), on="image", how="left")
+
+    def to_parquet(self, output: str | os.PathLike[str]) -> None:
+        """Write the Parquet folders `images`, `clusters` and `errors` below a path or URI, as distributed.cluster() does."""
+        require_pyarrow("to_parquet()")
+        from . import tables
+
+        tables.write_tables(tables.tables_of(self), os.fspath(output))
+
+    @property
+    def thumbnails(self) -> dict[str, bytes]:
+        """A JPEG of each image, if cluster() was asked for them."""
+        return {image["id"]: jpeg for number, image in enumerate(self.document["images"]) if (jpeg := self._thumbnail(number))}
 
     def __len__(self) -> int:
         return len(self.labels)

@@ -1,7 +1,22 @@
 # SPDX-License-Identifier: Apache-2.0
 """The output tables, which are the same on one machine and on a cluster. Needs pyarrow."""
 
+import uuid
+from typing import TYPE_CHECKING, Any
+
+import numpy as np
 import pyarrow as pa
+import pyarrow.parquet as pq
+from pyarrow.fs import FileSelector
+
+from .datasets.storage import locate
+from .errors import InvalidInputError
+
+if TYPE_CHECKING:
+    from .result import Result
+
+_FILE = "result.parquet"
+_MARK = {b"written_by": b"image-cluster-ai"}
 
 QUALITY_SCORES = ("blurred", "dark", "overexposed", "blank", "tiny", "odd_aspect_ratio", "foreign")
 
@@ -41,3 +56,46 @@ def conform(table: pa.Table, schema: pa.Schema) -> pa.Table:
     columns = [table[field.name].cast(field.type) if field.name in table.column_names else pa.nulls(len(table), field.type)
                for field in schema]
     return pa.Table.from_arrays(columns, schema=schema)
+
+
+def _image_row(image: dict[str, Any], label: int) -> dict[str, Any]:
+    quality = image.get("quality") or {}
+    row = {"path": image["id"], "cluster": label, **{name: image.get(name) for name in ("probability", "outlier_score", "duplicate_set")}}
+    if image.get("format"):  # not an embedding
+        row |= {name: image.get(name) for name in ("sha256", "width", "height", "format")}
+    return {**row, "quality_flags": quality.get("flags"), **quality.get("scores", {})}
+
+
+def tables_of(result: "Result") -> dict[str, pa.Table]:
+    """The tables `images`, `clusters` and `errors` of a result on one machine."""
+    labels = result.labels[~np.isnan(result.probabilities)].tolist()
+    images = [_image_row(image, label) for image, label in zip(result.document["images"], labels, strict=True)]
+    clusters = [{"cluster": group.label, "description": group.description, "size": len(group), "representatives": group.representatives}
+                for group in result.groups]
+    errors = [{"path": error["file"], "error": error["reason"]} for error in result.document["errors"]]
+    return {"images": pa.Table.from_pylist(images, IMAGES), "clusters": pa.Table.from_pylist(clusters, CLUSTERS),
+            "errors": pa.Table.from_pylist(errors, ERRORS)}
+
+
+def _is_ours(system: Any, file: Any) -> bool:
+    try:
+        return file.base_name == _FILE and _MARK.items() <= (pq.read_schema(file.path, filesystem=system).metadata or {}).items()
+    except (pa.ArrowException, OSError):
+        return False
+
+
+def write_tables(tables: dict[str, pa.Table], output: str) -> None:
+    """Write each table into its own folder below a path or URI. Replaces only what this function wrote; any other file in such a
+    folder is refused, as readers would take it for part of the table."""
+    storage, path = locate(output)
+    system, root = storage.connect()
+    for name in tables:
+        for file in system.get_file_info(FileSelector(f"{root}{path}/{name}", allow_not_found=True)):
+            if not file.base_name.startswith(".") and not _is_ours(system, file):
+                raise InvalidInputError(f"{storage.prefix}{path}/{name} already contains {file.base_name}. Choose another folder.")
+    for name, table in tables.items():
+        folder = f"{root}{path}/{name}"
+        system.create_dir(folder)
+        partial = f"{folder}/.{uuid.uuid4().hex}"  # readers skip hidden files
+        pq.write_table(table.replace_schema_metadata(_MARK), partial, filesystem=system, compression="zstd")
+        system.move(partial, f"{folder}/{_FILE}")

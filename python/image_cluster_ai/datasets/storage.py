@@ -59,6 +59,10 @@ class File(NamedTuple):
 class LocalStorage:
     prefix: str = ""
 
+    def connect(self) -> tuple[Any, str]:
+        """pyarrow's file system, and what its paths start with."""
+        return require_pyarrow("Parquet", "pyarrow.fs").LocalFileSystem(), ""
+
     def find(self, path: str) -> File | None:
         try:
             facts = os.stat(path)
@@ -149,7 +153,6 @@ class _RemoteFile(io.RawIOBase):
 
 @functools.cache
 def _connect(storage: "RemoteStorage", _process: int) -> tuple[Any, str]:
-    """The file system, and what its paths start with: the bucket, for example."""
     file_systems = require_pyarrow(f"Reading {storage.prefix}", "pyarrow.fs")
     try:
         with _reaching(storage.prefix):
@@ -165,17 +168,21 @@ class RemoteStorage:
     prefix: str  # "s3://bucket"
     uri: str = field(repr=False)  # with credentials and options
 
+    def connect(self) -> tuple[Any, str]:
+        """pyarrow's file system, and what its paths start with: the bucket, for example. Each process has its own."""
+        return _connect(self, os.getpid())
+
     def _file(self, info: Any, root: str) -> File:
         return File(self, info.path.removeprefix(root).rstrip("/"), info.size or 0, info.mtime_ns or 0, not info.is_file)
 
     def find(self, path: str) -> File | None:
-        system, root = _connect(self, os.getpid())
+        system, root = self.connect()
         with _reaching(self.prefix + path):
             info = system.get_file_info(root + path)
         return None if info.type.name == "NotFound" else self._file(info, root)
 
     def open(self, path: str) -> IO[bytes]:
-        system, root = _connect(self, os.getpid())
+        system, root = self.connect()
         with _reaching(self.prefix + path):
             return io.BufferedReader(_RemoteFile(system.open_input_file(root + path), self.prefix + path), BUFFER_BYTES)
 
@@ -183,7 +190,7 @@ class RemoteStorage:
         """As LocalStorage.walk(), from one listing."""
         from pyarrow.fs import FileSelector
 
-        system, root = _connect(self, os.getpid())
+        system, root = self.connect()
         with _reaching(self.prefix + folder):
             infos = system.get_file_info(FileSelector(root + folder, recursive=depth > 1))
         files = sorted((self._file(info, root) for info in infos if info.is_file), key=lambda file: file.path.split("/"))

@@ -1,0 +1,85 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Datasets as the input of cluster() and embed() on one machine."""
+
+import ctypes
+import json
+import os
+from collections.abc import Iterable, Iterator
+from itertools import chain
+from typing import Any
+
+import numpy as np
+
+from .datasets import Row, Shard, is_dataset, list_shards, read_rows
+from .errors import NO_IMAGE, Error, InvalidInputError
+from .images import Image, split_paths
+from .options import Option
+from .result import Result
+from .vectors import cluster_vectors
+
+_LISTING_OPTIONS = ("column", "recursive", "exclude")
+
+
+class Inputs:
+    """What was passed as images. The library reads `paths` itself; `shards` and `others` are read here."""
+
+    def __init__(self, images: Image | Iterable[Image], options: dict[str, Option]) -> None:
+        self.paths, self.others = split_paths(images)
+        self.shards: list[Shard] = []
+        self.options = options  # those that are for the library
+        locations = [os.fsdecode(path) for path in self.paths]
+        recursive = options.get("recursive") in (True, "true")
+        if any(is_dataset(location, recursive=recursive) for location in locations):
+            column, exclude = options.get("column"), options.get("exclude") or []
+            self.shards = list_shards(locations, column=None if column is None else str(column), recursive=recursive,
+                                      exclude=list(exclude) if isinstance(exclude, (list, tuple)) else [str(exclude)])
+            self.paths = []
+            self.options = {name: value for name, value in options.items() if name not in _LISTING_OPTIONS}
+
+    @property
+    def are_embeddings(self) -> bool:
+        return any(shard.dimensions for shard in self.shards)
+
+    def rows(self) -> Iterator[Row]:
+        return chain.from_iterable(map(read_rows, self.shards))
+
+
+class EmbeddingsResult(Result):
+    """Groups of stored embeddings. The library knows them by number; here they get their paths and errors back."""
+
+    def __init__(self, result: ctypes.c_void_p, rows: list[Row]) -> None:
+        super().__init__(result)
+        self.document = _with_paths(json.loads(super().write("json")), rows)
+        is_readable = np.array([row.error is None for row in rows])
+        for name, missing in (("labels", -1), ("probabilities", np.nan), ("outlier_scores", np.nan)):
+            values = np.full(len(rows), missing, getattr(self, name).dtype)
+            values[is_readable] = getattr(self, name)
+            setattr(self, name, values)
+
+    def write(self, kind: str) -> str:
+        if kind != "json":
+            raise InvalidInputError(f"Groups of stored embeddings cannot be written as {kind}. Use json, to_pandas() or to_parquet().")
+        return json.dumps(self.document, ensure_ascii=False)
+
+
+def _with_paths(document: dict[str, Any], rows: list[Row]) -> dict[str, Any]:
+    paths = dict(zip((image["id"] for image in document["images"]), (row.path for row in rows if row.error is None), strict=True))
+    for image in document["images"]:
+        image["id"] = paths[image["id"]]
+    for cluster in document["clusters"]:
+        cluster["medoid"] = paths.get(cluster["medoid"])
+        for member in ("image_ids", "representatives"):
+            cluster[member] = [paths[number] for number in cluster[member]]
+    document["near_duplicates"] = [[paths[number] for number in numbers] for numbers in document["near_duplicates"]]
+    document["errors"] = [{"file": row.path, "reason": row.error} for row in rows if row.error is not None]
+    return document
+
+
+def cluster_embeddings(inputs: Inputs, progress: bool) -> Result:
+    if any(True for _ in inputs.others):
+        raise InvalidInputError("Stored embeddings and images cannot be grouped together.")
+    rows = list(inputs.rows())
+    vectors = [row.embedding for row in rows if row.embedding is not None]
+    if not vectors:
+        raise Error(f"No embedding could be read. {rows[0].path}: {rows[0].error}", NO_IMAGE)
+    return EmbeddingsResult(cluster_vectors(vectors, progress, inputs.options), rows)
