@@ -29,7 +29,7 @@ class Inputs:
         self.options = options  # those that are for the library
         locations = [os.fsdecode(path) for path in self.paths]
         recursive = options.get("recursive") in (True, "true")
-        if any(is_dataset(location, recursive=recursive) for location in locations):
+        if is_dataset(locations, recursive=recursive):
             column, exclude = options.get("column"), options.get("exclude") or []
             self.shards = list_shards(locations, column=None if column is None else str(column), recursive=recursive,
                                       exclude=list(exclude) if isinstance(exclude, (list, tuple)) else [str(exclude)])

@@ -59,7 +59,7 @@ class InFolder(unittest.TestCase):
 
 class Folders(InFolder):
     def test_the_name_lists_match_the_c_source(self):
-        formats = re.findall(r'\{"\w+", "[^"]+",\s+((?:"[^"]+"\s*)+), (?:ICA_FORMAT_READ|WITH_)',
+        formats = re.findall(r'\{"\w+", "[^"]+",\s+((?:"[^"]+"\s*)+),\s+(?:ICA_FORMAT_READ|WITH_)',
                              (ROOT / "src/domain/image/format.c").read_text())
         self.assertEqual({f".{word}" for text in formats for word in re.findall(r"\w+", text)}, set(names.IMAGE_SUFFIXES))
         folders = re.findall(r'^    "([^.].*)",$', (ROOT / "src/support/files/system_folder.c").read_text(), re.MULTILINE)
@@ -264,7 +264,7 @@ class OneMachine(InFolder):
             self.assertEqual(pq.read_table(output / name).schema, schema)
             self.assertEqual(pd.read_parquet(output / name).shape, (size, len(schema)))
         counts = duckdb.sql(f"SELECT count(DISTINCT sha256), count(duplicate_set), count(blurred) FROM '{output}/images/*.parquet'")
-        self.assertEqual(counts.fetchone(), (10, 2, 11))
+        self.assertEqual(counts.fetchall(), [(10, 2, 11)])
         mine = self.write("out/errors/result.parquet", b"mine")
         with self.assertRaisesRegex(ica.InvalidInputError, "already contains"):
             result.to_parquet(output)
@@ -280,6 +280,10 @@ class OneMachine(InFolder):
         self.assertEqual((images["path"].to_pylist(), images["width"].null_count), (paths[1:], 10))
         with self.assertRaisesRegex(ica.InvalidInputError, "holds embeddings"):
             ica.embed(self.folder / "e.jsonl")
+
+    def test_a_list_of_image_files_is_no_dataset(self):
+        paths = [SAMPLES[0], self.write("photo.json", b"{}"), self.folder / "gone [1].jpg", SAMPLES[0]]
+        self.assertEqual(np.isnan(ica.embed(paths, errors="nan", progress=False)[:, 0]).tolist(), [False, True, True, False])
 
     def test_tar_needs_no_pyarrow(self):
         self.write("a.tar", tar([("0.jpg", SAMPLES[0].read_bytes())]))

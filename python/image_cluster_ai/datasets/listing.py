@@ -177,16 +177,26 @@ def list_shards(source: Source, *, column: str | None = None, recursive: bool = 
     return _of_one_kind(shards)
 
 
-def is_dataset(location: str, *, recursive: bool) -> bool:
-    """Whether a path needs list_shards(), because it is not an image file or a local folder of them."""
+def _holds_shards(location: str, recursive: bool) -> bool:
     if is_uri(location):
         return True
     if not os.path.isdir(location):
-        is_pattern = names.is_glob(location) or next(names.expand_braces(location)) != location
-        return names.has_suffix(location, names.SHARD_SUFFIXES) or (is_pattern and not os.path.lexists(location))
+        return names.has_suffix(location, names.SHARD_SUFFIXES) or _is_pattern(location)
     has_shards = False
     for file in _walk(*locate(location), math.inf if recursive else 1, ()):
         if names.has_suffix(file.path, names.IMAGE_SUFFIXES):
             return False
         has_shards = has_shards or (_is_shard_file(file) and not file.path.endswith(".json"))
     return has_shards
+
+
+def _is_pattern(location: str) -> bool:
+    """Brackets alone make no pattern here: they are common in the names of photos, which may be missing."""
+    return ("*" in location or next(names.expand_braces(location)) != location) and not os.path.lexists(location)
+
+
+def is_dataset(locations: Sequence[str], *, recursive: bool) -> bool:
+    """Whether these need list_shards(). Local image files and folders of images do not, whatever lies among them."""
+    if any(names.has_suffix(one, names.IMAGE_SUFFIXES) and not is_uri(one) and not _is_pattern(one) for one in locations):
+        return False
+    return any(_holds_shards(location, recursive) for location in locations)
