@@ -196,7 +196,7 @@ if(NOT ICA_SANITIZE)
 endif()
 
 # The Python package, over the library that is built here.
-foreach(name package client duplicates grouping)
+foreach(name package client datasets duplicates grouping)
   add_test(NAME python/${name} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/python/test_${name}.py -v)
   set_tests_properties(python/${name} PROPERTIES
     SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS python
