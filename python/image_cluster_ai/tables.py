@@ -66,15 +66,21 @@ def _image_row(image: dict[str, Any], label: int) -> dict[str, Any]:
     return {**row, "quality_flags": quality.get("flags"), **quality.get("scores", {})}
 
 
-def tables_of(result: "Result") -> dict[str, pa.Table]:
-    """The tables `images`, `clusters` and `errors` of a result on one machine."""
+def images_of(result: "Result") -> pa.Table:
     labels = result.labels[~np.isnan(result.probabilities)].tolist()
-    images = [_image_row(image, label) for image, label in zip(result.document["images"], labels, strict=True)]
-    clusters = [{"cluster": group.label, "description": group.description, "size": len(group), "representatives": group.representatives}
-                for group in result.groups]
+    return pa.Table.from_pylist([_image_row(image, label) for image, label in zip(result.document["images"], labels, strict=True)], IMAGES)
+
+
+def clusters_of(result: "Result") -> pa.Table:
+    return pa.Table.from_pylist([
+        {"cluster": group.label, "description": group.description, "size": len(group), "representatives": group.representatives}
+        for group in result.groups], CLUSTERS)
+
+
+def tables_of(result: "Result") -> dict[str, pa.Table]:
+    """The tables of a result on one machine, by the names of their folders."""
     errors = [{"path": error["file"], "error": error["reason"]} for error in result.document["errors"]]
-    return {"images": pa.Table.from_pylist(images, IMAGES), "clusters": pa.Table.from_pylist(clusters, CLUSTERS),
-            "errors": pa.Table.from_pylist(errors, ERRORS)}
+    return {"images": images_of(result), "clusters": clusters_of(result), "errors": pa.Table.from_pylist(errors, ERRORS)}
 
 
 def _is_ours(system: Any, file: Any) -> bool:
