@@ -3,6 +3,7 @@
 #include "image_cluster_ai.h"
 
 #include <math.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -199,6 +200,131 @@ static void test_a_monitor_ends_the_work(void **state)
     icai_run_close(run);
 }
 
+/* ---- Stored features ------------------------------------------------------------------------- */
+
+enum { MUG, CANDLE, MUG_AGAIN, UNREADABLE, N_STORED };
+
+static void *copy_of(const void *bytes, size_t size)
+{
+    void *copy = malloc(size);
+    assert_non_null(copy);
+    return memcpy(copy, bytes, size);
+}
+
+static int store(void *context, size_t image, const struct icai_features *features)
+{
+    struct icai_features *stored = (struct icai_features *)context + image;
+    if (features->error) {
+        stored->error = copy_of(features->error, strlen(features->error) + 1);
+        return 1;
+    }
+    assert_string_equal(features->format, "jpeg");
+    assert_int_equal(strlen(features->sha256), 64);
+    *stored = (struct icai_features){
+        .embedding = copy_of(features->embedding, features->dim * sizeof(float)),
+        .dim = features->dim,
+        .details = {copy_of(features->details.data, features->details.size),
+                    features->details.size},
+        .miniature = {copy_of(features->miniature.data, features->miniature.size),
+                      features->miniature.size},
+    };
+    return 1;
+}
+
+static void extract(struct icai_engine *engine, struct icai_features stored[N_STORED])
+{
+    static const char *const paths[] = {SAMPLES "/mug-1.jpg", SAMPLES "/candle-1.jpg",
+                                        SAMPLES "/mug-1.jpg"};
+    struct icai_run *run = NULL;
+    assert_int_equal(icai_run_open(&run, engine, ICAI_EXTRACT_FEATURES, NULL, NULL, NULL), 0);
+    assert_int_equal(icai_run_add_paths(run, paths, UNREADABLE, NULL), 0);
+    assert_int_equal(icai_run_add_image(run, "mine", "not an image", 12, NULL), 0);
+    assert_int_equal(icai_run_features(run, store, stored, NULL), 0);
+    icai_run_close(run);
+}
+
+static void release(struct icai_features stored[N_STORED])
+{
+    for (size_t i = 0; i < N_STORED; i++) {
+        free((void *)(uintptr_t)stored[i].error);
+        free((void *)(uintptr_t)stored[i].embedding);
+        free((void *)(uintptr_t)stored[i].details.data);
+        free((void *)(uintptr_t)stored[i].miniature.data);
+    }
+}
+
+static void test_stored_features_are_described(void **state)
+{
+    static const char *const options[] = {"describer=concepts", NULL};
+    struct icai_features stored[N_STORED] = {0};
+    struct icai_run *run = NULL;
+    struct icai_result *result = NULL;
+    int32_t labels[N_STORED];
+    char *document = NULL;
+    size_t size = 0;
+    extract(*state, stored);
+    assert_int_equal(icai_run_open(&run, *state, ICAI_CLUSTER, options, NULL, NULL), 0);
+    for (size_t i = 0; i < N_STORED; i++) {
+        assert_int_equal(icai_run_add_features(run, "image", &stored[i], NULL), 0);
+    }
+    assert_int_equal(icai_run_describe(run, (int32_t[]){1, 0, 2, -1}, 2, &result, NULL), 2);
+    assert_int_equal(icai_run_describe(run, (int32_t[]){1, 0, 1, -1}, 2, &result, NULL), 0);
+    icai_run_close(run);
+    icai_result_labels(result, labels, NULL, NULL);
+    assert_memory_equal(labels, ((int32_t[]){0, 1, 0, -1}), sizeof labels);
+    assert_int_equal(icai_result_write(result, "json", &document, &size, NULL), 0);
+    assert_non_null(strstr(document, "candle"));
+    assert_non_null(strstr(document, stored[UNREADABLE].error));
+    icai_free(document);
+    icai_result_close(result);
+    release(stored);
+}
+
+static void test_miniatures_confirm_near_duplicates(void **state)
+{
+    const float equal[UNREADABLE] = {1, 1, 1};
+    struct icai_features stored[N_STORED] = {0};
+    int32_t sets[UNREADABLE];
+    extract(*state, stored);
+    struct icai_bytes miniatures[] = {stored[MUG].miniature, stored[CANDLE].miniature,
+                                      stored[MUG_AGAIN].miniature};
+    assert_int_equal(icai_near_duplicates(equal, 3, 1, miniatures, NULL, NULL, sets, NULL), 0);
+    assert_memory_equal(sets, ((int32_t[]){0, -1, 0}), sizeof sets);
+    assert_int_equal(icai_near_duplicates(equal, 3, 1, NULL, NULL, NULL, sets, NULL), 0);
+    assert_memory_equal(sets, ((int32_t[]){0, 0, 0}), sizeof sets);
+    miniatures[CANDLE].size--;
+    assert_int_equal(icai_near_duplicates(equal, 3, 1, miniatures, NULL, NULL, sets, NULL), 3);
+    release(stored);
+}
+
+static void test_damaged_features_are_refused(void **state)
+{
+    struct icai_features stored[N_STORED] = {0};
+    struct icai_run *run = open_run(*state, ICAI_CLUSTER, NULL);
+    extract(*state, stored);
+    uint32_t seed = 1;
+    for (unsigned round = 0; round < 400; round++) {
+        struct icai_features changed = stored[MUG];
+        struct icai_bytes *part = round & 1U ? &changed.details : &changed.miniature;
+        seed = seed * 1664525U + 1013904223U;
+        size_t place = 1 + (seed >> 8U) % (round < 200 ? 400 : part->size - 1);
+        bool is_truncated = round & 2U;
+        part->size = is_truncated ? place : part->size;
+        uint8_t *bytes = copy_of(part->data, part->size);
+        if (!is_truncated) {
+            bytes[place] ^= 1U;
+        }
+        part->data = bytes;
+        assert_int_equal(icai_run_add_features(run, "image", &changed, NULL), 3);
+        free(bytes);
+    }
+    stored[MUG].dim--;
+    assert_int_equal(icai_run_add_features(run, "image", &stored[MUG], NULL), 2);
+    assert_int_equal(icai_run_size(run), 0);
+    icai_run_close(run);
+    release(stored);
+}
+
 static int open_engine(void **state)
 {
     struct icai_error error;
@@ -227,6 +353,9 @@ int main(void)
         cmocka_unit_test(test_an_image_that_cannot_be_read_is_nan),
         cmocka_unit_test(test_embeddings_are_matched_with_a_text),
         cmocka_unit_test(test_a_monitor_ends_the_work),
+        cmocka_unit_test(test_stored_features_are_described),
+        cmocka_unit_test(test_miniatures_confirm_near_duplicates),
+        cmocka_unit_test(test_damaged_features_are_refused),
     };
     int n_failed = cmocka_run_group_tests(with_vectors, NULL, NULL);
     if (n_failed == 0 && access(ICA_WEIGHTS_DIR "/efficientnet-lite2/model.bin", R_OK) != 0) {

@@ -90,6 +90,12 @@ class Features(unittest.TestCase):
         stored, direct = engine().cluster_features(pq.read_table(file)).document, engine().cluster(contents()).document
         self.assertEqual({**stored, "timings": None}, {**direct, "timings": None})
 
+    def test_format_1_is_still_read(self):
+        """A sample at two small sizes, as the first version stored it."""
+        result = engine().cluster_features(pq.read_table(ray_environment.ROOT / "tests/data/features-1.parquet"))
+        self.assertEqual([sorted(names) for names in result.duplicates], [["large", "small"]])
+        self.assertEqual([image["width"] for image in result.document["images"]], [128, 107])
+
     def test_damaged_features_are_refused(self):
         row = photos().slice(3, 1)
         damaged = row.drop_columns("details").append_column("details", pa.array([row["details"][0].as_py()[:-1]]))
