@@ -173,6 +173,11 @@ if __name__ == "__main__":
     import pyarrow.parquet as pq
     from image_cluster_ai import features
     from image_cluster_ai.distributed import duplicates, naming
-    from image_cluster_ai.distributed.partitions import Partitions, fit_partitions, fixed_point, unit
+    from image_cluster_ai.distributed.partitions import (
+        Partitions,
+        fit_partitions,
+        fixed_point,
+        unit,
+    )
     from PIL import Image
     unittest.main(verbosity=2)

@@ -18,7 +18,14 @@ import pyarrow.compute as pc
 from ..features import embeddings_of, near_duplicates
 from ..options import Option
 from .grouping import Scan
-from .partitions import MAX_PARTITIONS, Integers, Partitions, Vectors, fit_partitions, sample_size
+from .partitions import (
+    MAX_PARTITIONS,
+    Integers,
+    Partitions,
+    Vectors,
+    fit_partitions,
+    sample_size,
+)
 
 NO_SET = -1
 MAX_CELL_ROWS = 50_000  # 1.4 GB with the default model

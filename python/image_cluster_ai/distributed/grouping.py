@@ -22,6 +22,7 @@ import pyarrow as pa
 
 from ..engine import cluster
 from ..errors import InvalidInputError
+from ..features import embeddings_of
 from ..options import Option
 from .assignment import OUTLIER, Assigner, Assignment, Profile, profiles_of
 from .partitions import (
@@ -60,12 +61,6 @@ class Model:
 
     def assign(self, embeddings: Vectors) -> Assignment:
         return self.assigner.assign(embeddings)
-
-
-def embeddings_of(table: pa.Table) -> Vectors:
-    """The column `embedding` of a non-empty table as a matrix."""
-    values = table["embedding"].combine_chunks().flatten().to_numpy(zero_copy_only=False)
-    return np.asarray(values, np.float32).reshape(len(table), -1)
 
 
 def join_embeddings(exemplars: pa.Table, options: Mapping[str, Option]) -> npt.ArrayLike:
