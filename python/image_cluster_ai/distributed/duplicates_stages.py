@@ -42,12 +42,3 @@ def find_duplicates(features: ray.data.Dataset, partitions: Partitions, **option
              .map_groups(link_duplicates, batch_format="pyarrow")
              .materialize())
     return ray.remote(_join_links).remote(links.to_arrow_refs())
-
-
-def mark_duplicates(table: ray.data.Dataset, sets: "ray.ObjectRef[DuplicateSets]") -> ray.data.Dataset:
-    """The table with the column `duplicate_set` added, which is null for an image without near-duplicates."""
-    def add_duplicate_set(batch: pa.Table) -> pa.Table:
-        found = ray.get(sets).of(batch["id"].to_numpy())
-        return batch.append_column("duplicate_set", pa.array(found, mask=found == duplicates.NO_SET))
-
-    return table.map_batches(add_duplicate_set, batch_format="pyarrow", batch_size=_BATCH_ROWS)
