@@ -1,0 +1,193 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The first stage: from files or a Ray Dataset to the checkpointed features of each shard."""
+
+import pickle
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import Any, Protocol
+
+import numpy as np
+import pyarrow as pa
+import pyarrow.compute as pc
+import ray
+import ray.data
+
+from .. import datasets, features
+from ..datasets.shard import Row, embedding_row
+from ..errors import InvalidInputError
+from ..options import Option
+from ..tables import conform
+from .checkpoint import Output, checkpoint_key
+from .embedding import IMAGE_COLUMNS, Embedder, image_column, image_rows, values_of
+from .feature_table import locate_row, tasks_over
+from .progress import Progress
+
+_IMAGES_PER_SHARD = 256
+_EMBEDDINGS_PER_SHARD = 16_384
+_RETRIES = 10  # of a shard whose actor died or whose storage failed; Ray's default would try forever
+
+
+class Source(Protocol):
+    def embed(self, output: Output, options: Mapping[str, Option], progress: Progress) -> tuple[list[str], int]:
+        """Checkpoint the shards that are missing. Returns the keys of all shards in order, and how many were there before."""
+
+    def fetch(self, paths: Mapping[int, str]) -> Iterator[Row]:
+        """Read a few images again, given their ids and paths."""
+
+
+def _rows_of(images: ray.data.Dataset) -> Iterator[Row]:
+    return (Row(row["path"], row["bytes"]) for row in images.iter_rows())
+
+
+def _cpus_per_node() -> list[int]:
+    return [int(node["Resources"]["CPU"]) for node in ray.nodes() if node["Alive"] and node["Resources"].get("CPU", 0) >= 1]
+
+
+class _Checkpointer:
+    """An actor that embeds shards and stores their features itself, so that images never pass through the object store."""
+
+    def __init__(self, output: Output, options: Mapping[str, Option], threads: int) -> None:
+        self._output, self._options, self._threads = output, options, threads
+        self._embedder: Embedder | None = None  # made on demand: embeddings need none
+
+    def _features(self, rows: pa.Table) -> pa.Table:
+        if "bytes" not in rows.column_names:
+            return conform(rows, features.schema())
+        self._embedder = self._embedder or Embedder(None, threads=self._threads, **self._options)
+        return self._embedder.extract(rows)
+
+    def _store(self, key: str, batches: Iterator[pa.Table]) -> int:
+        """Returns the number of rows; 0 if an earlier attempt finished the shard."""
+        if self._output.is_finished(key):
+            return 0
+        self._output.check_shared()
+        return self._output.write_features(key, map(self._features, batches), features.schema())
+
+
+class EmbedShards(_Checkpointer):
+    def __call__(self, batch: pa.Table) -> dict[str, list[int]]:
+        shards = map(pickle.loads, batch["item"].to_pylist())
+        return {"rows": [self._store(shard.key, (pa.Table.from_batches([rows]) for rows in datasets.read_shard(shard)))
+                         for shard in shards]}
+
+
+class FileSource:
+    """Whatever datasets.list_shards() reads."""
+
+    def __init__(self, locations: datasets.Source, column: str | None, exclude: Sequence[str]) -> None:
+        self._shards = datasets.list_shards(locations, column=column, exclude=exclude, images_per_shard=_IMAGES_PER_SHARD)
+
+    def embed(self, output: Output, options: Mapping[str, Option], progress: Progress) -> tuple[list[str], int]:
+        keys = [shard.key for shard in self._shards]
+        finished = output.finished(keys)
+        pending = [shard for shard, key in zip(self._shards, keys, strict=True) if key not in finished]
+        n_reused = len(keys) - len(pending)
+        progress.stage(f"Embedding {len(pending):,} of {len(keys):,} shards" + (f"; {n_reused:,} are in the checkpoint" if n_reused else ""))
+        if not pending:
+            return keys, n_reused
+        cpus = _cpus_per_node() or [1]  # an autoscaling cluster may have no workers yet
+        threads = max(1, min(sum(cpus) // len(pending), *cpus))  # more than 1 if there are fewer shards than CPUs
+        pool = ray.data.ActorPoolStrategy(min_size=1, max_size=len(pending), max_tasks_in_flight_per_actor=2,
+                                          initial_size=min(len(pending), sum(count // threads for count in cpus)))
+        shards = tasks_over(pending)
+        shards.context.actor_task_retry_on_errors = [datasets.StorageError]
+        stored = shards.map_batches(EmbedShards, fn_constructor_args=(output, options, threads), batch_format="pyarrow",
+                                    batch_size=None, compute=pool, num_cpus=threads, max_task_retries=_RETRIES)
+        n_done = n_rows = 0
+        for batch in stored.iter_batches(batch_size=None, prefetch_batches=0):
+            n_done, n_rows = n_done + len(batch["rows"]), n_rows + int(batch["rows"].sum())
+            progress.count(n_rows, n_done, len(pending))
+        return keys, n_reused
+
+    def fetch(self, paths: Mapping[int, str]) -> Iterator[Row]:
+        wanted: dict[int, list[int]] = defaultdict(list)
+        for number, row in map(locate_row, paths):
+            wanted[number].append(row)
+
+        def read_again(batch: pa.Table) -> Iterator[pa.Table]:
+            for shard, rows in map(pickle.loads, batch["item"].to_pylist()):
+                for found in datasets.read_shard(shard, rows):
+                    yield pa.Table.from_batches([found])
+
+        shards = tasks_over([(self._shards[number], rows) for number, rows in wanted.items()])
+        return _rows_of(shards.map_batches(read_again, batch_format="pyarrow", batch_size=None))
+
+
+def _embedding_rows(table: pa.Table, column: str, dimensions: int) -> pa.Table:
+    """The columns `path`, `embedding` and `error`."""
+    names = table["path" if "path" in table.column_names else "id"].to_pylist()
+    rows = [Row(str(name), error="The row has no embedding.") if value is None else embedding_row(str(name), value, dimensions)
+            for name, value in zip(names, values_of(table, column), strict=True)]
+    return pa.table({"path": pa.array([row.path for row in rows], pa.string()),
+                     "embedding": pa.array([row.embedding for row in rows], pa.list_(pa.float32())),
+                     "error": pa.array([row.error for row in rows], pa.string())})
+
+
+def _content_key(rows: pa.Table) -> str:
+    data = rows["bytes"].to_pylist() if "bytes" in rows.column_names else [features.embeddings_of(rows).tobytes()]
+    labels = ascii([rows.column_names, rows["path"].to_pylist(), rows["error"].to_pylist()])
+    return checkpoint_key(labels.encode(), *(part or b"" for part in data))
+
+
+class EmbedBlocks(_Checkpointer):
+    def __call__(self, block: pa.Table, prepare: Callable[[pa.Table], pa.Table], shard_rows: int) -> dict[str, Any]:
+        keys, firsts, counts = [], [], []
+        for start in range(0, len(block), shard_rows):
+            rows = prepare(block.slice(start, shard_rows))
+            keys.append(_content_key(rows))
+            firsts.append(rows["path"][0].as_py())
+            counts.append(self._store(keys[-1], iter([rows])))
+        return {"key": keys, "first": firsts, "rows": counts}
+
+
+class DatasetSource:
+    """A Ray Dataset has no stable shards, so its blocks are cut into shards that are keyed by their content. A resumed run
+    reads them again, but does not embed them again."""
+
+    def __init__(self, dataset: ray.data.Dataset, column: str | None) -> None:
+        self._dataset = dataset
+        names = dataset.columns()
+        if not names:
+            raise InvalidInputError("The dataset has no rows.")
+        if column is None and "embedding" in names and not set(names) & set(IMAGE_COLUMNS):
+            column = "embedding"
+        chosen = image_column(names, column)
+        self._shard_rows, self._has_images = _IMAGES_PER_SHARD, True
+        self._prepare: Callable[[pa.Table], pa.Table] = lambda table: image_rows(table, chosen)
+        if set(features.schema().names) <= set(names) and chosen == "embedding":  # from Embedder
+            self._has_images = False
+            self._prepare = lambda table: conform(table, features.schema())
+        elif dimensions := self._dimensions(chosen):
+            if "path" not in names and "id" not in names:
+                raise InvalidInputError(f"A dataset of embeddings needs a column path or id. Its columns are: {', '.join(names)}.")
+            self._shard_rows, self._has_images = _EMBEDDINGS_PER_SHARD, False
+            self._prepare = lambda table: _embedding_rows(table, chosen, dimensions)
+
+    def _dimensions(self, column: str) -> int:
+        """Of the first embedding; 0 if the column holds images."""
+        values = (row[column] for row in self._dataset.select_columns([column]).iter_rows())
+        first = next((value for value in values if value is not None), None)
+        return len(first) if isinstance(first, (list, np.ndarray)) and np.ndim(first) == 1 else 0
+
+    def embed(self, output: Output, options: Mapping[str, Option], progress: Progress) -> tuple[list[str], int]:
+        progress.stage("Embedding the dataset")
+        # The pool starts small and Ray grows it, because the dataset's own stages need CPUs too.
+        stored = self._dataset.map_batches(
+            EmbedBlocks, fn_constructor_args=(output, options, 1), fn_args=(self._prepare, self._shard_rows), batch_format="pyarrow",
+            batch_size=None, compute=ray.data.ActorPoolStrategy(min_size=1), num_cpus=1, max_task_retries=_RETRIES)
+        shards, n_rows, n_reused = [], 0, 0
+        for shard in stored.iter_rows():
+            shards.append((shard["first"], shard["key"]))
+            n_rows, n_reused = n_rows + shard["rows"], n_reused + (not shard["rows"])
+            progress.count(n_rows, len(shards), None)
+        return [key for _, key in sorted(shards)], n_reused
+
+    def fetch(self, paths: Mapping[int, str]) -> Iterator[Row]:
+        prepare, wanted = self._prepare, pa.array(paths.values(), pa.string())
+
+        def read_again(block: pa.Table) -> pa.Table:
+            rows = prepare(block)
+            return rows.filter(pc.is_in(rows["path"], wanted))
+
+        if self._has_images:
+            yield from _rows_of(self._dataset.map_batches(read_again, batch_format="pyarrow", batch_size=None))
