@@ -196,12 +196,14 @@ if(NOT ICA_SANITIZE)
 endif()
 
 # The Python package, over the library that is built here.
-foreach(name package client datasets duplicates grouping)
+foreach(name package client datasets duplicates grouping distributed ray_cluster)
   add_test(NAME python/${name} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/python/test_${name}.py -v)
   set_tests_properties(python/${name} PROPERTIES
     SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS python
     ENVIRONMENT "${ICA_TEST_ENVIRONMENT};ICA_TEST_PROGRAM=$<TARGET_FILE:image-cluster-ai>;ICA_TEST_SANITIZE=${ICA_SANITIZE}")
 endforeach()
+# Ray starts a dozen processes, and the second test builds the wheel.
+set_tests_properties(python/distributed python/ray_cluster PROPERTIES LABELS "python;extended" PROCESSORS 2 TIMEOUT 1500)
 
 # The web client: its modules alone under node's test runner, then the page in a real browser. With
 # sanitizers only what tries the server: clients of another origin, and with that of threads the

@@ -32,15 +32,3 @@ def group(features: ray.data.Dataset, options: Mapping[str, Option] | None = Non
 
     `n_rows` saves counting them. See find_groups() for the rest."""
     return find_groups(scanner(features), features.count() if n_rows is None else n_rows, options, join=join, join_columns=join_columns)
-
-
-def assign(features: ray.data.Dataset, model: Model) -> ray.data.Dataset:
-    """The table with the columns `cluster`, `probability` and `outlier_score` added."""
-    assigner = model.assigner
-
-    def assign_groups(batch: pa.Table) -> pa.Table:
-        for name, values in assigner.assign(embeddings_of(batch))._asdict().items():
-            batch = batch.append_column(name, pa.array(values))
-        return batch
-
-    return features.map_batches(assign_groups, batch_format="pyarrow", batch_size=_BATCH_ROWS)

@@ -28,6 +28,8 @@ from .sources import DatasetSource, FileSource, Source
 _CONTEXT = {
     "enable_progress_bars": False,  # a run has a dozen datasets, and their bars count tasks
     "print_on_execution_start": False,
+    "retried_map_errors": ["StorageError", "OSError"],
+    "max_map_retries": 5,
     "execution_no_progress_timeout_s": -1,  # one large shard can take longer than Ray's 30 minutes
 }
 

@@ -44,10 +44,9 @@ def group_on_driver(table: FeatureTable, engine: Engine, settings: Settings, pro
     # The result has its own names for the rows: numbers for embeddings, and a suffix for a path that occurs twice.
     row_of = {name: row for row, name in enumerate(result.images)}
     paths, ids = rows["path"].to_pylist(), rows["id"].to_pylist()
-    found = tables.tables_of(result)
-    images = found["images"].drop_columns("path").append_column("path", rows["path"]).append_column("embedding", rows["embedding"])
+    images = tables.images_of(result).drop_columns("path").append_column("path", rows["path"]).append_column("embedding", rows["embedding"])
     chosen = [[row_of[name] for name in group.representatives] for group in result.groups]
-    clusters = found["clusters"].drop_columns("representatives").append_column(
+    clusters = tables.clusters_of(result).drop_columns("representatives").append_column(
         "representatives", pa.array([[paths[row] for row in group] for group in chosen], pa.list_(pa.string())))
 
     table.output.remove_results()

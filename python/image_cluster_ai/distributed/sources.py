@@ -24,7 +24,6 @@ from .progress import Progress
 
 _IMAGES_PER_SHARD = 256
 _EMBEDDINGS_PER_SHARD = 16_384
-_RETRIES = 10  # of a shard whose actor died or whose storage failed; Ray's default would try forever
 
 
 class Source(Protocol):
@@ -89,10 +88,8 @@ class FileSource:
         threads = max(1, min(sum(cpus) // len(pending), *cpus))  # more than 1 if there are fewer shards than CPUs
         pool = ray.data.ActorPoolStrategy(min_size=1, max_size=len(pending), max_tasks_in_flight_per_actor=2,
                                           initial_size=min(len(pending), sum(count // threads for count in cpus)))
-        shards = tasks_over(pending)
-        shards.context.actor_task_retry_on_errors = [datasets.StorageError]
-        stored = shards.map_batches(EmbedShards, fn_constructor_args=(output, options, threads), batch_format="pyarrow",
-                                    batch_size=None, compute=pool, num_cpus=threads, max_task_retries=_RETRIES)
+        stored = tasks_over(pending).map_batches(EmbedShards, fn_constructor_args=(output, options, threads), batch_format="pyarrow",
+                                                 batch_size=None, compute=pool, num_cpus=threads)
         n_done = n_rows = 0
         for batch in stored.iter_batches(batch_size=None, prefetch_batches=0):
             n_done, n_rows = n_done + len(batch["rows"]), n_rows + int(batch["rows"].sum())
@@ -174,7 +171,7 @@ class DatasetSource:
         # The pool starts small and Ray grows it, because the dataset's own stages need CPUs too.
         stored = self._dataset.map_batches(
             EmbedBlocks, fn_constructor_args=(output, options, 1), fn_args=(self._prepare, self._shard_rows), batch_format="pyarrow",
-            batch_size=None, compute=ray.data.ActorPoolStrategy(min_size=1), num_cpus=1, max_task_retries=_RETRIES)
+            batch_size=None, compute=ray.data.ActorPoolStrategy(min_size=1), num_cpus=1)
         shards, n_rows, n_reused = [], 0, 0
         for shard in stored.iter_rows():
             shards.append((shard["first"], shard["key"]))
