@@ -232,6 +232,13 @@ class Remote(InFolder):
                 ("s3://bucket/set/a b.tar/0.jpg", b"t"), ("s3://bucket/set/b.parquet#0", b"p"), ("s3://bucket/set/c.jpg", b"x")])
             self.assertNotIn("secret", repr(shards))
 
+    def test_files_that_are_read_ahead_keep_their_order(self):
+        for number in range(30):
+            self.write(f"bucket/{number:02}.jpg", bytes([number]))
+        (shard,) = datasets.list_shards("s3://bucket")
+        self.assertEqual(b"".join(row.content for row in datasets.read_rows(shard)), bytes(range(30)))
+        self.assertEqual([row.content for row in datasets.read_rows(shard, [29, 3])], [b"\x03", b"\x1d"])
+
     def test_an_outage_is_raised_and_not_blamed_on_the_data(self):
         self.write("bucket/a.tar", tar([("0.jpg", b"t")]))
         self.parquet("bucket/b.parquet", {"image": [b"p"]})

@@ -4,8 +4,9 @@
 import functools
 import posixpath
 from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
-from typing import IO, Any
+from typing import Any
 
 import pyarrow as pa
 import pyarrow.parquet as pq
@@ -32,9 +33,12 @@ _IMAGES_PER_READ = 16
 _EMBEDDINGS_PER_READ = 1024
 
 
-def _open(stream: IO[bytes]) -> Any:
+@contextmanager
+def _open(file: File) -> Iterator[Any]:
     """With a buffer and without read-ahead, memory depends on the page size and not on the size of a row group."""
-    return pq.ParquetFile(stream, buffer_size=BUFFER_BYTES, pre_buffer=False)
+    with file.open() as stream:
+        # The raw stream, as pyarrow's own buffer stops at the end of a column.
+        yield pq.ParquetFile(stream.raw, buffer_size=BUFFER_BYTES, pre_buffer=False)
 
 
 def _item_type(kind: Any) -> Any:
@@ -115,25 +119,27 @@ class ParquetShard(Shard):
         return None if self.has_lists else sum(size for _, _, size in self.row_groups)
 
     def entries(self) -> Iterator[Entry]:
-        for group, first, size in self.row_groups:
-            row = first
-            try:
-                for name, value in self._values(group):
-                    yield from self._entries_of(f"{self.file.name}#{row}", name, value)
-                    row += 1
-                reason = "it has fewer rows than the footer says."
-            except DAMAGE as failure:
-                reason = reason_of(failure)
-            for lost in range(row, first + size):
-                yield Row(f"{self.file.name}#{lost}", error=f"Cannot read row group {group}: {reason}")
+        with ExitStack() as stack:
+            parquet = None
+            for group, first, size in self.row_groups:
+                row = first
+                try:
+                    parquet = parquet or stack.enter_context(_open(self.file))
+                    for name, value in self._values(parquet, group):
+                        yield from self._entries_of(f"{self.file.name}#{row}", name, value)
+                        row += 1
+                    reason = "it has fewer rows than the footer says."
+                except DAMAGE as failure:
+                    reason = reason_of(failure)
+                for lost in range(row, first + size):
+                    yield Row(f"{self.file.name}#{lost}", error=f"Cannot read row group {group}: {reason}")
 
-    def _values(self, group: int) -> Iterator[tuple[Any, Any]]:
+    def _values(self, parquet: Any, group: int) -> Iterator[tuple[Any, Any]]:
         size = _EMBEDDINGS_PER_READ if self.dimensions else _IMAGES_PER_READ
         columns = [self.column, self.name_column] if self.name_column else [self.column]
-        with self.file.open() as stream:
-            for batch in _open(stream).iter_batches(size, row_groups=[group], columns=columns, use_threads=False):
-                names = batch[self.name_column].to_pylist() if self.name_column else [None] * len(batch)
-                yield from zip(names, _vectors(batch[self.column]) if self.dimensions else batch[self.column].to_pylist(), strict=True)
+        for batch in parquet.iter_batches(size, row_groups=[group], columns=columns, use_threads=False):
+            names = batch[self.name_column].to_pylist() if self.name_column else [None] * len(batch)
+            yield from zip(names, _vectors(batch[self.column]) if self.dimensions else batch[self.column].to_pylist(), strict=True)
 
     def _entries_of(self, path: str, name: Any, value: Any) -> Iterator[Entry]:
         if self.dimensions:
@@ -166,8 +172,7 @@ class ParquetShard(Shard):
 
 def split(file: File, column: str | None, images_per_shard: int, *, is_named: bool) -> list[Shard]:
     """Cut a file between its row groups."""
-    with file.open() as stream:
-        parquet = _open(stream)
+    with _open(file) as parquet:
         schema = parquet.schema_arrow
         field = _choose_column(file, schema, column, is_named)
         if parquet.metadata.num_rows == 0:

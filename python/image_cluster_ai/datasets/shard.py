@@ -5,8 +5,11 @@ import functools
 import hashlib
 import os
 from abc import ABC, abstractmethod
+from collections import deque
 from collections.abc import Callable, Collection, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
+from itertools import islice
 from typing import IO, NamedTuple
 
 import numpy as np
@@ -16,6 +19,7 @@ from .storage import File
 
 MAX_IMAGE_BYTES = 1 << 30  # the default of --max-file-size
 EMBEDDINGS_PER_SHARD = 32_768
+_READ_AHEAD = 8
 
 
 class Row(NamedTuple):
@@ -45,6 +49,11 @@ class Shard(ABC):
         return hashlib.sha256(ascii(self).encode()).hexdigest()[:32]
 
     @property
+    def has_remote_rows(self) -> bool:
+        """Whether each row takes its own request. Such entries stay valid, and several are read at once to hide the latency."""
+        return False
+
+    @property
     @abstractmethod
     def n_rows(self) -> int | None:
         """None if only reading it would tell."""
@@ -54,16 +63,26 @@ class Shard(ABC):
         """Always in the same order. Damaged data gives error rows; only StorageError is raised."""
 
 
+def _select(entries: Iterator[Entry], numbers: Collection[int]) -> Iterator[Entry]:
+    wanted = set(numbers)
+    return (entry for number, entry in enumerate(islice(entries, max(wanted, default=-1) + 1)) if number in wanted)
+
+
+def _read(entry: Entry) -> Row:
+    return entry if isinstance(entry, Row) else entry()
+
+
 def read_rows(shard: Shard, numbers: Collection[int] | None = None) -> Iterator[Row]:
     """All rows of a shard, or those with the given numbers, counted from 0 with error rows. Both in the shard's order."""
-    wanted = None if numbers is None else set(numbers)
-    for number, entry in enumerate(shard.entries()):
-        if wanted is None or number in wanted:
-            yield entry if isinstance(entry, Row) else entry()
-        if wanted is not None:
-            wanted.discard(number)
-            if not wanted:
-                return
+    entries = shard.entries() if numbers is None else _select(shard.entries(), numbers)
+    if not shard.has_remote_rows:
+        yield from map(_read, entries)
+        return
+    with ThreadPoolExecutor(_READ_AHEAD) as pool:
+        pending = deque(pool.submit(_read, entry) for entry in islice(entries, _READ_AHEAD))
+        while pending:
+            yield pending.popleft().result()
+            pending.extend(pool.submit(_read, entry) for entry in islice(entries, 1))
 
 
 def reason_of(failure: Exception) -> str:
@@ -105,6 +124,10 @@ def embedding_row(path: str, values: npt.ArrayLike, dimensions: int) -> Row:
 class FileShard(Shard):
     """Image files."""
     files: tuple[File, ...]
+
+    @property
+    def has_remote_rows(self) -> bool:
+        return any(file.storage.prefix for file in self.files)
 
     @property
     def n_rows(self) -> int:

@@ -10,7 +10,7 @@ import stat
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from typing import IO, Any, NamedTuple
+from typing import Any, NamedTuple
 from urllib.parse import unquote
 
 from ..errors import NOT_FOUND, Error, InvalidInputError
@@ -51,7 +51,7 @@ class File(NamedTuple):
         """The absolute path or the URI, without credentials."""
         return names.printable(self.storage.prefix + self.path)
 
-    def open(self) -> IO[bytes]:
+    def open(self) -> io.BufferedReader:
         return self.storage.open(self.path)
 
 
@@ -72,7 +72,7 @@ class LocalStorage:
             return File(self, path)
         return File(self, path, facts.st_size, facts.st_mtime_ns, stat.S_ISDIR(facts.st_mode))
 
-    def open(self, path: str) -> IO[bytes]:
+    def open(self, path: str) -> io.BufferedReader:
         if not stat.S_ISREG(os.stat(path).st_mode):  # a pipe would block
             raise OSError("Not a regular file")
         return open(path, "rb")
@@ -181,7 +181,7 @@ class RemoteStorage:
             info = system.get_file_info(root + path)
         return None if info.type.name == "NotFound" else self._file(info, root)
 
-    def open(self, path: str) -> IO[bytes]:
+    def open(self, path: str) -> io.BufferedReader:
         system, root = self.connect()
         with _reaching(self.prefix + path):
             return io.BufferedReader(_RemoteFile(system.open_input_file(root + path), self.prefix + path), BUFFER_BYTES)
