@@ -145,7 +145,7 @@ class Parquet(InFolder):
                          [("data/t.parquet#0/a.jpg", b"a"), ("data/t.parquet#1/files/b.jpg", b"b"), ("data/t.parquet#2", b"c")])
         for row, reason in zip(rows[3:], ("no image", "No such file", "not fetched"), strict=True):
             self.assertIn(reason, row.error)
-        self.assertEqual([shard.n_rows for shard in datasets.list_shards(path, images_per_shard=3)], [4, 2])
+        self.assertEqual([len(list(datasets.read_rows(shard))) for shard in datasets.list_shards(path, images_per_shard=3)], [4, 2])
 
     def test_columns(self):
         path = self.parquet("t.parquet", {"left": [b"l"], "right": pa.array([b"r"], pa.large_binary())})

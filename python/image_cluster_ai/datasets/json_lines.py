@@ -43,10 +43,6 @@ class JsonLinesShard(Shard):
     stop: int
     dimensions: int = 0
 
-    @property
-    def n_rows(self) -> None:
-        return None
-
     def _row(self, line: bytes, offset: int) -> Row:
         record = _parse(line)
         path = _text(record.get("path") or f"{self.file.name}@{offset}")

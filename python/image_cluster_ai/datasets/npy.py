@@ -34,10 +34,6 @@ class NpyShard(Shard):
     is_column_major: bool
     dimensions: int = 0
 
-    @property
-    def n_rows(self) -> int:
-        return len(self.rows)
-
     def _numbers(self, stream: IO[bytes], first: int, count: int) -> npt.NDArray[Any]:
         size = np.dtype(self.dtype).itemsize
         stream.seek(self.offset + first * size)

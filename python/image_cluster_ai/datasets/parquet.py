@@ -111,12 +111,7 @@ class ParquetShard(Shard):
     column: str
     name_column: str | None
     row_groups: tuple[tuple[int, int, int], ...]  # number, first row, number of rows
-    has_lists: bool  # of images
     dimensions: int = 0
-
-    @property
-    def n_rows(self) -> int | None:
-        return None if self.has_lists else sum(size for _, _, size in self.row_groups)
 
     def entries(self) -> Iterator[Entry]:
         with ExitStack() as stack:
@@ -182,7 +177,6 @@ def split(file: File, column: str | None, images_per_shard: int, *, is_named: bo
     labels = {other.name.lower(): other.name for other in schema
               if other.name != field.name and (_is_text(other.type) or pa.types.is_integer(other.type))}
     name_column = next((labels[name] for name in (_ID_COLUMNS if dimensions else _PATH_COLUMNS) if name in labels), None)
-    has_lists = not dimensions and _item_type(field.type) is not None
 
     parts: list[list[tuple[int, int, int]]] = []
     first = 0
@@ -191,4 +185,4 @@ def split(file: File, column: str | None, images_per_shard: int, *, is_named: bo
             parts.append([])
         parts[-1].append((group, first, size))
         first += size
-    return [ParquetShard(file, field.name, name_column, tuple(part), has_lists, dimensions) for part in parts]
+    return [ParquetShard(file, field.name, name_column, tuple(part), dimensions) for part in parts]

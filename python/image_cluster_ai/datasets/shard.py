@@ -53,11 +53,6 @@ class Shard(ABC):
         """Whether each row takes its own request. Such entries stay valid, and several are read at once to hide the latency."""
         return False
 
-    @property
-    @abstractmethod
-    def n_rows(self) -> int | None:
-        """None if only reading it would tell."""
-
     @abstractmethod
     def entries(self) -> Iterator[Entry]:
         """Always in the same order. Damaged data gives error rows; only StorageError is raised."""
@@ -129,10 +124,6 @@ class FileShard(Shard):
     def has_remote_rows(self) -> bool:
         return any(file.storage.prefix for file in self.files)
 
-    @property
-    def n_rows(self) -> int:
-        return len(self.files)
-
     def entries(self) -> Iterator[Entry]:
         return (functools.partial(file_row, file.name, file) for file in self.files)
 
@@ -143,10 +134,6 @@ class BrokenShard(Shard):
     file: File
     error: str
     dimensions: int = 0
-
-    @property
-    def n_rows(self) -> int:
-        return 1
 
     def entries(self) -> Iterator[Entry]:
         yield Row(self.file.name, error=self.error)

@@ -64,10 +64,6 @@ class TarShard(Shard):
     """Paths are shard.tar/member.jpg. A name that occurs again gets #2, #3 and so on."""
     file: File
 
-    @property
-    def n_rows(self) -> None:
-        return None
-
     def entries(self) -> Iterator[Entry]:
         seen: Counter[str] = Counter()
         try:
