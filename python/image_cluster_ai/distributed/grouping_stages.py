@@ -6,7 +6,6 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 import pyarrow as pa
 import ray.data
 
-from ..features import embeddings_of
 from ..options import Option
 from .grouping import Join, Model, Scan, find_groups, join_embeddings
 
