@@ -23,6 +23,8 @@ def _parser() -> argparse.ArgumentParser:
                         help="a folder, WebDataset tar shards, or Parquet with images or embeddings; a path or a URI such as s3://bucket/data")
     parser.add_argument("output", metavar="OUTPUT", help="a new or empty folder that every node can write to, or the OUTPUT of an earlier run")
     parser.add_argument("--address", help="the Ray cluster to use: HOST:PORT or auto (default: RAY_ADDRESS, else start Ray on this machine)")
+    parser.add_argument("--column", metavar="NAME", help="the Parquet column with the images or embeddings, if several qualify")
+    parser.add_argument("--exclude", metavar="PATTERN", action="append", default=[], help="skip files and folders of this name; can be repeated")
     parser.add_argument("--embeddings", action="store_true", help="add the column `embedding` to OUTPUT/images")
     parser.add_argument("--single-machine-limit", metavar="N", type=int, default=SINGLE_MACHINE_LIMIT,
                         help="group up to N images on the driver, exactly as `image-cluster-ai cluster` does (default: %(default)s)")
@@ -40,8 +42,8 @@ def _run(options: argparse.Namespace) -> None:
         os.environ.setdefault("RAY_USAGE_STATS_ENABLED", "0")
     cluster = distributed.cluster
     logging.getLogger("ray.data").setLevel(logging.ERROR)
-    summary = cluster(options.inputs, output=options.output, address=address, embeddings=options.embeddings,
-                      single_machine_limit=options.single_machine_limit, progress=not options.quiet,
+    summary = cluster(options.inputs, output=options.output, address=address, column=options.column, exclude=options.exclude,
+                      embeddings=options.embeddings, single_machine_limit=options.single_machine_limit, progress=not options.quiet,
                       **{name: getattr(options, name) for name in NAMES})
     if not options.quiet:
         print(summary)
