@@ -40,7 +40,7 @@ def group_on_driver(table: FeatureTable, engine: Engine, settings: Settings, pro
     if table.has_pixels:
         result = engine.cluster_features(rows, progress=False, **options, **settings.naming)
     else:
-        result = cluster(features.embeddings_of(rows), progress=False, **options)
+        result = cluster(features.embeddings_of(rows), progress=False, thumbnails=False, **options)
     # The result has its own names for the rows: numbers for embeddings, and a suffix for a path that occurs twice.
     row_of = {name: row for row, name in enumerate(result.images)}
     paths, ids = rows["path"].to_pylist(), rows["id"].to_pylist()
