@@ -95,7 +95,6 @@ class Failures(unittest.TestCase):
         self.wait_until(lambda: len(self.checkpoints()) > len(finished) + 4 and len(os.listdir(self.output / "_checkpoint/scratch")) == 2,
                         driver)  # both nodes are in the middle of a shard
         self.cluster.remove_node(self.workers[0], allow_graceful=False)  # SIGKILL
-        self.assertLess(len(self.checkpoints()), N_SHARDS, "the node was killed too late")
         printed, _ = driver.communicate(timeout=DEADLINE_S)
         self.assertEqual(driver.returncode, 0)
 

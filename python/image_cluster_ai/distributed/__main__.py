@@ -2,7 +2,6 @@
 """python -m image_cluster_ai.distributed INPUT OUTPUT"""
 
 import argparse
-import logging
 import os
 import sys
 from collections.abc import Sequence
@@ -40,11 +39,10 @@ def _run(options: argparse.Namespace) -> None:
     if address == "local":  # read when Ray is imported
         os.environ.setdefault("RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER", "0")  # on Linux too: listen on loopback only
         os.environ.setdefault("RAY_USAGE_STATS_ENABLED", "0")
-    cluster = distributed.cluster
-    logging.getLogger("ray.data").setLevel(logging.ERROR)
-    summary = cluster(options.inputs, output=options.output, address=address, column=options.column, exclude=options.exclude,
-                      embeddings=options.embeddings, single_machine_limit=options.single_machine_limit, progress=not options.quiet,
-                      **{name: getattr(options, name) for name in NAMES})
+    summary = distributed.cluster(
+        options.inputs, output=options.output, address=address, column=options.column, exclude=options.exclude,
+        embeddings=options.embeddings, single_machine_limit=options.single_machine_limit, progress=not options.quiet,
+        **{name: getattr(options, name) for name in NAMES})
     if not options.quiet:
         print(summary)
 

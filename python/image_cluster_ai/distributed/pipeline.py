@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """A whole run: embed, group, find near-duplicates, name, write."""
 
+import logging
 import os
 from collections.abc import Iterator, Sequence
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, nullcontext
 from dataclasses import dataclass
 from itertools import islice
 
@@ -62,17 +63,27 @@ def _connected(address: str | None) -> Iterator[None]:
             raise Error(f"Cannot connect to Ray at {address}: {error}", NOT_FOUND) from error
     elif address:
         raise InvalidInputError("Ray is already initialised, so `address` cannot be used.")
-    context = ray.data.DataContext.get_current()
-    before = {name: getattr(context, name, None) for name in _CONTEXT}
     try:
+        yield
+    finally:
+        if is_ours:
+            ray.shutdown()
+
+
+@contextmanager
+def _configured(context: ray.data.DataContext) -> Iterator[None]:
+    """Apply _CONTEXT and quieten Ray Data's log, then restore the caller's settings."""
+    logger = logging.getLogger("ray.data")
+    level, before = logger.level, {name: getattr(context, name, None) for name in _CONTEXT}
+    try:
+        logger.setLevel(logging.ERROR)
         for name, value in _CONTEXT.items():
             setattr(context, name, value)
         yield
     finally:
+        logger.setLevel(level)
         for name, value in before.items():
             setattr(context, name, value)
-        if is_ours:
-            ray.shutdown()
 
 
 def _list_files(source: datasets.Source, output: Output, column: str | None, exclude: Sequence[str]) -> FileSource:
@@ -116,7 +127,8 @@ def cluster(source: "ray.data.Dataset | datasets.Source", *, output: str | os.Pa
         files = None if isinstance(source, ray.data.Dataset) else _list_files(source, folder, column, exclude)
         engine = Engine(**settings.engine)
         folder.claim(settings.fingerprint(engine))
-        with _connected(address):
+        with (_connected(address), _configured(ray.data.DataContext.get_current()),
+              _configured(source.context) if isinstance(source, ray.data.Dataset) else nullcontext()):
             images: Source = files or DatasetSource(source, column)
             keys, n_reused = images.embed(folder, {**settings.engine, **settings.decoding}, status)
             table = FeatureTable(folder, keys)
