@@ -60,6 +60,11 @@ ica_tests(contract ica_application ica_support_sandbox ${ICA_ADAPTERS})
 ica_tests(cli ica_cli)
 ica_tests(capi image_cluster_ai)
 
+add_test(NAME contract/s3/blob_store COMMAND Python3::Interpreter -B
+  ${CMAKE_CURRENT_SOURCE_DIR}/integration/s3_server.py $<TARGET_FILE:contract_blob_store>)
+set_tests_properties(contract/s3/blob_store PROPERTIES
+  SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS "contract;extended" ENVIRONMENT "${ICA_TEST_ENVIRONMENT}")
+
 # The program has no command that prints a text's embedding.
 add_executable(embed_texts tools/embed_texts.c)
 target_link_libraries(embed_texts PRIVATE ica_options ica_test_support ica_application ${ICA_ADAPTERS})

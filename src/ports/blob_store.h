@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Port: blob store. Keeps files by their content, each once, however often and by whatever names
- * they come. What a call that returned has put outlives the process. Thread-safe. */
+ * they come. What a call that returned has put outlives the process. Thread-safe.
+ * A store on another machine also fails with ICA_EBUSY while it cannot be reached. */
 #ifndef ICA_PORTS_BLOB_STORE_H
 #define ICA_PORTS_BLOB_STORE_H
 
@@ -33,8 +34,13 @@ struct ica_blob_store_ops {
     enum ica_status (*read)(struct ica_blob_store *self, const char *sha256, struct ica_buffer *out,
                             struct ica_error *err);
 
+    /* The size of the content, without reading it. ICA_ENOTFOUND, ICA_EIO. */
+    enum ica_status (*size)(struct ica_blob_store *self, const char *sha256, uint64_t *size_bytes,
+                            struct ica_error *err);
+
     /* The path of the file that has the content, for copying it or linking to it; it is only to be
-     * read, and may be missing or damaged. Owned; NULL when memory is short. */
+     * read, and may be missing or damaged. Owned; NULL when memory is short. A store without
+     * local files lacks this operation. */
     char *(*locate)(struct ica_blob_store *self, const char *sha256);
 
     /* All of them, in any order; they may be read and removed meanwhile. */
@@ -42,7 +48,8 @@ struct ica_blob_store_ops {
                             struct ica_error *err);
 
     /* Remove a file unless it was put, once more perhaps, after `until_s`, since the epoch. ICA_OK
-     * also where there is none. ICA_EIO, ICA_EDENIED. */
+     * also where there is none. A put that overlaps the call is never undone, however long either
+     * is paused. ICA_EIO, ICA_EDENIED. */
     enum ica_status (*remove)(struct ica_blob_store *self, const char *sha256, int64_t until_s,
                               struct ica_error *err);
 

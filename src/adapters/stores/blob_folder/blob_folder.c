@@ -141,6 +141,19 @@ static enum ica_status read_blob(struct ica_blob_store *self, const char *sha256
                : ica_error_set(err, ICA_ECORRUPT, "The file %.200s is damaged.", path);
 }
 
+static enum ica_status size_of(struct ica_blob_store *self, const char *sha256,
+                               uint64_t *size_bytes, struct ica_error *err)
+{
+    char path[MAX_PATH];
+    struct stat facts;
+    write_path(self, sha256, path);
+    if (stat(path, &facts)) {
+        return say(err, errno, path);
+    }
+    *size_bytes = (uint64_t)facts.st_size;
+    return ICA_OK;
+}
+
 /* Visit what is in one of the folders, and clear away what nobody is writing any more. */
 static enum ica_status list_folder(const char *folder, ica_visit_blob *visit, void *context,
                                    struct ica_error *err)
@@ -216,6 +229,7 @@ static void destroy(struct ica_blob_store *self)
 static const struct ica_blob_store_ops ops = {.put = put,
                                               .sync = sync_all,
                                               .read = read_blob,
+                                              .size = size_of,
                                               .locate = locate,
                                               .list = list,
                                               .remove = remove_blob,

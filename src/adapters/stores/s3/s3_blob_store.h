@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The blob store port in an S3 bucket. The server must have strongly consistent listings. */
+#ifndef ICA_ADAPTERS_STORES_S3_S3_BLOB_STORE_H
+#define ICA_ADAPTERS_STORES_S3_S3_BLOB_STORE_H
+
+#include "ports/blob_store.h"
+
+/* Open the store at s3://BUCKET/PREFIX with the AWS_* variables, without making a request.
+ * ICA_EINVALID, ICA_EUNAVAILABLE (libcurl is too old), ICA_ENOMEM. */
+enum ica_status ica_s3_blob_store_open(struct ica_blob_store **out, const char *url,
+                                       struct ica_error *err) ICA_MUST_CHECK;
+
+#endif

@@ -1,0 +1,401 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "adapters/stores/s3/s3_client.h"
+
+#include <ctype.h>
+#include <nettle/md5.h>
+#include <pthread.h>
+#include <stdatomic.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "adapters/stores/s3/s3_address.h"
+#include "base/base64.h"
+#include "support/curl/defaults.h"
+#include "support/curl/near.h"
+#include "support/curl/retry.h"
+
+/* Older versions sign neither the payload hash that S3 requires nor a session token. */
+#define MIN_CURL_VERSION  0x075700
+#define MAX_IDLE_HANDLES  32
+#define MAX_ATTEMPTS      7 /* about 13 s of waiting */
+#define MAX_TIMEOUTS      2
+#define FIRST_DELAY_S     0.2
+#define CONNECT_TIMEOUT_S 10L
+#define STALL_TIMEOUT_S   30L
+#define MAX_URL_BYTES     ((size_t)32 << 10)
+#define MAX_HEADER_BYTES  ((size_t)32 << 10)
+#define MAX_FAILURE_BYTES ((size_t)64 << 10)
+#define MAX_PAGE_BYTES    ((size_t)16 << 20)
+#define EMPTY_SHA256      "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855"
+
+#define SET(option, value) code = code ? code : curl_easy_setopt(curl, option, value)
+
+struct ica_s3_client {
+    struct ica_s3_address address;
+    char signature[96]; /* for CURLOPT_AWS_SIGV4 */
+    bool is_direct;
+    atomic_size_t n_requests; /* varies the back-off */
+    pthread_mutex_t mutex;    /* guards the idle handles, each of which keeps its connection */
+    CURL *idle[MAX_IDLE_HANDLES];
+    size_t n_idle;
+};
+
+struct request {
+    const char *method;
+    const char *key;    /* NULL: a listing */
+    const char *start;  /* of a listing's keys */
+    const char *token;  /* of its page; "" for the first */
+    const void *bytes;  /* of a PUT */
+    size_t size;        /* likewise */
+    const char *sha256; /* of those bytes */
+    struct ica_buffer *out;
+};
+
+/* One attempt at a request. */
+struct attempt {
+    CURL *curl;
+    struct ica_buffer *out;
+    struct ica_buffer failure; /* the body, unless the status is 200 */
+    struct ica_error write_error;
+    CURLcode code;
+    long http_status;
+    curl_off_t retry_after_s;
+};
+
+static CURL *take_handle(struct ica_s3_client *client)
+{
+    (void)pthread_mutex_lock(&client->mutex);
+    CURL *curl = client->n_idle ? client->idle[--client->n_idle] : NULL;
+    (void)pthread_mutex_unlock(&client->mutex);
+    return curl ? curl : curl_easy_init();
+}
+
+static void return_handle(struct ica_s3_client *client, CURL *curl)
+{
+    curl_easy_reset(curl);
+    (void)pthread_mutex_lock(&client->mutex);
+    bool has_room = client->n_idle < MAX_IDLE_HANDLES;
+    if (has_room) {
+        client->idle[client->n_idle++] = curl;
+    }
+    (void)pthread_mutex_unlock(&client->mutex);
+    if (!has_room) {
+        curl_easy_cleanup(curl);
+    }
+}
+
+/* ---- Building a request ---- */
+
+/* Append `lead`, then `text` percent-encoded as Signature Version 4 requires. */
+static bool append_encoded(struct ica_buffer *url, const char *lead, const char *text, bool is_path)
+{
+    enum ica_status status = ica_buffer_append_text(url, lead, NULL);
+    for (const unsigned char *c = (const unsigned char *)text; *c && !status; c++) {
+        bool is_plain = (*c < 0x80 && isalnum(*c)) || strchr(is_path ? "-._~/" : "-._~", *c);
+        status = is_plain ? ica_buffer_append(url, c, 1, NULL)
+                          : ica_buffer_printf(url, NULL, "%%%02X", *c);
+    }
+    return !status;
+}
+
+/* libcurl before 8.3 signs the query as it stands, so the parameters are in canonical order. */
+static bool write_url(struct ica_buffer *url, const struct ica_s3_address *address,
+                      const struct request *request)
+{
+    if (ica_buffer_append_text(url, address->endpoint, NULL)) {
+        return false;
+    }
+    if (request->key) {
+        return append_encoded(url, "/", address->prefix, true) &&
+               append_encoded(url, "", request->key, true);
+    }
+    bool has_token = *request->token;
+    return append_encoded(url, has_token ? "/?continuation-token=" : "/?", request->token, false) &&
+           append_encoded(url, has_token ? "&list-type=2&prefix=" : "list-type=2&prefix=",
+                          address->prefix, false) &&
+           append_encoded(url, "", request->start, false);
+}
+
+static bool add_header(struct curl_slist **headers, const char *name, const char *value)
+{
+    struct ica_buffer line;
+    ica_buffer_init(&line, MAX_HEADER_BYTES);
+    struct curl_slist *longer = ica_buffer_printf(&line, NULL, "%s: %s", name, value)
+                                    ? NULL
+                                    : curl_slist_append(*headers, ica_buffer_text(&line));
+    ica_buffer_clear(&line);
+    *headers = longer ? longer : *headers;
+    return longer != NULL;
+}
+
+/* Not every server checks the signed SHA-256 against the content: SeaweedFS does not. */
+static bool add_md5(struct curl_slist **headers, const struct request *request)
+{
+    struct md5_ctx md5;
+    uint8_t digest[MD5_DIGEST_SIZE];
+    struct ica_buffer text;
+    md5_init(&md5);
+    md5_update(&md5, request->size, request->bytes);
+    md5_digest(&md5, sizeof digest, digest);
+    ica_buffer_init(&text, MAX_HEADER_BYTES);
+    bool is_added = !ica_base64_append(&text, digest, sizeof digest, NULL) &&
+                    add_header(headers, "Content-MD5", ica_buffer_text(&text));
+    ica_buffer_clear(&text);
+    return is_added;
+}
+
+static bool write_headers(struct curl_slist **headers, const struct ica_s3_address *address,
+                          const struct request *request)
+{
+    const char *token = address->session_token;
+    return add_header(headers, "x-amz-content-sha256",
+                      request->bytes ? request->sha256 : EMPTY_SHA256) &&
+           (!token || add_header(headers, "x-amz-security-token", token)) &&
+           (!request->bytes || (add_header(headers, "Content-Type", "application/octet-stream") &&
+                                add_md5(headers, request)));
+}
+
+static size_t receive(char *bytes, size_t size, size_t n, void *context)
+{
+    struct attempt *attempt = context;
+    long http_status = 0;
+    (void)curl_easy_getinfo(attempt->curl, CURLINFO_RESPONSE_CODE, &http_status);
+    if (http_status == 200 && attempt->out) {
+        return ica_buffer_append(attempt->out, bytes, size * n, &attempt->write_error) ? 0
+                                                                                       : size * n;
+    }
+    return ica_buffer_append(&attempt->failure, bytes, size * n, NULL) ? 0 : size * n;
+}
+
+static CURLcode set_up(CURL *curl, const struct ica_s3_client *client,
+                       const struct request *request, const char *url, struct curl_slist *headers)
+{
+    CURLcode code = ica_curl_set_defaults(curl, client->is_direct);
+    SET(CURLOPT_URL, url);
+    SET(CURLOPT_CUSTOMREQUEST, request->method);
+    SET(CURLOPT_HTTPHEADER, headers);
+    SET(CURLOPT_AWS_SIGV4, client->signature);
+    SET(CURLOPT_USERNAME, client->address.access_key);
+    SET(CURLOPT_PASSWORD, client->address.secret_key);
+    SET(CURLOPT_CONNECTTIMEOUT, CONNECT_TIMEOUT_S);
+    SET(CURLOPT_LOW_SPEED_LIMIT, 1L);
+    SET(CURLOPT_LOW_SPEED_TIME, STALL_TIMEOUT_S);
+    SET(CURLOPT_WRITEFUNCTION, receive);
+    if (client->address.ca_bundle) {
+        SET(CURLOPT_CAINFO, client->address.ca_bundle);
+    }
+    if (request->bytes) {
+        SET(CURLOPT_POSTFIELDSIZE_LARGE, (curl_off_t)request->size);
+        SET(CURLOPT_POSTFIELDS, request->bytes);
+    }
+    return code;
+}
+
+/* ---- Sending it ---- */
+
+static bool is_transient(CURLcode code)
+{
+    return code == CURLE_COULDNT_RESOLVE_HOST || code == CURLE_COULDNT_RESOLVE_PROXY ||
+           code == CURLE_COULDNT_CONNECT || code == CURLE_OPERATION_TIMEDOUT ||
+           code == CURLE_SEND_ERROR || code == CURLE_RECV_ERROR || code == CURLE_GOT_NOTHING ||
+           code == CURLE_PARTIAL_FILE || code == CURLE_SSL_CONNECT_ERROR || code == CURLE_HTTP2 ||
+           code == CURLE_HTTP2_STREAM;
+}
+
+static enum ica_status status_of(long http_status, const char *code)
+{
+    if (ica_retry_status(http_status) || strcmp(code, "RequestTimeout") == 0 ||
+        strcmp(code, "BadDigest") == 0) {
+        return ICA_EBUSY;
+    }
+    if (strcmp(code, "NoSuchKey") == 0) { /* a bare 404 may be a proxy's, or about the bucket */
+        return ICA_ENOTFOUND;
+    }
+    if (http_status == 507 || strcmp(code, "QuotaExceeded") == 0) {
+        return ICA_EFULL;
+    }
+    return http_status == 401 || http_status == 403 ? ICA_EDENIED : ICA_EIO;
+}
+
+static enum ica_status explain(const struct attempt *attempt, struct ica_error *err)
+{
+    if (attempt->write_error.status) {
+        return ica_error_set(err, attempt->write_error.status, "%s", attempt->write_error.text);
+    }
+    if (attempt->code) {
+        return ica_error_set(err, is_transient(attempt->code) ? ICA_EBUSY : ICA_EIO, "%s.",
+                             curl_easy_strerror(attempt->code));
+    }
+    if (attempt->http_status / 100 == 2) {
+        return ICA_OK;
+    }
+    const struct ica_s3_failure failure = ica_s3_parse_failure(&attempt->failure);
+    return ica_error_set(err, status_of(attempt->http_status, failure.code), "HTTP %ld %s%s%s%s",
+                         attempt->http_status, failure.code, *failure.message ? ": " : "",
+                         failure.message,
+                         attempt->http_status / 100 == 3 ? " Check AWS_REGION." : "");
+}
+
+static enum ica_status try_once(struct attempt *attempt, struct ica_error *err)
+{
+    CURL *curl = attempt->curl;
+    CURLcode code = CURLE_OK;
+    size_t size_before = attempt->out ? attempt->out->size : 0;
+    ica_buffer_init(&attempt->failure, MAX_FAILURE_BYTES);
+    SET(CURLOPT_WRITEDATA, attempt);
+    attempt->code = code ? code : curl_easy_perform(curl);
+    (void)curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &attempt->http_status);
+    (void)curl_easy_getinfo(curl, CURLINFO_RETRY_AFTER, &attempt->retry_after_s);
+    enum ica_status status = explain(attempt, err);
+    if (status && attempt->out && attempt->out->data) {
+        attempt->out->size = size_before;
+        attempt->out->data[size_before] = 0;
+    }
+    ica_buffer_clear(&attempt->failure);
+    return status;
+}
+
+static enum ica_status try_with_retries(struct ica_s3_client *client, CURL *curl,
+                                        struct ica_buffer *out, struct ica_error *err)
+{
+    size_t who = (size_t)getpid() + atomic_fetch_add(&client->n_requests, 1);
+    size_t n_timeouts = 0;
+    for (size_t n = 1;; n++) {
+        struct attempt attempt = {.curl = curl, .out = out};
+        enum ica_status status = try_once(&attempt, err);
+        n_timeouts += attempt.code == CURLE_OPERATION_TIMEDOUT;
+        if (status != ICA_EBUSY || n == MAX_ATTEMPTS || n_timeouts == MAX_TIMEOUTS ||
+            (double)attempt.retry_after_s > ICA_MAX_BACKOFF_S) {
+            return status;
+        }
+        double delay_s = ica_retry_delay_s(FIRST_DELAY_S, n, who, (double)attempt.retry_after_s);
+        (void)usleep((useconds_t)(delay_s * 1e6));
+    }
+}
+
+static enum ica_status send_request(struct ica_s3_client *client, const struct request *request,
+                                    struct ica_error *err)
+{
+    struct ica_buffer url;
+    struct curl_slist *headers = NULL;
+    CURL *curl = take_handle(client);
+    ica_buffer_init(&url, MAX_URL_BYTES);
+    bool is_ready = write_url(&url, &client->address, request) &&
+                    write_headers(&headers, &client->address, request) &&
+                    !set_up(curl, client, request, ica_buffer_text(&url), headers);
+    enum ica_status status = is_ready ? try_with_retries(client, curl, request->out, err)
+                                      : ica_error_nomem(err, "an S3 request");
+    if (curl) {
+        return_handle(client, curl);
+    }
+    curl_slist_free_all(headers);
+    ica_buffer_clear(&url);
+    return status ? ica_error_prefix(err, status, "S3 %s at %.150s failed: ",
+                                     request->key ? request->method : "listing",
+                                     client->address.endpoint)
+                  : ICA_OK;
+}
+
+/* ---- The requests ---- */
+
+enum ica_status ica_s3_put(struct ica_s3_client *client, const char *key, const void *bytes,
+                           size_t size, const char *sha256, struct ica_error *err)
+{
+    const struct request request = {
+        .method = "PUT", .key = key, .bytes = size ? bytes : "", .size = size, .sha256 = sha256};
+    return send_request(client, &request, err);
+}
+
+enum ica_status ica_s3_get(struct ica_s3_client *client, const char *key, struct ica_buffer *out,
+                           struct ica_error *err)
+{
+    const struct request request = {.method = "GET", .key = key, .out = out};
+    return send_request(client, &request, err);
+}
+
+enum ica_status ica_s3_delete(struct ica_s3_client *client, const char *key, struct ica_error *err)
+{
+    const struct request request = {.method = "DELETE", .key = key};
+    enum ica_status status = send_request(client, &request, err);
+    return status == ICA_ENOTFOUND ? ICA_OK : status;
+}
+
+struct listing {
+    const char *prefix;
+    ica_visit_s3_object *visit;
+    void *context;
+};
+
+static enum ica_status visit_relative(void *context, const struct ica_s3_object *object,
+                                      struct ica_error *err)
+{
+    const struct listing *listing = context;
+    size_t length = strlen(listing->prefix);
+    if (strncmp(object->key, listing->prefix, length) != 0) {
+        return ICA_OK;
+    }
+    struct ica_s3_object relative = *object;
+    memcpy(relative.key, object->key + length, sizeof relative.key - length);
+    return listing->visit(listing->context, &relative, err);
+}
+
+enum ica_status ica_s3_list(struct ica_s3_client *client, const char *start,
+                            ica_visit_s3_object *visit, void *context, struct ica_error *err)
+{
+    char token[ICA_S3_TOKEN_SIZE] = "";
+    struct ica_buffer page;
+    struct listing listing = {client->address.prefix, visit, context};
+    const struct request request = {.method = "GET", .start = start, .token = token, .out = &page};
+    enum ica_status status;
+    ica_buffer_init(&page, MAX_PAGE_BYTES);
+    do {
+        status = send_request(client, &request, err);
+        status = status ? status : ica_s3_parse_page(&page, visit_relative, &listing, token, err);
+        ica_buffer_clear(&page);
+    } while (!status && *token);
+    return status;
+}
+
+enum ica_status ica_s3_client_open(struct ica_s3_client **out, const char *url,
+                                   struct ica_error *err)
+{
+    struct ica_s3_address address;
+    const curl_version_info_data *curl = curl_version_info(CURLVERSION_NOW);
+    *out = NULL;
+    if (curl->version_num < MIN_CURL_VERSION) {
+        return ica_error_set(
+            err, ICA_EUNAVAILABLE,
+            "S3 needs libcurl 7.87 or newer, but this is %s: use the Docker image, "
+            "or a shared folder for --blobs.",
+            curl->version);
+    }
+    enum ica_status status = ica_s3_address_parse(&address, url, err);
+    if (status) {
+        return status;
+    }
+    struct ica_s3_client *client = calloc(1, sizeof *client);
+    if (!client || curl_global_init(CURL_GLOBAL_DEFAULT)) {
+        free(client);
+        return ica_error_nomem(err, "the S3 client");
+    }
+    client->address = address;
+    client->is_direct = ica_curl_is_near(address.endpoint);
+    (void)snprintf(client->signature, sizeof client->signature, "aws:amz:%s:s3", address.region);
+    (void)pthread_mutex_init(&client->mutex, NULL);
+    *out = client;
+    return ICA_OK;
+}
+
+void ica_s3_client_close(struct ica_s3_client *client)
+{
+    if (!client) {
+        return;
+    }
+    for (size_t i = 0; i < client->n_idle; i++) {
+        curl_easy_cleanup(client->idle[i]);
+    }
+    (void)pthread_mutex_destroy(&client->mutex);
+    free(client);
+    curl_global_cleanup();
+}

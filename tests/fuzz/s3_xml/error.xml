@@ -1,0 +1,1 @@
+<Error><Code>NoSuchKey</Code><Message>No such key.</Message></Error>

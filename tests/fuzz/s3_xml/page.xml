@@ -1,0 +1,1 @@
+<ListBucketResult><IsTruncated>true</IsTruncated><NextContinuationToken>a/b=</NextContinuationToken><Contents><Key>a &amp; b</Key><LastModified>2024-05-06T07:08:09.000Z</LastModified><Size>3</Size></Contents></ListBucketResult>
