@@ -210,21 +210,11 @@ static const struct ica_upload *upload_of(const struct filling *filling, size_t 
     return filling->folders->uploads ? &filling->folders->uploads[file] : NULL;
 }
 
-/* Put an image or a video, and what belongs to it, into the folder that is called `shown` in the
- * target. */
-static enum ica_status place_photo(struct filling *filling, struct ica_copy_folder *folder,
-                                   const char *shown, const char *path,
-                                   const struct ica_upload *upload, struct ica_error *err)
+static enum ica_status place_set(struct filling *filling, struct ica_copy_folder *folder,
+                                 const char *shown, struct ica_photo_set set,
+                                 const struct ica_upload *upload, struct ica_error *err)
 {
-    struct ica_photo_set set = upload
-                                   ? ica_photo_set_of_upload(upload->name, upload->file,
-                                                             upload->sidecar_name, upload->sidecar)
-                                   : ica_related_files_of(&filling->companions, path);
     struct ica_copy_names names;
-    struct ica_error failure = {0};
-    if (upload && !filling->is_rehearsal && ica_upload_verify(upload, &failure)) {
-        return fail_photo(filling, upload->name, &failure, err);
-    }
     enum ica_status status = go_on(filling, err);
     if (!status) {
         status = ica_copy_folder_name(folder, &set, &names, err);
@@ -246,6 +236,34 @@ static enum ica_status place_photo(struct filling *filling, struct ica_copy_fold
                 status ? status : place_file(filling, folder, set.paths[i], names.names[i], err);
         }
     }
+    return status;
+}
+
+/* Put an image or a video, and what belongs to it, into the folder that is called `shown` in the
+ * target. */
+static enum ica_status place_photo(struct filling *filling, struct ica_copy_folder *folder,
+                                   const char *shown, const char *path,
+                                   const struct ica_upload *upload, struct ica_error *err)
+{
+    if (!upload) {
+        return place_set(filling, folder, shown, ica_related_files_of(&filling->companions, path),
+                         NULL, err);
+    }
+    struct ica_upload_files files;
+    struct ica_error failure = {0};
+    enum ica_status status = ica_upload_open(upload, !filling->is_rehearsal, &files, &failure);
+    if (!status) {
+        struct ica_photo_set set = ica_photo_set_of_upload(
+            upload->name, files.image.path, upload->sidecar_name, files.sidecar.path);
+        set.identities[0] = upload->image->sha256;
+        set.identities[1] = upload->image->sidecar.sha256;
+        status = place_set(filling, folder, shown, set, upload, err);
+    } else if (status == ICA_EBUSY) { /* the bucket is down: the other images would fail too */
+        (void)ica_error_set(err, status, "%s", failure.text);
+    } else {
+        status = filling->is_rehearsal ? ICA_OK : fail_photo(filling, upload->name, &failure, err);
+    }
+    ica_upload_files_close(&files);
     return status;
 }
 

@@ -144,6 +144,10 @@ const struct ica_option ica_options[] = {
     {.name = "collections", .type = ICA_OPTION_TEXT, INTO(collections),
      .commands = COLLECTIONS | SERVE | WORKER | DOCTOR, .group = "Collections", .argument = "DIR",
      .help = "where collections are kept, if not with the user's data"},
+    {.name = "blobs", .type = ICA_OPTION_TEXT, INTO(blobs),
+     .commands = COLLECTIONS | SERVE | WORKER | DOCTOR, .group = "Collections", .argument = "PLACE",
+     .help = "keep uploaded images in s3://BUCKET/PREFIX or in this folder, instead of with the "
+             "collections; S3 is configured by the AWS_* variables"},
     {.name = "server", .type = ICA_OPTION_TEXT, INTO(server),
      .commands = COLLECTIONS | KEYS, .group = "Collections", .argument = "URL",
      .help = "work on the collections of a running server, such as http://nas:8001, instead of those "

@@ -95,6 +95,7 @@ struct ica_settings {
 
     /* Collections */
     const char *collections; /* their folder; "": in the user's data */
+    const char *blobs;       /* an S3 URL or a folder for their uploads; "": with the collections */
     const char *server;      /* whose collections are meant; "": those here */
     const char *key_file;    /* with the key to show to it; "": see secret.h */
     bool rest;               /* of duplicates: only what need not be kept is printed */

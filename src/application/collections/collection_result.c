@@ -10,6 +10,7 @@
 #include "application/collections/derived/derived_result.h"
 #include "application/collections/derived/duplicate_sets.h"
 #include "application/collections/grouping_settings.h"
+#include "application/collections/previews.h"
 #include "application/runs/copy_confirmation.h"
 #include "base/memory.h"
 #include "base/text.h"
@@ -160,13 +161,16 @@ static void name_clusters(struct ica_collection_result *out, const struct ica_sn
 }
 
 static enum ica_status add_previews(struct ica_collection_result *out,
-                                    struct ica_collection_store *store,
+                                    const struct ica_collections_config *config,
                                     const struct ica_snapshot *snapshot, struct ica_error *err)
 {
+    struct ica_collection_store *store = config->store;
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < out->result.n_images && !status; i++) {
-        status = store->ops->preview(store, snapshot->collection.id, out->images[i]->number,
-                                     &out->result.images[i].thumbnail, err);
+        struct ica_buffer *jpeg = &out->result.images[i].thumbnail;
+        status =
+            store->ops->preview(store, snapshot->collection.id, out->images[i]->number, jpeg, err);
+        status = status ? status : ica_preview_resolve(config->blobs, jpeg, err);
     }
     return status;
 }
@@ -396,7 +400,7 @@ static enum ica_status make(struct ica_collection_result *out, struct ica_collec
                  ? status
                  : ica_copies_check(config, &snapshot->collection, out->images, &out->result, err);
     status = status ? status : choose_copies(out, snapshot, err);
-    return !status && wish->previews ? add_previews(out, config->store, snapshot, err) : status;
+    return !status && wish->previews ? add_previews(out, config, snapshot, err) : status;
 }
 
 enum ica_status ica_collection_result_make(struct ica_collection_result *out,

@@ -21,6 +21,7 @@
 struct ica_collections_config {
     struct ica_collection_store *store;
     struct ica_blob_store *blobs;
+    bool offloads_previews;               /* new previews go to the blob store: previews.h */
     const struct ica_engine *engine;      /* copied */
     struct ica_embedder *background;      /* embeds all images as well, when idle; may be NULL */
     struct ica_grouping_options grouping; /* what counts where a grouping says nothing else */

@@ -88,6 +88,10 @@ static enum ica_status add_content(struct embedding *embedding, struct ica_batch
     struct ica_buffer content;
     read_ahead(embedding, item);
     failure.status = read_content(embedding->batch, item, &content, &failure);
+    if (failure.status == ICA_EBUSY && !item->file) { /* an outage, not this image's fault */
+        ica_buffer_clear(&content);
+        return ica_error_set(err, failure.status, "%s", failure.text);
+    }
     result->outcome = failure.status ? ICA_BATCH_UNREADABLE : ICA_BATCH_FAILED;
     enum ica_status status = failure.status
                                  ? ica_run_reject(embedding->run, name, strlen(name), &failure, err)

@@ -79,7 +79,10 @@ static enum ica_status append_room(struct ica_buffer *table, struct ica_collecti
         status = ica_buffer_printf(table, err, "%.1f MB are kept", (double)bytes / MB);
     }
     if (!status && room.n > 0) {
-        status = ica_buffer_printf(table, err, ", and %zu images that were sent: %.1f MB", room.n,
+        status = ica_buffer_printf(table, err, ", and %zu %s: %.1f MB", room.n,
+                                   ica_collections_config(collections)->offloads_previews
+                                       ? "uploads and previews in the bucket"
+                                       : "images that were sent",
                                    (double)room.bytes / MB);
     }
     return status ? status : ica_buffer_append_text(table, "\n", err);

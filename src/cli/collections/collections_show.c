@@ -221,8 +221,7 @@ static enum ica_status find_sources(struct sources *out, struct ica_blob_store *
     out->n = n;
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < n && !status; i++) {
-        status =
-            *folder ? ICA_OK : ica_upload_locate(&out->uploads[i], blobs, made->images[i], err);
+        status = *folder ? ICA_OK : ica_upload_init(&out->uploads[i], blobs, made->images[i], err);
         if (!status) {
             out->paths[i] = *folder ? ica_file_path(folder, made->images[i]->path)
                                     : ica_text_copy(out->uploads[i].name);
@@ -310,6 +309,11 @@ static enum ica_status write_result(const struct ica_collection_command *command
     };
     enum ica_status status = ica_collection_check_target(
         command, snapshot, *settings->link_to ? settings->link_to : settings->copy_to, err);
+    struct ica_blob_store *blobs = ica_collections_config(command->tools.collections)->blobs;
+    if (!status && *settings->link_to && !*snapshot->collection.folder && !blobs->ops->locate) {
+        status = ica_error_set(err, ICA_EINVALID,
+                               "--link-to cannot link to images in a bucket: use --copy-to.");
+    }
     if (!status) {
         status = ica_output_prepare(&output, command->reports, settings, err);
     }
@@ -319,8 +323,7 @@ static enum ica_status write_result(const struct ica_collection_command *command
             ica_collection_result_make(&made, command->tools.collections, snapshot, &wish, err);
     }
     if (!status) {
-        status = find_sources(&sources, ica_collections_config(command->tools.collections)->blobs,
-                              &made, snapshot->collection.folder, err);
+        status = find_sources(&sources, blobs, &made, snapshot->collection.folder, err);
     }
     if (!status) {
         status = find_videos(&sources, settings, &made.result, snapshot->collection.folder, err);

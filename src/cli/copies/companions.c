@@ -222,6 +222,7 @@ static void add_to_set(struct ica_photo_set *set, const char *path, const char *
 {
     if (set->n <= ICA_MAX_COMPANIONS) {
         set->paths[set->n] = path;
+        set->identities[set->n] = path;
         set->suffixes[set->n++] = suffix;
     }
 }

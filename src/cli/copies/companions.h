@@ -27,6 +27,8 @@ struct ica_companions {
 struct ica_photo_set {
     const char *paths[1 + ICA_MAX_COMPANIONS];    /* the photo itself first */
     const char *suffixes[1 + ICA_MAX_COMPANIONS]; /* what follows the stem in each name */
+    /* Equal for the same file, and valid for the whole run: its path, or an upload's hash. */
+    const char *identities[1 + ICA_MAX_COMPANIONS];
     size_t n;
     const char *name;  /* the path that the photo is named after: its own, unless it was uploaded */
     size_t stem;       /* bytes of `name` before its extension */

@@ -165,7 +165,7 @@ static enum ica_status is_name_free(const struct ica_copy_folder *folder,
     bool is_known = !status && taken;
     bool is_of_before = is_known && !taken->source && strcmp(taken->name, out->names[i]) == 0 &&
                         ica_is_copy_of(source, folder->link, folder->fd, taken->name);
-    bool is_of_now = is_known && taken->source && strcmp(taken->source, source) == 0;
+    bool is_of_now = is_known && taken->source && strcmp(taken->source, set->identities[i]) == 0;
     out->is_there[i] = is_of_before || is_of_now;
     out->n_of_before += is_of_before;
     *is_free = !status && (!taken || out->is_there[i]);
@@ -212,7 +212,7 @@ static enum ica_status take_all(struct ica_copy_folder *folder, const struct ica
     for (size_t i = 0; i < set->n && !status; i++) {
         status = ica_taken_names_add(&folder->names, names->names[i], &taken, err);
         if (!status) {
-            taken->source = set->paths[i];
+            taken->source = set->identities[i];
         }
     }
     return status;

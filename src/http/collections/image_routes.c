@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "application/collections/original_files.h"
+#include "application/collections/previews.h"
 #include "application/runs/grouping_options.h"
 #include "base/memory.h"
 #include "base/text.h"
@@ -374,6 +375,9 @@ enum MHD_Result ica_http_preview_reply(struct ica_http_request *request)
     ica_buffer_init(&jpeg, SIZE_MAX);
     enum ica_status status = queries->ops->preview(queries, file.image.number, &jpeg, &error);
     ica_collection_queries_close(queries);
+    struct ica_blob_store *blobs =
+        ica_collections_config(request->service->config.collections)->blobs;
+    status = status ? status : ica_preview_resolve(blobs, &jpeg, &error);
     if (status || jpeg.size == 0) {
         ica_buffer_clear(&jpeg);
         return status ? ica_http_reply_collection_failure(request, &error)

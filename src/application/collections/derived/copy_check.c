@@ -13,11 +13,13 @@ static bool has_content(const char *path, const char *sha256)
     return path && !ica_file_hash(path, found, NULL) && strcmp(found, sha256) == 0;
 }
 
+/* Reading a blob verifies it. */
 static bool is_in_store(struct ica_blob_store *blobs, const char *sha256)
 {
-    char *path = blobs ? blobs->ops->locate(blobs, sha256) : NULL;
-    bool is_intact = has_content(path, sha256);
-    free(path);
+    struct ica_buffer content;
+    ica_buffer_init(&content, SIZE_MAX);
+    bool is_intact = blobs && !blobs->ops->read(blobs, sha256, &content, NULL);
+    ica_buffer_clear(&content);
     return is_intact;
 }
 
@@ -71,7 +73,8 @@ char *ica_copy_path(const struct ica_collections_config *config,
     if (*collection->folder) {
         return ica_file_path(collection->folder, image->path);
     }
-    return config->blobs ? config->blobs->ops->locate(config->blobs, image->sha256) : strdup("");
+    struct ica_blob_store *blobs = config->blobs;
+    return blobs && blobs->ops->locate ? blobs->ops->locate(blobs, image->sha256) : strdup("");
 }
 
 /* An upload is named by its hash and never rewritten; its times are not recorded. */
@@ -79,12 +82,17 @@ static bool is_untouched(const struct ica_collections_config *config,
                          const struct ica_collection *collection,
                          const struct ica_collection_image *image)
 {
+    if (!*collection->folder) {
+        uint64_t size_bytes = 0;
+        return config->blobs &&
+               !config->blobs->ops->size(config->blobs, image->sha256, &size_bytes, NULL) &&
+               size_bytes > 0 && size_bytes == image->size_bytes;
+    }
     char *path = ica_copy_path(config, collection, image);
     const struct ica_file_stamp stamp = ica_file_stamp(path ? path : "");
     free(path);
     return stamp.size_bytes > 0 && stamp.size_bytes == image->size_bytes &&
-           (!*collection->folder ||
-            (stamp.mtime_ns == image->mtime_ns && stamp.ctime_ns == image->ctime_ns));
+           stamp.mtime_ns == image->mtime_ns && stamp.ctime_ns == image->ctime_ns;
 }
 
 bool ica_copy_is_intact(const struct ica_collections_config *config,
@@ -93,6 +101,9 @@ bool ica_copy_is_intact(const struct ica_collections_config *config,
 {
     if (is_untouched(config, collection, image)) {
         return true;
+    }
+    if (!*collection->folder) {
+        return is_in_store(config->blobs, image->sha256);
     }
     char *path = ica_copy_path(config, collection, image);
     bool is_intact = has_content(path, image->sha256);

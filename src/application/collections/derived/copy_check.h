@@ -25,7 +25,7 @@ bool ica_copy_is_intact(const struct ica_collections_config *config,
                         const struct ica_collection *collection,
                         const struct ica_collection_image *image);
 
-/* Where the image's file is; owned. NULL when memory is short. */
+/* Where the image's file is, or "" if it is in a bucket; owned. NULL when memory is short. */
 char *ica_copy_path(const struct ica_collections_config *config,
                     const struct ica_collection *collection,
                     const struct ica_collection_image *image);

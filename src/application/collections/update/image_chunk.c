@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/collections/previews.h"
 #include "application/folders/outside_facts.h"
 #include "base/memory.h"
 #include "base/text.h"
@@ -277,6 +278,16 @@ static enum ica_status embed(struct chunk *chunk, const struct ica_image_task ta
     return status ? status : tag(chunk, err);
 }
 
+static enum ica_status offload_previews(struct chunk *chunk, struct ica_blob_store *blobs,
+                                        struct ica_error *err)
+{
+    struct ica_buffer *previews[ICA_IMAGE_CHUNK];
+    for (size_t i = 0; i < chunk->n; i++) {
+        previews[i] = &chunk->slots[i].preview;
+    }
+    return ica_previews_offload(blobs, previews, chunk->n, err);
+}
+
 static enum ica_status store_entries(struct chunk *chunk, struct ica_error *err)
 {
     const struct ica_image_intake *intake = chunk->intake;
@@ -312,6 +323,9 @@ static enum ica_status take_chunk(struct ica_image_intake *intake,
     chunk->engine = config->engine;
     chunk->model = &config->engine->embedder->model;
     enum ica_status status = embed(chunk, tasks, n, err);
+    if (!status && config->offloads_previews) {
+        status = offload_previews(chunk, config->blobs, err);
+    }
     if (!status) {
         status = store_entries(chunk, err);
     }
