@@ -3,7 +3,7 @@
 #include "adapters/network/fetch/curl_fetcher.h"
 #include "adapters/reports/json/json_report.h"
 #include "adapters/reports/json/json_search_report.h"
-#include "adapters/stores/sqlite/collections/event_log.h"
+#include "adapters/stores/sqlite/collections/stores.h"
 #include "adapters/stores/sqlite/server_state/server_state.h"
 #include "program/backend.h"
 

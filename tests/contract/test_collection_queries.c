@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/stores/sqlite/collections/collection_store.h"
+#include "adapters/stores/sqlite/collections/stores.h"
 #include "application/collections/collections.h"
 #include "application/collections/lookups.h"
 #include "support/test_random.h"

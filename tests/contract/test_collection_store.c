@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/stores/sqlite/collections/collection_store.h"
+#include "adapters/stores/sqlite/collections/stores.h"
 #include "support/test_threads.h"
 
 #define ID    "0123456789abcdef"

@@ -12,7 +12,7 @@
 
 #include "adapters/codecs/jpeg/jpeg_encoder.h"
 #include "adapters/stores/blob_folder/blob_folder.h"
-#include "adapters/stores/sqlite/collections/collection_store.h"
+#include "adapters/stores/sqlite/collections/stores.h"
 #include "adapters/system/folder/walked_folder.h"
 #include "adapters/system/system_clock/system_clock.h"
 #include "application/collections/update/collection_update.h"

@@ -9,8 +9,7 @@
 
 #include <sqlite3.h>
 
-#include "adapters/stores/sqlite/collections/collection_store.h"
-#include "adapters/stores/sqlite/jobs/job_store.h"
+#include "adapters/stores/sqlite/collections/stores.h"
 
 #define N_WAITING   1000
 #define LEASE_MS    60000

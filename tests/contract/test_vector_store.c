@@ -6,8 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/stores/sqlite/collections/collection_store.h"
-#include "adapters/stores/sqlite/jobs/job_store.h"
+#include "adapters/stores/sqlite/collections/stores.h"
 
 #define ID        "0123456789abcdef"
 #define DIM       2

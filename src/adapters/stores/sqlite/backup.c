@@ -91,7 +91,8 @@ static enum ica_status read_upload(const struct copy *copy, const char *sha256,
 }
 
 /* `row` has the hash, and the names of a collection and an image that need the file. */
-static enum ica_status copy_upload(struct copy *copy, sqlite3_stmt *row, struct ica_error *err)
+static enum ica_status copy_upload(struct copy *copy, struct ica_statement *row,
+                                   struct ica_error *err)
 {
     char sha256[ICA_SHA256_TEXT_SIZE] = "";
     struct ica_error failure = {.text = "The database has an invalid hash for it."};
@@ -102,7 +103,7 @@ static enum ica_status copy_upload(struct copy *copy, sqlite3_stmt *row, struct 
     enum ica_status status = is_hash ? read_upload(copy, sha256, &content, &failure) : ICA_ECORRUPT;
     if (status == ICA_ENOTFOUND || status == ICA_ECORRUPT || status == ICA_EIO) {
         ica_log(ICA_LOG_WARNING, "collections", "\"%s\" of collection \"%s\" is lost: %s",
-                sqlite3_column_text(row, 2), sqlite3_column_text(row, 1), failure.text);
+                ica_column_string(row, 2), ica_column_string(row, 1), failure.text);
         copy->summary->n_missing++;
         status = ICA_OK;
     } else if (status) {
@@ -122,7 +123,7 @@ static enum ica_status copy_upload(struct copy *copy, sqlite3_stmt *row, struct 
 static enum ica_status copy_uploads(struct copy *copy, const struct ica_database *database,
                                     struct ica_error *err)
 {
-    sqlite3_stmt *statement = NULL;
+    struct ica_statement *statement = NULL;
     bool row = true;
     enum ica_status status = ica_database_prepare(
         database,
@@ -138,7 +139,7 @@ static enum ica_status copy_uploads(struct copy *copy, const struct ica_database
                 ica_error_set(err, ICA_ECANCELLED, "Cancelled; run the command again to go on.");
         }
     }
-    (void)sqlite3_finalize(statement);
+    ica_statement_free(statement);
     return status;
 }
 
@@ -147,7 +148,7 @@ static enum ica_status copy_uploads(struct copy *copy, const struct ica_database
 static enum ica_status count(const struct ica_database *database,
                              struct ica_backup_summary *summary, struct ica_error *err)
 {
-    sqlite3_stmt *statement = NULL;
+    struct ica_statement *statement = NULL;
     bool row = false;
     enum ica_status status =
         ica_database_prepare(database,
@@ -156,18 +157,19 @@ static enum ica_status count(const struct ica_database *database,
                              &statement, err);
     status = status ? status : ica_database_step(database, statement, &row, err);
     if (row) {
-        summary->n_collections = (size_t)sqlite3_column_int64(statement, 0);
-        summary->n_images = (size_t)sqlite3_column_int64(statement, 1);
-        summary->bytes += (uint64_t)sqlite3_column_int64(statement, 2);
+        summary->n_collections = (size_t)ica_column_int64(statement, 0);
+        summary->n_images = (size_t)ica_column_int64(statement, 1);
+        summary->bytes += (uint64_t)ica_column_int64(statement, 2);
     }
-    (void)sqlite3_finalize(statement);
+    ica_statement_free(statement);
     return status;
 }
 
 /* Count what the database at `path` holds, and copy or look for its uploads. */
 static enum ica_status take_stock(struct copy *copy, char *path, struct ica_error *err)
 {
-    struct ica_database database = {.path = path, .schema = &ica_collection_schema};
+    struct ica_database database = {
+        .path = path, .driver = &ica_sqlite_driver, .schema = &ica_collection_schema};
     enum ica_status status = ica_database_open_to_read(&database, err);
     /* Temporary files would need room on a disk that may be full. */
     status = status ? status : ica_database_run(&database, "PRAGMA temp_store = MEMORY", err);
@@ -194,18 +196,20 @@ static enum ica_status begin_snapshot(const struct ica_store_folder *to, struct 
 
 static enum ica_status write_snapshot(struct copy *copy, const char *path, struct ica_error *err)
 {
-    struct ica_database source = {.path = copy->from.database, .schema = &ica_collection_schema};
-    sqlite3_stmt *statement = NULL;
+    struct ica_database source = {.path = copy->from.database,
+                                  .driver = &ica_sqlite_driver,
+                                  .schema = &ica_collection_schema};
+    struct ica_statement *statement = NULL;
     enum ica_status status = ica_database_open_to_read(&source, err);
     status = status ? status : ica_database_prepare(&source, "VACUUM INTO ?1", &statement, err);
     if (!status) {
-        (void)sqlite3_bind_text(statement, 1, path, -1, SQLITE_STATIC);
+        ica_bind_text(statement, 1, path);
         status = ica_database_execute(&source, statement, err);
         status = status == ICA_EFULL
                      ? ica_error_set(err, status, "There is no room left in %.200s.", copy->to.path)
                      : status;
     }
-    (void)sqlite3_finalize(statement);
+    ica_statement_free(statement);
     ica_database_close(&source);
     return status;
 }

@@ -12,7 +12,7 @@
 static enum ica_status read_all(const struct ica_database *database, const char *remedy,
                                 struct ica_error *err)
 {
-    sqlite3_stmt *statement = NULL;
+    struct ica_statement *statement = NULL;
     bool row = false;
     char answer[128] = "";
     enum ica_status status =
@@ -21,7 +21,7 @@ static enum ica_status read_all(const struct ica_database *database, const char 
         status = ica_database_step(database, statement, &row, err);
     }
     bool is_short = row && ica_column_text(statement, 0, answer, sizeof answer);
-    (void)sqlite3_finalize(statement);
+    ica_statement_free(statement);
     return status || (is_short && strcmp(answer, "ok") == 0)
                ? status
                : ica_error_set(err, ICA_ECORRUPT, "The %s %.200s is damaged: %s.",
@@ -31,7 +31,8 @@ static enum ica_status read_all(const struct ica_database *database, const char 
 static enum ica_status check(const struct ica_schema *schema, const char *path, const char *remedy,
                              struct ica_error *err)
 {
-    struct ica_database database = {.path = (char *)(uintptr_t)path, .schema = schema};
+    struct ica_database database = {
+        .path = (char *)(uintptr_t)path, .driver = &ica_sqlite_driver, .schema = schema};
     enum ica_status status = ica_database_open_to_read(&database, err);
     if (!status) {
         status = read_all(&database, remedy, err);

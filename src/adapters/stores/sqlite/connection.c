@@ -28,7 +28,7 @@ static enum ica_status open_as(struct ica_database *database, const char *name, 
                                const char *vfs, schema_step *begin, struct ica_error *err)
 {
     ica_database_close(database);
-    int code = sqlite3_open_v2(name, &database->handle, flags | SQLITE_OPEN_NOMUTEX, vfs);
+    int code = ica_sqlite_connect(database, name, flags, vfs);
     (void)sqlite3_busy_timeout(database->handle, ICA_BUSY_TIMEOUT_MS);
     database->is_read_only =
         code == SQLITE_OK && sqlite3_db_readonly(database->handle, "main") == 1;

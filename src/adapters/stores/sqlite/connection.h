@@ -3,7 +3,7 @@
 #ifndef ICA_ADAPTERS_STORES_SQLITE_CONNECTION_H
 #define ICA_ADAPTERS_STORES_SQLITE_CONNECTION_H
 
-#include "adapters/stores/sqlite/statement.h"
+#include "adapters/stores/sqlite/driver.h"
 
 /* Open the file at `database->path` with the tables of `database->schema`, made if it is missing.
  * What may not be written is opened to be read. Fails like the schema (schema.h). To be closed

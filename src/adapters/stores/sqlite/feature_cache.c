@@ -16,7 +16,7 @@
 #include <unistd.h>
 #include <zlib.h>
 
-#include "adapters/stores/sqlite/statement.h"
+#include "adapters/stores/sqlite/driver.h"
 #include "base/locked_files.h"
 #include "base/text.h"
 #include "domain/image/format.h"
@@ -350,8 +350,7 @@ static void destroy(struct ica_feature_cache *self)
 static enum ica_status open_database(struct feature_cache *cache, struct ica_error *err)
 {
     struct ica_database *database = &cache->database;
-    int code = sqlite3_open_v2(database->path, &database->handle,
-                               SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX, NULL);
+    int code = ica_sqlite_connect(database, database->path, SQLITE_OPEN_READWRITE, NULL);
     enum ica_status status = code == SQLITE_OK ? ica_database_run(database, settings, err)
                                                : ica_database_error(database, err);
     int64_t version = status ? 0 : read_number(cache, "PRAGMA user_version");
@@ -362,7 +361,8 @@ static enum ica_status open_database(struct feature_cache *cache, struct ica_err
         status = ica_database_run(database, schema, err);
     }
     for (size_t i = 0; i < N_QUESTIONS && !status; i++) {
-        status = ica_database_prepare(database, questions[i], &cache->statements[i], err);
+        code = sqlite3_prepare_v2(database->handle, questions[i], -1, &cache->statements[i], NULL);
+        status = code == SQLITE_OK ? ICA_OK : ica_database_error(database, err);
     }
     return status;
 }
@@ -396,6 +396,7 @@ enum ica_status ica_sqlite_feature_cache_open(struct ica_feature_cache **out, co
     memcpy(cache->base.maker, maker, sizeof cache->base.maker);
     cache->shelf.read = read_miniature;
     cache->database.path = copy;
+    cache->database.driver = &ica_sqlite_driver;
     cache->database.schema = &words;
     cache->max_bytes = max_bytes;
     make_file(path);

@@ -8,25 +8,25 @@
 #define RETRY_MS 10
 
 static enum ica_status read_number(const struct ica_database *database, const char *sql,
-                                   sqlite3_int64 *number, struct ica_error *err)
+                                   int64_t *number, struct ica_error *err)
 {
-    sqlite3_stmt *statement = NULL;
+    struct ica_statement *statement = NULL;
     bool row = false;
     enum ica_status status = ica_database_prepare(database, sql, &statement, err);
     if (!status) {
         status = ica_database_step(database, statement, &row, err);
     }
-    *number = row ? sqlite3_column_int64(statement, 0) : 0;
-    (void)sqlite3_finalize(statement);
+    *number = row ? ica_column_int64(statement, 0) : 0;
+    ica_statement_free(statement);
     return status;
 }
 
 /* The database's version, 0 if it is empty. */
-static enum ica_status read_version(const struct ica_database *database, sqlite3_int64 *version,
+static enum ica_status read_version(const struct ica_database *database, int64_t *version,
                                     struct ica_error *err)
 {
-    sqlite3_int64 n_tables;
-    sqlite3_int64 application;
+    int64_t n_tables;
+    int64_t application;
     enum ica_status status =
         read_number(database, "SELECT count(*) FROM sqlite_master", &n_tables, err);
     if (!status) {
@@ -60,7 +60,7 @@ static enum ica_status read_version(const struct ica_database *database, sqlite3
 static enum ica_status upgrade_within(const struct ica_database *database, struct ica_error *err)
 {
     const struct ica_schema *schema = database->schema;
-    sqlite3_int64 version;
+    int64_t version;
     char numbers[96];
     enum ica_status status = read_version(database, &version, err);
     for (size_t i = 0; i < schema->n_upgrades && !status; i++) {
@@ -88,7 +88,7 @@ static enum ica_status apply_settings(const struct ica_database *database, struc
     return status;
 }
 
-static enum ica_status adapt(const struct ica_database *database, sqlite3_int64 version,
+static enum ica_status adapt(const struct ica_database *database, int64_t version,
                              struct ica_error *err)
 {
     const struct ica_schema *schema = database->schema;
@@ -101,7 +101,7 @@ static enum ica_status adapt(const struct ica_database *database, sqlite3_int64 
 
 enum ica_status ica_schema_prepare(const struct ica_database *database, struct ica_error *err)
 {
-    sqlite3_int64 version;
+    int64_t version;
     /* First, so that a file of another program stays as it is. */
     enum ica_status status = read_version(database, &version, err);
     if (database->is_read_only) {
@@ -120,13 +120,13 @@ enum ica_status ica_schema_prepare(const struct ica_database *database, struct i
 
 enum ica_status ica_schema_recognise(const struct ica_database *database, struct ica_error *err)
 {
-    sqlite3_int64 version;
+    int64_t version;
     return read_version(database, &version, err);
 }
 
 enum ica_status ica_schema_accept(const struct ica_database *database, struct ica_error *err)
 {
-    sqlite3_int64 version;
+    int64_t version;
     enum ica_status status = read_version(database, &version, err);
     return status ? status : adapt(database, version, err);
 }

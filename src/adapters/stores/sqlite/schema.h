@@ -3,7 +3,7 @@
 #ifndef ICA_ADAPTERS_STORES_SQLITE_SCHEMA_H
 #define ICA_ADAPTERS_STORES_SQLITE_SCHEMA_H
 
-#include "adapters/stores/sqlite/statement.h"
+#include "adapters/stores/sqlite/driver.h"
 
 /* Make the schema's tables in an empty database, or bring those of an older version up to date,
  * with all that is in them. ICA_EUNAVAILABLE (a newer version wrote them), ICA_ECORRUPT (another

@@ -4,8 +4,8 @@
  * other, vectors 32-bit floats, both with the low byte first. */
 #include "adapters/stores/sqlite/collections/collection_schema.h"
 
-#include "adapters/stores/sqlite/collections/assignments.h"
-#include "adapters/stores/sqlite/jobs/job_lease.h"
+#include "adapters/stores/sql/collections/assignments.h"
+#include "adapters/stores/sql/jobs/job_lease.h"
 
 /* What users did cannot be made again, so each commit waits for the disk. */
 static const char settings[] = "PRAGMA page_size = 16384;"

@@ -3,7 +3,7 @@
 #ifndef ICA_ADAPTERS_STORES_SQLITE_COLLECTIONS_COLLECTION_SCHEMA_H
 #define ICA_ADAPTERS_STORES_SQLITE_COLLECTIONS_COLLECTION_SCHEMA_H
 
-#include "adapters/stores/sqlite/statement.h"
+#include "adapters/stores/sqlite/driver.h"
 
 extern const struct ica_schema ica_collection_schema;
 

@@ -3,7 +3,7 @@
 #ifndef ICA_ADAPTERS_STORES_SQLITE_INDEX_INDEX_SCHEMA_H
 #define ICA_ADAPTERS_STORES_SQLITE_INDEX_INDEX_SCHEMA_H
 
-#include "adapters/stores/sqlite/statement.h"
+#include "adapters/stores/sqlite/driver.h"
 
 #define ICA_INDEX_APPLICATION 0x49434149 /* "ICAI" */
 #define ICA_INDEX_PAGE_BYTES  16384      /* of every file that the schema made */

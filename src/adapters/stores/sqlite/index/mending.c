@@ -187,8 +187,10 @@ static bool is_readable(sqlite3 *damaged)
 static enum ica_status copy_all(sqlite3 *damaged, const struct ica_database *fresh,
                                 struct ica_error *err)
 {
-    const struct ica_database old = {
-        .handle = damaged, .path = fresh->path, .schema = &ica_index_schema};
+    const struct ica_database old = {.handle = damaged,
+                                     .path = fresh->path,
+                                     .driver = &ica_sqlite_driver,
+                                     .schema = &ica_index_schema};
     static const char incomplete[] = "DELETE FROM files WHERE reason IS NULL"
                                      " AND id NOT IN (SELECT file FROM vectors)";
     bool good =
@@ -268,7 +270,8 @@ enum ica_status ica_index_mend(struct ica_database *database, struct ica_error *
         return ica_error_set(err, status, "The index %.200s is damaged%s.", database->path,
                              file < 0 ? ", and cannot be written" : " or is no index");
     }
-    struct ica_database fresh = {.path = name, .schema = &ica_index_schema};
+    struct ica_database fresh = {
+        .path = name, .driver = &ica_sqlite_driver, .schema = &ica_index_schema};
     enum ica_status status = salvage(&fresh, database->path, file, err);
     ica_database_close(&fresh);
     ica_database_close(database);

@@ -3,7 +3,7 @@
 #ifndef ICA_ADAPTERS_STORES_SQLITE_INDEX_MENDING_H
 #define ICA_ADAPTERS_STORES_SQLITE_INDEX_MENDING_H
 
-#include "adapters/stores/sqlite/statement.h"
+#include "adapters/stores/sqlite/driver.h"
 
 /* Put a new file with all that can still be read in the place of the damaged index, and open it.
  * The old one is kept beside it, as PATH.damaged; the log says so. ICA_ECORRUPT (the file is none

@@ -8,9 +8,9 @@
 #include <string.h>
 
 #include "adapters/stores/sqlite/connection.h"
+#include "adapters/stores/sqlite/driver.h"
 #include "adapters/stores/sqlite/index/index_schema.h"
 #include "adapters/stores/sqlite/index/mending.h"
-#include "adapters/stores/sqlite/statement.h"
 #include "base/file_io.h"
 #include "base/locked_files.h"
 #include "base/text.h"
@@ -58,26 +58,27 @@ static enum ica_status damaged(const struct ica_database *database, struct ica_e
  */
 
 /* Columns of a row: folder, id, model, version, weights_sha256, dim, is_current, images, failed. */
-static bool read_generation(sqlite3_stmt *row, char folder[ICA_MAX_INDEX_PATH],
+static bool read_generation(struct ica_statement *row, char folder[ICA_MAX_INDEX_PATH],
                             struct ica_index_generation *out)
 {
     struct ica_model *model = &out->model;
-    sqlite3_int64 dim = sqlite3_column_int64(row, 5);
-    out->id = sqlite3_column_int64(row, 1);
-    out->is_current = sqlite3_column_int64(row, 6) == 1;
-    out->n_images = (size_t)sqlite3_column_int64(row, 7);
-    out->n_failed = (size_t)sqlite3_column_int64(row, 8);
+    int64_t dim = ica_column_int64(row, 5);
+    out->id = ica_column_int64(row, 1);
+    out->is_current = ica_column_int64(row, 6) == 1;
+    out->n_images = (size_t)ica_column_int64(row, 7);
+    out->n_failed = (size_t)ica_column_int64(row, 8);
     model->dim = (size_t)dim;
     return dim > 0 && dim <= ICA_MAX_DIM && ica_column_text(row, 0, folder, ICA_MAX_INDEX_PATH) &&
            ica_column_text(row, 2, model->name, sizeof model->name) &&
            ica_column_text(row, 3, model->version, sizeof model->version) &&
-           (sqlite3_column_bytes(row, 4) == 0 || /* a model of tests may have no weights */
+           (ica_column_size(row, 4) == 0 || /* a model of tests may have no weights */
             ica_column_text(row, 4, model->weights_sha256, sizeof model->weights_sha256));
 }
 
 static enum ica_status visit_generations(const struct ica_database *database,
-                                         sqlite3_stmt *statement, ica_index_visit_generation *visit,
-                                         void *context, struct ica_error *err)
+                                         struct ica_statement *statement,
+                                         ica_index_visit_generation *visit, void *context,
+                                         struct ica_error *err)
 {
     bool row = true;
     enum ica_status status = ICA_OK;
@@ -105,7 +106,7 @@ static enum ica_status list(struct ica_image_index *self, const char *folder,
         " FROM folders JOIN generations AS g ON g.folder = folders.id"
         " WHERE ?1 IS NULL OR path = ?1 ORDER BY path, model, is_current DESC";
     struct ica_database *database = lock(self);
-    sqlite3_stmt *statement = NULL;
+    struct ica_statement *statement = NULL;
     enum ica_status status = ica_database_prepare(database, sql, &statement, err);
     if (!status && folder) {
         ica_bind_bytes(statement, 1, folder);
@@ -113,7 +114,7 @@ static enum ica_status list(struct ica_image_index *self, const char *folder,
     if (!status) {
         status = visit_generations(database, statement, visit, context, err);
     }
-    (void)sqlite3_finalize(statement);
+    ica_statement_free(statement);
     return unlock(self, status, err);
 }
 
@@ -123,7 +124,7 @@ static enum ica_status with_model(const struct ica_database *database, const cha
                                   const char *folder, const struct ica_model *model, int64_t *id,
                                   struct ica_error *err)
 {
-    sqlite3_stmt *statement = NULL;
+    struct ica_statement *statement = NULL;
     bool row = false;
     enum ica_status status = ica_database_prepare(database, sql, &statement, err);
     if (!status) {
@@ -131,11 +132,11 @@ static enum ica_status with_model(const struct ica_database *database, const cha
         ica_bind_bytes(statement, 2, model->name);
         ica_bind_bytes(statement, 3, model->version);
         ica_bind_bytes(statement, 4, model->weights_sha256);
-        (void)sqlite3_bind_int64(statement, 5, (sqlite3_int64)model->dim);
+        ica_bind_int(statement, 5, (int64_t)model->dim);
         status = ica_database_step(database, statement, &row, err);
     }
-    *id = row ? sqlite3_column_int64(statement, 0) : 0;
-    (void)sqlite3_finalize(statement);
+    *id = row ? ica_column_int64(statement, 0) : 0;
+    ica_statement_free(statement);
     return status;
 }
 
@@ -177,14 +178,14 @@ static enum ica_status begin(struct ica_image_index *self, const char *folder,
 static enum ica_status with_generation(const struct ica_database *database, const char *sql,
                                        int64_t generation, int *n_changed, struct ica_error *err)
 {
-    sqlite3_stmt *statement = NULL;
+    struct ica_statement *statement = NULL;
     enum ica_status status = ica_database_prepare(database, sql, &statement, err);
     if (!status) {
-        (void)sqlite3_bind_int64(statement, 1, generation);
+        ica_bind_int(statement, 1, generation);
         status = ica_database_execute(database, statement, err);
     }
     *n_changed = sqlite3_changes(database->handle);
-    (void)sqlite3_finalize(statement);
+    ica_statement_free(statement);
     return status;
 }
 
@@ -232,7 +233,7 @@ static enum ica_status remove_within(const struct ica_database *database, const 
     };
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < sizeof steps / sizeof *steps && !status; i++) {
-        sqlite3_stmt *statement = NULL;
+        struct ica_statement *statement = NULL;
         status = ica_database_prepare(database, steps[i], &statement, err);
         if (!status) {
             ica_bind_bytes(statement, 1, folder);
@@ -244,7 +245,7 @@ static enum ica_status remove_within(const struct ica_database *database, const 
         if (i == 0) {
             *n_removed = (size_t)sqlite3_changes(database->handle);
         }
-        (void)sqlite3_finalize(statement);
+        ica_statement_free(statement);
     }
     return status;
 }
@@ -277,11 +278,12 @@ struct file_room {
 #define N_FILE_COLUMNS 6
 
 /* Columns: vector, dim. */
-static bool read_vector(sqlite3_stmt *row, struct file_room *room, struct ica_index_file *file)
+static bool read_vector(struct ica_statement *row, struct file_room *room,
+                        struct ica_index_file *file)
 {
-    const void *bytes = sqlite3_column_blob(row, N_FILE_COLUMNS);
-    size_t n_bytes = (size_t)sqlite3_column_bytes(row, N_FILE_COLUMNS);
-    sqlite3_int64 dim = sqlite3_column_int64(row, N_FILE_COLUMNS + 1);
+    const void *bytes = ica_column_blob(row, N_FILE_COLUMNS);
+    size_t n_bytes = ica_column_size(row, N_FILE_COLUMNS);
+    int64_t dim = ica_column_int64(row, N_FILE_COLUMNS + 1);
     if (!bytes || dim <= 0 || dim > ICA_MAX_DIM || n_bytes != (size_t)dim * sizeof(float)) {
         return false;
     }
@@ -292,37 +294,38 @@ static bool read_vector(sqlite3_stmt *row, struct file_room *room, struct ica_in
 
 /* Columns: taken_at, date_kind, latitude, longitude, facts_stamp. What makes no sense is left out.
  */
-static void read_facts(sqlite3_stmt *row, struct file_room *room, struct ica_index_file *file)
+static void read_facts(struct ica_statement *row, struct file_room *room,
+                       struct ica_index_file *file)
 {
-    const char *date = (const char *)sqlite3_column_text(row, N_FILE_COLUMNS);
-    int kind = sqlite3_column_int(row, N_FILE_COLUMNS + 1);
+    const char *date = ica_column_string(row, N_FILE_COLUMNS);
+    int kind = ica_column_int(row, N_FILE_COLUMNS + 1);
     room->info = (struct ica_image_info){0};
     if (date && kind > ICA_DATE_NONE && kind <= ICA_DATE_TAKEN) {
         ica_photo_take_date(&room->info, (enum ica_date_kind)kind, date, strlen(date), NULL, 0);
     }
-    ica_photo_take_place(&room->info.facts, sqlite3_column_double(row, N_FILE_COLUMNS + 2),
-                         sqlite3_column_double(row, N_FILE_COLUMNS + 3));
+    ica_photo_take_place(&room->info.facts, ica_column_double(row, N_FILE_COLUMNS + 2),
+                         ica_column_double(row, N_FILE_COLUMNS + 3));
     file->info = &room->info;
-    file->facts_stamp = sqlite3_column_type(row, N_FILE_COLUMNS + 4) == SQLITE_NULL
+    file->facts_stamp = ica_column_is_null(row, N_FILE_COLUMNS + 4)
                             ? ICA_NO_FACTS_STAMP
-                            : sqlite3_column_int64(row, N_FILE_COLUMNS + 4);
+                            : ica_column_int64(row, N_FILE_COLUMNS + 4);
 }
 
 /* A row has FILE_COLUMNS, then the columns of a vector or of the facts. */
-static enum ica_status visit_row(const struct ica_database *database, sqlite3_stmt *row,
+static enum ica_status visit_row(const struct ica_database *database, struct ica_statement *row,
                                  struct file_room *room, ica_index_visit_file *visit, void *context,
                                  struct ica_error *err)
 {
     struct ica_index_file file = {
         .path = room->path,
-        .size_bytes = (uint64_t)sqlite3_column_int64(row, 1),
-        .mtime_ns = sqlite3_column_int64(row, 2),
-        .reason = (const char *)sqlite3_column_text(row, 3),
-        .reading = sqlite3_column_int(row, 4),
-        .notes = (const char *)sqlite3_column_text(row, 5),
+        .size_bytes = (uint64_t)ica_column_int64(row, 1),
+        .mtime_ns = ica_column_int64(row, 2),
+        .reason = ica_column_string(row, 3),
+        .reading = ica_column_int(row, 4),
+        .notes = ica_column_string(row, 5),
     };
     bool good = ica_column_text(row, 0, room->path, sizeof room->path);
-    if (sqlite3_column_count(row) == N_FILE_COLUMNS + 2) {
+    if (ica_column_count(row) == N_FILE_COLUMNS + 2) {
         good = good && read_vector(row, room, &file);
     } else {
         read_facts(row, room, &file);
@@ -341,11 +344,11 @@ static enum ica_status visit_files(struct ica_image_index *self, const char *sql
         return ica_error_nomem(err, "a file of the index");
     }
     struct ica_database *database = lock(self);
-    sqlite3_stmt *statement = NULL;
+    struct ica_statement *statement = NULL;
     bool row = true;
     enum ica_status status = ica_database_prepare(database, sql, &statement, err);
     if (!status) {
-        (void)sqlite3_bind_int64(statement, 1, generation);
+        ica_bind_int(statement, 1, generation);
         if (path) {
             ica_bind_bytes(statement, 2, path);
         }
@@ -356,7 +359,7 @@ static enum ica_status visit_files(struct ica_image_index *self, const char *sql
             status = visit_row(database, statement, room, visit, context, err);
         }
     }
-    (void)sqlite3_finalize(statement);
+    ica_statement_free(statement);
     free(room);
     return unlock(self, status, err);
 }
@@ -388,11 +391,11 @@ static enum ica_status vectors(struct ica_image_index *self, int64_t generation,
 struct writer {
     const struct ica_database *database;
     int64_t generation;
-    sqlite3_stmt *take_out;
-    sqlite3_stmt *keep;
-    sqlite3_stmt *put_file;
-    sqlite3_stmt *put_facts;
-    sqlite3_stmt *put_vector;
+    struct ica_statement *take_out;
+    struct ica_statement *keep;
+    struct ica_statement *put_file;
+    struct ica_statement *put_facts;
+    struct ica_statement *put_vector;
 };
 
 static enum ica_status writer_open(struct writer *writer, struct ica_error *err)
@@ -432,16 +435,16 @@ static enum ica_status writer_open(struct writer *writer, struct ica_error *err)
 
 static void writer_close(struct writer *writer)
 {
-    (void)sqlite3_finalize(writer->take_out);
-    (void)sqlite3_finalize(writer->keep);
-    (void)sqlite3_finalize(writer->put_file);
-    (void)sqlite3_finalize(writer->put_facts);
-    (void)sqlite3_finalize(writer->put_vector);
+    ica_statement_free(writer->take_out);
+    ica_statement_free(writer->keep);
+    ica_statement_free(writer->put_file);
+    ica_statement_free(writer->put_facts);
+    ica_statement_free(writer->put_vector);
 }
 
 static enum ica_status take_out(struct writer *writer, const char *path, struct ica_error *err)
 {
-    (void)sqlite3_bind_int64(writer->take_out, 1, writer->generation);
+    ica_bind_int(writer->take_out, 1, writer->generation);
     ica_bind_bytes(writer->take_out, 2, path);
     return ica_database_execute(writer->database, writer->take_out, err);
 }
@@ -449,11 +452,9 @@ static enum ica_status take_out(struct writer *writer, const char *path, struct 
 static enum ica_status put_vector(struct writer *writer, const struct ica_index_file *file,
                                   size_t dim, struct ica_error *err)
 {
-    (void)sqlite3_bind_int64(writer->put_vector, 1,
-                             sqlite3_last_insert_rowid(writer->database->handle));
-    (void)sqlite3_bind_blob64(writer->put_vector, 2, file->vector, dim * sizeof(float),
-                              SQLITE_STATIC);
-    (void)sqlite3_bind_int64(writer->put_vector, 3, writer->generation);
+    ica_bind_int(writer->put_vector, 1, sqlite3_last_insert_rowid(writer->database->handle));
+    ica_bind_blob(writer->put_vector, 2, file->vector, dim * sizeof(float));
+    ica_bind_int(writer->put_vector, 3, writer->generation);
     return ica_database_execute(writer->database, writer->put_vector, err);
 }
 
@@ -461,21 +462,21 @@ static enum ica_status put_vector(struct writer *writer, const struct ica_index_
 static enum ica_status put_facts(struct writer *writer, const struct ica_index_file *file,
                                  struct ica_error *err)
 {
-    sqlite3_stmt *statement = writer->put_facts;
+    struct ica_statement *statement = writer->put_facts;
     const struct ica_photo_facts *facts = &file->info->facts;
-    (void)sqlite3_clear_bindings(statement);
-    (void)sqlite3_bind_int64(statement, 1, writer->generation);
+    ica_bind_clear(statement);
+    ica_bind_int(statement, 1, writer->generation);
     ica_bind_bytes(statement, 2, file->path);
-    (void)sqlite3_bind_text(statement, 3, file->notes, -1, SQLITE_STATIC);
+    ica_bind_text(statement, 3, file->notes);
     if (*file->info->taken_at) {
-        (void)sqlite3_bind_text(statement, 4, file->info->taken_at, -1, SQLITE_STATIC);
-        (void)sqlite3_bind_int(statement, 5, (int)facts->date_kind);
+        ica_bind_text(statement, 4, file->info->taken_at);
+        ica_bind_int(statement, 5, (int)facts->date_kind);
     }
     if (facts->has_place) {
-        (void)sqlite3_bind_double(statement, 6, facts->latitude);
-        (void)sqlite3_bind_double(statement, 7, facts->longitude);
+        ica_bind_double(statement, 6, facts->latitude);
+        ica_bind_double(statement, 7, facts->longitude);
     }
-    (void)sqlite3_bind_int64(statement, 8, file->facts_stamp);
+    ica_bind_int(statement, 8, file->facts_stamp);
     return ica_database_execute(writer->database, statement, err);
 }
 
@@ -483,27 +484,27 @@ static enum ica_status put_facts(struct writer *writer, const struct ica_index_f
 static enum ica_status keep(struct writer *writer, const struct ica_index_file *file,
                             struct ica_error *err)
 {
-    (void)sqlite3_bind_int64(writer->keep, 1, writer->generation);
+    ica_bind_int(writer->keep, 1, writer->generation);
     ica_bind_bytes(writer->keep, 2, file->path);
-    (void)sqlite3_bind_int(writer->keep, 3, file->reading);
+    ica_bind_int(writer->keep, 3, file->reading);
     return ica_database_execute(writer->database, writer->keep, err);
 }
 
 static enum ica_status put(struct writer *writer, const struct ica_index_file *file, size_t dim,
                            struct ica_error *err)
 {
-    sqlite3_stmt *statement = writer->put_file;
+    struct ica_statement *statement = writer->put_file;
     enum ica_status status = take_out(writer, file->path, err);
     if (status) {
         return status;
     }
-    (void)sqlite3_bind_int64(statement, 1, writer->generation);
+    ica_bind_int(statement, 1, writer->generation);
     ica_bind_bytes(statement, 2, file->path);
-    (void)sqlite3_bind_int64(statement, 3, (sqlite3_int64)file->size_bytes);
-    (void)sqlite3_bind_int64(statement, 4, file->mtime_ns);
-    (void)sqlite3_bind_text(statement, 5, file->reason, -1, SQLITE_STATIC);
-    (void)sqlite3_bind_int(statement, 6, file->reading);
-    (void)sqlite3_bind_text(statement, 7, file->notes, -1, SQLITE_STATIC);
+    ica_bind_int(statement, 3, (int64_t)file->size_bytes);
+    ica_bind_int(statement, 4, file->mtime_ns);
+    ica_bind_text(statement, 5, file->reason);
+    ica_bind_int(statement, 6, file->reading);
+    ica_bind_text(statement, 7, file->notes);
     status = ica_database_execute(writer->database, statement, err);
     return status || file->reason ? status : put_vector(writer, file, dim, err);
 }
@@ -512,16 +513,16 @@ static enum ica_status put(struct writer *writer, const struct ica_index_file *f
 static enum ica_status find_dim(const struct ica_database *database, int64_t generation,
                                 size_t *dim, struct ica_error *err)
 {
-    sqlite3_stmt *statement = NULL;
+    struct ica_statement *statement = NULL;
     bool row = false;
     enum ica_status status = ica_database_prepare(
         database, "SELECT dim FROM generations WHERE id = ?1", &statement, err);
     if (!status) {
-        (void)sqlite3_bind_int64(statement, 1, generation);
+        ica_bind_int(statement, 1, generation);
         status = ica_database_step(database, statement, &row, err);
     }
-    *dim = row ? (size_t)sqlite3_column_int64(statement, 0) : 0;
-    (void)sqlite3_finalize(statement);
+    *dim = row ? (size_t)ica_column_int64(statement, 0) : 0;
+    ica_statement_free(statement);
     return status || *dim > 0 ? status : gone(database, err);
 }
 
@@ -608,6 +609,7 @@ enum ica_status ica_sqlite_index_open(struct ica_image_index **out, const char *
     }
     index->base.ops = &ops;
     index->database.path = copy;
+    index->database.driver = &ica_sqlite_driver;
     index->database.schema = &ica_index_schema;
     ica_file_make_folders(copy);
     struct ica_error reason = {0};

@@ -27,19 +27,19 @@ struct claiming {
     struct ica_stored_response *response;
 };
 
-static enum ica_status read_entry(sqlite3_stmt *row, void *out, struct ica_error *err)
+static enum ica_status read_entry(struct ica_statement *row, void *out, struct ica_error *err)
 {
     struct claiming *claiming = out;
     struct ica_stored_response *response = claiming->response;
-    claiming->result = sqlite3_column_int(row, 0)   ? ICA_CLAIM_MISMATCH
-                       : sqlite3_column_int(row, 1) ? ICA_CLAIM_PENDING
-                                                    : ICA_CLAIM_ANSWERED;
+    claiming->result = ica_column_int(row, 0)   ? ICA_CLAIM_MISMATCH
+                       : ica_column_int(row, 1) ? ICA_CLAIM_PENDING
+                                                : ICA_CLAIM_ANSWERED;
     if (claiming->result != ICA_CLAIM_ANSWERED) {
         return ICA_OK;
     }
-    const void *body = sqlite3_column_blob(row, 5);
-    size_t size = (size_t)sqlite3_column_bytes(row, 5);
-    response->status = (unsigned)sqlite3_column_int(row, 2);
+    const void *body = ica_column_blob(row, 5);
+    size_t size = ica_column_size(row, 5);
+    response->status = (unsigned)ica_column_int(row, 2);
     (void)ica_column_text(row, 3, response->location, sizeof response->location);
     (void)ica_column_text(row, 4, response->etag, sizeof response->etag);
     ica_buffer_clear(&response->body); /* of a first attempt whose commit failed */
@@ -66,7 +66,7 @@ static enum ica_status insert_claim(struct ica_state_database *state, struct cla
     enum ica_status status = ica_state_step(state, &make_room, err);
     status = status ? status : ica_state_step(state, &insert, err);
     claiming->result =
-        sqlite3_changes(state->database.handle) ? ICA_CLAIM_GRANTED : ICA_CLAIM_NO_ROOM;
+        ica_database_changes(&state->database) ? ICA_CLAIM_GRANTED : ICA_CLAIM_NO_ROOM;
     return status;
 }
 

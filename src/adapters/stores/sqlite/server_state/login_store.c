@@ -37,7 +37,7 @@ static enum ica_status add(struct ica_login_store *self, const char *token_hash,
     return ica_state_write(state_of(self), insert_and_prune, &insert, err);
 }
 
-static enum ica_status read_hash(sqlite3_stmt *row, void *out, struct ica_error *err)
+static enum ica_status read_hash(struct ica_statement *row, void *out, struct ica_error *err)
 {
     (void)err;
     (void)ica_column_text(row, 0, out, ICA_SHA256_TEXT_SIZE);
@@ -75,7 +75,7 @@ static void destroy(struct ica_login_store *self)
 static const struct ica_login_store_ops ops = {
     .add = add, .find = find, .remove = remove_login, .destroy = destroy};
 
-static enum ica_status read_realm(sqlite3_stmt *row, void *out, struct ica_error *err)
+static enum ica_status read_realm(struct ica_statement *row, void *out, struct ica_error *err)
 {
     (void)err;
     (void)ica_column_text(row, 0, out, ICA_RANDOM_ID_SIZE);

@@ -15,10 +15,10 @@ struct taking {
     double wait_s;
 };
 
-static enum ica_status read_allowance(sqlite3_stmt *row, void *out, struct ica_error *err)
+static enum ica_status read_allowance(struct ica_statement *row, void *out, struct ica_error *err)
 {
     (void)err;
-    ((struct ica_allowance *)out)->whole_s = sqlite3_column_double(row, 0);
+    ((struct ica_allowance *)out)->whole_s = ica_column_double(row, 0);
     return ICA_OK;
 }
 

@@ -91,8 +91,7 @@ static enum ica_status open_as(struct ica_database *database, const char *name,
                                struct ica_error *err)
 {
     ica_database_close(database);
-    if (sqlite3_open_v2(name, &database->handle, SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX,
-                        NULL) != SQLITE_OK) {
+    if (ica_sqlite_connect(database, name, SQLITE_OPEN_READWRITE, NULL) != SQLITE_OK) {
         return ica_database_error(database, err);
     }
     (void)sqlite3_busy_timeout(database->handle, BUSY_TIMEOUT_MS);
@@ -124,7 +123,9 @@ enum ica_status ica_state_open(struct ica_state_database *state, const char *pat
 {
     struct ica_error cause = {0};
     *state = (struct ica_state_database){
-        .database = {.path = ica_text_copy(path ? path : "in memory"), .schema = &schema},
+        .database = {.path = ica_text_copy(path ? path : "in memory"),
+                     .driver = &ica_sqlite_driver,
+                     .schema = &schema},
         .clock = clock,
     };
     (void)pthread_mutex_init(&state->mutex, NULL);
@@ -160,23 +161,22 @@ double ica_state_now_s(const struct ica_state_database *state)
 }
 
 /* Binding a parameter that the statement lacks does nothing. */
-static void bind(sqlite3_stmt *statement, const struct ica_state_query *query, double now_s)
+static void bind(struct ica_statement *statement, const struct ica_state_query *query, double now_s)
 {
     for (int i = 0; i < (int)(sizeof query->texts / sizeof *query->texts); i++) {
-        (void)sqlite3_bind_text(statement, i + 1, query->texts[i], -1, SQLITE_STATIC);
+        ica_bind_text(statement, i + 1, query->texts[i]);
     }
-    (void)sqlite3_bind_double(statement, 6, query->number);
-    (void)sqlite3_bind_double(statement, 7, now_s);
+    ica_bind_double(statement, 6, query->number);
+    ica_bind_double(statement, 7, now_s);
     if (query->blob) {
-        (void)sqlite3_bind_blob64(statement, 8, query->blob->data, query->blob->size,
-                                  SQLITE_STATIC);
+        ica_bind_blob(statement, 8, query->blob->data, query->blob->size);
     }
 }
 
 enum ica_status ica_state_step(struct ica_state_database *state,
                                const struct ica_state_query *query, struct ica_error *err)
 {
-    sqlite3_stmt *statement = NULL;
+    struct ica_statement *statement = NULL;
     bool row = false;
     enum ica_status status = ica_database_prepare(&state->database, query->sql, &statement, err);
     if (!status) {
@@ -186,7 +186,7 @@ enum ica_status ica_state_step(struct ica_state_database *state,
     if (row && query->read) {
         status = query->read(statement, query->out, err);
     }
-    (void)sqlite3_finalize(statement);
+    ica_statement_free(statement);
     return status;
 }
 

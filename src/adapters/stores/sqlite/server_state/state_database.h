@@ -6,7 +6,7 @@
 
 #include <pthread.h>
 
-#include "adapters/stores/sqlite/statement.h"
+#include "adapters/stores/sqlite/driver.h"
 #include "ports/clock.h"
 #include "ports/server_state.h"
 
@@ -25,7 +25,7 @@ struct ica_state_query {
     double number;
     const struct ica_buffer *blob;
     /* Gets the first row, if there is one; may be NULL. */
-    enum ica_status (*read)(sqlite3_stmt *row, void *out, struct ica_error *err);
+    enum ica_status (*read)(struct ica_statement *row, void *out, struct ica_error *err);
     void *out;
 };
 

@@ -1,0 +1,285 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "adapters/stores/sql/collections/assignment_rows.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "adapters/stores/sql/collections/collection_database.h"
+#include "base/memory.h"
+#include "domain/events/period.h"
+
+#define COLUMNS                                                                                    \
+    "SELECT number, ifnull(group_id, -1), ifnull(position, -1), found_position, taken_at, flags,"  \
+    " camera <> '', latitude IS NOT NULL"
+#define SAME_IMAGE " ON a.collection = images.collection AND grouping = ?2 AND image = number"
+#define OF_IMAGES                                                                                  \
+    COLUMNS " FROM images LEFT JOIN assignments a" SAME_IMAGE                                      \
+            " WHERE images.collection = ?1 AND" ICA_SQL_IS_SHOWN
+#define OF_GROUP                                                                                   \
+    COLUMNS " FROM assignments a INDEXED BY assignments_by_group CROSS JOIN images" SAME_IMAGE     \
+            " WHERE a.collection = ?1 AND group_id = ?3 AND" ICA_SQL_IS_SHOWN
+
+static enum ica_status add_row(void *context, struct ica_statement *row, struct ica_error *err)
+{
+    struct ica_assignment_rows *rows = context;
+    if (!ica_array_reserve((void **)&rows->items, &rows->capacity, rows->n + 1, SIZE_MAX,
+                           sizeof *rows->items)) {
+        return ica_error_nomem(err, "the groups");
+    }
+    struct ica_assignment_row *item = &rows->items[rows->n++];
+
+    *item = (struct ica_assignment_row){.image = ica_column_int64(row, 0),
+                                        .group = ica_column_int64(row, 1),
+                                        .position = ica_column_int64(row, 2),
+                                        .found_position = (uint32_t)ica_column_int64(row, 3),
+                                        .is_flagged = ica_column_int(row, 5) != 0,
+                                        .has_camera = ica_column_int(row, 6) != 0,
+                                        .has_position = ica_column_int(row, 7) != 0};
+    ica_row_copy_text(row, 4, item->taken_at, sizeof item->taken_at);
+    return ICA_OK;
+}
+
+static enum ica_status list_numbers(struct ica_assignment_rows *rows, struct ica_error *err)
+{
+    rows->numbers = ica_array_new(rows->n, sizeof *rows->numbers);
+    if (!rows->numbers) {
+        return ica_error_nomem(err, "the groups");
+    }
+    for (size_t i = 0; i < rows->n; i++) {
+        rows->numbers[i] = rows->items[i].image;
+    }
+    return ICA_OK;
+}
+
+enum ica_status ica_assignment_rows_read_all(struct ica_assignment_rows *rows,
+                                             struct ica_error *err)
+{
+    const struct ica_sql sql = {OF_IMAGES " ORDER BY number", rows->collection, {rows->grouping}};
+    enum ica_status status = ica_sql_run(rows->database, &sql, add_row, rows, err);
+    return status ? status : list_numbers(rows, err);
+}
+
+/* Run the query with each of the numbers as ?3. */
+static enum ica_status read_each(struct ica_assignment_rows *rows, const char *text,
+                                 const int64_t numbers[], size_t n, struct ica_error *err)
+{
+    const struct ica_sql sql = {text, rows->collection, {rows->grouping}};
+    struct ica_statement *statement = NULL;
+    enum ica_status status = ica_sql_prepare(rows->database, &sql, &statement, err);
+    for (size_t i = 0; i < n && !status; i++) {
+        ica_bind_int(statement, 3, numbers[i]);
+        status = ica_rows_visit(rows->database, statement, add_row, rows, err);
+    }
+    ica_statement_free(statement);
+    return status;
+}
+
+/* Note the groups of the rows so far, and `own`. */
+static enum ica_status list_groups(struct ica_assignment_rows *rows, int64_t own,
+                                   struct ica_error *err)
+{
+    size_t n = 0;
+    rows->groups = ica_array_new(rows->n + 1, sizeof *rows->groups);
+    if (!rows->groups) {
+        return ica_error_nomem(err, "the groups");
+    }
+    for (size_t i = 0; i <= rows->n; i++) {
+        int64_t group = i < rows->n ? rows->items[i].group : own;
+        if (group != ICA_NO_CLUSTER) {
+            rows->groups[n++] = group;
+        }
+    }
+    rows->n_groups = ica_numbers_sort_unique(rows->groups, n);
+    return ICA_OK;
+}
+
+static int compare_rows(const void *a, const void *b)
+{
+    return ica_number_compare(&((const struct ica_assignment_row *)a)->image,
+                              &((const struct ica_assignment_row *)b)->image);
+}
+
+static void sort_unique(struct ica_assignment_rows *rows)
+{
+    size_t n = 0;
+    if (rows->items) {
+        qsort(rows->items, rows->n, sizeof *rows->items, compare_rows);
+    }
+    for (size_t i = 0; rows->items && i < rows->n; i++) {
+        if (n == 0 || rows->items[i].image != rows->items[n - 1].image) {
+            rows->items[n++] = rows->items[i];
+        }
+    }
+    rows->n = n;
+}
+
+enum ica_status ica_assignment_rows_read_affected(struct ica_assignment_rows *rows,
+                                                  const struct ica_decision *decision,
+                                                  struct ica_error *err)
+{
+    static const char of_image[] = OF_IMAGES " AND number = ?3";
+    enum ica_status status = read_each(rows, of_image, decision->images, decision->n_images, err);
+    if (!status) {
+        status = read_each(rows, of_image, decision->witnesses, decision->n_witnesses, err);
+    }
+    status = status ? status : list_groups(rows, decision->group, err);
+    status = status ? status : read_each(rows, OF_GROUP, rows->groups, rows->n_groups, err);
+    sort_unique(rows);
+    return status ? status : list_numbers(rows, err);
+}
+
+enum ica_status ica_assignment_rows_decide(const struct ica_assignment_rows *rows,
+                                           const struct ica_assignment found[], size_t n_found,
+                                           const struct ica_decision decisions[],
+                                           size_t n_decisions, struct ica_decided_groups *outcome,
+                                           struct ica_error *err)
+{
+    bool *is_flagged = ica_array_new(rows->n, sizeof *is_flagged);
+    if (!is_flagged) {
+        return ica_error_nomem(err, "the groups");
+    }
+    for (size_t i = 0; i < rows->n; i++) {
+        is_flagged[i] = rows->items[i].is_flagged;
+    }
+    enum ica_status status = ica_decided_groups_make(outcome, rows->numbers, rows->n, found,
+                                                     n_found, decisions, n_decisions, err);
+    status = status ? status : ica_decided_groups_put_flagged_last(outcome, is_flagged, err);
+    free(is_flagged);
+    return status;
+}
+
+static enum ica_status write_assignments(const struct ica_assignment_rows *rows,
+                                         const struct ica_assignment found[], size_t n_found,
+                                         const struct ica_decided_groups *outcome,
+                                         struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        "INSERT OR REPLACE INTO assignments (collection, grouping, image, group_id, position,"
+        " found_position) VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
+        rows->collection,
+        {rows->grouping}};
+    struct ica_statement *statement = NULL;
+    size_t next = 0;
+    enum ica_status status = ica_sql_prepare(rows->database, &sql, &statement, err);
+    for (size_t i = 0; i < rows->n && !status; i++) {
+        const struct ica_assignment_row *row = &rows->items[i];
+        while (next < n_found && found[next].image < row->image) {
+            next++;
+        }
+        bool is_found = next < n_found && found[next].image == row->image;
+        uint32_t found_position = is_found ? found[next].position : ICA_LAST_POSITION;
+        int64_t group = outcome->groups[i];
+        int64_t position = group == ICA_NO_CLUSTER ? 0 : (int64_t)outcome->positions[i];
+        if (group != row->group || position != row->position ||
+            found_position != row->found_position) {
+            ica_bind_int(statement, 3, row->image);
+            ica_bind_int(statement, 4, group);
+            ica_bind_int(statement, 5, position);
+            ica_bind_int(statement, 6, found_position);
+            status = ica_database_execute(rows->database, statement, err);
+        }
+    }
+    ica_statement_free(statement);
+    return status;
+}
+
+/* In the form of `taken_at`; "" without any date. */
+struct dates {
+    char first[ICA_TAKEN_AT_SIZE];
+    char last[ICA_TAKEN_AT_SIZE];
+};
+
+static struct dates dates_of_group(const struct ica_assignment_rows *rows,
+                                   const struct ica_decided_group *group)
+{
+    struct dates dates = {0};
+    for (size_t m = 0; m < group->n_members; m++) {
+        const char *taken_at = rows->items[group->members[m]].taken_at;
+        if (*taken_at && (!*dates.first || strcmp(taken_at, dates.first) < 0)) {
+            memcpy(dates.first, taken_at, sizeof dates.first);
+        }
+        if (strcmp(taken_at, dates.last) > 0) {
+            memcpy(dates.last, taken_at, sizeof dates.last);
+        }
+    }
+    return dates;
+}
+
+/* A photo from a camera with a wrong clock must not move its event to another year. */
+static struct dates dates_of_event(const struct ica_capture captures[],
+                                   const struct ica_decided_group *group)
+{
+    struct dates dates = {0};
+    struct ica_period period;
+    if (ica_period_find(captures, group->members, group->n_members, &period)) {
+        ica_clock_write(period.start_s, false, dates.first);
+        ica_clock_write(period.end_s, false, dates.last);
+    }
+    return dates;
+}
+
+/* What tells how reliable each row's date is; `*out` stays NULL unless the groups are events. */
+static enum ica_status make_captures(const struct ica_assignment_rows *rows,
+                                     struct ica_capture **out, struct ica_error *err)
+{
+    bool is_by_event = false;
+    enum ica_status status = ica_collection_is_by_event(rows->database, rows->collection,
+                                                        rows->grouping, &is_by_event, err);
+    if (status || !is_by_event) {
+        return status;
+    }
+    *out = ica_array_new(rows->n, sizeof **out);
+    for (size_t i = 0; i < rows->n && *out; i++) {
+        const struct ica_assignment_row *row = &rows->items[i];
+        struct ica_image_info info = {.facts.has_place = row->has_position,
+                                      .facts.date_kind =
+                                          row->has_camera ? ICA_DATE_TAKEN : ICA_DATE_CHANGED};
+        memcpy(info.taken_at, row->taken_at, sizeof info.taken_at);
+        (*out)[i] = ica_capture_of(&info);
+    }
+    return *out ? ICA_OK : ica_error_nomem(err, "the groups");
+}
+
+static enum ica_status write_groups(const struct ica_assignment_rows *rows,
+                                    const struct ica_decided_groups *outcome, struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        "INSERT INTO groups (collection, grouping, id, size, first_taken_at, last_taken_at)"
+        " VALUES (?1, ?2, ?3, ?4, ?5, ?6) ON CONFLICT (collection, grouping, id)"
+        " DO UPDATE SET size = ?4, first_taken_at = ?5, last_taken_at = ?6",
+        rows->collection,
+        {rows->grouping}};
+    struct ica_statement *statement = NULL;
+    struct ica_capture *captures = NULL;
+    enum ica_status status = make_captures(rows, &captures, err);
+    status = status ? status : ica_sql_prepare(rows->database, &sql, &statement, err);
+    for (size_t g = 0; g < outcome->n_groups && !status; g++) {
+        const struct ica_decided_group *group = &outcome->items[g];
+        const struct dates dates =
+            captures ? dates_of_event(captures, group) : dates_of_group(rows, group);
+        ica_bind_int(statement, 3, group->id);
+        ica_bind_int(statement, 4, (int64_t)group->n_members);
+        ica_bind_text(statement, 5, dates.first);
+        ica_bind_text(statement, 6, dates.last);
+        status = ica_database_execute(rows->database, statement, err);
+    }
+    ica_statement_free(statement);
+    free(captures);
+    return status;
+}
+
+enum ica_status ica_assignment_rows_write(const struct ica_assignment_rows *rows,
+                                          const struct ica_assignment found[], size_t n_found,
+                                          const struct ica_decided_groups *outcome,
+                                          struct ica_error *err)
+{
+    enum ica_status status = write_assignments(rows, found, n_found, outcome, err);
+    return status ? status : write_groups(rows, outcome, err);
+}
+
+void ica_assignment_rows_clear(struct ica_assignment_rows *rows)
+{
+    free(rows->items);
+    free(rows->numbers);
+    free(rows->groups);
+}

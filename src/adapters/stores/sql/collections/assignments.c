@@ -1,0 +1,376 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A new decision is the last one of the replay, so it is applied to the rows that it affects.
+ * Everything else replays all decisions, and writes the rows that differ. */
+#include "adapters/stores/sql/collections/assignments.h"
+
+#include <stdlib.h>
+
+#include "adapters/stores/sql/collections/assignment_rows.h"
+#include "adapters/stores/sql/collections/collection_database.h"
+#include "base/memory.h"
+
+#define OF_GROUPING " WHERE collection = ?1 AND grouping = ?2"
+
+struct update {
+    const struct ica_database *database;
+    const char *id;
+    int64_t first_grouping;              /* which says whether a decision holds */
+    const struct ica_decision *decision; /* the new one, if there is one */
+    struct ica_decisions decisions;      /* all of them, once a replay has needed them */
+    bool has_decisions;
+};
+
+static enum ica_status run(const struct update *update, const char *text, int64_t first,
+                           int64_t second, struct ica_error *err)
+{
+    const struct ica_sql sql = {text, update->id, {first, second}};
+    return ica_sql_run(update->database, &sql, NULL, NULL, err);
+}
+
+static enum ica_status mark_void(const struct update *update, const struct ica_decision *decision,
+                                 struct ica_error *err)
+{
+    return run(update, "INSERT OR IGNORE INTO void_decisions (collection, number) VALUES (?1, ?2)",
+               decision->number, 0, err);
+}
+
+/* ---- Replaying all decisions ----------------------------------------------------------------- */
+
+/* What users have said of each group. */
+static enum ica_status write_attributes(const struct ica_assignment_rows *rows,
+                                        const struct ica_decided_groups *outcome,
+                                        struct ica_error *err)
+{
+    const struct ica_sql sql = {"UPDATE groups SET is_hidden = ?4, is_pinned = ?5, name = ?6,"
+                                " description = ?7, cover = ?8" OF_GROUPING " AND id = ?3",
+                                rows->collection,
+                                {rows->grouping}};
+    struct ica_statement *statement = NULL;
+    enum ica_status status = ica_sql_prepare(rows->database, &sql, &statement, err);
+    for (size_t g = 0; g < outcome->n_groups && !status; g++) {
+        const struct ica_decided_group *group = &outcome->items[g];
+        if (group->is_hidden || group->is_pinned || group->name || group->description ||
+            group->chosen_cover) {
+            ica_bind_int(statement, 3, group->id);
+            ica_bind_int(statement, 4, group->is_hidden);
+            ica_bind_int(statement, 5, group->is_pinned);
+            ica_bind_text(statement, 6, group->name);
+            ica_bind_text(statement, 7, group->description);
+            ica_bind_int(statement, 8, group->chosen_cover);
+            status = ica_database_execute(rows->database, statement, err);
+        }
+    }
+    ica_statement_free(statement);
+    return status;
+}
+
+static enum ica_status write_void_decisions(const struct update *update,
+                                            const struct ica_decided_groups *outcome,
+                                            struct ica_error *err)
+{
+    enum ica_status status =
+        run(update, "DELETE FROM void_decisions WHERE collection = ?1", 0, 0, err);
+    for (size_t i = 0; i < update->decisions.n && !status; i++) {
+        if (!outcome->holds[i] && !update->decisions.items[i].is_undone) {
+            status = mark_void(update, &update->decisions.items[i], err);
+        }
+    }
+    return status;
+}
+
+/* Every image has its row by now, so there are more rows only if images have left. */
+static enum ica_status drop_stale_rows(const struct update *update,
+                                       const struct ica_assignment_rows *rows,
+                                       struct ica_error *err)
+{
+    const struct ica_sql count = {
+        "SELECT count(*) FROM assignments" OF_GROUPING, update->id, {rows->grouping}};
+    int64_t n;
+    enum ica_status status = ica_sql_number(update->database, &count, &n, err);
+    return status || (size_t)n == rows->n
+               ? status
+               : run(update,
+                     "DELETE FROM assignments" OF_GROUPING " AND image NOT IN"
+                     " (SELECT number FROM images WHERE collection = ?1 AND" ICA_SQL_IS_SHOWN ")",
+                     rows->grouping, 0, err);
+}
+
+static enum ica_status write_replay(const struct update *update,
+                                    const struct ica_assignment_rows *rows,
+                                    const struct ica_grouping *grouping,
+                                    const struct ica_decided_groups *outcome, struct ica_error *err)
+{
+    enum ica_status status =
+        run(update,
+            "INSERT OR REPLACE INTO replays (collection, grouping, has_followers)"
+            " VALUES (?1, ?2, ?3)",
+            grouping->id, outcome->has_followers, err);
+    status = status ? status : run(update, "DELETE FROM groups" OF_GROUPING, grouping->id, 0, err);
+    if (!status) {
+        status = ica_assignment_rows_write(rows, grouping->assignments, grouping->n_assignments,
+                                           outcome, err);
+    }
+    status = status ? status : drop_stale_rows(update, rows, err);
+    status = status ? status : write_attributes(rows, outcome, err);
+    return status || grouping->id != update->first_grouping
+               ? status
+               : write_void_decisions(update, outcome, err);
+}
+
+static enum ica_status add_decision(void *context, const struct ica_decision *decision,
+                                    struct ica_error *err)
+{
+    return ica_decisions_add(context, decision) ? ICA_OK : ica_error_nomem(err, "a decision");
+}
+
+static enum ica_status replay_grouping(void *context, const struct ica_grouping *grouping,
+                                       struct ica_error *err)
+{
+    struct update *update = context;
+    struct ica_assignment_rows rows = {
+        .database = update->database, .collection = update->id, .grouping = grouping->id};
+    struct ica_decided_groups outcome = {0};
+    enum ica_status status = ica_assignment_rows_read_all(&rows, err);
+    if (!status && !update->has_decisions) {
+        update->has_decisions = true;
+        status = ica_collection_read_decisions(update->database, update->id, add_decision,
+                                               &update->decisions, err);
+    }
+    size_t n = update->decisions.n;
+    struct ica_decision *own = ica_array_new(n, sizeof *own);
+    if (!status) {
+        bool is_by_event = ica_grouping_is_by_event(grouping->settings);
+        status = own && ica_decisions_for_kind(update->decisions.items, n, is_by_event, own)
+                     ? ica_assignment_rows_decide(&rows, grouping->assignments,
+                                                  grouping->n_assignments, own, n, &outcome, err)
+                     : ica_error_nomem(err, "the groups");
+    }
+    status = status ? status : write_replay(update, &rows, grouping, &outcome, err);
+    free(own);
+    ica_decided_groups_clear(&outcome);
+    ica_assignment_rows_clear(&rows);
+    return status;
+}
+
+/* One grouping, or all of them for 0. */
+static enum ica_status replay(struct update *update, int64_t grouping, struct ica_error *err)
+{
+    return ica_collection_read_groupings(update->database, update->id, grouping, replay_grouping,
+                                         update, err);
+}
+
+/* ---- Applying a new decision ----------------------------------------------------------------- */
+
+static enum ica_status set_attribute(const struct update *update, int64_t grouping, int64_t group,
+                                     struct ica_error *err)
+{
+#define SET(assignment) "UPDATE groups SET " assignment OF_GROUPING " AND id = ?3"
+    static const char *const statements[ICA_DECISION_FITS + 1] = {
+        [ICA_DECISION_NAME] = SET("name = nullif(?5, '')"),
+        [ICA_DECISION_DESCRIBE] = SET("description = nullif(?5, '')"),
+        [ICA_DECISION_HIDE] = SET("is_hidden = ?5 <> ''"),
+        [ICA_DECISION_PIN] = SET("is_pinned = ?5 <> ''"),
+        [ICA_DECISION_COVER] = SET("cover = ?4"),
+    };
+#undef SET
+    const struct ica_decision *decision = update->decision;
+    const struct ica_sql sql = {statements[decision->kind],
+                                update->id,
+                                {grouping, group, decision->n_images ? decision->images[0] : 0}};
+    struct ica_statement *statement = NULL;
+    if (!sql.text) {
+        return ICA_OK;
+    }
+    enum ica_status status = ica_sql_prepare(update->database, &sql, &statement, err);
+    if (!status) {
+        ica_bind_text(statement, 5, decision->text);
+        status = ica_database_execute(update->database, statement, err);
+    }
+    ica_statement_free(statement);
+    return status;
+}
+
+static enum ica_status write_gathering(const struct update *update,
+                                       const struct ica_assignment_rows *rows,
+                                       const struct ica_assignment before[],
+                                       const struct ica_decided_groups *outcome,
+                                       struct ica_error *err)
+{
+    enum ica_status status = ica_assignment_rows_write(rows, before, rows->n, outcome, err);
+    for (size_t g = 0; g < rows->n_groups && !status; g++) {
+        if (!ica_decided_groups_find(outcome, rows->groups[g])) {
+            status = run(update, "DELETE FROM groups" OF_GROUPING " AND id = ?3", rows->grouping,
+                         rows->groups[g], err);
+        }
+    }
+    return status;
+}
+
+/* Whether the decision refills an emptied group, whose name and the like only a replay knows. */
+static bool revives_group(const struct ica_assignment_rows *rows,
+                          const struct ica_decision *decision, int64_t target)
+{
+    bool has_members = false;
+    for (size_t i = 0; i < rows->n && !has_members; i++) {
+        has_members = rows->items[i].group == target;
+    }
+    return target != ICA_NO_CLUSTER && !has_members && decision->group_size > 0;
+}
+
+static enum ica_status write_decision(struct update *update, const struct ica_assignment_rows *rows,
+                                      const struct ica_assignment before[],
+                                      const struct ica_decided_groups *outcome,
+                                      struct ica_error *err)
+{
+    if (!outcome->holds[0]) {
+        return rows->grouping == update->first_grouping ? mark_void(update, update->decision, err)
+                                                        : ICA_OK;
+    }
+    if (update->decision->kind != ICA_DECISION_GATHER) {
+        return set_attribute(update, rows->grouping, outcome->last_target, err);
+    }
+    return revives_group(rows, update->decision, outcome->last_target)
+               ? replay(update, rows->grouping, err)
+               : write_gathering(update, rows, before, outcome, err);
+}
+
+static enum ica_status apply_decision(struct update *update, int64_t grouping,
+                                      struct ica_error *err)
+{
+    struct ica_assignment_rows rows = {
+        .database = update->database, .collection = update->id, .grouping = grouping};
+    struct ica_decided_groups outcome = {0};
+    enum ica_status status = ica_assignment_rows_read_affected(&rows, update->decision, err);
+    struct ica_assignment *before = ica_array_new(rows.n, sizeof *before);
+    for (size_t i = 0; i < rows.n && before; i++) {
+        const struct ica_assignment_row *row = &rows.items[i];
+        before[i] = (struct ica_assignment){
+            row->image, row->group, row->position < 0 ? ICA_LAST_POSITION : row->found_position};
+    }
+    if (!status) {
+        status = before ? ica_assignment_rows_decide(&rows, before, rows.n, update->decision, 1,
+                                                     &outcome, err)
+                        : ica_error_nomem(err, "the groups");
+    }
+    status =
+        status || !outcome.holds ? status : write_decision(update, &rows, before, &outcome, err);
+    free(before);
+    ica_decided_groups_clear(&outcome);
+    ica_assignment_rows_clear(&rows);
+    return status;
+}
+
+/* A decision reaches a grouping of the other kind only if it is about a hidden group. */
+static enum ica_status decide_in_other_kind(struct update *update, int64_t grouping,
+                                            struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        "SELECT count(*) FROM decisions WHERE collection = ?1 AND kind = 'hide' AND group_id = ?2",
+        update->id,
+        {update->decision->group}};
+    int64_t n_hidings = 0;
+    enum ica_status status = ica_sql_number(update->database, &sql, &n_hidings, err);
+    if (status || n_hidings > 0) {
+        return status ? status : replay(update, grouping, err);
+    }
+    return grouping == update->first_grouping ? mark_void(update, update->decision, err) : ICA_OK;
+}
+
+/* Columns: the grouping, whether its rows show more than the decisions in their order, and its
+ * settings. */
+static enum ica_status decide_in_grouping(void *context, struct ica_statement *row,
+                                          struct ica_error *err)
+{
+    struct update *update = context;
+    int64_t grouping = ica_column_int64(row, 0);
+    if (ica_grouping_is_by_event(ica_row_text(row, 2)) != update->decision->is_by_event) {
+        return decide_in_other_kind(update, grouping, err);
+    }
+    return ica_column_int(row, 1) ? replay(update, grouping, err)
+                                  : apply_decision(update, grouping, err);
+}
+
+/* ---- Changes --------------------------------------------------------------------------------- */
+
+static enum ica_status add_new_images(void *context, struct ica_statement *row,
+                                      struct ica_error *err)
+{
+    return run(context,
+               "INSERT INTO assignments (collection, grouping, image, group_id, position,"
+               "  found_position) SELECT ?1, ?2, number, -1, 0, ?3 FROM images"
+               " WHERE collection = ?1 AND" ICA_SQL_IS_SHOWN
+               "  AND number > (SELECT ifnull(max(image), 0) FROM assignments" OF_GROUPING ")",
+               ica_column_int64(row, 0), ICA_LAST_POSITION, err);
+}
+
+static enum ica_status for_each_grouping(struct update *update, ica_visit_row *visit,
+                                         struct ica_error *err)
+{
+    const struct ica_sql sql = {"SELECT id, (SELECT has_followers FROM replays"
+                                "  WHERE collection = ?1 AND grouping = groupings.id), settings"
+                                " FROM groupings WHERE collection = ?1",
+                                update->id,
+                                {0}};
+    return ica_sql_run(update->database, &sql, visit, update, err);
+}
+
+static enum ica_status find_first_grouping(struct update *update, struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        "SELECT min(id) FROM groupings WHERE collection = ?1", update->id, {0}};
+    return ica_sql_number(update->database, &sql, &update->first_grouping, err);
+}
+
+/* Quiet changes of images count when they are published. */
+static bool needs_full_replay(const struct ica_collection_change *change)
+{
+    bool changes_images =
+        change->ends_quiet || change->n_gone > 0 || (change->n_qualities > 0 && !change->is_quiet);
+    for (size_t i = 0; i < change->n_images && !change->is_quiet; i++) {
+        changes_images |= !change->images[i].is_new;
+    }
+    return changes_images || change->removed_grouping || change->toggled_decision ||
+           (change->decision && change->grouping);
+}
+
+static enum ica_status apply_change(struct update *update,
+                                    const struct ica_collection_change *change,
+                                    struct ica_error *err)
+{
+    if (needs_full_replay(change)) {
+        return replay(update, 0, err);
+    }
+    enum ica_status status =
+        change->n_images > 0 ? for_each_grouping(update, add_new_images, err) : ICA_OK;
+    if (!status && change->grouping) {
+        status = replay(update, change->grouping->id, err);
+    }
+    if (!status && change->decision && ica_decision_has_group(change->decision->kind)) {
+        status = for_each_grouping(update, decide_in_grouping, err);
+    }
+    return status;
+}
+
+enum ica_status ica_assignments_update(const struct ica_database *database, const char *id,
+                                       const struct ica_collection_change *change,
+                                       struct ica_error *err)
+{
+    struct update update = {.database = database, .id = id, .decision = change->decision};
+    enum ica_status status = find_first_grouping(&update, err);
+    status = status ? status : apply_change(&update, change, err);
+    ica_decisions_clear(&update.decisions);
+    return status;
+}
+
+static enum ica_status build_collection(void *context, struct ica_statement *row,
+                                        struct ica_error *err)
+{
+    const struct ica_collection_change all_images = {.ends_quiet = true};
+    return ica_assignments_update(context, ica_row_text(row, 0), &all_images, err);
+}
+
+enum ica_status ica_assignments_build(const struct ica_database *database, struct ica_error *err)
+{
+    const struct ica_sql sql = {.text = "SELECT id FROM collections"};
+    return ica_sql_run(database, &sql, build_collection, (void *)(uintptr_t)database, err);
+}

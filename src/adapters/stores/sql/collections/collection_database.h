@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The parts of the collection store's adapter: reading and writing one collection. All functions
+ * fail as the port does. */
+#ifndef ICA_ADAPTERS_STORES_SQL_COLLECTIONS_COLLECTION_DATABASE_H
+#define ICA_ADAPTERS_STORES_SQL_COLLECTIONS_COLLECTION_DATABASE_H
+
+#include "ports/collection_store.h"
+#include "support/sql/statement.h"
+
+/* What the tables cannot hold unless somebody else wrote it. Returns ICA_ECORRUPT. */
+enum ica_status ica_collection_damaged(const struct ica_database *database, struct ica_error *err);
+
+/* Conditions on a row of `images`. */
+#define ICA_SQL_IS_SHOWN    " NOT is_gone AND problem IS NOT ''"
+#define ICA_SQL_IS_EMBEDDED " seen_by IS NOT NULL"
+
+#define ICA_SQL_SELECT_IMAGE                                                                       \
+    "SELECT number, path, sha256, size, mtime_ns, problem, is_gone, format, width, height,"        \
+    "  orientation, taken_at, sharpness, tags, date_kind, utc_offset, camera, lens, latitude,"     \
+    "  longitude, rating, notes, colours, sidecar, sidecar_naming, ctime_ns, "                     \
+    "facts_stamp, quality," ICA_SQL_IS_EMBEDDED
+
+/* Borrows its other texts from the row. */
+struct ica_image_row {
+    struct ica_collection_image image;
+    char path[ICA_MAX_COLLECTION_PATH];
+};
+
+/* Read the columns of ICA_SQL_SELECT_IMAGE; false if they are damaged. */
+bool ica_collection_read_image(struct ica_statement *row, struct ica_image_row *out);
+
+/* A column `taken_at` as ica_image_date() writes it. */
+void ica_collection_iso_date(const char *taken_at, char out[ICA_TAKEN_AT_SIZE]);
+
+enum ica_status ica_collection_is_by_event(const struct ica_database *database, const char *id,
+                                           int64_t grouping, bool *out,
+                                           struct ica_error *err) ICA_MUST_CHECK;
+
+/* All collections, the oldest first; only that of `id` unless it is NULL. */
+enum ica_status ica_collection_list(const struct ica_database *database, const char *id,
+                                    ica_visit_collection *visit, void *context,
+                                    struct ica_error *err) ICA_MUST_CHECK;
+
+enum ica_status ica_collection_read_preview(const struct ica_database *database, const char *id,
+                                            int64_t image, struct ica_buffer *out,
+                                            struct ica_error *err) ICA_MUST_CHECK;
+
+enum ica_status ica_collection_read_images(const struct ica_database *database, const char *id,
+                                           const struct ica_model *model, ica_visit_image *visit,
+                                           void *context, struct ica_error *err) ICA_MUST_CHECK;
+
+/* Miniatures get `shelf`, on which their place is the image's row. */
+enum ica_status ica_collection_read_features(const struct ica_database *database, const char *id,
+                                             const struct ica_model *model, const int64_t which[],
+                                             size_t n, const struct ica_miniature_source *shelf,
+                                             ica_visit_features *visit, void *context,
+                                             struct ica_error *err) ICA_MUST_CHECK;
+
+/* One grouping, or all of them for 0. */
+enum ica_status ica_collection_read_groupings(const struct ica_database *database, const char *id,
+                                              int64_t grouping, ica_visit_grouping *visit,
+                                              void *context, struct ica_error *err) ICA_MUST_CHECK;
+
+enum ica_status ica_collection_read_map(const struct ica_database *database, const char *id,
+                                        ica_visit_map_place *visit, void *context,
+                                        struct ica_error *err) ICA_MUST_CHECK;
+
+enum ica_status ica_collection_read_decisions(const struct ica_database *database, const char *id,
+                                              ica_visit_decision *visit, void *context,
+                                              struct ica_error *err) ICA_MUST_CHECK;
+
+/* Add to `out`. */
+enum ica_status ica_collection_read_grants(const struct ica_database *database, const char *id,
+                                           struct ica_grants *out,
+                                           struct ica_error *err) ICA_MUST_CHECK;
+
+/* Within a transaction. */
+enum ica_status ica_collection_write_grant(const struct ica_database *database, const char *id,
+                                           const struct ica_grant *grant,
+                                           struct ica_error *err) ICA_MUST_CHECK;
+
+/* Within a transaction. */
+enum ica_status ica_collection_write(const struct ica_database *database, const char *id,
+                                     int64_t revision, const struct ica_collection_change *change,
+                                     int64_t *now, struct ica_error *err) ICA_MUST_CHECK;
+
+#endif

@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The owner of a collection, and the keys that it is shared with. */
+#include "adapters/stores/sql/collections/collection_database.h"
+
+enum ica_status ica_collection_read_grants(const struct ica_database *database, const char *id,
+                                           struct ica_grants *out, struct ica_error *err)
+{
+    struct ica_statement *statement = NULL;
+    bool row = true;
+    enum ica_status status = ica_database_prepare(
+        database, "SELECT key, can_write FROM grants WHERE collection = ?1 ORDER BY key",
+        &statement, err);
+    if (!status) {
+        ica_bind_text(statement, 1, id);
+    }
+    while (!status && row) {
+        status = ica_database_step(database, statement, &row, err);
+        if (!status && row) {
+            struct ica_grant grant = {.role = ica_column_int(statement, 1) ? ICA_ROLE_WRITE
+                                                                           : ICA_ROLE_READ};
+            status = ica_column_text(statement, 0, grant.key, sizeof grant.key)
+                         ? ica_grants_put(out, &grant, err)
+                         : ica_collection_damaged(database, err);
+        }
+    }
+    ica_statement_free(statement);
+    return status;
+}
+
+/* Run `sql` with the collection as ?1, the key as ?2, and whether it may write as ?3 if there is
+ * one. */
+static enum ica_status run(const struct ica_database *database, const char *sql, const char *id,
+                           const struct ica_grant *grant, struct ica_error *err)
+{
+    struct ica_statement *statement = NULL;
+    enum ica_status status = ica_database_prepare(database, sql, &statement, err);
+    if (!status) {
+        ica_bind_text(statement, 1, id);
+        ica_bind_text(statement, 2, grant->key);
+        ica_bind_bool(statement, 3, grant->role == ICA_ROLE_WRITE);
+        status = ica_database_execute(database, statement, err);
+    }
+    ica_statement_free(statement);
+    return status;
+}
+
+enum ica_status ica_collection_write_grant(const struct ica_database *database, const char *id,
+                                           const struct ica_grant *grant, struct ica_error *err)
+{
+    struct ica_grants grants = {0};
+    enum ica_status status = ica_collection_read_grants(database, id, &grants, err);
+    if (!status) {
+        status = ica_grants_put(&grants, grant, err); /* checks the limit */
+    }
+    if (!status) {
+        status =
+            run(database, "DELETE FROM grants WHERE collection = ?1 AND key = ?2", id, grant, err);
+    }
+    if (status || grant->role == ICA_ROLE_NONE) {
+        return status;
+    }
+    return run(database,
+               grant->role == ICA_ROLE_OWNER
+                   ? "UPDATE collections SET owner = ?2 WHERE id = ?1"
+                   : "INSERT INTO grants (collection, key, can_write) VALUES (?1, ?2, ?3)",
+               id, grant, err);
+}

@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reading what is known of collections as a whole. */
+#include <stdio.h>
+
+#include "adapters/stores/sql/collections/collection_database.h"
+#include "support/sql/rows.h"
+
+static bool read_collection(struct ica_statement *row, struct ica_collection *out)
+{
+    const char *id = ica_column_string(row, 0);
+    const char *name = ica_column_string(row, 1);
+    (void)snprintf(out->id, sizeof out->id, "%s", id ? id : "");
+    (void)snprintf(out->name, sizeof out->name, "%s", name ? name : "");
+    out->created_s = ica_column_int64(row, 3);
+    out->next_image = ica_column_int64(row, 4);
+    out->next_group = ica_column_int64(row, 5);
+    out->revision = ica_column_int64(row, 6);
+    out->images_revision = ica_column_int64(row, 7);
+    out->groupings_revision = ica_column_int64(row, 8);
+    out->decisions_revision = ica_column_int64(row, 9);
+    out->n_images = (size_t)ica_column_int64(row, 10);
+    out->has_news = ica_column_int(row, 11) != 0;
+    out->n_text_revisions = ica_column_int64(row, 13);
+    const char *owner = ica_column_string(row, 12);
+    (void)snprintf(out->owner, sizeof out->owner, "%s", owner ? owner : "");
+    return ica_column_is_null(row, 2) || ica_column_text(row, 2, out->folder, sizeof out->folder);
+}
+
+struct listing {
+    const struct ica_database *database;
+    ica_visit_collection *visit;
+    void *context;
+};
+
+static enum ica_status visit_collection(void *context, struct ica_statement *row,
+                                        struct ica_error *err)
+{
+    const struct listing *listing = context;
+    struct ica_collection collection = {0};
+    enum ica_status status =
+        read_collection(row, &collection)
+            ? ica_collection_read_grants(listing->database, collection.id, &collection.grants, err)
+            : ica_collection_damaged(listing->database, err);
+    return status ? status : listing->visit(listing->context, &collection, err);
+}
+
+#define SELECT_COLLECTIONS                                                                         \
+    "SELECT id, name, folder, created, next_image, next_group, revision, images_revision,"         \
+    "  groupings_revision, decisions_revision, n_images, has_news, owner, n_text_revisions"        \
+    " FROM collections"
+
+enum ica_status ica_collection_list(const struct ica_database *database, const char *id,
+                                    ica_visit_collection *visit, void *context,
+                                    struct ica_error *err)
+{
+    const struct ica_sql sql = {id ? SELECT_COLLECTIONS " WHERE id = ?1"
+                                   : SELECT_COLLECTIONS " ORDER BY created, id",
+                                id,
+                                {0}};
+    struct listing listing = {database, visit, context};
+    return ica_sql_run(database, &sql, visit_collection, &listing, err);
+}

@@ -1,0 +1,430 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "adapters/stores/sql/collections/collection_queries.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "adapters/stores/sql/collections/collection_database.h"
+#include "adapters/stores/sql/collections/image_filter.h"
+#include "base/memory.h"
+
+struct queries {
+    struct ica_collection_queries base;
+    struct ica_sql_pool *pool;
+    const struct ica_database *database;
+};
+
+/* `self` is the queries or their reader. */
+static const struct ica_database *database_of(const void *self)
+{
+    return ((const struct queries *)self)->database;
+}
+
+static const char *id_of(const void *self)
+{
+    return ((const struct ica_collection_reader *)self)->collection.id;
+}
+
+/* A caller's visitor, of the one kind that the query has. */
+struct visit {
+    const struct ica_database *database;
+    void *context;
+    union {
+        ica_visit_image *image;
+        ica_visit_assigned_image *assigned_image;
+        ica_visit_dated_image *dated_image;
+        ica_visit_grouping_summary *grouping;
+        ica_visit_group *group;
+        ica_visit_group_count *group_count;
+        ica_visit_assignment *assignment;
+    };
+};
+
+/* ---- Images ---------------------------------------------------------------------------------- */
+
+static enum ica_status visit_image(void *context, struct ica_statement *row, struct ica_error *err)
+{
+    const struct visit *visit = context;
+    struct ica_image_row read;
+    return ica_collection_read_image(row, &read) ? visit->image(visit->context, &read.image, err)
+                                                 : ica_collection_damaged(visit->database, err);
+}
+
+static enum ica_status all_images(struct ica_collection_reader *self, ica_visit_image *visit,
+                                  void *context, struct ica_error *err)
+{
+    const struct ica_image_query all = {.limit = SIZE_MAX};
+    struct visit rows = {.database = database_of(self), .context = context, .image = visit};
+    return ica_image_filter_run(rows.database, id_of(self), ICA_SQL_SELECT_IMAGE " FROM images",
+                                &all, visit_image, &rows, err);
+}
+
+static enum ica_status visit_assigned_image(void *context, struct ica_statement *row,
+                                            struct ica_error *err)
+{
+    const struct visit *visit = context;
+    int last = ica_column_count(row) - 1;
+    struct ica_image_row read;
+    if (!ica_collection_read_image(row, &read)) {
+        return ica_collection_damaged(visit->database, err);
+    }
+    const struct ica_assignment assignment = {read.image.number, ica_column_int64(row, last - 1),
+                                              (uint32_t)ica_column_int64(row, last)};
+    return visit->assigned_image(visit->context, &read.image, &assignment, err);
+}
+
+static enum ica_status images(struct ica_collection_queries *self,
+                              const struct ica_image_query *query, ica_visit_assigned_image *visit,
+                              void *context, struct ica_error *err)
+{
+    struct visit rows = {
+        .database = database_of(self), .context = context, .assigned_image = visit};
+    return ica_image_filter_run(rows.database, id_of(self),
+                                ICA_SQL_SELECT_IMAGE
+                                ", ifnull(a.group_id, -1), a.position FROM images"
+                                " LEFT JOIN assignments a"
+                                " ON a.collection = ?1 AND a.grouping = ?2 AND a.image = number",
+                                query, visit_assigned_image, &rows, err);
+}
+
+struct tally {
+    size_t n;
+    struct ica_facets *facets;
+};
+
+static enum ica_status count_image(void *context, struct ica_statement *row, struct ica_error *err)
+{
+    struct tally *tally = context;
+    tally->n++;
+    if (!tally->facets) {
+        return ICA_OK;
+    }
+
+    struct ica_photo_facts facts = {.has_place = !ica_column_is_null(row, 4),
+                                    .latitude = ica_column_double(row, 4),
+                                    .longitude = ica_column_double(row, 5)};
+    ica_row_copy_text(row, 3, facts.camera, sizeof facts.camera);
+    return ica_facets_add(tally->facets, ica_column_int64(row, 0), ica_row_text(row, 1),
+                          (uint32_t)ica_column_int(row, 2), &facts)
+               ? ICA_OK
+               : ica_error_nomem(err, "the facets");
+}
+
+static enum ica_status count(struct ica_collection_queries *self,
+                             const struct ica_image_query *query, size_t *n,
+                             struct ica_facets *facets, struct ica_error *err)
+{
+    const struct ica_image_query all = {
+        .grouping = query->grouping, .filter = query->filter, .limit = SIZE_MAX};
+    struct tally tally = {.facets = facets};
+    if (!facets && ica_image_filter_is_empty(&query->filter)) {
+        *n = self->reader.collection.n_images;
+        return ICA_OK;
+    }
+    enum ica_status status = ica_image_filter_run(
+        database_of(self), id_of(self),
+        facets ? "SELECT number, tags, colours, camera, latitude, longitude FROM images"
+               : "SELECT number FROM images",
+        &all, count_image, &tally, err);
+    *n = tally.n;
+    return status;
+}
+
+static enum ica_status visit_dated_image(void *context, struct ica_statement *row,
+                                         struct ica_error *err)
+{
+    const struct visit *visit = context;
+    struct ica_dated_image image = {.number = ica_column_int64(row, 0),
+                                    .group = ica_column_int64(row, 2),
+                                    .has_place = !ica_column_is_null(row, 3),
+                                    .latitude = ica_column_double(row, 3),
+                                    .longitude = ica_column_double(row, 4)};
+    ica_collection_iso_date(ica_row_text(row, 1), image.taken_at);
+    return visit->dated_image(visit->context, &image, err);
+}
+
+/* EXIF dates sort as text, and the empty one comes last. */
+static enum ica_status by_date(struct ica_collection_queries *self, int64_t grouping,
+                               bool with_hidden, ica_visit_dated_image *visit, void *context,
+                               struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        "SELECT number, taken_at, ifnull(a.group_id, -1), latitude, longitude FROM images"
+        " LEFT JOIN assignments a ON a.collection = ?1 AND a.grouping = ?2 AND a.image = number"
+        " WHERE images.collection = ?1 AND NOT is_gone AND problem IS NULL AND (?3 OR number NOT IN"
+        "  (SELECT image FROM groups g CROSS JOIN assignments h ON h.collection = ?1"
+        "    AND h.grouping = g.grouping AND h.group_id = g.id"
+        "   WHERE g.collection = ?1 AND is_hidden))"
+        " ORDER BY taken_at DESC, number DESC",
+        id_of(self),
+        {grouping, with_hidden}};
+    struct visit rows = {.context = context, .dated_image = visit};
+    return ica_sql_run(database_of(self), &sql, visit_dated_image, &rows, err);
+}
+
+static enum ica_status preview(struct ica_collection_queries *self, int64_t image,
+                               struct ica_buffer *out, struct ica_error *err)
+{
+    return ica_collection_read_preview(database_of(self), id_of(self), image, out, err);
+}
+
+/* ---- Groupings and groups -------------------------------------------------------------------- */
+
+static enum ica_status all_groupings(struct ica_collection_reader *self, ica_visit_grouping *visit,
+                                     void *context, struct ica_error *err)
+{
+    return ica_collection_read_groupings(database_of(self), id_of(self), 0, visit, context, err);
+}
+
+static enum ica_status visit_grouping(void *context, struct ica_statement *row,
+                                      struct ica_error *err)
+{
+    const struct visit *visit = context;
+    const struct ica_grouping_summary summary = {
+        .grouping = {.id = ica_column_int64(row, 0),
+                     .name = ica_row_text(row, 1),
+                     .settings = ica_row_text(row, 2),
+                     .reason = ica_row_text(row, 3),
+                     .is_due = ica_column_int(row, 4) != 0},
+        .n_groups = (size_t)ica_column_int64(row, 5)};
+    return visit->grouping(visit->context, &summary, err);
+}
+
+static enum ica_status groupings(struct ica_collection_queries *self,
+                                 ica_visit_grouping_summary *visit, void *context,
+                                 struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        "SELECT id, name, settings, reason, is_due,"
+        "  (SELECT count(*) FROM groups WHERE collection = ?1 AND grouping = groupings.id)"
+        " FROM groupings WHERE collection = ?1 ORDER BY id",
+        id_of(self),
+        {0}};
+    struct visit rows = {.context = context, .grouping = visit};
+    return ica_sql_run(database_of(self), &sql, visit_grouping, &rows, err);
+}
+
+static enum ica_status visit_group(void *context, struct ica_statement *row, struct ica_error *err)
+{
+    const struct visit *visit = context;
+    struct ica_group group = {.id = ica_column_int64(row, 0),
+                              .n_images = (size_t)ica_column_int64(row, 1),
+                              .name = ica_column_string(row, 2),
+                              .description = ica_column_string(row, 3),
+                              .is_hidden = ica_column_int(row, 4) != 0,
+                              .is_pinned = ica_column_int(row, 5) != 0,
+                              .text = ica_column_string(row, 7),
+                              .score = ica_column_double(row, 8),
+                              .cover = ica_column_int64(row, 9),
+                              .n_flagged = (size_t)ica_column_int64(row, 11)};
+    ica_collection_iso_date(ica_row_text(row, 6), group.last_taken_at);
+    ica_collection_iso_date(ica_row_text(row, 10), group.first_taken_at);
+    return visit->group(visit->context, &group, err);
+}
+
+/* The chosen cover counts while it is in the group. */
+#define MEMBERS "SELECT image FROM assignments WHERE collection = ?1 AND grouping = ?2 AND"
+#define SELECT_GROUPS                                                                              \
+    "SELECT id, size, name, description, is_hidden, is_pinned, last_taken_at, text, score,"        \
+    "  ifnull((" MEMBERS " image = g.cover AND +group_id = g.id),"                                 \
+    "   (" MEMBERS " group_id = g.id AND position = 0)), first_taken_at,"                          \
+    "  size - ifnull((SELECT position + 1 FROM assignments a CROSS JOIN images"                    \
+    "   ON images.collection = ?1 AND number = image WHERE a.collection = ?1 AND grouping = ?2"    \
+    "   AND group_id = g.id AND flags = 0 ORDER BY position DESC LIMIT 1), 0)"                     \
+    " FROM groups g LEFT JOIN group_texts t"                                                       \
+    "  ON t.collection = ?1 AND t.grouping = ?2 AND t.group_id = id"                               \
+    "  AND t.decision = (SELECT max(decision) FROM group_texts x"                                  \
+    "   WHERE x.collection = ?1 AND x.grouping = ?2 AND x.group_id = g.id AND NOT EXISTS"          \
+    "   (SELECT 1 FROM decisions WHERE collection = ?1 AND number = x.decision AND is_undone))"    \
+    " WHERE g.collection = ?1 AND g.grouping = ?2"
+#define BY_SIZE " ORDER BY is_pinned DESC, size DESC, id LIMIT -1 OFFSET ?3"
+#define BY_DATE                                                                                    \
+    " ORDER BY is_pinned DESC, first_taken_at = '', first_taken_at, id LIMIT -1 OFFSET ?3"
+
+/* All groups of a grouping from `offset` on, in their order. */
+static enum ica_status list_groups(const void *self, int64_t grouping, size_t offset,
+                                   struct visit *rows, struct ica_error *err)
+{
+    bool is_by_event = false;
+    enum ica_status status =
+        ica_collection_is_by_event(database_of(self), id_of(self), grouping, &is_by_event, err);
+    const struct ica_sql sql = {is_by_event ? SELECT_GROUPS BY_DATE : SELECT_GROUPS BY_SIZE,
+                                id_of(self),
+                                {grouping, (int64_t)ica_size_min(offset, INT64_MAX)}};
+    return status ? status : ica_sql_run(database_of(self), &sql, visit_group, rows, err);
+}
+
+static enum ica_status groups(struct ica_collection_queries *self,
+                              const struct ica_group_query *query, ica_visit_group *visit,
+                              void *context, struct ica_error *err)
+{
+    const struct ica_sql one = {SELECT_GROUPS " AND id = ?3",
+                                id_of(self),
+                                {query->grouping, query->group ? *query->group : 0}};
+    struct visit rows = {.context = context, .group = visit};
+    enum ica_status status = query->group
+                                 ? ica_sql_run(database_of(self), &one, visit_group, &rows, err)
+                                 : list_groups(self, query->grouping, query->offset, &rows, err);
+    return status == ICA_ECANCELLED ? ICA_OK : status;
+}
+
+static enum ica_status all_groups(struct ica_collection_reader *self, int64_t grouping,
+                                  ica_visit_group *visit, void *context, struct ica_error *err)
+{
+    struct visit rows = {.context = context, .group = visit};
+    return list_groups(self, grouping, 0, &rows, err);
+}
+
+static enum ica_status visit_group_count(void *context, struct ica_statement *row,
+                                         struct ica_error *err)
+{
+    const struct visit *visit = context;
+    const struct ica_group_count group = {ica_column_int64(row, 0), ica_column_int64(row, 1),
+                                          (size_t)ica_column_int64(row, 2)};
+    return visit->group_count(visit->context, group, err);
+}
+
+static enum ica_status group_counts(struct ica_collection_queries *self,
+                                    ica_visit_group_count *visit, void *context,
+                                    struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        "SELECT grouping, id, size FROM groups WHERE collection = ?1 ORDER BY grouping, id",
+        id_of(self),
+        {0}};
+    struct visit rows = {.context = context, .group_count = visit};
+    return ica_sql_run(database_of(self), &sql, visit_group_count, &rows, err);
+}
+
+static enum ica_status visit_assignment(void *context, struct ica_statement *row,
+                                        struct ica_error *err)
+{
+    const struct visit *visit = context;
+    const struct ica_assignment assignment = {ica_column_int64(row, 0), ica_column_int64(row, 1),
+                                              (uint32_t)ica_column_int64(row, 2)};
+    return visit->assignment(visit->context, &assignment, err);
+}
+
+#define SELECT_ASSIGNMENTS                                                                         \
+    "SELECT image, group_id, position FROM assignments WHERE collection = ?1 AND grouping = ?2"
+
+static enum ica_status members(struct ica_collection_queries *self, int64_t grouping, int64_t group,
+                               size_t limit, ica_visit_assignment *visit, void *context,
+                               struct ica_error *err)
+{
+    const struct ica_sql sql = {SELECT_ASSIGNMENTS " AND group_id = ?3 ORDER BY position LIMIT ?4",
+                                id_of(self),
+                                {grouping, group, (int64_t)ica_size_min(limit, INT64_MAX)}};
+    struct visit rows = {.context = context, .assignment = visit};
+    return ica_sql_run(database_of(self), &sql, visit_assignment, &rows, err);
+}
+
+static enum ica_status all_assignments(struct ica_collection_reader *self, int64_t grouping,
+                                       ica_visit_assignment *visit, void *context,
+                                       struct ica_error *err)
+{
+    const struct ica_sql sql = {SELECT_ASSIGNMENTS " ORDER BY image", id_of(self), {grouping}};
+    struct visit rows = {.context = context, .assignment = visit};
+    return ica_sql_run(database_of(self), &sql, visit_assignment, &rows, err);
+}
+
+/* ---- Decisions ------------------------------------------------------------------------------- */
+
+static enum ica_status all_decisions(struct ica_collection_reader *self, ica_visit_decision *visit,
+                                     void *context, struct ica_error *err)
+{
+    return ica_collection_read_decisions(database_of(self), id_of(self), visit, context, err);
+}
+
+static enum ica_status take_history(void *context, struct ica_statement *row, struct ica_error *err)
+{
+    (void)err;
+    *(struct ica_collection_history *)context = (struct ica_collection_history){
+        ica_column_int64(row, 0), ica_column_int64(row, 1), ica_column_int64(row, 2),
+        ica_column_int64(row, 3), ica_column_int64(row, 4)};
+    return ICA_OK;
+}
+
+static enum ica_status history(struct ica_collection_queries *self,
+                               struct ica_collection_history *out, struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        "SELECT (SELECT number FROM images WHERE collection = ?1 AND" ICA_SQL_IS_SHOWN
+        "   ORDER BY number DESC),"
+        "  (SELECT max(number) FROM decisions WHERE collection = ?1),"
+        "  (SELECT max(number) FROM decisions WHERE collection = ?1 AND is_undone = 0),"
+        "  (SELECT max(number) FROM decisions WHERE collection = ?1 AND is_undone = 0"
+        "   AND kind = 'gather'),"
+        "  (SELECT min(number) FROM decisions WHERE collection = ?1 AND is_undone = 1)",
+        id_of(self),
+        {0}};
+    return ica_sql_run(database_of(self), &sql, take_history, out, err);
+}
+
+/* ---- Opening --------------------------------------------------------------------------------- */
+
+static void close_queries(struct ica_collection_reader *self)
+{
+    struct queries *queries = (struct queries *)self;
+    (void)ica_pool_give_back(queries->pool, queries->database, ICA_OK);
+    free(queries);
+}
+
+static const struct ica_collection_reader_ops reader_ops = {
+    .images = all_images,
+    .groupings = all_groupings,
+    .groups = all_groups,
+    .assignments = all_assignments,
+    .decisions = all_decisions,
+    .close = close_queries,
+};
+
+static const struct ica_collection_queries_ops ops = {
+    .images = images,
+    .count = count,
+    .by_date = by_date,
+    .groupings = groupings,
+    .groups = groups,
+    .group_counts = group_counts,
+    .members = members,
+    .history = history,
+    .preview = preview,
+};
+
+static enum ica_status take_collection(void *context, const struct ica_collection *collection,
+                                       struct ica_error *err)
+{
+    (void)err;
+    *(struct ica_collection *)context = *collection;
+    return ICA_OK;
+}
+
+enum ica_status ica_sql_queries_open(struct ica_collection_queries **out, struct ica_sql_pool *pool,
+                                     const char *id, struct ica_error *err)
+{
+    struct queries *queries = calloc(1, sizeof *queries);
+    *out = NULL;
+    if (!queries) {
+        return ica_error_nomem(err, "a collection");
+    }
+    enum ica_status status = ica_pool_take(pool, ICA_CONNECTION_READ, &queries->database, err);
+    if (status) {
+        free(queries);
+        return status;
+    }
+    struct ica_collection *collection = &queries->base.reader.collection;
+    queries->base.reader.ops = &reader_ops;
+    queries->base.ops = &ops;
+    queries->pool = pool;
+    status = ica_collection_list(queries->database, id, take_collection, collection, err);
+    if (!status && !*collection->id) {
+        status = ica_error_set(err, ICA_ENOTFOUND, "There is no collection %.16s.", id);
+    }
+    if (status) {
+        close_queries(&queries->base.reader);
+        return status;
+    }
+    *out = &queries->base;
+    return ICA_OK;
+}

@@ -1,0 +1,505 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reading one collection. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "adapters/stores/sql/collections/collection_database.h"
+#include "adapters/stores/sql/collections/vector_rows.h"
+#include "base/memory.h"
+#include "domain/image/exif.h"
+#include "domain/image/format.h"
+#include "support/sql/rows.h"
+
+enum ica_status ica_collection_damaged(const struct ica_database *database, struct ica_error *err)
+{
+    return ica_error_set(
+        err, ICA_ECORRUPT,
+        "The store of collections %.200s holds what no version of this program writes.",
+        database->path);
+}
+
+/* The model has embedded the image. `seen_by`, the last model that did, mostly saves the lookup. */
+#define OF_MODEL                                                                                   \
+    " ((n_seen = ?5 AND seen_by = " ICA_SQL_MODEL                                                  \
+    ") OR EXISTS (SELECT 1 FROM vectors WHERE" ICA_SQL_VECTOR_OF_IMAGE "))"
+
+static enum ica_status visit_rows(const struct ica_database *database, const char *sql,
+                                  const char *id, const struct ica_model *model,
+                                  ica_visit_row *visit, void *context, struct ica_error *err)
+{
+    struct ica_statement *statement = NULL;
+    enum ica_status status = ica_database_prepare(database, sql, &statement, err);
+    if (!status) {
+        ica_vector_rows_bind(statement, id, model);
+        status = ica_rows_visit(database, statement, visit, context, err);
+    }
+    ica_statement_free(statement);
+    return status;
+}
+
+/* A copy of a column of 64-bit numbers, as the column itself may lie at any address; `*n` gets how
+ * many there are. NULL when memory is short or they are not whole. */
+static int64_t *numbers_at(struct ica_statement *row, int column, size_t *n)
+{
+    const void *bytes = ica_column_blob(row, column);
+    size_t size = ica_column_size(row, column);
+    int64_t *numbers = size % sizeof *numbers ? NULL : malloc(size + 1);
+    *n = size / sizeof *numbers;
+    if (numbers && size) {
+        memcpy(numbers, bytes, size);
+    }
+    return numbers;
+}
+
+/* ---- Images ---------------------------------------------------------------------------------- */
+
+struct image_visit {
+    const struct ica_database *database;
+    ica_visit_image *visit;
+    void *context;
+};
+
+/* From column 14 on. */
+static void read_facts(struct ica_statement *row, struct ica_photo_facts *facts)
+{
+    facts->date_kind = (enum ica_date_kind)ica_column_int(row, 14);
+    ica_row_copy_text(row, 15, facts->utc_offset, sizeof facts->utc_offset);
+    ica_row_copy_text(row, 16, facts->camera, sizeof facts->camera);
+    ica_row_copy_text(row, 17, facts->lens, sizeof facts->lens);
+    facts->has_place = !ica_column_is_null(row, 18);
+    facts->latitude = ica_column_double(row, 18);
+    facts->longitude = ica_column_double(row, 19);
+    facts->rating = ica_column_int(row, 20);
+}
+
+static struct ica_quality read_quality(struct ica_statement *row, int column)
+{
+    const uint8_t *scores = ica_column_blob(row, column);
+    return ica_column_size(row, column) == ICA_N_FAULTS ? ica_quality_from_bytes(scores)
+                                                        : (struct ica_quality){0};
+}
+
+bool ica_collection_read_image(struct ica_statement *row, struct ica_image_row *out)
+{
+    const struct ica_format *format = ica_format_find(ica_row_text(row, 7));
+    struct ica_collection_image image = {
+        .number = ica_column_int64(row, 0),
+        .path = out->path,
+        .size_bytes = (uint64_t)ica_column_int64(row, 3),
+        .mtime_ns = ica_column_int64(row, 4),
+        .problem = ica_column_string(row, 5),
+        .is_gone = ica_column_int(row, 6) != 0,
+        .info =
+            {
+                .format = format ? format->name : "",
+                .foreign = format && format->foreign,
+                .width = (uint32_t)ica_column_int64(row, 8),
+                .height = (uint32_t)ica_column_int64(row, 9),
+                .orientation = (unsigned)ica_column_int(row, 10),
+            },
+        .sharpness = ica_column_double(row, 12),
+        .tags = ica_row_text(row, 13),
+        .notes = ica_column_string(row, 21),
+        .colours = (uint32_t)ica_column_int(row, 22),
+        .sidecar = {.naming = (enum ica_sidecar_naming)ica_column_int(row, 24)},
+        .ctime_ns = ica_column_int64(row, 25),
+        .facts_stamp = ica_column_int64(row, 26),
+        .quality = read_quality(row, 27),
+        .is_embedded = ica_column_int(row, 28) != 0,
+    };
+    read_facts(row, &image.info.facts);
+    ica_row_copy_text(row, 2, image.sha256, sizeof image.sha256);
+    ica_row_copy_text(row, 23, image.sidecar.sha256, sizeof image.sidecar.sha256);
+    ica_row_copy_text(row, 11, image.info.taken_at, sizeof image.info.taken_at);
+    out->image = image;
+    return ica_column_text(row, 1, out->path, sizeof out->path);
+}
+
+static enum ica_status visit_image(void *context, struct ica_statement *row, struct ica_error *err)
+{
+    const struct image_visit *visit = context;
+    struct ica_image_row read;
+    return ica_collection_read_image(row, &read) ? visit->visit(visit->context, &read.image, err)
+                                                 : ica_collection_damaged(visit->database, err);
+}
+
+#define SELECT_IMAGES ICA_SQL_SELECT_IMAGE
+#define IN_COLLECTION " FROM images WHERE collection = ?1 ORDER BY number"
+
+enum ica_status ica_collection_read_images(const struct ica_database *database, const char *id,
+                                           const struct ica_model *model, ica_visit_image *visit,
+                                           void *context, struct ica_error *err)
+{
+    struct image_visit rows = {.database = database, .visit = visit, .context = context};
+    return visit_rows(
+        database, model ? SELECT_IMAGES " AND" OF_MODEL IN_COLLECTION : SELECT_IMAGES IN_COLLECTION,
+        id, model, visit_image, &rows, err);
+}
+
+void ica_collection_iso_date(const char *taken_at, char out[ICA_TAKEN_AT_SIZE])
+{
+    struct ica_image_info info = {0};
+    memcpy(info.taken_at, taken_at, strnlen(taken_at, sizeof info.taken_at - 1));
+    ica_image_date(&info, out);
+}
+
+static enum ica_status append_preview(void *context, struct ica_statement *row,
+                                      struct ica_error *err)
+{
+    const void *bytes = ica_column_blob(row, 0);
+    return ica_buffer_append(context, bytes, ica_column_size(row, 0), err);
+}
+
+enum ica_status ica_collection_read_preview(const struct ica_database *database, const char *id,
+                                            int64_t image, struct ica_buffer *out,
+                                            struct ica_error *err)
+{
+    const struct ica_sql sql = {"SELECT jpeg FROM previews JOIN images ON image = images.id"
+                                " WHERE collection = ?1 AND number = ?2",
+                                id,
+                                {image}};
+    return ica_sql_run(database, &sql, append_preview, out, err);
+}
+
+/* ---- Features -------------------------------------------------------------------------------- */
+
+struct features_visit {
+    const struct ica_model *model;
+    const struct ica_miniature_source *shelf;
+    ica_visit_features *visit;
+    void *context;
+    float *numbers;
+};
+
+/* Copy a column of that very size; false if it has another. */
+static bool copy_column(struct ica_statement *row, int column, void *out, size_t size)
+{
+    const void *bytes = ica_column_blob(row, column);
+    if (ica_column_size(row, column) != size) {
+        return false;
+    }
+    if (size) {
+        memcpy(out, bytes, size);
+    }
+    return true;
+}
+
+/* Columns: number, id, vector, classes, colours, width, height and colours of the miniature, then
+ * sharpness. */
+static enum ica_status visit_features(void *context, struct ica_statement *row,
+                                      struct ica_error *err)
+{
+    const struct features_visit *visit = context;
+    const struct ica_model *model = visit->model;
+    struct ica_image_features features = {
+        .sharpness = ica_column_double(row, 8),
+        .n_numbers = model->dim + model->n_classes,
+        .numbers = visit->numbers,
+        .miniature =
+            {
+                .shelf = visit->shelf,
+                .place = (uint64_t)ica_column_int64(row, 1),
+                .width = (uint16_t)ica_column_int(row, 5),
+                .height = (uint16_t)ica_column_int(row, 6),
+            },
+    };
+    bool good =
+        copy_column(row, 2, visit->numbers, model->dim * sizeof(float)) &&
+        copy_column(row, 3, visit->numbers + model->dim, model->n_classes * sizeof(float)) &&
+        (model->dim == 0 || copy_column(row, 4, &features.colours, sizeof features.colours));
+    if (!copy_column(row, 7, features.miniature.colours, sizeof features.miniature.colours)) {
+        features.miniature = (struct ica_miniature){0};
+    }
+    return good ? visit->visit(visit->context, ica_column_int64(row, 0), &features, err) : ICA_OK;
+}
+
+#define SELECT_FEATURES                                                                            \
+    "SELECT number, images.id, vector, classes, looks.colours, miniatures.width,"                  \
+    "  miniatures.height, miniatures.colours, sharpness FROM images"                               \
+    " CROSS JOIN vectors ON" ICA_SQL_VECTOR_OF_IMAGE                                               \
+    " CROSS JOIN looks ON looks.image = images.id AND looks.model = vectors.model"                 \
+    " LEFT JOIN miniatures ON miniatures.image = images.id WHERE collection = ?1"
+
+#define SELECT_MINIATURE                                                                           \
+    "SELECT number, images.id, NULL, NULL, NULL, miniatures.width, miniatures.height,"             \
+    "  miniatures.colours, sharpness FROM images"                                                  \
+    " CROSS JOIN miniatures ON miniatures.image = images.id WHERE collection = ?1 AND number = ?7"
+
+enum ica_status ica_collection_read_features(const struct ica_database *database, const char *id,
+                                             const struct ica_model *model, const int64_t which[],
+                                             size_t n, const struct ica_miniature_source *shelf,
+                                             ica_visit_features *visit, void *context,
+                                             struct ica_error *err)
+{
+    static const struct ica_model no_numbers = {0};
+    struct features_visit rows = {
+        .model = model ? model : &no_numbers, .shelf = shelf, .visit = visit, .context = context};
+    struct ica_statement *statement = NULL;
+    enum ica_status status = ica_database_prepare(database,
+                                                  !model  ? SELECT_MINIATURE
+                                                  : which ? SELECT_FEATURES " AND number = ?7"
+                                                          : SELECT_FEATURES " ORDER BY number",
+                                                  &statement, err);
+    rows.numbers = ica_array_new(rows.model->dim + rows.model->n_classes, sizeof *rows.numbers);
+    if (!status && !rows.numbers) {
+        status = ica_error_nomem(err, "what was seen in images");
+    }
+    if (!status) {
+        ica_vector_rows_bind(statement, id, model);
+    }
+    for (size_t i = 0; i < n && which && !status; i++) {
+        ica_bind_int(statement, 7, which[i]);
+        status = ica_rows_visit(database, statement, visit_features, &rows, err);
+    }
+    if (!which && !status) {
+        status = ica_rows_visit(database, statement, visit_features, &rows, err);
+    }
+    ica_statement_free(statement);
+    free(rows.numbers);
+    return status;
+}
+
+/* ---- Groupings ------------------------------------------------------------------------------- */
+
+struct texts {
+    struct ica_group_text *items;
+    size_t n;
+    size_t capacity;
+};
+
+struct grouping_visit {
+    const struct ica_database *database;
+    const char *id;
+    ica_visit_grouping *visit;
+    void *context;
+};
+
+static void texts_clear(struct texts *texts)
+{
+    for (size_t i = 0; i < texts->n; i++) {
+        free((void *)texts->items[i].text);
+    }
+    free(texts->items);
+}
+
+/* Two columns: the size of the group, and some of its images. */
+static struct ica_member_sample sample_at(struct ica_statement *row, int column)
+{
+    struct ica_member_sample sample = {.n_members = (size_t)ica_column_int64(row, column)};
+    const void *images = ica_column_blob(row, column + 1);
+    if (images) {
+        size_t n = ica_column_size(row, column + 1) / sizeof *sample.images;
+        sample.n = ica_size_min(n, ICA_MEMBER_SAMPLE_SIZE);
+        memcpy(sample.images, images, sample.n * sizeof *sample.images);
+    }
+    return sample;
+}
+
+static enum ica_status read_texts(const struct ica_database *database, const char *id,
+                                  int64_t grouping, struct texts *out, struct ica_error *err)
+{
+    struct ica_statement *statement = NULL;
+    bool row = true;
+    enum ica_status status = ica_database_prepare(
+        database,
+        "SELECT group_id, text, score, origin, decision, n_members, members FROM group_texts t"
+        " WHERE collection = ?1 AND grouping = ?2 AND NOT EXISTS (SELECT 1 FROM decisions"
+        "  WHERE collection = ?1 AND number = t.decision AND is_undone = 2)"
+        " ORDER BY group_id, decision",
+        &statement, err);
+    if (!status) {
+        ica_bind_text(statement, 1, id);
+        ica_bind_int(statement, 2, grouping);
+    }
+    while (!status && row) {
+        status = ica_database_step(database, statement, &row, err);
+        if (status || !row) {
+            break;
+        }
+        char *text = strdup(ica_row_text(statement, 1));
+        if (!text || !ica_array_reserve((void **)&out->items, &out->capacity, out->n + 1, SIZE_MAX,
+                                        sizeof *out->items)) {
+            free(text);
+            status = ica_error_nomem(err, "the groups' texts");
+            break;
+        }
+        out->items[out->n++] = (struct ica_group_text){
+            .group = ica_column_int64(statement, 0),
+            .text = text,
+            .score = ica_column_double(statement, 2),
+            .origin = (enum ica_text_origin)ica_column_int(statement, 3),
+            .decision = ica_column_int64(statement, 4),
+            .members = sample_at(statement, 5),
+        };
+    }
+    ica_statement_free(statement);
+    return status;
+}
+
+/* Three numbers each: image, group, position. An image that was in no group comes last wherever it
+ * is moved. */
+static struct ica_assignment *places_at(struct ica_statement *row, int column, size_t *n)
+{
+    size_t n_numbers;
+    int64_t *numbers = numbers_at(row, column, &n_numbers);
+    *n = n_numbers / 3;
+    struct ica_assignment *assignments = numbers ? ica_array_new(*n, sizeof *assignments) : NULL;
+    for (size_t i = 0; i < *n && assignments; i++) {
+        int64_t group = numbers[3 * i + 1];
+        assignments[i] = (struct ica_assignment){
+            .image = numbers[3 * i],
+            .group = group,
+            .position = group == ICA_NO_CLUSTER ? ICA_LAST_POSITION : (uint32_t)numbers[3 * i + 2]};
+    }
+    free(numbers);
+    return assignments;
+}
+
+static enum ica_status visit_grouping(void *context, struct ica_statement *row,
+                                      struct ica_error *err)
+{
+    const struct grouping_visit *visit = context;
+    struct texts texts = {0};
+    struct ica_grouping grouping = {
+        .id = ica_column_int64(row, 0),
+        .name = ica_row_text(row, 1),
+        .settings = ica_row_text(row, 2),
+        .reason = ica_row_text(row, 3),
+        .is_due = ica_column_int(row, 4) != 0,
+        .captures_stamp = ica_column_int64(row, 6),
+    };
+    struct ica_assignment *assignments = places_at(row, 5, &grouping.n_assignments);
+    enum ica_status status = assignments
+                                 ? read_texts(visit->database, visit->id, grouping.id, &texts, err)
+                                 : ica_error_nomem(err, "a grouping");
+    if (!status) {
+        grouping.assignments = assignments;
+        grouping.texts = texts.items;
+        grouping.n_texts = texts.n;
+        status = visit->visit(visit->context, &grouping, err);
+    }
+    texts_clear(&texts);
+    free(assignments);
+    return status;
+}
+
+enum ica_status ica_collection_read_groupings(const struct ica_database *database, const char *id,
+                                              int64_t grouping, ica_visit_grouping *visit,
+                                              void *context, struct ica_error *err)
+{
+    struct grouping_visit rows = {
+        .database = database, .id = id, .visit = visit, .context = context};
+    const struct ica_sql sql = {
+        "SELECT id, name, settings, reason, is_due, places, captures_stamp"
+        " FROM groupings WHERE collection = ?1 AND ?2 IN (0, id) ORDER BY id",
+        id,
+        {grouping}};
+    return ica_sql_run(database, &sql, visit_grouping, &rows, err);
+}
+
+static enum ica_status take_kind(void *context, struct ica_statement *row, struct ica_error *err)
+{
+    (void)err;
+    *(bool *)context = ica_grouping_is_by_event(ica_row_text(row, 0));
+    return ICA_OK;
+}
+
+enum ica_status ica_collection_is_by_event(const struct ica_database *database, const char *id,
+                                           int64_t grouping, bool *out, struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        "SELECT settings FROM groupings WHERE collection = ?1 AND id = ?2", id, {grouping}};
+    *out = false;
+    return ica_sql_run(database, &sql, take_kind, out, err);
+}
+
+/* ---- The map --------------------------------------------------------------------------------- */
+
+struct map_visit {
+    ica_visit_map_place *visit;
+    void *context;
+};
+
+static enum ica_status visit_map(void *context, struct ica_statement *row, struct ica_error *err)
+{
+    const struct map_visit *visit = context;
+    struct ica_map_place place;
+    const char *bytes = ica_column_blob(row, 0);
+    size_t n = ica_column_size(row, 0) / sizeof place;
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < n && !status; i++) {
+        memcpy(&place, bytes + i * sizeof place, sizeof place);
+        status = visit->visit(visit->context, &place, err);
+    }
+    return status;
+}
+
+enum ica_status ica_collection_read_map(const struct ica_database *database, const char *id,
+                                        ica_visit_map_place *visit, void *context,
+                                        struct ica_error *err)
+{
+    struct map_visit rows = {.visit = visit, .context = context};
+    return visit_rows(database, "SELECT places FROM maps WHERE collection = ?1", id, NULL,
+                      visit_map, &rows, err);
+}
+
+/* ---- Decisions ------------------------------------------------------------------------------- */
+
+struct decision_visit {
+    const struct ica_database *database;
+    ica_visit_decision *visit;
+    void *context;
+};
+
+static enum ica_status visit_decision(void *context, struct ica_statement *row,
+                                      struct ica_error *err)
+{
+    const struct decision_visit *visit = context;
+    int kind = ICA_DECISION_UNSET;
+    (void)ica_choice_find(ica_decision_kinds, ica_row_text(row, 1), &kind);
+    struct ica_decision decision = {
+        .number = ica_column_int64(row, 0),
+        .kind = (enum ica_decision_kind)kind,
+        .is_undone = ica_column_int(row, 2) != 0,
+        .is_past = ica_column_int(row, 2) > 1,
+        .decided_s = ica_column_int64(row, 3),
+        .group = ica_column_int64(row, 4),
+        .last_image = ica_column_int64(row, 5),
+        .group_size = (size_t)ica_column_int64(row, 6),
+        .text = ica_row_text(row, 9),
+        .holds = ica_column_int(row, 10) != 0,
+        .is_by_event = ica_column_int(row, 11) != 0,
+    };
+    int64_t *witnesses = numbers_at(row, 7, &decision.n_witnesses);
+    int64_t *images = numbers_at(row, 8, &decision.n_images);
+    bool is_cull = decision.kind == ICA_DECISION_CULL; /* its `witnesses` hold `instead` */
+    enum ica_status status;
+    if (!witnesses || !images) {
+        status = ica_error_nomem(err, "a decision");
+    } else if (decision.kind == ICA_DECISION_UNSET ||
+               (is_cull && decision.n_witnesses != decision.n_images)) {
+        status = ica_collection_damaged(visit->database, err);
+    } else {
+        decision.witnesses = witnesses;
+        decision.n_witnesses = is_cull ? 0 : decision.n_witnesses;
+        decision.instead = is_cull ? witnesses : NULL;
+        decision.images = images;
+        status = visit->visit(visit->context, &decision, err);
+    }
+    free(witnesses);
+    free(images);
+    return status;
+}
+
+enum ica_status ica_collection_read_decisions(const struct ica_database *database, const char *id,
+                                              ica_visit_decision *visit, void *context,
+                                              struct ica_error *err)
+{
+    struct decision_visit rows = {.database = database, .visit = visit, .context = context};
+    return visit_rows(database,
+                      "SELECT number, kind, is_undone, decided, group_id, last_image, group_size,"
+                      "  witnesses, images, text, is_undone = 0 AND number NOT IN"
+                      "  (SELECT number FROM void_decisions WHERE collection = ?1), is_by_event"
+                      " FROM decisions WHERE collection = ?1 ORDER BY number",
+                      id, NULL, visit_decision, &rows, err);
+}

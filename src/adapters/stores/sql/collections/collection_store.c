@@ -1,0 +1,286 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "adapters/stores/sql/collections/collection_store.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "adapters/stores/sql/collections/collection_database.h"
+#include "adapters/stores/sql/collections/collection_queries.h"
+#include "adapters/stores/sql/collections/derived_store.h"
+#include "adapters/stores/sql/collections/embedding_queue.h"
+#include "adapters/stores/sql/collections/vector_store.h"
+#include "support/sql/rows.h"
+
+struct collection_store {
+    struct ica_collection_store base;
+    struct ica_sql_pool *pool;
+    ica_collection_remover *remover;
+    struct ica_sql_vector_store vectors;
+    struct ica_sql_embedding_queue queue;
+    struct ica_sql_derived_store derived;
+    struct ica_miniature_source miniatures;
+};
+
+static struct ica_sql_pool *pool_of(struct ica_collection_store *self)
+{
+    return ((struct collection_store *)self)->pool;
+}
+
+/* ---- Collections ----------------------------------------------------------------------------- */
+
+static enum ica_status list(struct ica_collection_store *self, const char *id,
+                            ica_visit_collection *visit, void *context, struct ica_error *err)
+{
+    const struct ica_database *database;
+    enum ica_status status = ica_pool_take(pool_of(self), ICA_CONNECTION_READ, &database, err);
+    status = status ? status : ica_collection_list(database, id, visit, context, err);
+    return ica_pool_give_back(pool_of(self), database, status);
+}
+
+static enum ica_status insert_collection(const struct ica_database *database,
+                                         const struct ica_collection *collection,
+                                         struct ica_error *err)
+{
+    struct ica_statement *statement = NULL;
+    enum ica_status status =
+        ica_database_prepare(database,
+                             "INSERT INTO collections (id, name, folder, created, owner, revision)"
+                             " VALUES (?1, ?2, ?3, ?4, ?5, 0)",
+                             &statement, err);
+    if (!status) {
+        ica_bind_text(statement, 1, collection->id);
+        ica_bind_text(statement, 2, collection->name);
+        if (*collection->folder) {
+            ica_bind_bytes(statement, 3, collection->folder);
+        }
+        ica_bind_int(statement, 4, collection->created_s);
+        ica_bind_text(statement, 5, collection->owner);
+        status = ica_database_execute(database, statement, err);
+        if (status && ica_database_failure(database) == ICA_SQL_FAILURE_CONSTRAINT) {
+            status = ica_error_set(err, ICA_EINVALID, "There is a collection of %.200s already.",
+                                   *collection->folder ? collection->folder : collection->id);
+        }
+    }
+    ica_statement_free(statement);
+    return status;
+}
+
+struct writing {
+    const struct ica_collection *collection; /* to insert first; may be NULL */
+    const char *id;
+    int64_t expected_revision;
+    const struct ica_collection_change *change;
+    int64_t revision;
+};
+
+static enum ica_status write_change(const struct ica_database *database, void *context,
+                                    struct ica_error *err)
+{
+    struct writing *writing = context;
+    enum ica_status status =
+        writing->collection ? insert_collection(database, writing->collection, err) : ICA_OK;
+    return status ? status
+                  : ica_collection_write(database, writing->id, writing->expected_revision,
+                                         writing->change, &writing->revision, err);
+}
+
+static enum ica_status create(struct ica_collection_store *self,
+                              const struct ica_collection *collection,
+                              const struct ica_grouping *grouping, struct ica_error *err)
+{
+    const struct ica_collection_change first = {.grouping = grouping};
+    struct writing writing = {.collection = collection, .id = collection->id, .change = &first};
+    return ica_pool_write(pool_of(self), write_change, &writing, err);
+}
+
+enum ica_status ica_collection_delete(const struct ica_database *database, const char *id,
+                                      struct ica_error *err)
+{
+    const struct ica_sql sql = {"DELETE FROM collections WHERE id = ?1", id, {0}};
+    enum ica_status status = ica_sql_run(database, &sql, NULL, NULL, err);
+    return status || ica_database_changes(database) > 0
+               ? status
+               : ica_error_set(err, ICA_ENOTFOUND, "There is no collection %.16s.", id);
+}
+
+static enum ica_status remove_collection(struct ica_collection_store *self, const char *id,
+                                         struct ica_error *err)
+{
+    const struct ica_database *database;
+    enum ica_status status = ica_pool_take(pool_of(self), ICA_CONNECTION_WRITE, &database, err);
+    status = status ? status : ((struct collection_store *)self)->remover(database, id, err);
+    return ica_pool_give_back(pool_of(self), database, status);
+}
+
+/* ---- What is in one -------------------------------------------------------------------------- */
+
+static enum ica_status images(struct ica_collection_store *self, const char *id,
+                              const struct ica_model *model, ica_visit_image *visit, void *context,
+                              struct ica_error *err)
+{
+    const struct ica_database *database;
+    enum ica_status status = ica_pool_take(pool_of(self), ICA_CONNECTION_READ, &database, err);
+    status = status ? status : ica_collection_read_images(database, id, model, visit, context, err);
+    return ica_pool_give_back(pool_of(self), database, status);
+}
+
+static enum ica_status features(struct ica_collection_store *self, const char *id,
+                                const struct ica_model *model, const int64_t which[], size_t n,
+                                ica_visit_features *visit, void *context, struct ica_error *err)
+{
+    const struct ica_miniature_source *shelf = &((struct collection_store *)self)->miniatures;
+    const struct ica_database *database;
+    enum ica_status status = ica_pool_take(pool_of(self), ICA_CONNECTION_READ, &database, err);
+    status = status ? status
+                    : ica_collection_read_features(database, id, model, which, n, shelf, visit,
+                                                   context, err);
+    return ica_pool_give_back(pool_of(self), database, status);
+}
+
+static enum ica_status query(struct ica_collection_store *self, const char *id,
+                             struct ica_collection_queries **out, struct ica_error *err)
+{
+    return ica_sql_queries_open(out, pool_of(self), id, err);
+}
+
+static enum ica_status map(struct ica_collection_store *self, const char *id,
+                           ica_visit_map_place *visit, void *context, struct ica_error *err)
+{
+    const struct ica_database *database;
+    enum ica_status status = ica_pool_take(pool_of(self), ICA_CONNECTION_READ, &database, err);
+    status = status ? status : ica_collection_read_map(database, id, visit, context, err);
+    return ica_pool_give_back(pool_of(self), database, status);
+}
+
+static enum ica_status preview(struct ica_collection_store *self, const char *id, int64_t image,
+                               struct ica_buffer *out, struct ica_error *err)
+{
+    const struct ica_database *database;
+    enum ica_status status = ica_pool_take(pool_of(self), ICA_CONNECTION_READ, &database, err);
+    status = status ? status : ica_collection_read_preview(database, id, image, out, err);
+    return ica_pool_give_back(pool_of(self), database, status);
+}
+
+static enum ica_status change(struct ica_collection_store *self, const char *id, int64_t revision,
+                              const struct ica_collection_change *wanted, int64_t *now,
+                              struct ica_error *err)
+{
+    struct writing writing = {.id = id, .expected_revision = revision, .change = wanted};
+    enum ica_status status = ica_pool_write(pool_of(self), write_change, &writing, err);
+    if (now) {
+        *now = writing.revision;
+    }
+    return status;
+}
+
+static enum ica_status read_number(struct ica_collection_store *self, const struct ica_sql *sql,
+                                   int64_t *out, struct ica_error *err)
+{
+    *out = 0;
+    const struct ica_database *database;
+    enum ica_status status = ica_pool_take(pool_of(self), ICA_CONNECTION_READ, &database, err);
+    status = status ? status : ica_sql_number(database, sql, out, err);
+    return ica_pool_give_back(pool_of(self), database, status);
+}
+
+static enum ica_status uses(struct ica_collection_store *self, const char *sha256, bool *used,
+                            struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        "SELECT 1 FROM images JOIN collections ON collection = collections.id"
+        " WHERE (sha256 = ?1 OR sidecar = ?1) AND folder IS NULL LIMIT 1",
+        sha256,
+        {0}};
+    int64_t found;
+    enum ica_status status = read_number(self, &sql, &found, err);
+    *used = found != 0;
+    return status;
+}
+
+static enum ica_status size(struct ica_collection_store *self, uint64_t *bytes,
+                            struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        .text = pool_of(self)->dialect == ICA_SQL_SQLITE
+                    ? "SELECT page_count * page_size FROM pragma_page_count, pragma_page_size"
+                    : "SELECT pg_database_size(current_database())"};
+    int64_t n;
+    enum ica_status status = read_number(self, &sql, &n, err);
+    *bytes = (uint64_t)n;
+    return status;
+}
+
+/* ---- Miniatures ------------------------------------------------------------------------------ */
+
+/* The place of a miniature is the row of its image. */
+static bool read_miniature(const struct ica_miniature_source *self, uint64_t place,
+                           uint8_t *samples, size_t size)
+{
+    struct collection_store *store =
+        (struct collection_store *)((char *)(uintptr_t)self -
+                                    offsetof(struct collection_store, miniatures));
+    const struct ica_sql sql = {
+        "SELECT samples FROM miniatures WHERE image = ?2", NULL, {(int64_t)place}};
+    const struct ica_database *database;
+    struct ica_statement *statement = NULL;
+    bool row = false;
+    bool good = !ica_pool_take(store->pool, ICA_CONNECTION_READ, &database, NULL) &&
+                !ica_sql_prepare(database, &sql, &statement, NULL) &&
+                !ica_database_step(database, statement, &row, NULL) && row &&
+                ica_column_size(statement, 0) == size;
+    if (good) {
+        memcpy(samples, ica_column_blob(statement, 0), size);
+    }
+    ica_statement_free(statement);
+    (void)ica_pool_give_back(store->pool, database, ICA_OK);
+    return good;
+}
+
+/* ---- Opening --------------------------------------------------------------------------------- */
+
+static void destroy(struct ica_collection_store *self)
+{
+    struct collection_store *store = (struct collection_store *)self;
+    ica_sql_vector_store_clear(&store->vectors);
+    ica_pool_release(store->pool);
+    free(store);
+}
+
+static const struct ica_collection_store_ops ops = {
+    .list = list,
+    .create = create,
+    .remove = remove_collection,
+    .images = images,
+    .features = features,
+    .preview = preview,
+    .query = query,
+    .map = map,
+    .change = change,
+    .uses = uses,
+    .size = size,
+    .destroy = destroy,
+};
+
+enum ica_status ica_sql_collection_store_open(struct ica_collection_store **out,
+                                              struct ica_sql_pool *pool,
+                                              ica_collection_remover *remover,
+                                              struct ica_error *err)
+{
+    *out = NULL;
+    struct collection_store *store = calloc(1, sizeof *store);
+    if (!store) {
+        return ica_error_nomem(err, "the store of collections");
+    }
+    store->base = (struct ica_collection_store){.ops = &ops, .path = pool->path};
+    store->pool = ica_pool_keep(pool);
+    store->remover = remover;
+    ica_sql_vector_store_init(&store->vectors, pool);
+    ica_sql_derived_store_init(&store->derived, pool);
+    ica_sql_embedding_queue_init(&store->queue, pool);
+    store->base.queue = &store->queue.base;
+    store->base.vectors = &store->vectors.base;
+    store->base.derived = &store->derived.base;
+    store->miniatures.read = read_miniature;
+    *out = &store->base;
+    return ICA_OK;
+}

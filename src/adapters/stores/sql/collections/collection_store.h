@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The collection store port on a SQL database. */
+#ifndef ICA_ADAPTERS_STORES_SQL_COLLECTIONS_COLLECTION_STORE_H
+#define ICA_ADAPTERS_STORES_SQL_COLLECTIONS_COLLECTION_STORE_H
+
+#include "ports/collection_store.h"
+#include "support/sql/pool.h"
+
+/* Delete a collection with all that is in it, outside a transaction. ICA_ENOTFOUND, or as the
+ * database fails. */
+typedef enum ica_status ica_collection_remover(const struct ica_database *database, const char *id,
+                                               struct ica_error *err);
+
+/* The plain way: one statement. */
+enum ica_status ica_collection_delete(const struct ica_database *database, const char *id,
+                                      struct ica_error *err) ICA_MUST_CHECK;
+
+/* Keeps a reference to the pool. ICA_ENOMEM. */
+enum ica_status ica_sql_collection_store_open(struct ica_collection_store **out,
+                                              struct ica_sql_pool *pool,
+                                              ica_collection_remover *remover,
+                                              struct ica_error *err) ICA_MUST_CHECK;
+
+#endif

@@ -1,0 +1,293 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A row of `embedding_passes` says that a collection is to be embedded by a model. From then on,
+ * triggers keep `embedding_queue` in step with its images (collection_schema.c). */
+#include "adapters/stores/sql/collections/embedding_queue.h"
+
+#include <string.h>
+#include <time.h>
+
+#include "adapters/stores/sql/collections/vector_rows.h"
+#include "support/sql/rows.h"
+
+#define EVENT_INTERVAL_MS 1000
+#define FIRST_RETRY_MS    60000
+
+#define OF_PASS " collection = ?1 AND model = " ICA_SQL_MODEL
+#define OF_IMAGE                                                                                   \
+    " model = " ICA_SQL_MODEL                                                                      \
+    " AND image = (SELECT id FROM images WHERE collection = ?1 AND number = ?7)"
+
+/* What the statements of one call share: ?1 is the collection, ?2 to ?5 the model, ?6 the time. */
+struct call {
+    const struct ica_database *database;
+    const struct ica_model *model;
+    const char *id;
+    int64_t now_ms;
+};
+
+struct statement {
+    const char *sql;
+    int64_t numbers[3];   /* ?7 to ?9 */
+    ica_visit_row *visit; /* may be NULL */
+    void *context;
+};
+
+static struct ica_sql_embedding_queue *queue_of(struct ica_embedding_queue *self)
+{
+    return (struct ica_sql_embedding_queue *)self;
+}
+
+static enum ica_status run(const struct call *call, struct statement what, struct ica_error *err)
+{
+    struct ica_statement *statement = NULL;
+    enum ica_status status = ica_database_prepare(call->database, what.sql, &statement, err);
+    if (!status) {
+        ica_vector_rows_bind(statement, call->id, call->model);
+        ica_bind_int(statement, 6, call->now_ms);
+        for (int i = 0; i < 3; i++) {
+            ica_bind_int(statement, 7 + i, what.numbers[i]);
+        }
+        status = ica_rows_visit(call->database, statement, what.visit, what.context, err);
+    }
+    ica_statement_free(statement);
+    return status;
+}
+
+static int64_t now_ms(void)
+{
+    struct timespec now;
+    (void)clock_gettime(CLOCK_REALTIME, &now);
+    return (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
+}
+
+/* Lock the connection and begin a transaction; end() follows whatever is returned. */
+static enum ica_status begin(struct ica_embedding_queue *self, struct call *call,
+                             struct ica_error *err)
+{
+    enum ica_status status =
+        ica_pool_take(queue_of(self)->pool, ICA_CONNECTION_WRITE, &call->database, err);
+    status = status ? status : ica_database_begin(call->database, err);
+    call->now_ms = now_ms();
+    return status;
+}
+
+/* As begin(), but gives up behind a long write; end() follows only ICA_OK. */
+static enum ica_status try_begin(struct ica_embedding_queue *self, struct call *call,
+                                 struct ica_error *err)
+{
+    struct ica_sql_pool *pool = queue_of(self)->pool;
+    enum ica_status status = ica_pool_take(pool, ICA_CONNECTION_TRY_WRITE, &call->database, err);
+    if (status) {
+        return status;
+    }
+    ica_database_set_lock_timeout(call->database, ICA_BRIEF_WAIT_MS);
+    status = ica_database_begin(call->database, err);
+    ica_database_set_lock_timeout(call->database, 0);
+    call->now_ms = now_ms();
+    return status ? ica_pool_give_back(pool, call->database, status) : ICA_OK;
+}
+
+static enum ica_status end(struct ica_embedding_queue *self, const struct call *call,
+                           enum ica_status status, struct ica_error *err)
+{
+    if (call->database && ica_database_in_transaction(call->database)) {
+        status = ica_database_end(call->database, status, err);
+    }
+    return ica_pool_give_back(queue_of(self)->pool, call->database, status);
+}
+
+static enum ica_status start_passes(const struct call *call, struct ica_error *err)
+{
+    static const char add_model[] =
+        "INSERT OR IGNORE INTO models (name, version, weights_sha256) VALUES (?2, ?3, ?4)";
+    static const char add_passes[] = "INSERT OR IGNORE INTO embedding_passes (collection, model)"
+                                     " SELECT id, " ICA_SQL_MODEL " FROM collections";
+    enum ica_status status = run(call, (struct statement){.sql = add_model}, err);
+    return status ? status : run(call, (struct statement){.sql = add_passes}, err);
+}
+
+/* ---- progress ---- */
+
+static enum ica_status read_progress(void *context, struct ica_statement *row,
+                                     struct ica_error *err)
+{
+    struct ica_queue_progress *out = context;
+    (void)err;
+    out->total = (size_t)ica_column_int64(row, 0);
+    out->done = out->total - (size_t)ica_column_int64(row, 1);
+    out->failed = (size_t)ica_column_int64(row, 2);
+    return ICA_OK;
+}
+
+/* Before its pass has started, a collection has no rows in the queue. */
+static enum ica_status count(const struct call *call, struct ica_queue_progress *out,
+                             struct ica_error *err)
+{
+    static const char sql[] =
+        "SELECT n_images, iif(EXISTS (SELECT 1 FROM embedding_passes WHERE" OF_PASS "),"
+        "  (SELECT count(*) FROM embedding_queue WHERE" OF_PASS " AND attempts = 0),"
+        "  (SELECT count(*) FROM images WHERE collection = ?1 AND NOT is_gone AND problem IS NULL"
+        "   AND NOT EXISTS (SELECT 1 FROM vectors WHERE" ICA_SQL_VECTOR_OF_IMAGE "))),"
+        " (SELECT count(*) FROM embedding_queue WHERE" OF_PASS " AND attempts > 0)"
+        " FROM collections WHERE id = ?1";
+    *out = (struct ica_queue_progress){0};
+    return run(call, (struct statement){.sql = sql, .visit = read_progress, .context = out}, err);
+}
+
+static enum ica_status progress(struct ica_embedding_queue *self, const struct ica_model *model,
+                                const char *id, struct ica_queue_progress *out,
+                                struct ica_error *err)
+{
+    const struct ica_database *database;
+    enum ica_status status =
+        ica_pool_take(queue_of(self)->pool, ICA_CONNECTION_READ, &database, err);
+    status = status
+                 ? status
+                 : count(&(struct call){.database = database, .model = model, .id = id}, out, err);
+    return ica_pool_give_back(queue_of(self)->pool, database, status);
+}
+
+/* ---- take ---- */
+
+static enum ica_status add_to_batch(void *context, struct ica_statement *row, struct ica_error *err)
+{
+    struct ica_queue_batch *batch = context;
+    const char *collection = ica_row_text(row, 0);
+    (void)err;
+    if (batch->n == 0) {
+        ica_row_copy_text(row, 0, batch->collection, sizeof batch->collection);
+    }
+    if (batch->n < ICA_MAX_QUEUE_BATCH && strcmp(collection, batch->collection) == 0) {
+        batch->images[batch->n++] = ica_column_int64(row, 1);
+        batch->is_promoted |= ica_column_int64(row, 2) > 0;
+    }
+    return ICA_OK;
+}
+
+static enum ica_status hold(const struct call *call, const struct ica_queue_batch *batch,
+                            int64_t until_ms, struct ica_error *err)
+{
+    static const char sql[] = "UPDATE embedding_queue SET not_before_ms = ?8 WHERE" OF_IMAGE;
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < batch->n && !status; i++) {
+        status =
+            run(call, (struct statement){.sql = sql, .numbers = {batch->images[i], until_ms}}, err);
+    }
+    return status;
+}
+
+static enum ica_status take(struct ica_embedding_queue *self, const struct ica_model *model,
+                            size_t limit, unsigned lease_ms, struct ica_queue_batch *out,
+                            struct ica_error *err)
+{
+    /* An image that no model has embedded is left to the update, which makes its preview. */
+    static const char sql[] =
+        "SELECT queue.collection, number, priority FROM embedding_queue AS queue"
+        " CROSS JOIN images ON images.id = image"
+        " WHERE NOT EXISTS (SELECT 1 FROM jobs WHERE state IN ('waiting', 'running'))"
+        "  AND model = " ICA_SQL_MODEL " AND not_before_ms <= ?6 AND attempts < ?8"
+        "  AND queue.collection NOT IN (SELECT collection FROM embedding_passes"
+        "   WHERE model = " ICA_SQL_MODEL " AND not_before_ms > ?6)"
+        "  AND seen_by IS NOT NULL ORDER BY priority DESC, image DESC LIMIT ?7";
+    const struct statement next = {
+        sql, {(int64_t)limit, ICA_MAX_EMBEDDING_ATTEMPTS}, add_to_batch, out};
+    *out = (struct ica_queue_batch){0};
+    struct call call = {.model = model, .id = ""};
+    enum ica_status status = begin(self, &call, err);
+    status = status ? status : start_passes(&call, err);
+    status = status ? status : run(&call, next, err);
+    call.id = out->collection;
+    status = status ? status : hold(&call, out, call.now_ms + lease_ms, err);
+    return end(self, &call, status, err);
+}
+
+/* ---- finish ---- */
+
+static enum ica_status count_attempt(const struct call *call, int64_t image, struct ica_error *err)
+{
+    static const char sql[] =
+        "UPDATE embedding_queue SET priority = 0, attempts = attempts + 1,"
+        "  not_before_ms = ?6 + ?8 * CAST('1e' || attempts AS REAL) WHERE" OF_IMAGE;
+    return run(call, (struct statement){.sql = sql, .numbers = {image, FIRST_RETRY_MS}}, err);
+}
+
+static enum ica_status log_progress(const struct call *call, bool is_promoted,
+                                    struct ica_error *err)
+{
+    static const char mark[] =
+        "UPDATE embedding_passes SET logged_ms = ?6 WHERE" OF_PASS " AND abs(?6 - logged_ms) >= ?7";
+    static const char add[] = "INSERT INTO events (kind, collection, message, done, total, failed)"
+                              " VALUES ('background', ?1, ?2, ?7, ?8, ?9)";
+    struct ica_queue_progress now;
+    enum ica_status status = count(call, &now, err);
+    int64_t interval_ms = is_promoted || now.done == now.total ? 0 : EVENT_INTERVAL_MS;
+    status =
+        status ? status : run(call, (struct statement){.sql = mark, .numbers = {interval_ms}}, err);
+    if (status || ica_database_changes(call->database) == 0) {
+        return status;
+    }
+    const struct statement event = {
+        .sql = add, .numbers = {(int64_t)now.done, (int64_t)now.total, (int64_t)now.failed}};
+    return run(call, event, err);
+}
+
+static enum ica_status finish(struct ica_embedding_queue *self, const struct ica_model *model,
+                              const struct ica_queue_batch *batch, const int64_t failed[],
+                              size_t n_failed, struct ica_error *err)
+{
+    struct call call = {.model = model, .id = batch->collection};
+    enum ica_status status = begin(self, &call, err);
+    status = status ? status : hold(&call, batch, 0, err);
+    for (size_t i = 0; i < n_failed && !status; i++) {
+        status = count_attempt(&call, failed[i], err);
+    }
+    status = status ? status : log_progress(&call, batch->is_promoted, err);
+    return end(self, &call, status, err);
+}
+
+/* ---- pause, promote ---- */
+
+static enum ica_status pause_pass(struct ica_embedding_queue *self, const struct ica_model *model,
+                                  const char *id, unsigned pause_ms, struct ica_error *err)
+{
+    static const char sql[] = "UPDATE embedding_passes SET not_before_ms = ?6 + ?7 WHERE" OF_PASS;
+    struct call call = {.model = model, .id = id};
+    enum ica_status status = begin(self, &call, err);
+    status =
+        status ? status : run(&call, (struct statement){.sql = sql, .numbers = {pause_ms}}, err);
+    return end(self, &call, status, err);
+}
+
+static enum ica_status promote(struct ica_embedding_queue *self, const struct ica_model *model,
+                               const char *id, const int64_t images[], size_t n, size_t *n_waiting,
+                               struct ica_error *err)
+{
+    static const char sql[] =
+        "UPDATE embedding_queue SET priority = ?8 WHERE" OF_IMAGE " AND attempts = 0";
+    struct call call = {.model = model, .id = id};
+    *n_waiting = 0;
+    enum ica_status status = try_begin(self, &call, err);
+    if (status) {
+        return status;
+    }
+    status = start_passes(&call, err);
+    for (size_t i = 0; i < n && !status; i++) {
+        int64_t priority = call.now_ms * ICA_MAX_PROMOTED - (int64_t)i; /* the latest search wins */
+        status = run(&call, (struct statement){.sql = sql, .numbers = {images[i], priority}}, err);
+        *n_waiting += !status && ica_database_changes(call.database) > 0;
+    }
+    return end(self, &call, status, err);
+}
+
+static const struct ica_embedding_queue_ops ops = {
+    .take = take,
+    .finish = finish,
+    .pause = pause_pass,
+    .promote = promote,
+    .progress = progress,
+};
+
+void ica_sql_embedding_queue_init(struct ica_sql_embedding_queue *queue, struct ica_sql_pool *pool)
+{
+    *queue = (struct ica_sql_embedding_queue){.base = {&ops}, .pool = pool};
+}

@@ -1,0 +1,253 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Users' texts are bound as parameters; only fixed conditions go into the SQL. What SQL cannot test
+ * (distances, place names, a long list of exceptions) is tested in a first pass over the index. */
+#include "adapters/stores/sql/collections/image_filter.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "adapters/stores/sql/collections/collection_database.h"
+#include "base/memory.h"
+#include "domain/description/colours/colour_shares.h"
+#include "domain/places/photo_place.h"
+
+#define MAX_SQL_BYTES 4096
+
+/* ---- The statement --------------------------------------------------------------------------- */
+
+static enum ica_status append_conditions(struct ica_buffer *sql, enum ica_sql_dialect dialect,
+                                         const struct ica_image_filter *filter,
+                                         struct ica_error *err)
+{
+    const struct {
+        bool applies;
+        const char *text;
+        const char *postgres; /* NULL: the same */
+    } conditions[] = {
+        {filter->numbers != NULL, "number = ?5", NULL},
+        {filter->group != NULL,
+         "number IN (SELECT image FROM assignments WHERE collection = ?1"
+         " AND grouping = ?2 AND group_id = ?6)",
+         NULL},
+        {filter->sha256 != NULL, "images.id IN (SELECT id FROM images WHERE sha256 = ?7)", NULL},
+        {filter->colour != NULL, "(colours & ?8) <> 0", NULL},
+        {filter->camera != NULL, "camera = ?9", NULL},
+        {filter->min_size_bytes > 0, "size >= ?10", NULL},
+        {filter->max_size_bytes != NULL, "size <= ?11", NULL},
+        /* The first term selects the index flagged_images. */
+        {filter->flags != 0, "flags > 0 AND (flags & ?12) <> 0", NULL},
+        {filter->is_unmeasured, "quality IS NULL AND problem IS NULL", NULL},
+        {filter->has_problem, "problem IS NOT NULL", NULL},
+        {filter->is_embedded, "problem IS NULL AND" ICA_SQL_IS_EMBEDDED, NULL},
+        {filter->tag != NULL, "instr(', ' || tags || ',', ', ' || ?13 || ',') > 0",
+         "position(', ' || ?13 || ',' IN ', ' || tags || ',') > 0"},
+        /* Paths need not be UTF-8; in LATIN1 each byte is a character. */
+        {filter->name != NULL, "instr(lower(path), lower(?14)) > 0",
+         "strpos(lower(convert_from(path, 'LATIN1') COLLATE \"C\"),"
+         " lower(convert_from(?14, 'LATIN1') COLLATE \"C\")) > 0"},
+        {filter->folder != NULL && strlen(filter->folder) > (*filter->folder == '/'),
+         "substr(path, 1, length(?15)) = ?15 AND substr(path, length(?15) + 1, 1) = ?16", NULL},
+        {filter->taken_from != NULL, "taken_at <> '' AND taken_at >= ?17", NULL},
+        {filter->taken_to != NULL, "taken_at <> '' AND substr(taken_at, 1, length(?18)) <= ?18",
+         NULL},
+        {filter->near || filter->place, "latitude IS NOT NULL", NULL},
+    };
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < sizeof conditions / sizeof *conditions && !status; i++) {
+        bool differs = dialect == ICA_SQL_POSTGRES && conditions[i].postgres;
+        if (conditions[i].applies) {
+            status = ica_buffer_printf(sql, err, " AND %s",
+                                       differs ? conditions[i].postgres : conditions[i].text);
+        }
+    }
+    return status;
+}
+
+bool ica_image_filter_is_empty(const struct ica_image_filter *filter)
+{
+    struct ica_buffer sql;
+    ica_buffer_init(&sql, MAX_SQL_BYTES);
+    bool is_empty = !append_conditions(&sql, ICA_SQL_SQLITE, filter, NULL) && sql.size == 0;
+    ica_buffer_clear(&sql);
+    return is_empty && filter->n_except == 0;
+}
+
+static int64_t colour_bit(const char *colour)
+{
+    for (unsigned i = 0; i < ICA_COLOUR_COUNT && colour; i++) {
+        if (strcmp(ica_colour_term_text(i), colour) == 0) {
+            return INT64_C(1) << i;
+        }
+    }
+    return 0;
+}
+
+/* The start of an ISO date in the form of the column: "2024-05" becomes "2024:05". */
+static const char *exif_date(const char *iso, char out[ICA_TAKEN_AT_SIZE])
+{
+    (void)snprintf(out, ICA_TAKEN_AT_SIZE, "%s", iso ? iso : "");
+    for (char *c = out; *c; c++) {
+        if (*c == '-' || *c == 'T') {
+            *c = *c == '-' ? ':' : ' ';
+        }
+    }
+    return out;
+}
+
+static void bind_filter(struct ica_statement *statement, const struct ica_image_filter *filter,
+                        char dates[2][ICA_TAKEN_AT_SIZE])
+{
+    /* "2019" and "2019/" have 2019/summer/a.jpg, but not 2019.jpg. */
+    size_t n_folder = filter->folder ? strlen(filter->folder) : 0;
+    n_folder -= n_folder > 0 && filter->folder[n_folder - 1] == '/';
+    /* An empty tag, or a list of several, is no image's tag. */
+    bool is_tag = filter->tag && *filter->tag && !strchr(filter->tag, ',');
+
+    ica_bind_int(statement, 6, filter->group ? *filter->group : 0);
+    ica_bind_text(statement, 7, filter->sha256);
+    ica_bind_int(statement, 8, colour_bit(filter->colour));
+    ica_bind_text(statement, 9, filter->camera);
+    ica_bind_int(statement, 10, (int64_t)filter->min_size_bytes);
+    ica_bind_int(statement, 11, filter->max_size_bytes ? (int64_t)*filter->max_size_bytes : 0);
+    ica_bind_int(statement, 12, filter->flags);
+    ica_bind_text(statement, 13, is_tag ? filter->tag : NULL);
+    ica_bind_bytes(statement, 14, filter->name);
+    ica_bind_blob(statement, 15, filter->folder, n_folder);
+    ica_bind_bytes(statement, 16, "/");
+    ica_bind_text(statement, 17, exif_date(filter->taken_from, dates[0]));
+    ica_bind_text(statement, 18, exif_date(filter->taken_to, dates[1]));
+}
+
+struct page {
+    ica_visit_row *visit;
+    void *context;
+    size_t room;
+};
+
+static enum ica_status visit_row(void *context, struct ica_statement *row, struct ica_error *err)
+{
+    struct page *page = context;
+    page->room--;
+    return page->visit(page->context, row, err);
+}
+
+/* One lookup for each number: a list may be longer than SQL allows. */
+static enum ica_status visit_numbers(const struct ica_database *database,
+                                     struct ica_statement *statement,
+                                     const struct ica_image_filter *filter, struct page *page,
+                                     struct ica_error *err)
+{
+    int64_t *numbers = ica_array_new(filter->n_numbers, sizeof *numbers);
+    if (!numbers) {
+        return ica_error_nomem(err, "a list of images");
+    }
+    memcpy(numbers, filter->numbers, filter->n_numbers * sizeof *numbers);
+    size_t n = ica_numbers_sort_unique(numbers, filter->n_numbers);
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < n && page->room > 0 && !status; i++) {
+        ica_bind_int(statement, 5, numbers[i]);
+        status = ica_rows_visit(database, statement, visit_row, page, err);
+    }
+    free(numbers);
+    return status;
+}
+
+/* Applies the conditions that SQL can test. */
+static enum ica_status run_query(const struct ica_database *database, const char *collection,
+                                 const char *select, const struct ica_image_query *query,
+                                 ica_visit_row *visit, void *context, struct ica_error *err)
+{
+    const struct ica_image_filter *filter = &query->filter;
+    struct page page = {visit, context, ica_size_min(query->limit, INT64_MAX)};
+    struct ica_statement *statement = NULL;
+    char dates[2][ICA_TAKEN_AT_SIZE]; /* bound to the statement */
+    struct ica_buffer text;
+    ica_buffer_init(&text, MAX_SQL_BYTES);
+    /* A unary plus keeps SQLite off an index: a hash or a group finds its images faster. */
+    const char *unindexed = ica_database_choose(database, "+", "");
+
+    enum ica_status status = ica_buffer_printf(
+        &text, err, "%s WHERE %simages.collection = ?1 AND %snumber > ?3 AND%s", select,
+        filter->sha256 ? unindexed : "", filter->group ? unindexed : "", ICA_SQL_IS_SHOWN);
+    status =
+        status ? status : append_conditions(&text, ica_database_dialect(database), filter, err);
+    status = status ? status : ica_buffer_append_text(&text, " ORDER BY number LIMIT ?4", err);
+    if (!status) {
+        const struct ica_sql sql = {ica_buffer_text(&text),
+                                    collection,
+                                    {query->grouping, query->after, (int64_t)page.room}};
+        status = ica_sql_prepare(database, &sql, &statement, err);
+    }
+    if (!status) {
+        bind_filter(statement, filter, dates);
+        status = filter->numbers ? visit_numbers(database, statement, filter, &page, err)
+                                 : ica_rows_visit(database, statement, visit, context, err);
+    }
+    ica_statement_free(statement);
+    ica_buffer_clear(&text);
+    return status;
+}
+
+/* ---- Conditions that SQL cannot test --------------------------------------------------------- */
+
+struct first_pass {
+    const struct ica_image_query *query;
+    struct ica_place_filter place;
+    int64_t *numbers; /* of the images that match */
+    size_t n;
+    size_t capacity;
+};
+
+/* Columns: number, latitude, longitude. Returns ICA_ECANCELLED once the page is full. */
+static enum ica_status test_image(void *context, struct ica_statement *row, struct ica_error *err)
+{
+    struct first_pass *pass = context;
+    const struct ica_image_filter *filter = &pass->query->filter;
+    int64_t number = ica_column_int64(row, 0);
+    const struct ica_photo_facts facts = {.has_place = true,
+                                          .latitude = ica_column_double(row, 1),
+                                          .longitude = ica_column_double(row, 2)};
+    if (ica_number_find(filter->except, filter->n_except, number) != SIZE_MAX ||
+        (filter->near &&
+         ica_photo_distance_km(&facts, filter->near[0], filter->near[1]) > ICA_NEAR_KM) ||
+        (filter->place &&
+         !ica_place_filter_matches(&pass->place, facts.latitude, facts.longitude))) {
+        return ICA_OK;
+    }
+    if (!ica_array_reserve((void **)&pass->numbers, &pass->capacity, pass->n + 1, SIZE_MAX,
+                           sizeof *pass->numbers)) {
+        return ica_error_nomem(err, "a list of images");
+    }
+    pass->numbers[pass->n++] = number;
+    return pass->n < pass->query->limit ? ICA_OK : ICA_ECANCELLED;
+}
+
+enum ica_status ica_image_filter_run(const struct ica_database *database, const char *collection,
+                                     const char *select, const struct ica_image_query *query,
+                                     ica_visit_row *visit, void *context, struct ica_error *err)
+{
+    const struct ica_image_filter *filter = &query->filter;
+    if (!filter->near && !filter->place && filter->n_except == 0) {
+        return run_query(database, collection, select, query, visit, context, err);
+    }
+    struct first_pass pass = {.query = query};
+    if (filter->place && !ica_place_filter_init(&pass.place, filter->place)) {
+        return ICA_OK;
+    }
+    struct ica_image_query all = *query;
+    all.limit = SIZE_MAX;
+    enum ica_status status =
+        run_query(database, collection, "SELECT number, latitude, longitude FROM images", &all,
+                  test_image, &pass, err);
+    status = status == ICA_ECANCELLED ? ICA_OK : status;
+    if (!status && pass.n > 0) {
+        const struct ica_image_query matches = {
+            .grouping = query->grouping,
+            .filter = {.numbers = pass.numbers, .n_numbers = pass.n},
+            .limit = query->limit};
+        status = run_query(database, collection, select, &matches, visit, context, err);
+    }
+    free(pass.numbers);
+    return status;
+}

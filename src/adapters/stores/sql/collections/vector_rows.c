@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "adapters/stores/sql/collections/vector_rows.h"
+
+#include "support/sql/rows.h"
+
+void ica_vector_rows_bind(struct ica_statement *statement, const char *id,
+                          const struct ica_model *model)
+{
+    ica_bind_text(statement, 1, id);
+    if (model) {
+        ica_bind_text(statement, 2, model->name);
+        ica_bind_text(statement, 3, model->version);
+        ica_bind_text(statement, 4, model->weights_sha256);
+        ica_bind_int(statement, 5, (int64_t)model->dim + (int64_t)model->n_classes);
+    }
+}
+
+/* `*answer` gets the first column of the first row, if there is one. */
+static enum ica_status run(const struct ica_vector_writer *writer, const char *sql, const char *id,
+                           int64_t *answer, struct ica_error *err)
+{
+    struct ica_statement *statement = NULL;
+    bool row = false;
+    enum ica_status status = ica_database_prepare(writer->database, sql, &statement, err);
+    if (!status) {
+        ica_vector_rows_bind(statement, id, writer->model);
+        status = ica_database_step(writer->database, statement, &row, err);
+    }
+    if (!status && row) {
+        *answer = ica_column_int64(statement, 0);
+    }
+    ica_statement_free(statement);
+    return status;
+}
+
+enum ica_status ica_vector_rows_invalidate(const struct ica_database *database, const char *id,
+                                           struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        "UPDATE collection_models SET revision = revision + 1 WHERE collection = ?1", id, {0}};
+    return ica_sql_run(database, &sql, NULL, NULL, err);
+}
+
+enum ica_status ica_vector_writer_open(struct ica_vector_writer *writer,
+                                       const struct ica_database *database, const char *id,
+                                       const struct ica_model *model, struct ica_error *err)
+{
+    static const char *const steps[] = {
+        "INSERT OR IGNORE INTO models (name, version, weights_sha256) VALUES (?2, ?3, ?4)",
+        ("INSERT OR IGNORE INTO collection_models (collection, model, revision)"
+         " SELECT id, " ICA_SQL_MODEL ", 1 FROM collections WHERE id = ?1"),
+        ("SELECT " ICA_SQL_MODEL),
+    };
+    const struct {
+        const char *sql;
+        struct ica_statement **out;
+    } statements[] = {
+        {"INSERT OR REPLACE INTO vectors (image, model, vector, n_numbers) VALUES (?1, ?2, ?3, ?4)",
+         &writer->put_vector},
+        {"INSERT OR REPLACE INTO looks (image, model, classes, colours) VALUES (?1, ?2, ?3, ?4)",
+         &writer->put_look},
+        {"DELETE FROM vectors WHERE image = (SELECT id FROM images"
+         " WHERE collection = ?1 AND number = ?2 AND sha256 IS NOT ?3)",
+         &writer->drop},
+    };
+    *writer = (struct ica_vector_writer){.database = database, .model = model};
+    size_t n_steps = model ? sizeof steps / sizeof *steps : 0;
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < n_steps && !status; i++) {
+        status = run(writer, steps[i], id, &writer->model_row, err);
+    }
+    for (size_t i = 0; i < sizeof statements / sizeof *statements && !status; i++) {
+        status = ica_database_prepare(database, statements[i].sql, statements[i].out, err);
+    }
+    if (!status) {
+        ica_vector_rows_bind(writer->drop, id, NULL);
+    }
+    return status;
+}
+
+static void bind_row(struct ica_statement *statement, int64_t image, int64_t model,
+                     const float *numbers, size_t n)
+{
+    ica_bind_int(statement, 1, image);
+    ica_bind_int(statement, 2, model);
+    ica_bind_blob(statement, 3, numbers, n * sizeof *numbers);
+}
+
+enum ica_status ica_vector_writer_put(struct ica_vector_writer *writer, int64_t image,
+                                      const struct ica_image_features *features,
+                                      struct ica_error *err)
+{
+    size_t dim = writer->model->dim;
+    bind_row(writer->put_vector, image, writer->model_row, features->numbers, dim);
+    ica_bind_int(writer->put_vector, 4, (int64_t)features->n_numbers);
+    bind_row(writer->put_look, image, writer->model_row, features->numbers + dim,
+             features->n_numbers - dim);
+    ica_bind_blob(writer->put_look, 4, &features->colours, sizeof features->colours);
+    enum ica_status status = ica_database_execute(writer->database, writer->put_vector, err);
+    return status ? status : ica_database_execute(writer->database, writer->put_look, err);
+}
+
+enum ica_status ica_vector_writer_drop(struct ica_vector_writer *writer, int64_t number,
+                                       const char *sha256, struct ica_error *err)
+{
+    ica_bind_int(writer->drop, 2, number);
+    ica_bind_text(writer->drop, 3, sha256);
+    return ica_database_execute(writer->database, writer->drop, err);
+}
+
+void ica_vector_writer_close(struct ica_vector_writer *writer)
+{
+    ica_statement_free(writer->put_vector);
+    ica_statement_free(writer->put_look);
+    ica_statement_free(writer->drop);
+    *writer = (struct ica_vector_writer){0};
+}

@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The rows of embeddings, which the collection store and the vector store both use. Writes belong
+ * in a transaction. */
+#ifndef ICA_ADAPTERS_STORES_SQL_COLLECTIONS_VECTOR_ROWS_H
+#define ICA_ADAPTERS_STORES_SQL_COLLECTIONS_VECTOR_ROWS_H
+
+#include "domain/model.h"
+#include "ports/feature_cache.h"
+#include "support/sql/statement.h"
+
+/* For statements whose first parameters ica_vector_rows_bind() has bound. */
+#define ICA_SQL_MODEL                                                                              \
+    "(SELECT id FROM models WHERE name = ?2 AND version = ?3 AND weights_sha256 = ?4)"
+#define ICA_SQL_VECTOR_OF_IMAGE                                                                    \
+    " vectors.model = " ICA_SQL_MODEL " AND vectors.image = images.id AND n_numbers = ?5"
+
+/* Bind the collection to ?1 and the model, unless it is NULL, to ?2 to ?5. */
+void ica_vector_rows_bind(struct ica_statement *statement, const char *id,
+                          const struct ica_model *model);
+
+/* Starts all zero. */
+struct ica_vector_writer {
+    const struct ica_database *database;
+    const struct ica_model *model;
+    int64_t model_row;
+    struct ica_statement *put_vector;
+    struct ica_statement *put_look;
+    struct ica_statement *drop;
+};
+
+/* Make all processes read the collection's matrices again, after a change other than a further
+ * embedding. */
+enum ica_status ica_vector_rows_invalidate(const struct ica_database *database, const char *id,
+                                           struct ica_error *err) ICA_MUST_CHECK;
+
+/* `model` is NULL if no embedding will be put. To be closed whatever is returned. */
+enum ica_status ica_vector_writer_open(struct ica_vector_writer *writer,
+                                       const struct ica_database *database, const char *id,
+                                       const struct ica_model *model,
+                                       struct ica_error *err) ICA_MUST_CHECK;
+
+/* Replace the model's embedding of the image in row `image`. */
+enum ica_status ica_vector_writer_put(struct ica_vector_writer *writer, int64_t image,
+                                      const struct ica_image_features *features,
+                                      struct ica_error *err) ICA_MUST_CHECK;
+
+/* Drop all embeddings of image `number`, unless its content is `sha256`, which may be NULL. */
+enum ica_status ica_vector_writer_drop(struct ica_vector_writer *writer, int64_t number,
+                                       const char *sha256, struct ica_error *err) ICA_MUST_CHECK;
+
+void ica_vector_writer_close(struct ica_vector_writer *writer);
+
+#endif

@@ -1,0 +1,492 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* SQLite has no vector index, so a search compares with every row of a cached matrix. */
+#include "adapters/stores/sql/collections/vector_store.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "adapters/stores/sql/collections/collection_database.h"
+#include "adapters/stores/sql/collections/vector_rows.h"
+#include "base/memory.h"
+#include "base/top_k.h"
+#include "domain/vectors/dot.h"
+
+#define BLOCK 1024 /* rows that a worker compares at a time */
+
+#define MAX_RECENT_ROWS 4096 /* before they are merged into the cached matrix */
+
+#define FROM_VECTORS                                                                               \
+    " FROM images CROSS JOIN vectors WHERE collection = ?1 AND NOT is_gone "                       \
+    "AND" ICA_SQL_VECTOR_OF_IMAGE
+
+typedef enum ica_status visit_row(void *context, struct ica_statement *row, struct ica_error *err);
+
+static struct ica_sql_vector_store *store_of(struct ica_vector_store *self)
+{
+    return (struct ica_sql_vector_store *)self;
+}
+
+static enum ica_status prepare(const struct ica_database *database, const char *sql, const char *id,
+                               const struct ica_model *model, struct ica_statement **out,
+                               struct ica_error *err)
+{
+    enum ica_status status = ica_database_prepare(database, sql, out, err);
+    if (!status) {
+        ica_vector_rows_bind(*out, id, model);
+    }
+    return status;
+}
+
+/* Visit all rows, and reset the statement. */
+static enum ica_status step_all(const struct ica_database *database,
+                                struct ica_statement *statement, visit_row *visit, void *context,
+                                struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (bool row = true; row && !status;) {
+        status = ica_database_step(database, statement, &row, err);
+        status = !status && row ? visit(context, statement, err) : status;
+    }
+    ica_statement_reset(statement);
+    return status;
+}
+
+static enum ica_status select_all(const struct ica_database *database, const char *sql,
+                                  const char *id, const struct ica_model *model, visit_row *visit,
+                                  void *context, struct ica_error *err)
+{
+    struct ica_statement *statement = NULL;
+    enum ica_status status = prepare(database, sql, id, model, &statement, err);
+    status = status ? status : step_all(database, statement, visit, context, err);
+    ica_statement_free(statement);
+    return status;
+}
+
+static enum ica_status take_number(void *context, struct ica_statement *row, struct ica_error *err)
+{
+    (void)err;
+    *(int64_t *)context = ica_column_int64(row, 0);
+    return ICA_OK;
+}
+
+/* ---- put ---- */
+
+struct image_row {
+    int64_t id; /* 0: there is none with that content */
+    bool has_vector;
+};
+
+static enum ica_status take_image_row(void *context, struct ica_statement *row,
+                                      struct ica_error *err)
+{
+    (void)err;
+    *(struct image_row *)context =
+        (struct image_row){ica_column_int64(row, 0), ica_column_int(row, 1) != 0};
+    return ICA_OK;
+}
+
+static enum ica_status put_entry(struct ica_vector_writer *writer, const char *id,
+                                 struct ica_statement *mark, const struct ica_vector_entry *entry,
+                                 struct ica_error *err)
+{
+    struct image_row row = {0};
+    ica_bind_int(mark, 6, entry->image);
+    ica_bind_text(mark, 7, entry->features->sha256);
+    enum ica_status status = step_all(writer->database, mark, take_image_row, &row, err);
+    if (!status && row.id == 0) {
+        return ica_error_set(err, ICA_ECONFLICT,
+                             "Image %lld was changed or removed while it was embedded.",
+                             (long long)entry->image);
+    }
+    if (!status && row.has_vector) {
+        status = ica_vector_rows_invalidate(writer->database, id, err);
+    }
+    return status ? status : ica_vector_writer_put(writer, row.id, entry->features, err);
+}
+
+static enum ica_status put_entries(const struct ica_database *database, const char *id,
+                                   const struct ica_model *model,
+                                   const struct ica_vector_entry entries[], size_t n,
+                                   struct ica_error *err)
+{
+    static const char mark_sql[] =
+        "UPDATE images SET n_seen = iif(ifnull(seen_by = " ICA_SQL_MODEL ", 1), ?5, n_seen),"
+        "  seen_by = ifnull(seen_by, " ICA_SQL_MODEL ")"
+        " WHERE collection = ?1 AND number = ?6 AND sha256 = ?7 RETURNING id,"
+        "  EXISTS (SELECT 1 FROM vectors WHERE image = images.id AND model = " ICA_SQL_MODEL ")";
+    struct ica_vector_writer writer = {0};
+    struct ica_statement *mark = NULL;
+    enum ica_status status = ica_vector_writer_open(&writer, database, id, model, err);
+    status = status ? status : prepare(database, mark_sql, id, model, &mark, err);
+    for (size_t i = 0; i < n && !status; i++) {
+        status = put_entry(&writer, id, mark, &entries[i], err);
+    }
+    ica_statement_free(mark);
+    ica_vector_writer_close(&writer);
+    return status;
+}
+
+struct putting {
+    const char *id;
+    const struct ica_model *model;
+    const struct ica_vector_entry *entries;
+    size_t n;
+};
+
+static enum ica_status write_entries(const struct ica_database *database, void *context,
+                                     struct ica_error *err)
+{
+    const struct putting *putting = context;
+    return put_entries(database, putting->id, putting->model, putting->entries, putting->n, err);
+}
+
+static enum ica_status put(struct ica_vector_store *self, const char *id,
+                           const struct ica_model *model, const struct ica_vector_entry entries[],
+                           size_t n, struct ica_error *err)
+{
+    return ica_pool_write(store_of(self)->pool, write_entries,
+                          &(struct putting){id, model, entries, n}, err);
+}
+
+/* ---- scan ---- */
+
+/* False if the column has another length. */
+static bool copy_vector(struct ica_statement *row, int column, float *out, size_t dim)
+{
+    const void *bytes = ica_column_blob(row, column);
+    bool fits = bytes && ica_column_size(row, column) == dim * sizeof *out;
+    if (fits) {
+        memcpy(out, bytes, dim * sizeof *out);
+    }
+    return fits;
+}
+
+struct scanning {
+    float *vector;
+    size_t dim;
+    ica_visit_vector *visit;
+    void *context;
+};
+
+static enum ica_status visit_vector(void *context, struct ica_statement *row, struct ica_error *err)
+{
+    const struct scanning *scanning = context;
+    return copy_vector(row, 1, scanning->vector, scanning->dim)
+               ? scanning->visit(scanning->context, ica_column_int64(row, 0), scanning->vector, err)
+               : ICA_OK;
+}
+
+static enum ica_status scan(struct ica_vector_store *self, const char *id,
+                            const struct ica_model *model, const int64_t which[], size_t n,
+                            ica_visit_vector *visit, void *context, struct ica_error *err)
+{
+    struct scanning scanning = {ica_array_new(model->dim, sizeof(float)), model->dim, visit,
+                                context};
+    if (!scanning.vector) {
+        return ica_error_nomem(err, "an embedding");
+    }
+    const struct ica_database *database;
+    struct ica_statement *statement = NULL;
+    enum ica_status status =
+        ica_pool_take(store_of(self)->pool, ICA_CONNECTION_READ, &database, err);
+    status = status ? status
+                    : prepare(database,
+                              "SELECT number, vector" FROM_VECTORS
+                              " AND number BETWEEN ?6 AND ?7 ORDER BY number",
+                              id, model, &statement, err);
+    for (size_t i = 0; i < (which ? n : 1) && !status; i++) {
+        ica_bind_int(statement, 6, which ? which[i] : 0);
+        ica_bind_int(statement, 7, which ? which[i] : INT64_MAX);
+        status = step_all(database, statement, visit_vector, &scanning, err);
+    }
+    ica_statement_free(statement);
+    free(scanning.vector);
+    return ica_pool_give_back(store_of(self)->pool, database, status);
+}
+
+/* ---- matrix ---- */
+
+struct loading {
+    const struct ica_database *database;
+    struct ica_statement *select; /* one vector */
+    size_t dim;
+    struct ica_vector_key *keys;
+    size_t n;
+    size_t capacity;
+};
+
+static enum ica_status add_key(void *context, struct ica_statement *row, struct ica_error *err)
+{
+    struct loading *loading = context;
+    if (!ica_array_reserve((void **)&loading->keys, &loading->capacity, loading->n + 1, SIZE_MAX,
+                           sizeof *loading->keys)) {
+        return ica_error_nomem(err, "the embeddings");
+    }
+    loading->keys[loading->n++] =
+        (struct ica_vector_key){ica_column_int64(row, 0), ica_column_int64(row, 1)};
+    return ICA_OK;
+}
+
+static enum ica_status read_vector(void *context, struct ica_vector_key key, float *out,
+                                   struct ica_error *err)
+{
+    const struct loading *loading = context;
+    bool row = false;
+    ica_bind_int(loading->select, 1, key.version);
+    enum ica_status status = ica_database_step(loading->database, loading->select, &row, err);
+    if (!status && !(row && copy_vector(loading->select, 0, out, loading->dim))) {
+        status = ica_collection_damaged(loading->database, err);
+    }
+    ica_statement_reset(loading->select);
+    return status;
+}
+
+/* Replace `*matrix`, whose rows are reused, by the one of the keys that `sql` selects. */
+static enum ica_status load(const struct ica_database *database,
+                            const struct ica_cached_matrix *cached, const char *sql,
+                            struct ica_vector_matrix **matrix, struct ica_error *err)
+{
+    struct loading loading = {.database = database, .dim = cached->model.dim};
+    struct ica_vector_matrix *loaded = NULL;
+    struct ica_statement *keys = NULL;
+    enum ica_status status = prepare(database, sql, cached->collection, &cached->model, &keys, err);
+    if (!status) {
+        ica_bind_int(keys, 6, cached->last_row);
+        status = step_all(database, keys, add_key, &loading, err);
+    }
+    if (!status) {
+        status = ica_database_prepare(database, "SELECT vector FROM vectors WHERE id = ?1",
+                                      &loading.select, err);
+    }
+    if (!status) {
+        const struct ica_vector_source source = {loading.keys, loading.n, loading.dim, read_vector,
+                                                 &loading};
+        status = ica_vector_matrix_make(&loaded, &source, *matrix, err);
+    }
+    ica_statement_free(keys);
+    ica_statement_free(loading.select);
+    free(loading.keys);
+    ica_vector_matrix_release(*matrix);
+    *matrix = loaded;
+    return status;
+}
+
+static enum ica_status load_all(const struct ica_database *database,
+                                struct ica_cached_matrix *cached, int64_t last_row,
+                                struct ica_error *err)
+{
+    cached->last_row = last_row;
+    return load(database, cached, "SELECT number, vectors.id" FROM_VECTORS " ORDER BY number",
+                &cached->matrix, err);
+}
+
+static enum ica_status load_recent(const struct ica_database *database,
+                                   struct ica_cached_matrix *cached, struct ica_error *err)
+{
+    static const char sql[] = "SELECT number, vectors.id FROM vectors NOT INDEXED CROSS JOIN images"
+                              " WHERE vectors.id > ?6 AND collection = ?1 AND NOT is_gone"
+                              " AND" ICA_SQL_VECTOR_OF_IMAGE " ORDER BY number";
+    return load(database, cached, sql, &cached->recent, err);
+}
+
+/* With `merges`, `cached->recent` is left empty. */
+static enum ica_status refresh(const struct ica_database *database,
+                               struct ica_cached_matrix *cached, bool merges, struct ica_error *err)
+{
+    static const char revision_sql[] =
+        "SELECT revision FROM collection_models WHERE collection = ?1 AND model = " ICA_SQL_MODEL;
+    int64_t revision = 0;
+    int64_t last_row = 0;
+    enum ica_status status = select_all(database, revision_sql, cached->collection, &cached->model,
+                                        take_number, &revision, err);
+    if (!status) {
+        status = select_all(database, "SELECT max(id) FROM vectors", "", NULL, take_number,
+                            &last_row, err);
+    }
+    if (!status && (!cached->matrix || cached->revision != revision ||
+                    last_row - cached->last_row > MAX_RECENT_ROWS)) {
+        cached->revision = revision;
+        status = load_all(database, cached, last_row, err);
+    }
+    status = status ? status : load_recent(database, cached, err);
+    if (!status && merges && cached->recent->n > 0) {
+        status = load_all(database, cached, last_row, err);
+        status = status ? status : load_recent(database, cached, err);
+    }
+    return status;
+}
+
+static void forget(struct ica_cached_matrix *cached)
+{
+    ica_vector_matrix_release(cached->matrix);
+    ica_vector_matrix_release(cached->recent);
+    *cached = (struct ica_cached_matrix){0};
+}
+
+static bool is_of(const struct ica_cached_matrix *cached, const char *id,
+                  const struct ica_model *model)
+{
+    return strcmp(cached->collection, id) == 0 && ica_model_is_same(&cached->model, model) &&
+           cached->model.dim == model->dim && cached->model.n_classes == model->n_classes;
+}
+
+/* Move the entry to the front; a new one replaces the least recently used. */
+static struct ica_cached_matrix *use_entry(struct ica_cached_matrix cache[], const char *id,
+                                           const struct ica_model *model)
+{
+    size_t at = 0;
+    while (at < ICA_CACHED_MATRICES - 1 && !is_of(&cache[at], id, model)) {
+        at++;
+    }
+    struct ica_cached_matrix entry = cache[at];
+    if (!is_of(&entry, id, model)) {
+        forget(&entry);
+        (void)snprintf(entry.collection, sizeof entry.collection, "%s", id);
+        entry.model = *model;
+    }
+    memmove(cache + 1, cache, at * sizeof *cache);
+    cache[0] = entry;
+    return cache;
+}
+
+/* `recent` is NULL if all rows are wanted in `*out`. */
+static enum ica_status read_cached(struct ica_sql_vector_store *store, const char *id,
+                                   const struct ica_model *model, struct ica_vector_matrix **out,
+                                   struct ica_vector_matrix **recent, struct ica_error *err)
+{
+    const struct ica_database *database;
+    (void)pthread_mutex_lock(&store->mutex);
+    struct ica_cached_matrix *cached = use_entry(store->cache, id, model);
+    /* One read transaction, so that revision, keys and rows agree. */
+    enum ica_status status = ica_pool_take(store->pool, ICA_CONNECTION_READ, &database, err);
+    status = status ? status : refresh(database, cached, !recent, err);
+    *out = status ? NULL : ica_vector_matrix_keep(cached->matrix);
+    if (recent) {
+        *recent = status ? NULL : ica_vector_matrix_keep(cached->recent);
+    }
+    (void)pthread_mutex_unlock(&store->mutex);
+    return ica_pool_give_back(store->pool, database, status);
+}
+
+static enum ica_status matrix(struct ica_vector_store *self, const char *id,
+                              const struct ica_model *model, struct ica_vector_matrix **out,
+                              struct ica_error *err)
+{
+    return read_cached(store_of(self), id, model, out, NULL, err);
+}
+
+static enum ica_status parts(struct ica_vector_store *self, const char *id,
+                             const struct ica_model *model, struct ica_vector_matrix *out[2],
+                             struct ica_error *err)
+{
+    return read_cached(store_of(self), id, model, &out[0], &out[1], err);
+}
+
+/* ---- nearest ---- */
+
+struct search {
+    const struct ica_vector_matrix *matrix;
+    const struct ica_vector_query *query;
+    double *scores; /* per row; below -1 where the filter excludes it */
+};
+
+static void score_block(void *context, size_t block)
+{
+    const struct search *search = context;
+    const struct ica_vector_matrix *all = search->matrix;
+    const struct ica_vector_query *query = search->query;
+    size_t end = ica_size_min((block + 1) * BLOCK, all->n);
+    for (size_t i = block * BLOCK; i < end; i++) {
+        bool passes = !query->among ||
+                      ica_number_find(query->among, query->n_among, all->keys[i].image) != SIZE_MAX;
+        search->scores[i] =
+            passes ? ica_dot(query->vector, all->rows + i * all->dim, all->dim) : -2;
+    }
+}
+
+static enum ica_status nearest(struct ica_vector_store *self, const char *id,
+                               const struct ica_model *model, const struct ica_vector_query *query,
+                               struct ica_vector_hit hits[], size_t *n, struct ica_error *err)
+{
+    struct ica_vector_matrix *all = NULL;
+    *n = 0;
+    enum ica_status status = matrix(self, id, model, &all, err);
+    if (status) {
+        return status;
+    }
+    struct search search = {all, query, ica_array_new(all->n, sizeof(double))};
+    if (!search.scores) {
+        ica_vector_matrix_release(all);
+        return ica_error_nomem(err, "a search");
+    }
+    struct ica_top_k top = {hits, 0, query->limit, sizeof *hits, ica_vector_hit_compare};
+    ica_parallel_run(query->parallel, (all->n + BLOCK - 1) / BLOCK, score_block, &search);
+    for (size_t i = 0; i < all->n; i++) {
+        if (search.scores[i] >= query->threshold) {
+            ica_top_k_offer(&top, &(struct ica_vector_hit){all->keys[i].image, search.scores[i]});
+        }
+    }
+    ica_top_k_sort(&top);
+    *n = top.n;
+    free(search.scores);
+    ica_vector_matrix_release(all);
+    return ICA_OK;
+}
+
+/* ---- models ---- */
+
+struct model_visit {
+    ica_visit_model *visit;
+    void *context;
+};
+
+static enum ica_status visit_model(void *context, struct ica_statement *row, struct ica_error *err)
+{
+    const struct model_visit *visit = context;
+    const char *name = ica_column_string(row, 0);
+    const char *version = ica_column_string(row, 1);
+    const char *weights = ica_column_string(row, 2);
+    return name && version && weights ? visit->visit(visit->context, name, version, weights, err)
+                                      : ica_error_nomem(err, "the list of models");
+}
+
+static enum ica_status models(struct ica_vector_store *self, const char *id, ica_visit_model *visit,
+                              void *context, struct ica_error *err)
+{
+    struct model_visit rows = {visit, context};
+    const struct ica_database *database;
+    enum ica_status status =
+        ica_pool_take(store_of(self)->pool, ICA_CONNECTION_READ, &database, err);
+    if (!status) {
+        status =
+            select_all(database,
+                       "SELECT name, version, weights_sha256 FROM collection_models"
+                       " JOIN models ON models.id = model WHERE collection = ?1 ORDER BY 1, 2, 3",
+                       id, NULL, visit_model, &rows, err);
+    }
+    return ica_pool_give_back(store_of(self)->pool, database, status);
+}
+
+static const struct ica_vector_store_ops ops = {
+    .put = put,
+    .scan = scan,
+    .nearest = nearest,
+    .matrix = matrix,
+    .parts = parts,
+    .models = models,
+};
+
+void ica_sql_vector_store_init(struct ica_sql_vector_store *store, struct ica_sql_pool *pool)
+{
+    *store = (struct ica_sql_vector_store){.base = {&ops}, .pool = pool};
+    (void)pthread_mutex_init(&store->mutex, NULL);
+}
+
+void ica_sql_vector_store_clear(struct ica_sql_vector_store *store)
+{
+    for (size_t i = 0; i < ICA_CACHED_MATRICES; i++) {
+        forget(&store->cache[i]);
+    }
+    (void)pthread_mutex_destroy(&store->mutex);
+}

@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "support/sql/rows.h"
+
+#include <string.h>
+
+enum ica_status ica_sql_prepare(const struct ica_database *database, const struct ica_sql *sql,
+                                struct ica_statement **out, struct ica_error *err)
+{
+    enum ica_status status = ica_database_prepare(database, sql->text, out, err);
+    if (status) {
+        return status;
+    }
+    ica_bind_text(*out, 1, sql->collection);
+    for (int i = 0; i < ICA_SQL_NUMBERS; i++) {
+        ica_bind_int(*out, i + 2, sql->numbers[i]);
+    }
+    return ICA_OK;
+}
+
+enum ica_status ica_rows_visit(const struct ica_database *database, struct ica_statement *statement,
+                               ica_visit_row *visit, void *context, struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (bool row = true; row && !status;) {
+        status = ica_database_step(database, statement, &row, err);
+        if (!status && row && visit) {
+            status = visit(context, statement, err);
+        }
+    }
+    ica_statement_reset(statement);
+    return status;
+}
+
+enum ica_status ica_sql_run(const struct ica_database *database, const struct ica_sql *sql,
+                            ica_visit_row *visit, void *context, struct ica_error *err)
+{
+    struct ica_statement *statement = NULL;
+    enum ica_status status = ica_sql_prepare(database, sql, &statement, err);
+    status = status ? status : ica_rows_visit(database, statement, visit, context, err);
+    ica_statement_free(statement);
+    return status;
+}
+
+static enum ica_status take_number(void *context, struct ica_statement *row, struct ica_error *err)
+{
+    (void)err;
+    *(int64_t *)context = ica_column_int64(row, 0);
+    return ICA_OK;
+}
+
+enum ica_status ica_sql_number(const struct ica_database *database, const struct ica_sql *sql,
+                               int64_t *out, struct ica_error *err)
+{
+    *out = 0;
+    return ica_sql_run(database, sql, take_number, out, err);
+}
+
+const char *ica_row_text(struct ica_statement *row, int column)
+{
+    const char *text = ica_column_string(row, column);
+    return text ? text : "";
+}
+
+void ica_row_copy_text(struct ica_statement *row, int column, char *out, size_t size)
+{
+    const char *text = ica_row_text(row, column);
+    size_t length = strnlen(text, size - 1);
+    memcpy(out, text, length);
+    out[length] = 0;
+}

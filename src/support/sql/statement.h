@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A SQL statement: its parameters (from 1), its rows and their columns (from 0). */
+#ifndef ICA_SUPPORT_SQL_STATEMENT_H
+#define ICA_SUPPORT_SQL_STATEMENT_H
+
+#include <stddef.h>
+
+#include "support/sql/database.h"
+
+struct ica_statement;
+
+/* Compile one statement, to be freed by the caller; `*out` is NULL on failure. `sql` is copied.
+ * Its parameter numbers may have gaps. */
+enum ica_status ica_database_prepare(const struct ica_database *database, const char *sql,
+                                     struct ica_statement **out,
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
+/* Step to the next row; `*row` is false at the end. Other statements may run on the connection
+ * between two steps. */
+enum ica_status ica_database_step(const struct ica_database *database,
+                                  struct ica_statement *statement, bool *row,
+                                  struct ica_error *err) ICA_MUST_CHECK;
+
+/* Run a statement that returns no rows, and reset it. */
+enum ica_status ica_database_execute(const struct ica_database *database,
+                                     struct ica_statement *statement,
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
+/* The same for bulk writes within a transaction: the driver need not wait for the result, so a
+ * failure may be reported by a later statement or the commit, and the number of changes is unknown.
+ */
+enum ica_status ica_database_enqueue(const struct ica_database *database,
+                                     struct ica_statement *statement,
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
+/* Before the first step of a SELECT whose result may be too large for memory: fetch it in pieces.
+ * Needs a transaction. */
+void ica_statement_stream(struct ica_statement *statement);
+
+/* Make it ready to run again. Parameters keep their values. */
+void ica_statement_reset(struct ica_statement *statement);
+
+/* Accepts NULL. */
+void ica_statement_free(struct ica_statement *statement);
+
+/* ---- Parameters ----
+ * Unbound ones are NULL, as is a NULL text or blob. Binding one that the statement lacks does
+ * nothing. Texts and blobs are borrowed until the statement has run; a failure shows there. */
+
+void ica_bind_int(struct ica_statement *statement, int parameter, int64_t value);
+void ica_bind_bool(struct ica_statement *statement, int parameter, bool value);
+void ica_bind_double(struct ica_statement *statement, int parameter, double value);
+void ica_bind_text(struct ica_statement *statement, int parameter, const char *text);
+void ica_bind_blob(struct ica_statement *statement, int parameter, const void *bytes, size_t size);
+
+/* A C string as a blob: paths need not be UTF-8. */
+void ica_bind_bytes(struct ica_statement *statement, int parameter, const char *text);
+
+/* Set all parameters to NULL. */
+void ica_bind_clear(struct ica_statement *statement);
+
+/* ---- Columns of the current row ----
+ * NULL reads as 0 or NULL, and booleans as 0 or 1. Pointers are valid until the next step. */
+
+int ica_column_count(struct ica_statement *row);
+bool ica_column_is_null(struct ica_statement *row, int column);
+int64_t ica_column_int64(struct ica_statement *row, int column);
+int ica_column_int(struct ica_statement *row, int column);
+double ica_column_double(struct ica_statement *row, int column);
+
+/* A text or blob with a terminating 0. */
+const char *ica_column_string(struct ica_statement *row, int column);
+
+/* A text or blob, possibly unaligned, and its size in bytes. An empty one may be NULL. */
+const void *ica_column_blob(struct ica_statement *row, int column);
+size_t ica_column_size(struct ica_statement *row, int column);
+
+/* Copy a blob as a C string of at most `size` - 1 bytes; false if it is longer, empty or NULL. */
+bool ica_column_text(struct ica_statement *row, int column, char *text, size_t size);
+
+#endif
