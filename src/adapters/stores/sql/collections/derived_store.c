@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "adapters/stores/sql/collections/derived_store.h"
 
+#include "support/sql/rows.h"
+
 static struct ica_sql_pool *pool_of(struct ica_derived_store *self)
 {
     return ((struct ica_sql_derived_store *)self)->pool;
