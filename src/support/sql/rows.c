@@ -41,6 +41,19 @@ enum ica_status ica_sql_run(const struct ica_database *database, const struct ic
     return status;
 }
 
+enum ica_status ica_sql_stream(const struct ica_database *database, const struct ica_sql *sql,
+                               ica_visit_row *visit, void *context, struct ica_error *err)
+{
+    struct ica_statement *statement = NULL;
+    enum ica_status status = ica_sql_prepare(database, sql, &statement, err);
+    if (!status) {
+        ica_statement_stream(statement);
+        status = ica_rows_visit(database, statement, visit, context, err);
+    }
+    ica_statement_free(statement);
+    return status;
+}
+
 static enum ica_status take_number(void *context, struct ica_statement *row, struct ica_error *err)
 {
     (void)err;

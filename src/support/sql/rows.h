@@ -9,6 +9,9 @@
 
 #define ICA_SQL_NUMBERS 3
 
+/* SQLite has no OFFSET without a LIMIT, and PostgreSQL no negative LIMIT. */
+#define ICA_SQL_NO_LIMIT " LIMIT 9223372036854775807"
+
 /* A statement about one collection, which is ?1. The numbers are ?2 and on, as far as it has any.
  */
 struct ica_sql {
@@ -33,6 +36,11 @@ enum ica_status ica_rows_visit(const struct ica_database *database, struct ica_s
 enum ica_status ica_sql_run(const struct ica_database *database, const struct ica_sql *sql,
                             ica_visit_row *visit, void *context,
                             struct ica_error *err) ICA_MUST_CHECK;
+
+/* The same for a result of any size: see ica_statement_stream(). */
+enum ica_status ica_sql_stream(const struct ica_database *database, const struct ica_sql *sql,
+                               ica_visit_row *visit, void *context,
+                               struct ica_error *err) ICA_MUST_CHECK;
 
 /* The first column of the last row; 0 for NULL or without a row. */
 enum ica_status ica_sql_number(const struct ica_database *database, const struct ica_sql *sql,

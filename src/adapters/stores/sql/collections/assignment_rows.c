@@ -9,15 +9,20 @@
 #include "domain/events/period.h"
 
 #define COLUMNS                                                                                    \
-    "SELECT number, ifnull(group_id, -1), ifnull(position, -1), found_position, taken_at, flags,"  \
+    "SELECT number, coalesce(group_id, -1), coalesce(position, -1), found_position, taken_at, "    \
+    "flags,"                                                                                       \
     " camera <> '', latitude IS NOT NULL"
-#define SAME_IMAGE " ON a.collection = images.collection AND grouping = ?2 AND image = number"
-#define OF_IMAGES                                                                                  \
-    COLUMNS " FROM images LEFT JOIN assignments a" SAME_IMAGE                                      \
-            " WHERE images.collection = ?1 AND" ICA_SQL_IS_SHOWN
-#define OF_GROUP                                                                                   \
-    COLUMNS " FROM assignments a INDEXED BY assignments_by_group CROSS JOIN images" SAME_IMAGE     \
-            " WHERE a.collection = ?1 AND group_id = ?3 AND" ICA_SQL_IS_SHOWN
+#define OF_IMAGES(dialect)                                                                         \
+    COLUMNS " FROM images" ICA_SQL_WITH_ASSIGNMENT(                                                \
+        dialect) " WHERE images.collection = ?1 AND" ICA_SQL_IS_SHOWN
+#define ALL_IMAGES(dialect) OF_IMAGES(dialect) " ORDER BY number"
+#define ONE_IMAGE(dialect)  OF_IMAGES(dialect) " AND number = ?3"
+/* clang-format off */
+#define OF_GROUP(dialect, hint)                                                                    \
+    COLUMNS " FROM assignments a" hint                                                             \
+    ICA_SQL_JOIN(dialect, "images", "i", "i.collection = ?1 AND number = image")                   \
+    " WHERE a.collection = ?1 AND grouping = ?2 AND group_id = ?3 AND" ICA_SQL_IS_SHOWN
+/* clang-format on */
 
 static enum ica_status add_row(void *context, struct ica_statement *row, struct ica_error *err)
 {
@@ -54,8 +59,9 @@ static enum ica_status list_numbers(struct ica_assignment_rows *rows, struct ica
 enum ica_status ica_assignment_rows_read_all(struct ica_assignment_rows *rows,
                                              struct ica_error *err)
 {
-    const struct ica_sql sql = {OF_IMAGES " ORDER BY number", rows->collection, {rows->grouping}};
-    enum ica_status status = ica_sql_run(rows->database, &sql, add_row, rows, err);
+    const struct ica_sql sql = {
+        ICA_SQL_FOR(rows->database, ALL_IMAGES), rows->collection, {rows->grouping}};
+    enum ica_status status = ica_sql_stream(rows->database, &sql, add_row, rows, err);
     return status ? status : list_numbers(rows, err);
 }
 
@@ -64,14 +70,7 @@ static enum ica_status read_each(struct ica_assignment_rows *rows, const char *t
                                  const int64_t numbers[], size_t n, struct ica_error *err)
 {
     const struct ica_sql sql = {text, rows->collection, {rows->grouping}};
-    struct ica_statement *statement = NULL;
-    enum ica_status status = ica_sql_prepare(rows->database, &sql, &statement, err);
-    for (size_t i = 0; i < n && !status; i++) {
-        ica_bind_int(statement, 3, numbers[i]);
-        status = ica_rows_visit(rows->database, statement, add_row, rows, err);
-    }
-    ica_statement_free(statement);
-    return status;
+    return ica_lookup_run(rows->database, &sql, 3, numbers, n, add_row, rows, err);
 }
 
 /* Note the groups of the rows so far, and `own`. */
@@ -117,13 +116,16 @@ enum ica_status ica_assignment_rows_read_affected(struct ica_assignment_rows *ro
                                                   const struct ica_decision *decision,
                                                   struct ica_error *err)
 {
-    static const char of_image[] = OF_IMAGES " AND number = ?3";
+    const char *of_image = ICA_SQL_FOR(rows->database, ONE_IMAGE);
+    const char *of_group =
+        ica_database_choose(rows->database, OF_GROUP(SQLITE, " INDEXED BY assignments_by_group"),
+                            OF_GROUP(POSTGRES, ""));
     enum ica_status status = read_each(rows, of_image, decision->images, decision->n_images, err);
     if (!status) {
         status = read_each(rows, of_image, decision->witnesses, decision->n_witnesses, err);
     }
     status = status ? status : list_groups(rows, decision->group, err);
-    status = status ? status : read_each(rows, OF_GROUP, rows->groups, rows->n_groups, err);
+    status = status ? status : read_each(rows, of_group, rows->groups, rows->n_groups, err);
     sort_unique(rows);
     return status ? status : list_numbers(rows, err);
 }
@@ -154,8 +156,9 @@ static enum ica_status write_assignments(const struct ica_assignment_rows *rows,
                                          struct ica_error *err)
 {
     const struct ica_sql sql = {
-        "INSERT OR REPLACE INTO assignments (collection, grouping, image, group_id, position,"
-        " found_position) VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
+        "INSERT INTO assignments (collection, grouping, image, group_id, position,"
+        " found_position) VALUES (?1, ?2, ?3, ?4, ?5, ?6) ON CONFLICT (collection, grouping, image)"
+        " DO UPDATE SET group_id = ?4, position = ?5, found_position = ?6",
         rows->collection,
         {rows->grouping}};
     struct ica_statement *statement = NULL;
@@ -176,7 +179,7 @@ static enum ica_status write_assignments(const struct ica_assignment_rows *rows,
             ica_bind_int(statement, 4, group);
             ica_bind_int(statement, 5, position);
             ica_bind_int(statement, 6, found_position);
-            status = ica_database_execute(rows->database, statement, err);
+            status = ica_database_enqueue(rows->database, statement, err);
         }
     }
     ica_statement_free(statement);
@@ -261,7 +264,7 @@ static enum ica_status write_groups(const struct ica_assignment_rows *rows,
         ica_bind_int(statement, 4, (int64_t)group->n_members);
         ica_bind_text(statement, 5, dates.first);
         ica_bind_text(statement, 6, dates.last);
-        status = ica_database_execute(rows->database, statement, err);
+        status = ica_database_enqueue(rows->database, statement, err);
     }
     ica_statement_free(statement);
     free(captures);

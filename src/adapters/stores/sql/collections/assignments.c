@@ -30,8 +30,10 @@ static enum ica_status run(const struct update *update, const char *text, int64_
 static enum ica_status mark_void(const struct update *update, const struct ica_decision *decision,
                                  struct ica_error *err)
 {
-    return run(update, "INSERT OR IGNORE INTO void_decisions (collection, number) VALUES (?1, ?2)",
-               decision->number, 0, err);
+    return run(
+        update,
+        "INSERT INTO void_decisions (collection, number) VALUES (?1, ?2) ON CONFLICT DO NOTHING",
+        decision->number, 0, err);
 }
 
 /* ---- Replaying all decisions ----------------------------------------------------------------- */
@@ -52,12 +54,12 @@ static enum ica_status write_attributes(const struct ica_assignment_rows *rows,
         if (group->is_hidden || group->is_pinned || group->name || group->description ||
             group->chosen_cover) {
             ica_bind_int(statement, 3, group->id);
-            ica_bind_int(statement, 4, group->is_hidden);
-            ica_bind_int(statement, 5, group->is_pinned);
+            ica_bind_bool(statement, 4, group->is_hidden);
+            ica_bind_bool(statement, 5, group->is_pinned);
             ica_bind_text(statement, 6, group->name);
             ica_bind_text(statement, 7, group->description);
             ica_bind_int(statement, 8, group->chosen_cover);
-            status = ica_database_execute(rows->database, statement, err);
+            status = ica_database_enqueue(rows->database, statement, err);
         }
     }
     ica_statement_free(statement);
@@ -90,8 +92,8 @@ static enum ica_status drop_stale_rows(const struct update *update,
     return status || (size_t)n == rows->n
                ? status
                : run(update,
-                     "DELETE FROM assignments" OF_GROUPING " AND image NOT IN"
-                     " (SELECT number FROM images WHERE collection = ?1 AND" ICA_SQL_IS_SHOWN ")",
+                     "DELETE FROM assignments" OF_GROUPING " AND (SELECT 1 FROM images"
+                     " WHERE collection = ?1 AND number = image AND" ICA_SQL_IS_SHOWN ") IS NULL",
                      rows->grouping, 0, err);
 }
 
@@ -100,11 +102,11 @@ static enum ica_status write_replay(const struct update *update,
                                     const struct ica_grouping *grouping,
                                     const struct ica_decided_groups *outcome, struct ica_error *err)
 {
-    enum ica_status status =
-        run(update,
-            "INSERT OR REPLACE INTO replays (collection, grouping, has_followers)"
-            " VALUES (?1, ?2, ?3)",
-            grouping->id, outcome->has_followers, err);
+    enum ica_status status = run(update,
+                                 "INSERT INTO replays (collection, grouping, has_followers)"
+                                 " VALUES (?1, ?2, ?3 <> 0) ON CONFLICT (collection, grouping)"
+                                 " DO UPDATE SET has_followers = excluded.has_followers",
+                                 grouping->id, outcome->has_followers, err);
     status = status ? status : run(update, "DELETE FROM groups" OF_GROUPING, grouping->id, 0, err);
     if (!status) {
         status = ica_assignment_rows_write(rows, grouping->assignments, grouping->n_assignments,
@@ -168,8 +170,8 @@ static enum ica_status set_attribute(const struct update *update, int64_t groupi
     static const char *const statements[ICA_DECISION_FITS + 1] = {
         [ICA_DECISION_NAME] = SET("name = nullif(?5, '')"),
         [ICA_DECISION_DESCRIBE] = SET("description = nullif(?5, '')"),
-        [ICA_DECISION_HIDE] = SET("is_hidden = ?5 <> ''"),
-        [ICA_DECISION_PIN] = SET("is_pinned = ?5 <> ''"),
+        [ICA_DECISION_HIDE] = SET("is_hidden = (?5 <> '')"),
+        [ICA_DECISION_PIN] = SET("is_pinned = (?5 <> '')"),
         [ICA_DECISION_COVER] = SET("cover = ?4"),
     };
 #undef SET
@@ -299,7 +301,7 @@ static enum ica_status add_new_images(void *context, struct ica_statement *row,
                "INSERT INTO assignments (collection, grouping, image, group_id, position,"
                "  found_position) SELECT ?1, ?2, number, -1, 0, ?3 FROM images"
                " WHERE collection = ?1 AND" ICA_SQL_IS_SHOWN
-               "  AND number > (SELECT ifnull(max(image), 0) FROM assignments" OF_GROUPING ")",
+               "  AND number > (SELECT coalesce(max(image), 0) FROM assignments" OF_GROUPING ")",
                ica_column_int64(row, 0), ICA_LAST_POSITION, err);
 }
 
@@ -308,7 +310,7 @@ static enum ica_status for_each_grouping(struct update *update, ica_visit_row *v
 {
     const struct ica_sql sql = {"SELECT id, (SELECT has_followers FROM replays"
                                 "  WHERE collection = ?1 AND grouping = groupings.id), settings"
-                                " FROM groupings WHERE collection = ?1",
+                                " FROM groupings WHERE collection = ?1 ORDER BY id",
                                 update->id,
                                 {0}};
     return ica_sql_run(update->database, &sql, visit, update, err);

@@ -5,14 +5,19 @@
 #define ICA_ADAPTERS_STORES_SQL_COLLECTIONS_COLLECTION_DATABASE_H
 
 #include "ports/collection_store.h"
-#include "support/sql/statement.h"
+#include "support/sql/lookups.h"
 
 /* What the tables cannot hold unless somebody else wrote it. Returns ICA_ECORRUPT. */
 enum ica_status ica_collection_damaged(const struct ica_database *database, struct ica_error *err);
 
 /* Conditions on a row of `images`. */
-#define ICA_SQL_IS_SHOWN    " NOT is_gone AND problem IS NOT ''"
+#define ICA_SQL_IS_SHOWN    " NOT is_gone AND (problem IS NULL OR problem <> '')"
 #define ICA_SQL_IS_EMBEDDED " seen_by IS NOT NULL"
+
+/* Joins `images` with their assignments `a` in grouping ?2. */
+#define ICA_SQL_WITH_ASSIGNMENT(dialect)                                                           \
+    ICA_SQL_LEFT_JOIN(dialect, "assignments", "a",                                                 \
+                      "a.collection = ?1 AND a.grouping = ?2 AND a.image = number")
 
 #define ICA_SQL_SELECT_IMAGE                                                                       \
     "SELECT number, path, sha256, size, mtime_ns, problem, is_gone, format, width, height,"        \
@@ -79,7 +84,12 @@ enum ica_status ica_collection_write_grant(const struct ica_database *database, 
                                            const struct ica_grant *grant,
                                            struct ica_error *err) ICA_MUST_CHECK;
 
-/* Within a transaction. */
+/* Within a transaction: the change's images, qualities and removed images. */
+enum ica_status ica_collection_write_images(const struct ica_database *database, const char *id,
+                                            const struct ica_collection_change *change,
+                                            struct ica_error *err) ICA_MUST_CHECK;
+
+/* Within a transaction. Locks the collection first, so that its writers take turns. */
 enum ica_status ica_collection_write(const struct ica_database *database, const char *id,
                                      int64_t revision, const struct ica_collection_change *change,
                                      int64_t *now, struct ica_error *err) ICA_MUST_CHECK;

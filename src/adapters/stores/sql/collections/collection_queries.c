@@ -74,6 +74,10 @@ static enum ica_status visit_assigned_image(void *context, struct ica_statement 
     return visit->assigned_image(visit->context, &read.image, &assignment, err);
 }
 
+#define SELECT_ASSIGNED_IMAGES(dialect)                                                            \
+    ICA_SQL_SELECT_IMAGE                                                                           \
+        ", coalesce(a.group_id, -1), a.position FROM images" ICA_SQL_WITH_ASSIGNMENT(dialect)
+
 static enum ica_status images(struct ica_collection_queries *self,
                               const struct ica_image_query *query, ica_visit_assigned_image *visit,
                               void *context, struct ica_error *err)
@@ -81,11 +85,8 @@ static enum ica_status images(struct ica_collection_queries *self,
     struct visit rows = {
         .database = database_of(self), .context = context, .assigned_image = visit};
     return ica_image_filter_run(rows.database, id_of(self),
-                                ICA_SQL_SELECT_IMAGE
-                                ", ifnull(a.group_id, -1), a.position FROM images"
-                                " LEFT JOIN assignments a"
-                                " ON a.collection = ?1 AND a.grouping = ?2 AND a.image = number",
-                                query, visit_assigned_image, &rows, err);
+                                ICA_SQL_FOR(rows.database, SELECT_ASSIGNED_IMAGES), query,
+                                visit_assigned_image, &rows, err);
 }
 
 struct tally {
@@ -144,23 +145,27 @@ static enum ica_status visit_dated_image(void *context, struct ica_statement *ro
     return visit->dated_image(visit->context, &image, err);
 }
 
+/* clang-format off */
+#define SELECT_BY_DATE(dialect)                                                                    \
+    "SELECT number, taken_at, coalesce(a.group_id, -1), latitude, longitude FROM images"           \
+    ICA_SQL_WITH_ASSIGNMENT(dialect)                                                               \
+    " WHERE images.collection = ?1 AND NOT is_gone AND problem IS NULL"                            \
+    "  AND (?3 <> 0 OR number NOT IN (SELECT image FROM groups g"                                  \
+    ICA_SQL_JOIN(dialect, "assignments", "h",                                                      \
+                 "h.collection = ?1 AND h.grouping = g.grouping AND h.group_id = g.id")            \
+    "   WHERE g.collection = ?1 AND is_hidden))"                                                   \
+    " ORDER BY taken_at DESC, number DESC"
+/* clang-format on */
+
 /* EXIF dates sort as text, and the empty one comes last. */
 static enum ica_status by_date(struct ica_collection_queries *self, int64_t grouping,
                                bool with_hidden, ica_visit_dated_image *visit, void *context,
                                struct ica_error *err)
 {
     const struct ica_sql sql = {
-        "SELECT number, taken_at, ifnull(a.group_id, -1), latitude, longitude FROM images"
-        " LEFT JOIN assignments a ON a.collection = ?1 AND a.grouping = ?2 AND a.image = number"
-        " WHERE images.collection = ?1 AND NOT is_gone AND problem IS NULL AND (?3 OR number NOT IN"
-        "  (SELECT image FROM groups g CROSS JOIN assignments h ON h.collection = ?1"
-        "    AND h.grouping = g.grouping AND h.group_id = g.id"
-        "   WHERE g.collection = ?1 AND is_hidden))"
-        " ORDER BY taken_at DESC, number DESC",
-        id_of(self),
-        {grouping, with_hidden}};
+        ICA_SQL_FOR(database_of(self), SELECT_BY_DATE), id_of(self), {grouping, with_hidden}};
     struct visit rows = {.context = context, .dated_image = visit};
-    return ica_sql_run(database_of(self), &sql, visit_dated_image, &rows, err);
+    return ica_sql_stream(database_of(self), &sql, visit_dated_image, &rows, err);
 }
 
 static enum ica_status preview(struct ica_collection_queries *self, int64_t image,
@@ -225,22 +230,34 @@ static enum ica_status visit_group(void *context, struct ica_statement *row, str
 
 /* The chosen cover counts while it is in the group. */
 #define MEMBERS "SELECT image FROM assignments WHERE collection = ?1 AND grouping = ?2 AND"
-#define SELECT_GROUPS                                                                              \
+/* clang-format off */
+#define SELECT_GROUPS(dialect, groups)                                                             \
     "SELECT id, size, name, description, is_hidden, is_pinned, last_taken_at, text, score,"        \
-    "  ifnull((" MEMBERS " image = g.cover AND +group_id = g.id),"                                 \
-    "   (" MEMBERS " group_id = g.id AND position = 0)), first_taken_at,"                          \
-    "  size - ifnull((SELECT position + 1 FROM assignments a CROSS JOIN images"                    \
-    "   ON images.collection = ?1 AND number = image WHERE a.collection = ?1 AND grouping = ?2"    \
-    "   AND group_id = g.id AND flags = 0 ORDER BY position DESC LIMIT 1), 0)"                     \
-    " FROM groups g LEFT JOIN group_texts t"                                                       \
-    "  ON t.collection = ?1 AND t.grouping = ?2 AND t.group_id = id"                               \
-    "  AND t.decision = (SELECT max(decision) FROM group_texts x"                                  \
-    "   WHERE x.collection = ?1 AND x.grouping = ?2 AND x.group_id = g.id AND NOT EXISTS"          \
-    "   (SELECT 1 FROM decisions WHERE collection = ?1 AND number = x.decision AND is_undone))"    \
-    " WHERE g.collection = ?1 AND g.grouping = ?2"
-#define BY_SIZE " ORDER BY is_pinned DESC, size DESC, id LIMIT -1 OFFSET ?3"
-#define BY_DATE                                                                                    \
-    " ORDER BY is_pinned DESC, first_taken_at = '', first_taken_at, id LIMIT -1 OFFSET ?3"
+    "  coalesce((" MEMBERS " image = g.cover AND +group_id = g.id),"                               \
+    "   (" MEMBERS " group_id = g.id AND position = 0 LIMIT 1)), first_taken_at,"                  \
+    "  size - coalesce((SELECT position + 1 FROM assignments"                                      \
+    "   WHERE collection = ?1 AND grouping = ?2 AND group_id = g.id"                               \
+    "   AND (SELECT flags FROM images WHERE collection = ?1 AND number = image) = 0"               \
+    "   ORDER BY position DESC LIMIT 1), 0)"                                                       \
+    " FROM " groups " g"                                                                           \
+    ICA_SQL_LEFT_JOIN(dialect, "group_texts", "t",                                                 \
+        "t.collection = ?1 AND t.grouping = ?2 AND t.group_id = g.id"                              \
+        " AND t.decision = (SELECT max(decision) FROM group_texts x"                               \
+        "  WHERE x.collection = ?1 AND x.grouping = ?2 AND x.group_id = g.id AND NOT EXISTS"       \
+        "  (SELECT 1 FROM decisions"                                                               \
+        "   WHERE collection = ?1 AND number = x.decision AND is_undone <> 0))")
+/* clang-format on */
+#define OF_GROUPING        " WHERE g.collection = ?1 AND g.grouping = ?2"
+#define ONE_GROUP(dialect) SELECT_GROUPS(dialect, "groups") OF_GROUPING " AND id = ?3"
+#define BY_SIZE            " ORDER BY is_pinned DESC, size DESC, id"
+#define BY_DATE            " ORDER BY is_pinned DESC, first_taken_at = '', first_taken_at, id"
+
+/* PostgreSQL would compute the columns of the rows that OFFSET skips, unless a subquery skips them.
+ */
+#define GROUPS_FROM_OFFSET(database, order)                                                        \
+    ica_database_choose(                                                                           \
+        database, SELECT_GROUPS(SQLITE, "groups") OF_GROUPING order " LIMIT -1 OFFSET ?3",         \
+        SELECT_GROUPS(POSTGRES, "(SELECT * FROM groups g" OF_GROUPING order " OFFSET ?3)") order)
 
 /* All groups of a grouping from `offset` on, in their order. */
 static enum ica_status list_groups(const void *self, int64_t grouping, size_t offset,
@@ -249,17 +266,18 @@ static enum ica_status list_groups(const void *self, int64_t grouping, size_t of
     bool is_by_event = false;
     enum ica_status status =
         ica_collection_is_by_event(database_of(self), id_of(self), grouping, &is_by_event, err);
-    const struct ica_sql sql = {is_by_event ? SELECT_GROUPS BY_DATE : SELECT_GROUPS BY_SIZE,
+    const struct ica_sql sql = {is_by_event ? GROUPS_FROM_OFFSET(database_of(self), BY_DATE)
+                                            : GROUPS_FROM_OFFSET(database_of(self), BY_SIZE),
                                 id_of(self),
                                 {grouping, (int64_t)ica_size_min(offset, INT64_MAX)}};
-    return status ? status : ica_sql_run(database_of(self), &sql, visit_group, rows, err);
+    return status ? status : ica_sql_stream(database_of(self), &sql, visit_group, rows, err);
 }
 
 static enum ica_status groups(struct ica_collection_queries *self,
                               const struct ica_group_query *query, ica_visit_group *visit,
                               void *context, struct ica_error *err)
 {
-    const struct ica_sql one = {SELECT_GROUPS " AND id = ?3",
+    const struct ica_sql one = {ICA_SQL_FOR(database_of(self), ONE_GROUP),
                                 id_of(self),
                                 {query->grouping, query->group ? *query->group : 0}};
     struct visit rows = {.context = context, .group = visit};
@@ -313,7 +331,8 @@ static enum ica_status members(struct ica_collection_queries *self, int64_t grou
                                size_t limit, ica_visit_assignment *visit, void *context,
                                struct ica_error *err)
 {
-    const struct ica_sql sql = {SELECT_ASSIGNMENTS " AND group_id = ?3 ORDER BY position LIMIT ?4",
+    const struct ica_sql sql = {SELECT_ASSIGNMENTS
+                                " AND group_id = ?3 ORDER BY position, image LIMIT ?4",
                                 id_of(self),
                                 {grouping, group, (int64_t)ica_size_min(limit, INT64_MAX)}};
     struct visit rows = {.context = context, .assignment = visit};
@@ -326,7 +345,7 @@ static enum ica_status all_assignments(struct ica_collection_reader *self, int64
 {
     const struct ica_sql sql = {SELECT_ASSIGNMENTS " ORDER BY image", id_of(self), {grouping}};
     struct visit rows = {.context = context, .assignment = visit};
-    return ica_sql_run(database_of(self), &sql, visit_assignment, &rows, err);
+    return ica_sql_stream(database_of(self), &sql, visit_assignment, &rows, err);
 }
 
 /* ---- Decisions ------------------------------------------------------------------------------- */
@@ -351,7 +370,7 @@ static enum ica_status history(struct ica_collection_queries *self,
 {
     const struct ica_sql sql = {
         "SELECT (SELECT number FROM images WHERE collection = ?1 AND" ICA_SQL_IS_SHOWN
-        "   ORDER BY number DESC),"
+        "   ORDER BY number DESC LIMIT 1),"
         "  (SELECT max(number) FROM decisions WHERE collection = ?1),"
         "  (SELECT max(number) FROM decisions WHERE collection = ?1 AND is_undone = 0),"
         "  (SELECT max(number) FROM decisions WHERE collection = ?1 AND is_undone = 0"

@@ -8,7 +8,6 @@
 #include "base/memory.h"
 #include "domain/image/exif.h"
 #include "domain/image/format.h"
-#include "support/sql/rows.h"
 
 enum ica_status ica_collection_damaged(const struct ica_database *database, struct ica_error *err)
 {
@@ -31,6 +30,7 @@ static enum ica_status visit_rows(const struct ica_database *database, const cha
     enum ica_status status = ica_database_prepare(database, sql, &statement, err);
     if (!status) {
         ica_vector_rows_bind(statement, id, model);
+        ica_statement_stream(statement);
         status = ica_rows_visit(database, statement, visit, context, err);
     }
     ica_statement_free(statement);
@@ -154,8 +154,8 @@ enum ica_status ica_collection_read_preview(const struct ica_database *database,
                                             int64_t image, struct ica_buffer *out,
                                             struct ica_error *err)
 {
-    const struct ica_sql sql = {"SELECT jpeg FROM previews JOIN images ON image = images.id"
-                                " WHERE collection = ?1 AND number = ?2",
+    const struct ica_sql sql = {"SELECT jpeg FROM previews WHERE image ="
+                                " (SELECT id FROM images WHERE collection = ?1 AND number = ?2)",
                                 id,
                                 {image}};
     return ica_sql_run(database, &sql, append_preview, out, err);
@@ -213,17 +213,40 @@ static enum ica_status visit_features(void *context, struct ica_statement *row,
     return good ? visit->visit(visit->context, ica_column_int64(row, 0), &features, err) : ICA_OK;
 }
 
-#define SELECT_FEATURES                                                                            \
-    "SELECT number, images.id, vector, classes, looks.colours, miniatures.width,"                  \
-    "  miniatures.height, miniatures.colours, sharpness FROM images"                               \
-    " CROSS JOIN vectors ON" ICA_SQL_VECTOR_OF_IMAGE                                               \
-    " CROSS JOIN looks ON looks.image = images.id AND looks.model = vectors.model"                 \
-    " LEFT JOIN miniatures ON miniatures.image = images.id WHERE collection = ?1"
+#define MINIATURE_COLUMNS "m.width, m.height, m.colours, sharpness FROM images"
+/* clang-format off */
+#define SELECT_FEATURES(dialect)                                                                   \
+    "SELECT number, images.id, vector, classes, l.colours, " MINIATURE_COLUMNS                     \
+    ICA_SQL_JOIN(dialect, "vectors", "vectors", ICA_SQL_VECTOR_OF_IMAGE)                           \
+    ICA_SQL_JOIN(dialect, "looks", "l", "l.image = images.id AND l.model = vectors.model")         \
+    ICA_SQL_LEFT_JOIN(dialect, "miniatures", "m", "m.image = images.id")                           \
+    " WHERE collection = ?1"
+#define SELECT_MINIATURE(dialect)                                                                  \
+    "SELECT number, images.id, NULL, NULL, NULL, " MINIATURE_COLUMNS                               \
+    ICA_SQL_JOIN(dialect, "miniatures", "m", "m.image = images.id")                                \
+    " WHERE collection = ?1 AND number = ?7"
+/* clang-format on */
+#define ALL_FEATURES(dialect)      SELECT_FEATURES(dialect) " ORDER BY number"
+#define FEATURES_OF_IMAGE(dialect) SELECT_FEATURES(dialect) " AND number = ?7"
 
-#define SELECT_MINIATURE                                                                           \
-    "SELECT number, images.id, NULL, NULL, NULL, miniatures.width, miniatures.height,"             \
-    "  miniatures.colours, sharpness FROM images"                                                  \
-    " CROSS JOIN miniatures ON miniatures.image = images.id WHERE collection = ?1 AND number = ?7"
+static enum ica_status look_up_features(const struct ica_database *database, const char *id,
+                                        const struct ica_model *model, const int64_t which[],
+                                        size_t n, struct features_visit *rows,
+                                        struct ica_error *err)
+{
+    const struct ica_sql sql = {model ? ICA_SQL_FOR(database, FEATURES_OF_IMAGE)
+                                      : ICA_SQL_FOR(database, SELECT_MINIATURE),
+                                id,
+                                {0}};
+    struct ica_lookup lookup;
+    enum ica_status status = ica_lookup_prepare(database, &sql, 7, &lookup, err);
+    if (!status) {
+        ica_vector_rows_bind(lookup.statement, id, model);
+        status = ica_lookup_visit(&lookup, which, n, visit_features, rows, err);
+    }
+    ica_statement_free(lookup.statement);
+    return status;
+}
 
 enum ica_status ica_collection_read_features(const struct ica_database *database, const char *id,
                                              const struct ica_model *model, const int64_t which[],
@@ -234,27 +257,13 @@ enum ica_status ica_collection_read_features(const struct ica_database *database
     static const struct ica_model no_numbers = {0};
     struct features_visit rows = {
         .model = model ? model : &no_numbers, .shelf = shelf, .visit = visit, .context = context};
-    struct ica_statement *statement = NULL;
-    enum ica_status status = ica_database_prepare(database,
-                                                  !model  ? SELECT_MINIATURE
-                                                  : which ? SELECT_FEATURES " AND number = ?7"
-                                                          : SELECT_FEATURES " ORDER BY number",
-                                                  &statement, err);
     rows.numbers = ica_array_new(rows.model->dim + rows.model->n_classes, sizeof *rows.numbers);
-    if (!status && !rows.numbers) {
-        status = ica_error_nomem(err, "what was seen in images");
+    if (!rows.numbers) {
+        return ica_error_nomem(err, "an embedding");
     }
-    if (!status) {
-        ica_vector_rows_bind(statement, id, model);
-    }
-    for (size_t i = 0; i < n && which && !status; i++) {
-        ica_bind_int(statement, 7, which[i]);
-        status = ica_rows_visit(database, statement, visit_features, &rows, err);
-    }
-    if (!which && !status) {
-        status = ica_rows_visit(database, statement, visit_features, &rows, err);
-    }
-    ica_statement_free(statement);
+    enum ica_status status = which ? look_up_features(database, id, model, which, n, &rows, err)
+                                   : visit_rows(database, ICA_SQL_FOR(database, ALL_FEATURES), id,
+                                                model, visit_features, &rows, err);
     free(rows.numbers);
     return status;
 }

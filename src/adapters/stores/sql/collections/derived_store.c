@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "adapters/stores/sql/collections/derived_store.h"
 
+#define INTO_RESULTS                                                                               \
+    " INTO derived_results (collection, name, inputs, content) SELECT id, ?2, ?3, ?4 FROM "        \
+    "collections WHERE id = ?1"
+
 #include "support/sql/rows.h"
 
 static struct ica_sql_pool *pool_of(struct ica_derived_store *self)
@@ -47,12 +51,13 @@ static enum ica_status insert(const struct ica_database *database,
                               const struct ica_derived_key *key, const void *bytes, size_t size,
                               struct ica_error *err)
 {
+    /* A replacement gets a new id, which makes it the newest. */
+    const char *sql =
+        ica_database_choose(database, "INSERT OR REPLACE" INTO_RESULTS,
+                            "INSERT" INTO_RESULTS " FOR KEY SHARE ON CONFLICT (collection, name)"
+                            " DO UPDATE SET id = excluded.id, inputs = ?3, content = ?4");
     struct ica_statement *statement = NULL;
-    enum ica_status status =
-        prepare(database,
-                "INSERT OR REPLACE INTO derived_results (collection, name, inputs, content)"
-                " SELECT id, ?2, ?3, ?4 FROM collections WHERE id = ?1",
-                key, &statement, err);
+    enum ica_status status = prepare(database, sql, key, &statement, err);
     if (!status) {
         ica_bind_blob(statement, 4, size ? bytes : "", size);
         status = ica_database_execute(database, statement, err);
@@ -68,7 +73,7 @@ static enum ica_status evict(const struct ica_database *database, const struct i
     enum ica_status status =
         prepare(database,
                 "DELETE FROM derived_results WHERE id IN (SELECT id FROM derived_results"
-                " WHERE collection = ?1 ORDER BY id DESC LIMIT -1 OFFSET ?4)",
+                " WHERE collection = ?1 ORDER BY id DESC" ICA_SQL_NO_LIMIT " OFFSET ?4)",
                 key, &statement, err);
     if (!status) {
         ica_bind_int(statement, 4, ICA_MAX_DERIVED_RESULTS);

@@ -14,6 +14,9 @@
 
 #define MAX_SQL_BYTES 4096
 
+#define MEMBERS                                                                                    \
+    "(SELECT image FROM assignments WHERE collection = ?1 AND grouping = ?2 AND group_id = ?6)"
+
 /* ---- The statement --------------------------------------------------------------------------- */
 
 static enum ica_status append_conditions(struct ica_buffer *sql, enum ica_sql_dialect dialect,
@@ -26,11 +29,10 @@ static enum ica_status append_conditions(struct ica_buffer *sql, enum ica_sql_di
         const char *postgres; /* NULL: the same */
     } conditions[] = {
         {filter->numbers != NULL, "number = ?5", NULL},
-        {filter->group != NULL,
-         "number IN (SELECT image FROM assignments WHERE collection = ?1"
-         " AND grouping = ?2 AND group_id = ?6)",
-         NULL},
-        {filter->sha256 != NULL, "images.id IN (SELECT id FROM images WHERE sha256 = ?7)", NULL},
+        /* An array is computed once, however few rows the planner expects. */
+        {filter->group != NULL, "number IN " MEMBERS, "number = ANY (ARRAY" MEMBERS ")"},
+        {filter->sha256 != NULL, "images.id IN (SELECT id FROM images WHERE sha256 = ?7)",
+         "sha256 = ?7"},
         {filter->colour != NULL, "(colours & ?8) <> 0", NULL},
         {filter->camera != NULL, "camera = ?9", NULL},
         {filter->min_size_bytes > 0, "size >= ?10", NULL},
@@ -123,18 +125,22 @@ struct page {
     ica_visit_row *visit;
     void *context;
     size_t room;
+    bool is_full; /* which is why the lookups were cancelled */
 };
 
 static enum ica_status visit_row(void *context, struct ica_statement *row, struct ica_error *err)
 {
     struct page *page = context;
+    if (page->room == 0) {
+        page->is_full = true;
+        return ICA_ECANCELLED;
+    }
     page->room--;
     return page->visit(page->context, row, err);
 }
 
 /* One lookup for each number: a list may be longer than SQL allows. */
-static enum ica_status visit_numbers(const struct ica_database *database,
-                                     struct ica_statement *statement,
+static enum ica_status visit_numbers(const struct ica_lookup *lookup,
                                      const struct ica_image_filter *filter, struct page *page,
                                      struct ica_error *err)
 {
@@ -144,13 +150,9 @@ static enum ica_status visit_numbers(const struct ica_database *database,
     }
     memcpy(numbers, filter->numbers, filter->n_numbers * sizeof *numbers);
     size_t n = ica_numbers_sort_unique(numbers, filter->n_numbers);
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < n && page->room > 0 && !status; i++) {
-        ica_bind_int(statement, 5, numbers[i]);
-        status = ica_rows_visit(database, statement, visit_row, page, err);
-    }
+    enum ica_status status = ica_lookup_visit(lookup, numbers, n, visit_row, page, err);
     free(numbers);
-    return status;
+    return page->is_full ? ICA_OK : status;
 }
 
 /* Applies the conditions that SQL can test. */
@@ -159,8 +161,8 @@ static enum ica_status run_query(const struct ica_database *database, const char
                                  ica_visit_row *visit, void *context, struct ica_error *err)
 {
     const struct ica_image_filter *filter = &query->filter;
-    struct page page = {visit, context, ica_size_min(query->limit, INT64_MAX)};
-    struct ica_statement *statement = NULL;
+    struct page page = {visit, context, ica_size_min(query->limit, INT64_MAX), false};
+    struct ica_lookup lookup = {0};
     char dates[2][ICA_TAKEN_AT_SIZE]; /* bound to the statement */
     struct ica_buffer text;
     ica_buffer_init(&text, MAX_SQL_BYTES);
@@ -177,14 +179,18 @@ static enum ica_status run_query(const struct ica_database *database, const char
         const struct ica_sql sql = {ica_buffer_text(&text),
                                     collection,
                                     {query->grouping, query->after, (int64_t)page.room}};
-        status = ica_sql_prepare(database, &sql, &statement, err);
+        status = filter->numbers ? ica_lookup_prepare(database, &sql, 5, &lookup, err)
+                                 : ica_sql_prepare(database, &sql, &lookup.statement, err);
     }
     if (!status) {
-        bind_filter(statement, filter, dates);
-        status = filter->numbers ? visit_numbers(database, statement, filter, &page, err)
-                                 : ica_rows_visit(database, statement, visit, context, err);
+        bind_filter(lookup.statement, filter, dates);
+        if (query->limit == SIZE_MAX && !filter->numbers) {
+            ica_statement_stream(lookup.statement);
+        }
+        status = filter->numbers ? visit_numbers(&lookup, filter, &page, err)
+                                 : ica_rows_visit(database, lookup.statement, visit, context, err);
     }
-    ica_statement_free(statement);
+    ica_statement_free(lookup.statement);
     ica_buffer_clear(&text);
     return status;
 }

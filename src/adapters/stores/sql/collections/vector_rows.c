@@ -3,6 +3,8 @@
 
 #include "support/sql/rows.h"
 
+#define INTO_VECTORS " INTO vectors (image, model, vector, n_numbers) VALUES (?1, ?2, ?3, ?4)"
+
 void ica_vector_rows_bind(struct ica_statement *statement, const char *id,
                           const struct ica_model *model)
 {
@@ -46,21 +48,26 @@ enum ica_status ica_vector_writer_open(struct ica_vector_writer *writer,
                                        const struct ica_model *model, struct ica_error *err)
 {
     static const char *const steps[] = {
-        "INSERT OR IGNORE INTO models (name, version, weights_sha256) VALUES (?2, ?3, ?4)",
-        ("INSERT OR IGNORE INTO collection_models (collection, model, revision)"
-         " SELECT id, " ICA_SQL_MODEL ", 1 FROM collections WHERE id = ?1"),
+        ("INSERT INTO models (name, version, weights_sha256) VALUES (?2, ?3, ?4)"
+         " ON CONFLICT DO NOTHING"),
+        ("INSERT INTO collection_models (collection, model, revision)"
+         " SELECT id, " ICA_SQL_MODEL ", 1 FROM collections WHERE id = ?1 ON CONFLICT DO NOTHING"),
         ("SELECT " ICA_SQL_MODEL),
     };
     const struct {
         const char *sql;
         struct ica_statement **out;
     } statements[] = {
-        {"INSERT OR REPLACE INTO vectors (image, model, vector, n_numbers) VALUES (?1, ?2, ?3, ?4)",
+        /* A replaced embedding gets a new id, which tells it from a cached or indexed copy. */
+        {ica_database_choose(database, "INSERT OR REPLACE" INTO_VECTORS,
+                             "INSERT" INTO_VECTORS " ON CONFLICT (image, model) DO UPDATE SET"
+                             " id = excluded.id, vector = ?3, n_numbers = ?4"),
          &writer->put_vector},
-        {"INSERT OR REPLACE INTO looks (image, model, classes, colours) VALUES (?1, ?2, ?3, ?4)",
+        {"INSERT INTO looks (image, model, classes, colours) VALUES (?1, ?2, ?3, ?4)"
+         " ON CONFLICT (image, model) DO UPDATE SET classes = ?3, colours = ?4",
          &writer->put_look},
         {"DELETE FROM vectors WHERE image = (SELECT id FROM images"
-         " WHERE collection = ?1 AND number = ?2 AND sha256 IS NOT ?3)",
+         " WHERE collection = ?1 AND number = ?2 AND (?3 IS NULL OR sha256 <> ?3))",
          &writer->drop},
     };
     *writer = (struct ica_vector_writer){.database = database, .model = model};
@@ -96,8 +103,8 @@ enum ica_status ica_vector_writer_put(struct ica_vector_writer *writer, int64_t 
     bind_row(writer->put_look, image, writer->model_row, features->numbers + dim,
              features->n_numbers - dim);
     ica_bind_blob(writer->put_look, 4, &features->colours, sizeof features->colours);
-    enum ica_status status = ica_database_execute(writer->database, writer->put_vector, err);
-    return status ? status : ica_database_execute(writer->database, writer->put_look, err);
+    enum ica_status status = ica_database_enqueue(writer->database, writer->put_vector, err);
+    return status ? status : ica_database_enqueue(writer->database, writer->put_look, err);
 }
 
 enum ica_status ica_vector_writer_drop(struct ica_vector_writer *writer, int64_t number,
@@ -105,7 +112,7 @@ enum ica_status ica_vector_writer_drop(struct ica_vector_writer *writer, int64_t
 {
     ica_bind_int(writer->drop, 2, number);
     ica_bind_text(writer->drop, 3, sha256);
-    return ica_database_execute(writer->database, writer->drop, err);
+    return ica_database_enqueue(writer->database, writer->drop, err);
 }
 
 void ica_vector_writer_close(struct ica_vector_writer *writer)
