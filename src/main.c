@@ -38,6 +38,7 @@ static void close_program(struct ica_program *self)
     ica_job_store_destroy(program->job_store);
     ica_blob_store_destroy(program->blobs);
     ica_collection_store_destroy(program->collection_store);
+    ica_pool_release(program->database);
     ica_store_folder_close(&program->store_folder);
     ica_api_client_close(program->remote);
     ica_library_close(program->library);

@@ -55,8 +55,11 @@ function(ica_tests kind)
   endforeach()
 endfunction()
 
+add_library(ica_test_stores STATIC support/sql/test_stores.c)
+target_link_libraries(ica_test_stores PRIVATE ica_options PUBLIC ica_test_support ${ICA_ADAPTERS})
+
 ica_tests(unit ica_domain)
-ica_tests(contract ica_application ica_support_sandbox ${ICA_ADAPTERS})
+ica_tests(contract ica_test_stores ica_application ica_support_sandbox ${ICA_ADAPTERS})
 ica_tests(cli ica_cli)
 ica_tests(capi image_cluster_ai)
 
@@ -64,6 +67,23 @@ add_test(NAME contract/s3/blob_store COMMAND Python3::Interpreter -B
   ${CMAKE_CURRENT_SOURCE_DIR}/integration/s3_server.py $<TARGET_FILE:contract_blob_store>)
 set_tests_properties(contract/s3/blob_store PROPERTIES
   SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS "contract;extended" ENVIRONMENT "${ICA_TEST_ENVIRONMENT}")
+
+# ica_postgres_test(NAME [--pgvector] COMMAND...): a test with a server of its own in ICA_TEST_POSTGRES.
+function(ica_postgres_test name)
+  add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/integration/postgres_server.py ${ARGN})
+  set_tests_properties(${name} PROPERTIES
+    SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS contract ENVIRONMENT "${ICA_TEST_ENVIRONMENT}")
+endfunction()
+
+# The contracts of the SQL stores again, on PostgreSQL.
+file(GLOB contracts CONFIGURE_DEPENDS contract/test_*.c)
+foreach(source IN LISTS contracts)
+  file(STRINGS ${source} uses_stores REGEX "#include .*test_stores\\.h")
+  string(REGEX REPLACE ".*/test_(.*)\\.c$" "\\1" name ${source})
+  if(uses_stores AND TARGET contract_${name} AND TARGET ica_pkg_pq)
+    ica_postgres_test(contract/postgres/${name} $<TARGET_FILE:contract_${name}>)
+  endif()
+endforeach()
 
 # The program has no command that prints a text's embedding.
 add_executable(embed_texts tools/embed_texts.c)

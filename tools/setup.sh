@@ -4,7 +4,7 @@
 #
 #   tools/setup.sh                      what run.sh needs
 #   tools/setup.sh test                 what test.sh needs besides
-#   tools/setup.sh test all             and what test.sh all needs: sanitizers, linters, Ray
+#   tools/setup.sh test all             and what test.sh all needs: sanitizers, linters, Ray, servers
 #   tools/setup.sh node                 only the pinned Node.js, which tests and linters use
 #   tools/setup.sh models NAME...|all   further models
 #
@@ -317,6 +317,25 @@ ray_packages() {
         die "the packages of tests/python/ray.txt could not be installed (pip's last line is above)."
 }
 
+# conda_programs NAME WHAT: what tools/NAME.txt pins goes to deps/NAME. Without micromamba, the tests
+# that need it skip. It is installed in place, because conda writes the path into the programs.
+conda_programs() {
+    local pin=$root/tools/$1.txt what=$2 folder
+    folder=$(realpath "$deps")/$1
+    if cmp -s "$pin" "$folder/.pin" || ! command -v micromamba >/dev/null; then
+        return
+    fi
+    say "Fetching $what ..."
+    rm -rf "$folder"
+    if ! micromamba create --yes --quiet --prefix "$folder" --override-channels --channel conda-forge \
+        --file "$pin" >"$log" 2>&1; then
+        tail -n 15 "$log" >&2
+        rm -rf "$folder"
+        die "micromamba could not install $what (its last lines are above)."
+    fi
+    cp "$pin" "$folder/.pin"
+}
+
 # ---- main ----------------------------------------------------------------------------------------
 
 usage() {
@@ -352,6 +371,8 @@ main() {
             node_tools eslint tests/style "what checks JavaScript (4 MB)"
             if [[ ${2:-} == all ]]; then
                 ray_packages
+                conda_programs servers "PostgreSQL with pgvector, and SeaweedFS"
+                conda_programs deploy-tools "docker-compose and kubectl"
             fi
             ;;
         node) node_runtime ;;

@@ -4,6 +4,7 @@
 #include "adapters/metadata/xmp/xmp_sidecar.h"
 #include "adapters/network/remote_collections/remote_collections.h"
 #include "adapters/stores/blob_folder/blob_folder.h"
+#include "adapters/stores/sql/jobs/job_store.h"
 #include "adapters/stores/sqlite/backup.h"
 #include "adapters/stores/sqlite/collections/stores.h"
 #include "adapters/system/system_clock/system_clock.h"
@@ -12,6 +13,7 @@
 #include "base/log.h"
 #include "base/loopback.h"
 #include "cli/copies/copy_inspection.h"
+#include "program/database.h"
 #include "program/program.h"
 
 /* The folder of a collection is read with all that is below it. */
@@ -21,9 +23,8 @@ static enum ica_status open_folder(void *context, const char *path, struct ica_i
     return ica_program_open_folder(context, path, true, out, err);
 }
 
-/* Collections that the engine works on; it is copied. */
-static enum ica_status open_store(struct program *program, const struct ica_settings *settings,
-                                  const struct ica_engine *engine, struct ica_error *err)
+static enum ica_status open_in_folder(struct program *program, const struct ica_settings *settings,
+                                      struct ica_error *err)
 {
     char path[ICA_MAX_PATH];
     struct ica_store_folder *folder = &program->store_folder;
@@ -42,9 +43,34 @@ static enum ica_status open_store(struct program *program, const struct ica_sett
     if (!status) {
         status = ica_sqlite_job_store_open(&program->job_store, folder->database, err);
     }
-    if (!status) {
-        status = ica_blob_folder_open(&program->blobs, folder->files, err);
+    return status ? status : ica_blob_folder_open(&program->blobs, folder->files, err);
+}
+
+static enum ica_status open_in_database(struct program *program,
+                                        const struct ica_settings *settings, struct ica_error *err)
+{
+    const char *blobs = getenv("ICA_BLOBS");
+    enum ica_status status = ica_check_database_url(settings->collections, err);
+    if (!status && !blobs) { /* a default folder would be another one on each machine */
+        return ica_error_set(err, ICA_EINVALID,
+                             "With PostgreSQL, --blobs must say where uploaded images are kept: "
+                             "s3://BUCKET/PREFIX, or a folder that all servers and workers share.");
     }
+    status = status ? status : ica_open_database(&program->database, settings->collections, err);
+    if (!status) {
+        status = ica_open_database_collections(&program->collection_store, program->database, err);
+    }
+    status = status ? status : ica_sql_job_store_open(&program->job_store, program->database, err);
+    return status ? status : ica_blob_folder_open(&program->blobs, blobs, err);
+}
+
+/* Collections that the engine works on; it is copied. */
+static enum ica_status open_store(struct program *program, const struct ica_settings *settings,
+                                  const struct ica_engine *engine, struct ica_error *err)
+{
+    enum ica_status status = ica_is_database_url(settings->collections)
+                                 ? open_in_database(program, settings, err)
+                                 : open_in_folder(program, settings, err);
     const struct ica_collections_config config = {
         .store = program->collection_store,
         .blobs = program->blobs,
@@ -108,6 +134,11 @@ enum ica_status ica_program_copy_collections(const struct ica_settings *settings
 {
     char folder[ICA_MAX_PATH];
     const struct ica_sqlite_store store = {folder, ica_blob_folder_open};
+    if (ica_is_database_url(settings->collections)) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "backup and restore only work on a store in a folder. For PostgreSQL, "
+                             "use pg_dump and pg_restore, and copy the files of --blobs.");
+    }
     enum ica_status status = ica_path_collections(folder, settings->collections, err);
     return status ? status
                   : (is_restore ? ica_sqlite_restore : ica_sqlite_back_up)(&store, request, summary,
@@ -141,7 +172,7 @@ enum ica_status ica_program_open_collections(struct ica_program *self,
         .fetch = is_remote ? fetch : NULL,
     };
     _Static_assert(sizeof out->store_folder >= ICA_MAX_PATH, "room for a path");
-    return status || is_remote
+    return status || is_remote || program->database
                ? status
                : ica_path_collections(out->store_folder, settings->collections, err);
 }

@@ -3,6 +3,7 @@
 #include "adapters/network/fetch/curl_fetcher.h"
 #include "adapters/reports/json/json_report.h"
 #include "adapters/reports/json/json_search_report.h"
+#include "adapters/stores/sql/collections/event_log.h"
 #include "adapters/stores/sqlite/collections/stores.h"
 #include "adapters/stores/sqlite/server_state/server_state.h"
 #include "program/backend.h"
@@ -66,6 +67,11 @@ static enum ica_status open_keys(struct program *program, const struct ica_setti
 static enum ica_status open_shared_state(struct program *program, struct ica_error *err)
 {
     const struct program *parts = &program->backend->parts;
+    if (parts->database) {
+        enum ica_status status = ica_sql_event_log_open(&program->events, parts->database, err);
+        return status ? status
+                      : ica_sqlite_server_state_open(&program->server_state, NULL, NULL, err);
+    }
     const struct ica_store_folder *folder = parts->jobs ? &parts->store_folder : NULL;
     enum ica_status status =
         folder ? ica_sqlite_event_log_open(&program->events, folder->database, err) : ICA_OK;

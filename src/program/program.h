@@ -20,6 +20,7 @@
 #include "ports/tracer.h"
 #include "ports/vector_cache.h"
 #include "program/paths.h"
+#include "support/sql/pool.h"
 
 #define ICA_MAX_DESCRIBERS 7
 
@@ -52,7 +53,8 @@ struct program {
     struct ica_image_folder *library_folder;
     struct ica_library *library;   /* NULL: the server keeps none */
     struct ica_api_client *remote; /* a server whose collections are worked on; NULL: those here */
-    struct ica_store_folder store_folder; /* of the collections */
+    struct ica_store_folder store_folder; /* of the collections, unless they are in `database` */
+    struct ica_sql_pool *database;        /* NULL unless --collections is a URL */
     struct ica_collection_store *collection_store;
     struct ica_blob_store *blobs;
     struct ica_job_store *job_store;

@@ -21,6 +21,9 @@ void ica_check_decoders(const struct ica_settings *settings, struct ica_checkup 
 /* Folders that are written to, and the databases in them, which are read from end to end. */
 void ica_check_storage(const struct ica_settings *settings, struct ica_checkup *checkup);
 
+/* The PostgreSQL database at `url`, and pgvector. */
+void ica_check_database(const char *url, struct ica_checkup *checkup);
+
 /* Ports, keys and certificates. */
 void ica_check_network(struct program *program, const struct ica_settings *settings,
                        struct ica_checkup *checkup);

@@ -10,6 +10,7 @@
 #include "adapters/stores/sqlite/backup.h"
 #include "adapters/stores/sqlite/check.h"
 #include "base/temporary_file.h"
+#include "program/database.h"
 #include "program/doctor/checks.h"
 
 #define GB        1e9
@@ -97,6 +98,10 @@ static void check_collections(const struct ica_settings *settings, struct ica_ch
     char folder[ICA_MAX_PATH];
     const struct ica_sqlite_store store = {folder, ica_blob_folder_open};
     struct ica_error err = {0};
+    if (ica_is_database_url(settings->collections)) {
+        ica_check_database(settings->collections, checkup);
+        return;
+    }
     if (ica_path_collections(folder, settings->collections, NULL)) {
         return;
     }

@@ -1,0 +1,261 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "adapters/stores/postgres/connection.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "adapters/stores/postgres/driver.h"
+#include "adapters/stores/postgres/errors.h"
+#include "base/log.h"
+
+#define OLDEST_SERVER 140000
+#define MAX_PIPELINED 1024
+
+/* The server ends a write transaction whose client has been silent for this long, so a stopped
+ * process loses its locks before those who wait for them give up. */
+#define SILENCE_MS      "15000"
+#define LOCK_TIMEOUT_MS 30000
+
+/* ---- Connecting ---- */
+
+static void log_notice(void *context, const char *message)
+{
+    (void)context;
+    ica_log(ICA_LOG_DEBUG, "postgres", "%.*s", (int)strcspn(message, "\n"), message);
+}
+
+static enum ica_status check_server(const PGconn *libpq, const char *name, struct ica_error *err)
+{
+    const char *encoding = PQparameterStatus(libpq, "server_encoding");
+    if (PQserverVersion(libpq) < OLDEST_SERVER) {
+        return ica_error_set(err, ICA_EUNAVAILABLE,
+                             "%.200s runs PostgreSQL %d, but version 14 or newer is required.",
+                             name, PQserverVersion(libpq) / 10000);
+    }
+    if (encoding && strcmp(encoding, "UTF8") != 0 && strcmp(encoding, "SQL_ASCII") != 0) {
+        return ica_error_set(err, ICA_EUNAVAILABLE,
+                             "The database %.200s has the encoding %.20s: create it with ENCODING "
+                             "'UTF8'.",
+                             name, encoding);
+    }
+    return ICA_OK;
+}
+
+enum ica_status ica_postgres_connect(struct ica_postgres_connection *connection, const char *url,
+                                     char *name, struct ica_error *err)
+{
+    /* The URL overrides what comes before it. The TCP settings detect a dead host within 30 s. */
+    static const char *const keys[] = {
+        "fallback_application_name", "connect_timeout", "keepalives_idle", "keepalives_interval",
+        "tcp_user_timeout",          "dbname",          "client_encoding", NULL};
+    const char *const values[] = {"image-cluster-ai",
+                                  getenv("PGCONNECT_TIMEOUT") ? NULL : "5",
+                                  "10",
+                                  "5",
+                                  "30000",
+                                  url,
+                                  "UTF8",
+                                  NULL};
+    *connection = (struct ica_postgres_connection){
+        .database = {.driver = &ica_postgres_driver, .handle = connection},
+        .libpq = PQconnectdbParams(keys, values, 1),
+    };
+    connection->database.path = name;
+    if (!connection->libpq) {
+        return ica_error_nomem(err, "a database connection");
+    }
+    if (PQstatus(connection->libpq) != CONNECTION_OK) {
+        const char *reason = PQerrorMessage(connection->libpq);
+        return ica_error_set(err, ICA_EUNAVAILABLE, "Cannot connect to %.200s: %.*s.", name,
+                             (int)strcspn(reason, "\n"), reason);
+    }
+    (void)PQsetNoticeProcessor(connection->libpq, log_notice, NULL);
+    return check_server(connection->libpq, name, err);
+}
+
+void ica_postgres_disconnect(struct ica_postgres_connection *connection)
+{
+    PQfinish(connection->libpq);
+    connection->libpq = NULL;
+    connection->database.handle = NULL;
+}
+
+bool ica_postgres_is_alive(struct ica_postgres_connection *connection)
+{
+    /* The first read may only get the server's last message, the second the end of the stream. */
+    (void)PQconsumeInput(connection->libpq);
+    return PQconsumeInput(connection->libpq) && PQstatus(connection->libpq) == CONNECTION_OK;
+}
+
+/* ---- Statements ---- */
+
+static enum ica_status check(struct ica_postgres_connection *connection, const PGresult *result,
+                             bool is_uncommitted, struct ica_error *err)
+{
+    ExecStatusType code = PQresultStatus(result);
+    return code == PGRES_COMMAND_OK || code == PGRES_TUPLES_OK || code == PGRES_EMPTY_QUERY
+               ? ICA_OK
+               : ica_postgres_error(connection, result, is_uncommitted, err);
+}
+
+/* Wait for everything that was sent, and report the first failure. */
+static enum ica_status drain(struct ica_postgres_connection *connection, struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    while (connection->n_pipelined > 0 && PQstatus(connection->libpq) == CONNECTION_OK) {
+        PGresult *result = PQgetResult(connection->libpq);
+        if (result && PQresultStatus(result) == PGRES_PIPELINE_SYNC) {
+            connection->n_pipelined--;
+        } else if (result && !status) {
+            status = check(connection, result, true, err);
+        }
+        PQclear(result);
+    }
+    if (connection->n_pipelined > 0 && !status) {
+        status = ica_postgres_error(connection, NULL, true, err);
+    }
+    connection->n_pipelined = 0;
+    connection->parsed = NULL;
+    (void)PQexitPipelineMode(connection->libpq);
+    return status;
+}
+
+enum ica_status ica_postgres_send(struct ica_postgres_connection *connection,
+                                  const struct ica_postgres_query *query, const void *owner,
+                                  struct ica_error *err)
+{
+    PGconn *libpq = connection->libpq;
+    bool is_sent = PQenterPipelineMode(libpq) &&
+                   (connection->parsed == owner
+                        ? PQsendQueryPrepared(libpq, "", query->n_parameters, query->values,
+                                              query->sizes, query->formats, 1)
+                        : PQsendQueryParams(libpq, query->sql, query->n_parameters, query->types,
+                                            query->values, query->sizes, query->formats, 1));
+    /* A sync after each statement, because only then does the server time our silence. */
+    if (!is_sent || !PQpipelineSync(libpq)) {
+        enum ica_status status = drain(connection, err);
+        return status ? status : ica_postgres_error(connection, NULL, true, err);
+    }
+    connection->parsed = owner;
+    return ++connection->n_pipelined < MAX_PIPELINED ? ICA_OK : drain(connection, err);
+}
+
+static void count_changes(struct ica_postgres_connection *connection, PGresult *result)
+{
+    const char *command = PQcmdStatus(result);
+    if (strstr(command, "INSERT") || strstr(command, "UPDATE") || strstr(command, "DELETE")) {
+        connection->n_changes = strtoll(PQcmdTuples(result), NULL, 10);
+    }
+}
+
+/* Takes the result, and frees it unless it is wanted in `out`. */
+static enum ica_status finish(struct ica_postgres_connection *connection, PGresult *result,
+                              bool is_uncommitted, PGresult **out, struct ica_error *err)
+{
+    enum ica_status status = check(connection, result, is_uncommitted, err);
+    if (!status) {
+        connection->failure = ICA_SQL_FAILURE_OTHER;
+        count_changes(connection, result);
+    }
+    if (!status && out) {
+        *out = result;
+    } else {
+        PQclear(result);
+    }
+    return status;
+}
+
+enum ica_status ica_postgres_query(struct ica_postgres_connection *connection,
+                                   const struct ica_postgres_query *query, PGresult **out,
+                                   struct ica_error *err)
+{
+    *out = NULL;
+    bool is_uncommitted = ica_postgres_in_transaction(&connection->database);
+    enum ica_status status = drain(connection, err);
+    if (status) {
+        return status;
+    }
+    PGresult *result = PQexecParams(connection->libpq, query->sql, query->n_parameters,
+                                    query->types, query->values, query->sizes, query->formats, 1);
+    return finish(connection, result, is_uncommitted, out, err);
+}
+
+static enum ica_status run(struct ica_postgres_connection *connection, const char *sql,
+                           bool is_uncommitted, struct ica_error *err)
+{
+    enum ica_status status = drain(connection, err);
+    return status ? status
+                  : finish(connection, PQexec(connection->libpq, sql), is_uncommitted, NULL, err);
+}
+
+enum ica_status ica_postgres_run(const struct ica_database *database, const char *sql,
+                                 struct ica_error *err)
+{
+    return run(database->handle, sql, ica_postgres_in_transaction(database), err);
+}
+
+/* ---- Transactions ---- */
+
+bool ica_postgres_in_transaction(const struct ica_database *database)
+{
+    const struct ica_postgres_connection *connection = database->handle;
+    return PQtransactionStatus(connection->libpq) != PQTRANS_IDLE;
+}
+
+/* Compiling a plan (jit) takes longer than any of our queries gains from it. */
+enum ica_status ica_postgres_begin_read(struct ica_postgres_connection *connection,
+                                        struct ica_error *err)
+{
+    return run(connection, "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SET LOCAL jit = off",
+               true, err);
+}
+
+enum ica_status ica_postgres_begin(const struct ica_database *database, struct ica_error *err)
+{
+    struct ica_postgres_connection *connection = database->handle;
+    char sql[256];
+    (void)snprintf(sql, sizeof sql,
+                   "BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL jit = off;"
+                   "SET LOCAL idle_in_transaction_session_timeout = " SILENCE_MS ";"
+                   "SET LOCAL tcp_user_timeout = " SILENCE_MS "; SET LOCAL lock_timeout = %d",
+                   connection->lock_timeout_ms ? connection->lock_timeout_ms : LOCK_TIMEOUT_MS);
+    return run(connection, sql, true, err);
+}
+
+void ica_postgres_roll_back(struct ica_postgres_connection *connection)
+{
+    enum ica_sql_failure failure = connection->failure;
+    (void)drain(connection, NULL);
+    if (ica_postgres_in_transaction(&connection->database)) {
+        PQclear(PQexec(connection->libpq, "ROLLBACK"));
+    }
+    connection->failure = failure;
+    connection->n_transactions++;
+}
+
+static enum ica_status commit(struct ica_postgres_connection *connection, struct ica_error *err)
+{
+    enum ica_status status = drain(connection, err);
+    if (status) {
+        return status;
+    }
+    /* Once COMMIT is sent, a lost connection leaves the outcome unknown. */
+    if (!ica_postgres_is_alive(connection)) {
+        return ica_postgres_error(connection, NULL, true, err);
+    }
+    if (PQtransactionStatus(connection->libpq) == PQTRANS_INERROR) { /* COMMIT would not say so */
+        return ica_error_set(err, ICA_EIO,
+                             "The database %.200s rolled back a transaction after an error.",
+                             connection->database.path);
+    }
+    return run(connection, "COMMIT", false, err);
+}
+
+enum ica_status ica_postgres_end(const struct ica_database *database, enum ica_status status,
+                                 struct ica_error *err)
+{
+    status = status ? status : commit(database->handle, err);
+    ica_postgres_roll_back(database->handle);
+    return status;
+}

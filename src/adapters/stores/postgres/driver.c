@@ -1,0 +1,395 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Statements are prepared on the client only: a pooler would lose named ones. */
+#include "adapters/stores/postgres/driver.h"
+
+#include <ctype.h>
+#include <endian.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "adapters/stores/postgres/connection.h"
+#include "adapters/stores/postgres/values.h"
+#include "base/text.h"
+
+#define MAX_PARAMETERS  64
+#define MAX_VALUE_BYTES (((size_t)1 << 30) - ((size_t)1 << 20)) /* a message holds under 1 GiB */
+#define FETCH_ROWS      512
+
+struct statement {
+    struct ica_statement base;
+    struct ica_postgres_connection *connection;
+    char *sql;
+    enum ica_status bind_status;
+
+    int n_parameters;
+    bool is_used[MAX_PARAMETERS];
+    Oid types[MAX_PARAMETERS];
+    const char *values[MAX_PARAMETERS];
+    int sizes[MAX_PARAMETERS];
+    int formats[MAX_PARAMETERS];
+    uint64_t numbers[MAX_PARAMETERS]; /* big-endian */
+    char *repaired[MAX_PARAMETERS];   /* copies of texts that were not UTF-8 */
+
+    PGresult *result; /* NULL: it has not run */
+    int row;
+    bool is_streamed;
+    uint64_t cursor;      /* 0: none is open */
+    uint64_t transaction; /* in which the cursor lives */
+};
+
+static struct statement *own(struct ica_statement *statement)
+{
+    return (struct statement *)statement;
+}
+
+/* ---- Parameters ---- */
+
+static void forget_parse(struct statement *statement)
+{
+    if (statement->connection->parsed == statement) {
+        statement->connection->parsed = NULL;
+    }
+}
+
+/* False if the statement lacks the parameter. */
+static bool bind_value(struct statement *statement, int parameter, Oid type, const void *bytes,
+                       size_t size)
+{
+    int i = parameter - 1;
+    if (i < 0 || i >= statement->n_parameters || !statement->is_used[i]) {
+        return false;
+    }
+    if (size > MAX_VALUE_BYTES) {
+        statement->bind_status = ICA_EIO;
+        return false;
+    }
+    if (statement->types[i] != type) {
+        forget_parse(statement);
+    }
+    free(statement->repaired[i]);
+    statement->repaired[i] = NULL;
+    statement->types[i] = type;
+    statement->values[i] = bytes;
+    statement->sizes[i] = (int)size;
+    return true;
+}
+
+static void bind_bits(struct statement *statement, int parameter, Oid type, uint64_t bits)
+{
+    if (bind_value(statement, parameter, type, NULL, sizeof bits)) {
+        statement->numbers[parameter - 1] = htobe64(bits);
+        statement->values[parameter - 1] = (const char *)&statement->numbers[parameter - 1];
+    }
+}
+
+static void bind_int(struct ica_statement *self, int parameter, int64_t value)
+{
+    bind_bits(own(self), parameter, ICA_POSTGRES_INT8, (uint64_t)value);
+}
+
+static void bind_bool(struct ica_statement *self, int parameter, bool value)
+{
+    (void)bind_value(own(self), parameter, ICA_POSTGRES_BOOL, value ? "\1" : "", 1);
+}
+
+static void bind_double(struct ica_statement *self, int parameter, double value)
+{
+    uint64_t bits;
+    memcpy(&bits, &value, sizeof bits);
+    bind_bits(own(self), parameter, ICA_POSTGRES_FLOAT8, bits);
+}
+
+static void bind_text(struct ica_statement *self, int parameter, const char *text)
+{
+    struct statement *statement = own(self);
+    size_t size = text ? strlen(text) : 0;
+    if (size == 0 || ica_text_is_utf8(text, size)) {
+        (void)bind_value(statement, parameter, ICA_POSTGRES_TEXT, text, size);
+        return;
+    }
+    char *copy = ica_text_copy_exact(text, size);
+    if (!copy) {
+        statement->bind_status = ICA_ENOMEM;
+    } else if (bind_value(statement, parameter, ICA_POSTGRES_TEXT, copy, strlen(copy))) {
+        statement->repaired[parameter - 1] = copy;
+    } else {
+        free(copy);
+    }
+}
+
+static void bind_blob(struct ica_statement *self, int parameter, const void *bytes, size_t size)
+{
+    (void)bind_value(own(self), parameter, ICA_POSTGRES_BYTEA, bytes, size);
+}
+
+static void bind_clear(struct ica_statement *self)
+{
+    own(self)->bind_status = ICA_OK;
+    for (int i = 1; i <= own(self)->n_parameters; i++) {
+        (void)bind_value(own(self), i, ICA_POSTGRES_INFERRED, NULL, 0);
+    }
+}
+
+/* ---- Preparing ---- */
+
+/* Turn each ?N outside quotes into $N. False if a number is out of range. */
+static bool number_parameters(struct statement *statement)
+{
+    bool is_quoted = false;
+    for (char *at = statement->sql; *at; at++) {
+        is_quoted ^= *at == '\'';
+        if (is_quoted || *at != '?' || !isdigit((unsigned char)at[1])) {
+            continue;
+        }
+        long number = strtol(at + 1, NULL, 10);
+        if (number < 1 || number > MAX_PARAMETERS) {
+            return false;
+        }
+        *at = '$';
+        statement->is_used[number - 1] = true;
+        if (number > statement->n_parameters) {
+            statement->n_parameters = (int)number;
+        }
+    }
+    for (int i = 0; i < statement->n_parameters; i++) { /* even a gap needs a type */
+        statement->types[i] = statement->is_used[i] ? ICA_POSTGRES_INFERRED : ICA_POSTGRES_TEXT;
+        statement->formats[i] = 1;
+    }
+    return true;
+}
+
+static void reset(struct ica_statement *self)
+{
+    struct statement *statement = own(self);
+    struct ica_postgres_connection *connection = statement->connection;
+    PQclear(statement->result);
+    statement->result = NULL;
+    if (statement->cursor && statement->transaction == connection->n_transactions &&
+        PQtransactionStatus(connection->libpq) == PQTRANS_INTRANS) {
+        char sql[48];
+        (void)snprintf(sql, sizeof sql, "CLOSE c%" PRIu64, statement->cursor);
+        (void)ica_postgres_run(&connection->database, sql, NULL);
+    }
+    statement->cursor = 0;
+}
+
+static void destroy(struct ica_statement *self)
+{
+    reset(self);
+    bind_clear(self);
+    forget_parse(own(self));
+    free(own(self)->sql);
+    free(self);
+}
+
+static enum ica_status prepare(const struct ica_database *database, const char *sql,
+                               struct ica_statement **out, struct ica_error *err)
+{
+    *out = NULL;
+    struct statement *statement = calloc(1, sizeof *statement);
+    char *copy = ica_text_copy(sql);
+    if (!statement || !copy) {
+        free(statement);
+        free(copy);
+        return ica_error_nomem(err, "a SQL statement");
+    }
+    statement->base.driver = &ica_postgres_driver;
+    statement->connection = database->handle;
+    statement->sql = copy;
+    if (!number_parameters(statement)) {
+        destroy(&statement->base);
+        return ica_error_set(err, ICA_EIO, "A SQL statement can have at most %d parameters.",
+                             MAX_PARAMETERS);
+    }
+    *out = &statement->base;
+    return ICA_OK;
+}
+
+/* ---- Running ---- */
+
+static struct ica_postgres_query as_query(const struct statement *statement)
+{
+    return (struct ica_postgres_query){statement->sql,   statement->n_parameters,
+                                       statement->types, statement->values,
+                                       statement->sizes, statement->formats};
+}
+
+static enum ica_status check_bindings(const struct statement *statement, struct ica_error *err)
+{
+    if (statement->bind_status == ICA_EIO) {
+        return ica_error_set(err, ICA_EIO, "The database %.200s cannot store a value of 1 GiB.",
+                             statement->connection->database.path);
+    }
+    return statement->bind_status ? ica_error_nomem(err, "a SQL parameter") : ICA_OK;
+}
+
+static enum ica_status fetch(struct statement *statement, struct ica_error *err)
+{
+    char sql[48];
+    const struct ica_postgres_query query = {.sql = sql};
+    (void)snprintf(sql, sizeof sql, "FETCH %d FROM c%" PRIu64, FETCH_ROWS, statement->cursor);
+    PQclear(statement->result);
+    statement->row = 0;
+    return ica_postgres_query(statement->connection, &query, &statement->result, err);
+}
+
+/* A cursor, unlike single-row mode, lets other statements run between two steps. */
+static enum ica_status open_cursor(struct statement *statement, struct ica_error *err)
+{
+    struct ica_postgres_connection *connection = statement->connection;
+    struct ica_postgres_query query = as_query(statement);
+    uint64_t cursor = ++connection->n_cursors;
+    char *sql;
+    if (asprintf(&sql, "DECLARE c%" PRIu64 " NO SCROLL CURSOR FOR %s", cursor, query.sql) < 0) {
+        return ica_error_nomem(err, "a SQL statement");
+    }
+    query.sql = sql;
+    enum ica_status status = ica_postgres_query(connection, &query, &statement->result, err);
+    free(sql);
+    if (status) {
+        return status;
+    }
+    statement->cursor = cursor;
+    statement->transaction = connection->n_transactions;
+    return fetch(statement, err);
+}
+
+static enum ica_status start(struct statement *statement, struct ica_error *err)
+{
+    const struct ica_postgres_query query = as_query(statement);
+    enum ica_status status = check_bindings(statement, err);
+    statement->row = 0;
+    if (status) {
+        return status;
+    }
+    return statement->is_streamed && ica_postgres_in_transaction(&statement->connection->database)
+               ? open_cursor(statement, err)
+               : ica_postgres_query(statement->connection, &query, &statement->result, err);
+}
+
+static enum ica_status step(const struct ica_database *database, struct ica_statement *self,
+                            bool *row, struct ica_error *err)
+{
+    struct statement *statement = own(self);
+    enum ica_status status = ICA_OK;
+    (void)database;
+    if (!statement->result) {
+        status = start(statement, err);
+    } else if (++statement->row == FETCH_ROWS && statement->cursor) {
+        status = fetch(statement, err);
+    }
+    *row = !status && statement->row < PQntuples(statement->result);
+    if (!*row) {
+        reset(self);
+    }
+    return status;
+}
+
+static enum ica_status enqueue(const struct ica_database *database, struct ica_statement *self,
+                               struct ica_error *err)
+{
+    struct statement *statement = own(self);
+    const struct ica_postgres_query query = as_query(statement);
+    if (!ica_postgres_in_transaction(database)) { /* no commit would report a failure */
+        return ica_database_execute(database, self, err);
+    }
+    enum ica_status status = check_bindings(statement, err);
+    return status ? status : ica_postgres_send(statement->connection, &query, statement, err);
+}
+
+static void stream(struct ica_statement *self)
+{
+    own(self)->is_streamed = true;
+}
+
+/* ---- Columns ---- */
+
+static int column_count(struct ica_statement *row)
+{
+    return PQnfields(own(row)->result);
+}
+
+static bool column_is_null(struct ica_statement *row, int column)
+{
+    return PQgetisnull(own(row)->result, own(row)->row, column);
+}
+
+static int64_t column_int64(struct ica_statement *row, int column)
+{
+    return column_is_null(row, column)
+               ? 0
+               : ica_postgres_int64(own(row)->result, own(row)->row, column);
+}
+
+static double column_double(struct ica_statement *row, int column)
+{
+    return column_is_null(row, column)
+               ? 0
+               : ica_postgres_double(own(row)->result, own(row)->row, column);
+}
+
+/* libpq ends binary values with a 0 too. */
+static const char *column_string(struct ica_statement *row, int column)
+{
+    return column_is_null(row, column) ? NULL : PQgetvalue(own(row)->result, own(row)->row, column);
+}
+
+static const void *column_blob(struct ica_statement *row, int column)
+{
+    return column_string(row, column);
+}
+
+static size_t column_size(struct ica_statement *row, int column)
+{
+    return (size_t)PQgetlength(own(row)->result, own(row)->row, column);
+}
+
+/* ---- The connection ---- */
+
+static int64_t changes(const struct ica_database *database)
+{
+    return ((const struct ica_postgres_connection *)database->handle)->n_changes;
+}
+
+static enum ica_sql_failure failure(const struct ica_database *database)
+{
+    return ((const struct ica_postgres_connection *)database->handle)->failure;
+}
+
+/* It applies from the next transaction on. */
+static void set_lock_timeout(const struct ica_database *database, int milliseconds)
+{
+    ((struct ica_postgres_connection *)database->handle)->lock_timeout_ms = milliseconds;
+}
+
+const struct ica_sql_driver ica_postgres_driver = {
+    .dialect = ICA_SQL_POSTGRES,
+    .run = ica_postgres_run,
+    .begin = ica_postgres_begin,
+    .end = ica_postgres_end,
+    .in_transaction = ica_postgres_in_transaction,
+    .changes = changes,
+    .failure = failure,
+    .set_lock_timeout = set_lock_timeout,
+    .prepare = prepare,
+    .step = step,
+    .enqueue = enqueue,
+    .stream = stream,
+    .reset = reset,
+    .destroy = destroy,
+    .bind_int = bind_int,
+    .bind_bool = bind_bool,
+    .bind_double = bind_double,
+    .bind_text = bind_text,
+    .bind_blob = bind_blob,
+    .bind_clear = bind_clear,
+    .column_count = column_count,
+    .column_is_null = column_is_null,
+    .column_int64 = column_int64,
+    .column_double = column_double,
+    .column_string = column_string,
+    .column_blob = column_blob,
+    .column_size = column_size,
+};

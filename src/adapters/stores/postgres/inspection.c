@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "adapters/stores/postgres/inspection.h"
+
+#include "adapters/stores/postgres/connection.h"
+#include "adapters/stores/postgres/schema.h"
+#include "support/sql/statement.h"
+
+static enum ica_status read_facts(const struct ica_database *database,
+                                  struct ica_postgres_facts *out, struct ica_error *err)
+{
+    static const char sql[] =
+        "SELECT split_part(current_setting('server_version'), ' ', 1),"
+        "  current_setting('transaction_read_only')::boolean,"
+        "  has_schema_privilege(current_schema(), 'CREATE'),"
+        "  current_setting('is_superuser')::boolean,"
+        "  version, is_created, string_to_array(version, '.')::int[] >= '{0, 7}'"
+        " FROM (SELECT 1) AS one LEFT JOIN (SELECT installed_version IS NOT NULL AS is_created,"
+        "  coalesce(installed_version, default_version) AS version"
+        "  FROM pg_available_extensions WHERE name = 'vector') AS pgvector ON true";
+    struct ica_statement *row = NULL;
+    bool has_row = false;
+    enum ica_status status = ica_database_prepare(database, sql, &row, err);
+    status = status ? status : ica_database_step(database, row, &has_row, err);
+    if (has_row) {
+        (void)ica_column_text(row, 0, out->server_version, sizeof out->server_version);
+        out->is_read_only = ica_column_int(row, 1);
+        out->can_create_tables = ica_column_int(row, 2);
+        out->is_superuser = ica_column_int(row, 3);
+        (void)ica_column_text(row, 4, out->pgvector, sizeof out->pgvector);
+        out->is_pgvector_created = ica_column_int(row, 5);
+        out->has_halfvec = ica_column_int(row, 6);
+    }
+    ica_statement_free(row);
+    return status;
+}
+
+enum ica_status ica_postgres_inspect(const char *url, struct ica_postgres_facts *out,
+                                     struct ica_error *err)
+{
+    struct ica_postgres_connection connection = {0};
+    *out = (struct ica_postgres_facts){0};
+    enum ica_status status = ica_postgres_url_name(url, out->name, err);
+    status = status ? status : ica_postgres_connect(&connection, url, out->name, err);
+    status = status ? status : ica_postgres_read_format(&connection.database, &out->format, err);
+    status = status ? status : read_facts(&connection.database, out, err);
+    ica_postgres_disconnect(&connection);
+    return status;
+}

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What `doctor` wants to know about a database. */
+#ifndef ICA_ADAPTERS_STORES_POSTGRES_INSPECTION_H
+#define ICA_ADAPTERS_STORES_POSTGRES_INSPECTION_H
+
+#include <stdbool.h>
+
+#include "adapters/stores/postgres/url.h"
+
+struct ica_postgres_facts {
+    char name[ICA_POSTGRES_NAME_SIZE];
+    char server_version[16];
+    int format; /* of the store; 0: there is none yet */
+    bool is_read_only;
+    bool can_create_tables;
+    bool is_superuser;
+    char pgvector[16]; /* its version; "" if the server does not have it */
+    bool is_pgvector_created;
+    bool has_halfvec; /* pgvector is 0.7 or newer */
+};
+
+/* Connect and look; nothing is written. Fails like ica_postgres_pool_open(). */
+enum ica_status ica_postgres_inspect(const char *url, struct ica_postgres_facts *out,
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
+#endif

@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "adapters/stores/postgres/schema.h"
+
+#include "adapters/stores/postgres/tables.h"
+#include "support/sql/statement.h"
+
+/* Above the ids of tables, which other advisory locks use as keys. */
+#define LOCK_MIGRATIONS "SELECT pg_advisory_xact_lock(x'4943414300000001'::bigint)"
+
+static enum ica_status run_with(const struct ica_database *database, const char *sql, int parameter,
+                                int *out, struct ica_error *err)
+{
+    struct ica_statement *statement = NULL;
+    bool row = false;
+    enum ica_status status = ica_database_prepare(database, sql, &statement, err);
+    if (!status) {
+        ica_bind_int(statement, 1, parameter);
+        status = ica_database_step(database, statement, &row, err);
+    }
+    if (out) {
+        *out = row ? ica_column_int(statement, 0) : 0;
+    }
+    ica_statement_free(statement);
+    return status;
+}
+
+enum ica_status ica_postgres_read_format(const struct ica_database *database, int *format,
+                                         struct ica_error *err)
+{
+    enum ica_status status = run_with(database,
+                                      "SELECT 1 FROM pg_tables WHERE tablename = 'ica_migrations'"
+                                      " AND schemaname = ANY (current_schemas(false))",
+                                      0, format, err);
+    if (!status && *format) {
+        status = run_with(database, "SELECT max(format) FROM ica_migrations", 0, format, err);
+    }
+    return status || *format <= ICA_POSTGRES_FORMAT
+               ? status
+               : ica_error_newer_format(err, database->path, *format, ICA_POSTGRES_FORMAT);
+}
+
+static enum ica_status apply_missing(const struct ica_database *database, struct ica_error *err)
+{
+    int format = 0;
+    /* Another process may be migrating, for however long that takes. */
+    enum ica_status status =
+        ica_database_run(database, "SET LOCAL lock_timeout = 0;" LOCK_MIGRATIONS, err);
+    status = status ? status : ica_postgres_read_format(database, &format, err);
+    if (!status && format == 0) {
+        status = ica_database_run(database,
+                                  "CREATE TABLE ica_migrations (format integer PRIMARY KEY,"
+                                  " applied timestamptz NOT NULL DEFAULT now())",
+                                  err);
+    }
+    for (const struct ica_postgres_migration *step = ica_postgres_migrations; step->sql && !status;
+         step++) {
+        if (step->format <= format) {
+            continue;
+        }
+        status = ica_database_run(database, step->sql, err);
+        if (!status && step[1].format != step->format) {
+            status = run_with(database, "INSERT INTO ica_migrations VALUES (?1)", step->format,
+                              NULL, err);
+        }
+    }
+    return status;
+}
+
+enum ica_status ica_postgres_migrate(const struct ica_database *database, struct ica_error *err)
+{
+    int format = 0;
+    enum ica_status status = ica_postgres_read_format(database, &format, err);
+    if (status || format == ICA_POSTGRES_FORMAT) {
+        return status;
+    }
+    status = ica_database_begin(database, err);
+    return status ? status : ica_database_end(database, apply_missing(database, err), err);
+}

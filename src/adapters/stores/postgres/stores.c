@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "adapters/stores/postgres/stores.h"
+
+#include "adapters/stores/sql/collections/collection_store.h"
+
+enum ica_status ica_postgres_collection_store_open(struct ica_collection_store **out,
+                                                   struct ica_sql_pool *pool, struct ica_error *err)
+{
+    return ica_sql_collection_store_open(out, pool, ica_collection_delete, err);
+}

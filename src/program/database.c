@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "program/database.h"
+
+#include <string.h>
+
+#ifdef ICA_WITH_POSTGRES
+#include "adapters/stores/postgres/pool.h"
+#include "adapters/stores/postgres/stores.h"
+#endif
+
+static bool starts_with(const char *text, const char *prefix)
+{
+    return strncmp(text, prefix, strlen(prefix)) == 0;
+}
+
+bool ica_is_database_url(const char *location)
+{
+    const char *slash = strchr(location, '/');
+    return slash && slash > location && starts_with(slash - 1, "://");
+}
+
+#ifndef ICA_WITH_POSTGRES
+static enum ica_status refuse_without_libpq(struct ica_error *err)
+{
+    return ica_error_set(err, ICA_EINVALID,
+                         "This build has no PostgreSQL support: install libpq-dev and rebuild, or "
+                         "use the .deb or the container image.");
+}
+#endif
+
+enum ica_status ica_check_database_url(const char *url, struct ica_error *err)
+{
+    if (!starts_with(url, "postgres://") && !starts_with(url, "postgresql://")) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "Collections cannot be stored at a %.*s:// URL: give a folder or "
+                             "postgres://USER@HOST/DATABASE. For a running server, use --server.",
+                             (int)strcspn(url, ":"), url);
+    }
+#ifdef ICA_WITH_POSTGRES
+    return ICA_OK;
+#else
+    return refuse_without_libpq(err);
+#endif
+}
+
+enum ica_status ica_open_database(struct ica_sql_pool **out, const char *url, struct ica_error *err)
+{
+    *out = NULL;
+    enum ica_status status = ica_check_database_url(url, err);
+#ifdef ICA_WITH_POSTGRES
+    status = status ? status : ica_postgres_pool_open(out, url, err);
+#endif
+    return status;
+}
+
+enum ica_status ica_open_database_collections(struct ica_collection_store **out,
+                                              struct ica_sql_pool *pool, struct ica_error *err)
+{
+#ifdef ICA_WITH_POSTGRES
+    return ica_postgres_collection_store_open(out, pool, err);
+#else
+    (void)pool;
+    *out = NULL;
+    return refuse_without_libpq(err);
+#endif
+}

@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A store in PostgreSQL. */
+#include "program/database.h"
+
+#include "program/doctor/checks.h"
+
+#ifdef ICA_WITH_POSTGRES
+#include "adapters/stores/postgres/inspection.h"
+
+#define WITHOUT_INDEX "Searches scan all embeddings until then."
+
+static void report_store(const struct ica_postgres_facts *facts, struct ica_checkup *checkup)
+{
+    if (facts->is_read_only) {
+        ica_checkup_add(checkup, "database", ICA_CHECK_PROBLEM,
+                        "%.250s is read-only: connect to the primary server.", facts->name);
+    } else if (facts->format > 0) {
+        ica_checkup_add(checkup, "database", ICA_CHECK_OK, "%.250s, PostgreSQL %s, format %d",
+                        facts->name, facts->server_version, facts->format);
+    } else if (facts->can_create_tables) {
+        ica_checkup_add(checkup, "database", ICA_CHECK_OK,
+                        "%.250s, PostgreSQL %s; the tables are created at first use", facts->name,
+                        facts->server_version);
+    } else {
+        ica_checkup_add(checkup, "database", ICA_CHECK_PROBLEM,
+                        "This user cannot create tables in %.250s: make it the database's owner, "
+                        "or grant it CREATE on a schema in its search_path.",
+                        facts->name);
+    }
+}
+
+static void report_pgvector(const struct ica_postgres_facts *facts, struct ica_checkup *checkup)
+{
+    if (!facts->has_halfvec) {
+        ica_checkup_add(checkup, "pgvector", ICA_CHECK_NOTE,
+                        "Install pgvector 0.7 or newer on the database server, which has %s. %s",
+                        *facts->pgvector ? facts->pgvector : "none", WITHOUT_INDEX);
+    } else if (!facts->is_pgvector_created && !facts->is_superuser) {
+        ica_checkup_add(checkup, "pgvector", ICA_CHECK_NOTE,
+                        "Run CREATE EXTENSION vector in this database as a superuser. %s",
+                        WITHOUT_INDEX);
+    } else {
+        ica_checkup_add(checkup, "pgvector", ICA_CHECK_OK, "version %s", facts->pgvector);
+    }
+}
+#endif
+
+void ica_check_database(const char *url, struct ica_checkup *checkup)
+{
+    struct ica_error err = {0};
+    enum ica_status status = ica_check_database_url(url, &err);
+#ifdef ICA_WITH_POSTGRES
+    struct ica_postgres_facts facts;
+    status = status ? status : ica_postgres_inspect(url, &facts, &err);
+    if (!status) {
+        report_store(&facts, checkup);
+        report_pgvector(&facts, checkup);
+    }
+#endif
+    if (status) {
+        ica_checkup_add(checkup, "database", ICA_CHECK_PROBLEM, "%s", err.text);
+    }
+}
