@@ -38,6 +38,10 @@ struct ica_event_log_ops {
     enum ica_status (*read)(struct ica_event_log *self, uint64_t after, ica_visit_event *visit,
                             void *context, struct ica_error *err);
 
+    /* Sleep for up to a tenth of a second, less if events arrive. True if it is time to read. For
+     * one thread at a time. */
+    bool (*wait)(struct ica_event_log *self);
+
     /* Releases everything, `self` included. */
     void (*destroy)(struct ica_event_log *self);
 };

@@ -4,7 +4,7 @@
  * for any more is taken by somebody else, and goes on where it was. Thread-safe.
  *
  * A job's owner can publish its embedding work as batches, which any process can take. They are
- * internal, and disappear when the job stops running or changes its owner. */
+ * internal, and disappear when the job stops running or is taken again. */
 #ifndef ICA_PORTS_JOB_STORE_H
 #define ICA_PORTS_JOB_STORE_H
 
@@ -72,6 +72,14 @@ struct ica_new_batch {
     struct ica_buffer tasks; /* opaque to the store */
 };
 
+/* The unfinished work of the whole store. What has an expired lease counts as waiting. */
+struct ica_queue_length {
+    size_t waiting_jobs;
+    size_t running_jobs;
+    size_t waiting_batches;
+    size_t running_batches;
+};
+
 struct ica_job_store;
 
 typedef enum ica_status ica_visit_job(void *context, const struct ica_job *job,
@@ -134,6 +142,10 @@ struct ica_job_store_ops {
     /* The newest first; only those of `collection`, and only that of `id`, unless they are NULL. */
     enum ica_status (*list)(struct ica_job_store *self, const char *collection, const char *id,
                             ica_visit_job *visit, void *context, struct ica_error *err);
+
+    /* Never waits for a writer. ICA_EBUSY: the database cannot be reached. */
+    enum ica_status (*queue_length)(struct ica_job_store *self, struct ica_queue_length *out,
+                                    struct ica_error *err);
 
     /* Releases everything, `self` included. */
     void (*destroy)(struct ica_job_store *self);

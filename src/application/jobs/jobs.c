@@ -35,6 +35,7 @@ struct work {
     const atomic_bool *is_over;        /* the process ends; may be NULL */
     atomic_bool is_cancelled;
     atomic_bool is_lost; /* it is another's, or was cancelled elsewhere */
+    bool is_settled;     /* its outcome is stored */
     double reported_s;
     pthread_mutex_t *mutex; /* of what follows */
     bool has_progress;      /* since the last report */
@@ -56,8 +57,8 @@ static void unlock(const struct work *work)
     (void)pthread_mutex_unlock(work->mutex);
 }
 
-/* Store the job's state, which renews its lease. */
-static void report(struct work *work)
+/* Store the job's state, which renews its lease. False if the store failed. */
+static bool report(struct work *work)
 {
     struct ica_error error = {0};
     struct ica_job_store *store = work->config->store;
@@ -67,12 +68,15 @@ static void report(struct work *work)
     work->has_progress = false;
     unlock(work);
     work->reported_s = ica_now_s();
-    if (store->ops->report(store, work->owner, lease_ms(work->config), &job, &is_lost, &error)) {
+    enum ica_status status =
+        store->ops->report(store, work->owner, lease_ms(work->config), &job, &is_lost, &error);
+    if (status) {
         ica_log(ICA_LOG_WARNING, AREA, "%s", error.text); /* it is tried again soon */
     }
     if (is_lost) {
         atomic_store(&work->is_lost, true);
     }
+    return !status;
 }
 
 /* The heartbeat has its own thread, because a stage may go long without reporting progress. */
@@ -86,7 +90,7 @@ static unsigned beat(void *context, const atomic_bool *stop)
     unlock(work);
     if ((has_progress && silent_ms >= REPORT_MS) ||
         silent_ms * BEATS_PER_LEASE >= lease_ms(work->config)) {
-        report(work);
+        (void)report(work);
     }
     return REPORT_MS;
 }
@@ -139,18 +143,23 @@ static void note_summary(struct ica_job *job, const struct ica_collection_summar
     }
 }
 
-/* Do a job that was taken. One that the end of the process has interrupted waits again. */
+/* A background job goes back to the queue when its process ends or the store is unavailable. */
+static bool is_interrupted(const struct work *work, enum ica_status status)
+{
+    return work->is_over && !atomic_load(&work->is_cancelled) &&
+           (status == ICA_EBUSY || (status == ICA_ECANCELLED && atomic_load(work->is_over)));
+}
+
+/* Do a job that was taken. */
 static enum ica_status run(struct work *work, struct ica_collection_summary *summary,
                            struct ica_error *err)
 {
     struct ica_error error = {0};
     enum ica_status status = update_under_lease(work, summary, &error);
-    bool is_interrupted = status == ICA_ECANCELLED && !atomic_load(&work->is_cancelled) &&
-                          work->is_over && atomic_load(work->is_over);
     lock(work);
     work->job.message[0] = 0;
     work->job.state = !status                    ? ICA_JOB_DONE
-                      : is_interrupted           ? ICA_JOB_WAITING
+                      : is_interrupted(work, status) ? ICA_JOB_WAITING
                       : status == ICA_ECANCELLED ? ICA_JOB_CANCELLED
                                                  : ICA_JOB_FAILED;
     if (status) {
@@ -159,7 +168,7 @@ static enum ica_status run(struct work *work, struct ica_collection_summary *sum
         note_summary(&work->job, summary);
     }
     unlock(work);
-    report(work);
+    work->is_settled = report(work);
     return status ? ica_error_set(err, status, "%s", error.text) : ICA_OK;
 }
 
@@ -225,11 +234,12 @@ struct ica_jobs {
     struct ica_batch_worker batches;
     struct ica_background_pass background;
     bool has_resumed;
+    bool may_hold_job; /* a write that takes or ends a job has failed, or its answer was lost */
     pthread_mutex_t mutex; /* of what follows */
     struct work work;      /* at hand; without an id: none */
     double looked_s;       /* at the folders */
     double swept_s;        /* files that nobody needs */
-    bool has_failed;       /* to take a job; that is said once */
+    bool has_failed;       /* the store has; that is logged once */
 };
 
 static enum ica_status release_one(void *context, const struct ica_job *job, struct ica_error *err)
@@ -314,14 +324,26 @@ static void sweep(struct ica_jobs *jobs, const atomic_bool *stop)
     }
 }
 
-/* Take and do a job, if there is one. */
-static bool do_next(struct ica_jobs *jobs, const atomic_bool *stop)
+/* First hands back a job that this process may hold unawares, so that it need not expire. */
+static enum ica_status take_next(struct ica_jobs *jobs, struct ica_job *out, struct ica_error *err)
 {
     struct ica_job_store *store = jobs->config.store;
+    enum ica_status status =
+        jobs->may_hold_job ? store->ops->release(store, jobs->owner, err) : ICA_OK;
+    if (!status) {
+        status = store->ops->take(store, jobs->owner, lease_ms(&jobs->config), NULL, out, err);
+    }
+    jobs->may_hold_job = status != ICA_OK;
+    return status;
+}
+
+/* Take and do a job, if there is one. False: pause before the next. */
+static bool do_next(struct ica_jobs *jobs, const atomic_bool *stop)
+{
     struct ica_error error = {0};
     struct ica_job job;
     struct ica_collection_summary summary;
-    if (store->ops->take(store, jobs->owner, lease_ms(&jobs->config), NULL, &job, &error)) {
+    if (take_next(jobs, &job, &error)) {
         if (!jobs->has_failed) {
             ica_log(ICA_LOG_WARNING, AREA, "Jobs are waiting: %s", error.text);
         }
@@ -341,22 +363,25 @@ static bool do_next(struct ica_jobs *jobs, const atomic_bool *stop)
     (void)pthread_mutex_unlock(&jobs->mutex);
     enum ica_status status = run(&jobs->work, &summary, &error);
     if (status) {
-        ica_log(status == ICA_EFULL ? ICA_LOG_WARNING : ICA_LOG_INFO, AREA, "collection %s: %s",
+        ica_log(status == ICA_EFULL || status == ICA_EBUSY ? ICA_LOG_WARNING : ICA_LOG_INFO, AREA, "collection %s: %s",
                 job.collection, error.text);
     }
     (void)pthread_mutex_lock(&jobs->mutex);
     jobs->work.job.id[0] = 0;
     (void)pthread_mutex_unlock(&jobs->mutex);
-    return true;
+    jobs->may_hold_job = !jobs->work.is_settled;
+    jobs->has_failed = status == ICA_EBUSY || jobs->may_hold_job;
+    return !jobs->has_failed;
 }
 
 /* Pick up what ended processes have left undone. */
 static void resume(struct ica_jobs *jobs)
 {
     struct ica_error error = {0};
-    jobs->has_resumed = true;
     release_dead(jobs->config.store);
-    if (ica_upkeep_resume(jobs->config.collections, jobs->config.store, &error)) {
+    enum ica_status status = ica_upkeep_resume(jobs->config.collections, jobs->config.store, &error);
+    jobs->has_resumed = status != ICA_EBUSY;
+    if (status && !jobs->has_failed) {
         ica_log(ICA_LOG_WARNING, AREA, "%s", error.text);
     }
 }
@@ -459,6 +484,12 @@ enum ica_status ica_jobs_list(struct ica_jobs *jobs, const char *collection, ica
 {
     struct ica_job_store *store = jobs->config.store;
     return store->ops->list(store, collection, NULL, visit, context, err);
+}
+
+enum ica_status ica_jobs_queue_length(struct ica_jobs *jobs, struct ica_queue_length *out,
+                                      struct ica_error *err)
+{
+    return jobs->config.store->ops->queue_length(jobs->config.store, out, err);
 }
 
 enum ica_status ica_jobs_cancel(struct ica_jobs *jobs, const char *id, struct ica_error *err)

@@ -42,6 +42,10 @@ enum ica_status ica_jobs_find(struct ica_jobs *jobs, const char *id, struct ica_
 enum ica_status ica_jobs_list(struct ica_jobs *jobs, const char *collection, ica_visit_job *visit,
                               void *context, struct ica_error *err) ICA_MUST_CHECK;
 
+/* Thread-safe. Fails like the store's queue_length. */
+enum ica_status ica_jobs_queue_length(struct ica_jobs *jobs, struct ica_queue_length *out,
+                                      struct ica_error *err) ICA_MUST_CHECK;
+
 /* End a job soon; what it has done stays. Thread-safe. ICA_ENOTFOUND. */
 enum ica_status ica_jobs_cancel(struct ica_jobs *jobs, const char *id,
                                 struct ica_error *err) ICA_MUST_CHECK;

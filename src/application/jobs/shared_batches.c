@@ -263,8 +263,10 @@ bool ica_shared_batches_help(struct ica_batch_worker *worker, const atomic_bool 
     }
     if (status && status != ICA_ECANCELLED) {
         ica_log(ICA_LOG_WARNING, "jobs", "a batch is left to other processes: %s", error.text);
+    }
+    if (status && status != ICA_ECANCELLED && status != ICA_EBUSY) { /* an outage passes */
         memcpy(worker->failed_job, batch.job, sizeof batch.job);
     }
     ica_buffer_clear(&batch.tasks);
-    return has_batch;
+    return has_batch && status != ICA_EBUSY;
 }

@@ -16,6 +16,7 @@
 #include "http/access/sessions.h"
 #include "http/replies/reply.h"
 #include "http/routes/routes.h"
+#include "http/server/store_monitor.h"
 
 #define SCHEME   "Bearer "
 #define MINUTE_S 60
@@ -57,21 +58,38 @@ void ica_http_caller_warn(const struct ica_http_service *service)
     }
 }
 
+/* During an outage the port's thread does not even try the database, or probes would wait too. */
+static bool is_store_down(const struct ica_http_service *service)
+{
+    return ica_http_store_state(service).is_down;
+}
+
+static enum ica_status find_session(const struct ica_http_service *service, const char *token,
+                                    char sha256[ICA_SHA256_TEXT_SIZE])
+{
+    return is_store_down(service)
+               ? ICA_EBUSY
+               : ica_http_sessions_find(service->config.state.logins, token, sha256);
+}
+
 /* The session counts only for pages of this server: browsers send cookies whoever asks them to. */
 static bool find_key(const struct ica_http_request *request, struct ica_access_key *key,
-                     bool *is_shown, const char **session)
+                     struct ica_http_caller *caller, const char **session)
 {
     struct ica_http_service *service = request->service;
     const char *header = ica_http_header(request, MHD_HTTP_HEADER_AUTHORIZATION);
     char sha256[ICA_SHA256_TEXT_SIZE];
     if (header && strncasecmp(header, SCHEME, strlen(SCHEME)) == 0) {
-        *is_shown = true;
+        caller->is_stranger = true;
         return ica_http_keyring_find(service->keyring, header + strlen(SCHEME), key);
     }
     const char *token = *session = ica_http_session_token(request);
-    return token && ica_http_is_same_origin(request) &&
-           ica_http_sessions_find(service->config.state.logins, token, sha256) &&
-           ica_http_keyring_find_hash(service->keyring, sha256, key);
+    if (!token || !ica_http_is_same_origin(request)) {
+        return false;
+    }
+    enum ica_status status = find_session(service, token, sha256);
+    caller->is_unchecked = status == ICA_EBUSY;
+    return !status && *sha256 && ica_http_keyring_find_hash(service->keyring, sha256, key);
 }
 
 struct ica_http_caller ica_http_caller_of(const struct ica_http_request *request)
@@ -82,11 +100,15 @@ struct ica_http_caller ica_http_caller_of(const struct ica_http_request *request
     if (caller.rights == ICA_RIGHTS_ADMIN) {
         return caller;
     }
-    bool is_known = find_key(request, &key, &caller.is_stranger, &session);
-    /* Another server may have rotated the key a moment ago. This costs a stat() if none has. */
-    if (!is_known && (caller.is_stranger || session) &&
-        !ica_http_keyring_refresh(request->service->keyring, NULL)) {
-        is_known = find_key(request, &key, &caller.is_stranger, &session);
+    bool is_known = find_key(request, &key, &caller, &session);
+    /* Another server may have rotated the key a moment ago. If none has, this costs a stat() or a
+     * small query. */
+    if (!is_known && (caller.is_stranger || session)) {
+        enum ica_status status = is_store_down(request->service)
+                                     ? ICA_EBUSY
+                                     : ica_http_keyring_refresh(request->service->keyring, NULL);
+        caller.is_unchecked = status == ICA_EBUSY;
+        is_known = !status && find_key(request, &key, &caller, &session);
     }
     if (is_known) {
         caller = (struct ica_http_caller){.rights = key.rights,
@@ -113,8 +135,11 @@ bool ica_http_caller_renew(const struct ica_http_service *service, struct ica_ht
         return false;
     }
     caller->rights = key.rights;
-    return !*caller->session ||
-           ica_http_sessions_find(service->config.state.logins, caller->session, sha256);
+    if (!*caller->session) {
+        return true;
+    }
+    enum ica_status status = find_session(service, caller->session, sha256);
+    return status ? status == ICA_EBUSY : *sha256 != 0; /* an outage ends no log-in */
 }
 
 /* ---- What it may do -------------------------------------------------------------------------- */
@@ -145,6 +170,9 @@ static enum ica_status take_request(const struct ica_http_request *request, doub
     const struct ica_http_caller *caller = &request->caller;
     struct ica_quota_store *quotas = request->service->config.state.quotas;
     const struct ica_quota quota = {caller->key, "requests", caller->max_requests, MINUTE_S};
+    if (quota.max > 0 && is_store_down(request->service)) {
+        return ica_error_set(err, ICA_EBUSY, "The database is unavailable.");
+    }
     if (*caller->key) {
         return quotas->ops->take(quotas, &quota, wait_s, err);
     }
@@ -173,6 +201,9 @@ bool ica_http_caller_may(struct ica_http_request *request)
                         "The key's rate limit cannot be checked now: try again soon.");
     } else if (wait_s > 0) {
         put_off(request, wait_s);
+    } else if (caller->is_unchecked) {
+        ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0,
+                        "The key cannot be checked while the database is unavailable: try again soon.");
     } else if (caller->is_stranger) {
         ica_http_refuse(request, MHD_HTTP_UNAUTHORIZED, 0,
                         "The server does not know this key: it may have been revoked.");

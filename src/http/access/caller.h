@@ -23,6 +23,7 @@ struct ica_http_caller {
     uint64_t max_images;                 /* likewise, a day */
     bool has_collections;                /* there are some for callers like this one */
     bool is_stranger;                    /* showed a key that is none, or not any more */
+    bool is_unchecked; /* showed a key or cookie that cannot be looked up during an outage */
 };
 
 /* Tell the log what strangers may do, where they can reach the server. */
@@ -35,8 +36,8 @@ struct ica_http_caller ica_http_caller_of(const struct ica_http_request *request
  * or the session has ended. From any thread. */
 bool ica_http_caller_renew(const struct ica_http_service *service, struct ica_http_caller *caller);
 
-/* Whether the caller may use the request's route now; else the request is refused with 401, 403 or
- * 429. In the port's thread. */
+/* Whether the caller may use the request's route now; else the request is refused with 401, 403,
+ * 429 or 503. In the port's thread. */
 bool ica_http_caller_may(struct ica_http_request *request);
 
 /* A number that tells callers apart: by their key, or else by their address. In the port's thread.

@@ -27,17 +27,17 @@ enum ica_status ica_http_sessions_begin(struct ica_login_store *logins, const ch
     return logins->ops->add(logins, hash, key, err);
 }
 
-bool ica_http_sessions_find(struct ica_login_store *logins, const char *token,
+enum ica_status ica_http_sessions_find(struct ica_login_store *logins, const char *token,
                             char key[ICA_SHA256_TEXT_SIZE])
 {
     char hash[ICA_SHA256_TEXT_SIZE];
     struct ica_error error = {0};
     hash_token(token, hash);
-    if (logins->ops->find(logins, hash, key, &error)) {
+    enum ica_status status = logins->ops->find(logins, hash, key, &error);
+    if (status) {
         ica_log(ICA_LOG_WARNING, "http", "%s", error.text);
-        return false;
     }
-    return *key != 0;
+    return status;
 }
 
 enum ica_status ica_http_sessions_end(struct ica_login_store *logins, const char *token,

@@ -5,8 +5,6 @@
 #ifndef ICA_HTTP_ACCESS_SESSIONS_H
 #define ICA_HTTP_ACCESS_SESSIONS_H
 
-#include <stdbool.h>
-
 #include "ports/login_store.h"
 
 #define ICA_HTTP_SESSION_SIZE (2 * ICA_RANDOM_ID_SIZE - 1) /* 32 hexadecimal digits and the end */
@@ -16,9 +14,9 @@ enum ica_status ica_http_sessions_begin(struct ica_login_store *logins, const ch
                                         char token[ICA_HTTP_SESSION_SIZE],
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* The hash of the key's secret; false if there is no such session, or the store fails. */
-bool ica_http_sessions_find(struct ica_login_store *logins, const char *token,
-                            char key[ICA_SHA256_TEXT_SIZE]);
+/* The hash of the key's secret; "" if there is no such session. Fails like the store, and logs it. */
+enum ica_status ica_http_sessions_find(struct ica_login_store *logins, const char *token,
+                            char key[ICA_SHA256_TEXT_SIZE]) ICA_MUST_CHECK;
 
 enum ica_status ica_http_sessions_end(struct ica_login_store *logins, const char *token,
                                       struct ica_error *err) ICA_MUST_CHECK;

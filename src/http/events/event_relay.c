@@ -5,21 +5,18 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/deadline.h"
+#include "application/ingest/scheduler.h"
 #include "base/log.h"
 #include "http/collections/collection_json.h"
 #include "http/events/event_feed.h"
 #include "http/server/server_paths.h"
 
-#define POLL_MS 100
-
 struct ica_http_relay {
     struct ica_http_shared *shared;
-    pthread_t thread;
+    struct ica_event_log *log;
+    struct ica_scheduler *scheduler;
     pthread_mutex_t mutex; /* of all that follows */
-    pthread_cond_t closing;
     struct ica_http_service *service; /* acquired for one read */
-    bool is_closing;
     bool is_live;     /* the events from before the start are copied */
     bool has_failed;  /* the last read did; that is logged once */
     uint64_t last_id; /* that was copied */
@@ -83,11 +80,11 @@ static enum ica_status copy_event(void *context, const struct ica_event *event,
     return status;
 }
 
-/* The mutex is locked. */
-static void copy_new_events(struct ica_http_relay *relay)
+void ica_http_relay_sync(struct ica_http_relay *relay)
 {
+    (void)pthread_mutex_lock(&relay->mutex);
     relay->service = ica_http_service_acquire(relay->shared);
-    struct ica_event_log *log = relay->service->config.events;
+    struct ica_event_log *log = relay->log;
     struct ica_error error = {0};
     enum ica_status status = log->ops->read(log, relay->last_id, copy_event, relay, &error);
     if (status && !relay->has_failed) {
@@ -95,51 +92,36 @@ static void copy_new_events(struct ica_http_relay *relay)
     }
     relay->has_failed = status != ICA_OK;
     ica_http_service_release(relay->service);
-}
-
-void ica_http_relay_sync(struct ica_http_relay *relay)
-{
-    (void)pthread_mutex_lock(&relay->mutex);
-    copy_new_events(relay);
     (void)pthread_mutex_unlock(&relay->mutex);
 }
 
-static void *poll_log(void *context)
+static unsigned follow_log(void *context, const atomic_bool *stop)
 {
     struct ica_http_relay *relay = context;
-    (void)pthread_mutex_lock(&relay->mutex);
-    while (!relay->is_closing) {
-        const struct timespec deadline = ica_deadline_after(POLL_MS);
-        (void)pthread_cond_timedwait(&relay->closing, &relay->mutex, &deadline);
-        copy_new_events(relay);
+    (void)stop;
+    if (relay->log->ops->wait(relay->log)) {
+        ica_http_relay_sync(relay);
     }
-    (void)pthread_mutex_unlock(&relay->mutex);
-    return NULL;
-}
-
-static void release(struct ica_http_relay *relay)
-{
-    (void)pthread_cond_destroy(&relay->closing);
-    (void)pthread_mutex_destroy(&relay->mutex);
-    free(relay);
+    return 0;
 }
 
 enum ica_status ica_http_relay_open(struct ica_http_relay **out, struct ica_http_shared *shared,
-                                    struct ica_error *err)
+                                    struct ica_event_log *log, struct ica_error *err)
 {
     *out = NULL;
     struct ica_http_relay *relay = calloc(1, sizeof *relay);
-    if (!relay || !ica_condition_init(&relay->closing)) {
-        free(relay);
+    if (!relay) {
         return ica_error_nomem(err, "the event relay");
     }
     relay->shared = shared;
+    relay->log = log;
     (void)pthread_mutex_init(&relay->mutex, NULL);
     ica_http_relay_sync(relay);
     relay->is_live = true;
-    if (pthread_create(&relay->thread, NULL, poll_log, relay)) {
-        release(relay);
-        return ica_error_nomem(err, "the event relay's thread");
+    enum ica_status status = ica_scheduler_start(&relay->scheduler, follow_log, relay, err);
+    if (status) {
+        ica_http_relay_close(relay);
+        return status;
     }
     *out = relay;
     return ICA_OK;
@@ -147,13 +129,9 @@ enum ica_status ica_http_relay_open(struct ica_http_relay **out, struct ica_http
 
 void ica_http_relay_close(struct ica_http_relay *relay)
 {
-    if (!relay) {
-        return;
+    if (relay) {
+        ica_scheduler_stop(relay->scheduler);
+        (void)pthread_mutex_destroy(&relay->mutex);
+        free(relay);
     }
-    (void)pthread_mutex_lock(&relay->mutex);
-    relay->is_closing = true;
-    (void)pthread_cond_signal(&relay->closing);
-    (void)pthread_mutex_unlock(&relay->mutex);
-    (void)pthread_join(relay->thread, NULL);
-    release(relay);
 }

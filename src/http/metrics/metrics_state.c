@@ -7,6 +7,7 @@
 #include "http/capacity/memory_budget.h"
 #include "http/capacity/semaphore.h"
 #include "http/capacity/thread_pool.h"
+#include "http/server/store_monitor.h"
 
 #define PREFIX ICA_METRICS_PREFIX
 
@@ -37,6 +38,28 @@ static void write_requests(struct ica_metrics_text *text, const struct ica_http_
         "be grouped.");
     for (size_t i = 0; i < sizeof queues / sizeof *queues; i++) {
         ICA_METRICS_WRITE(text, "%s{queue=\"%s\"} %zu\n", name, queues[i].queue, queues[i].n);
+    }
+}
+
+static void write_queue(struct ica_metrics_text *text, const struct ica_queue_length *queue)
+{
+    static const char name[] = PREFIX "queue_length";
+    const struct {
+        const char *kind;
+        size_t waiting;
+        size_t running;
+    } kinds[] = {
+        {"job", queue->waiting_jobs, queue->running_jobs},
+        {"batch", queue->waiting_batches, queue->running_batches},
+    };
+    ica_metrics_head(text, name, "gauge",
+                     "Unfinished jobs and batches of the store; the same on all its servers.");
+    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+        ICA_METRICS_WRITE(text,
+                          "%s{kind=\"%s\",state=\"waiting\"} %zu\n"
+                          "%s{kind=\"%s\",state=\"running\"} %zu\n",
+                          name, kinds[i].kind, kinds[i].waiting, name, kinds[i].kind,
+                          kinds[i].running);
     }
 }
 
@@ -75,6 +98,7 @@ static void write_memory(struct ica_metrics_text *text, const struct ica_http_se
 
 void ica_metrics_write_state(struct ica_metrics_text *text, const struct ica_http_service *service)
 {
+    const struct ica_http_store_state store = ica_http_store_state(service);
     struct rusage used = {0};
     (void)getrusage(RUSAGE_SELF, &used);
     double cpu_s = (double)(used.ru_utime.tv_sec + used.ru_stime.tv_sec) +
@@ -83,8 +107,11 @@ void ica_metrics_write_state(struct ica_metrics_text *text, const struct ica_htt
     ICA_METRICS_WRITE(text, PREFIX "info{version=\"%s\",model=\"%s\"} 1\n", service->config.version,
                       service->engine.embedder->model.name);
     gauge(text, PREFIX "ready", "1 if GET /readyz says so.",
-          !atomic_load(&service->model_fails) && !atomic_load(&service->shared->is_leaving));
+          !atomic_load(&service->model_fails) && !atomic_load(&service->shared->is_leaving) && !store.is_down);
     write_requests(text, service);
+    if (store.has_queue) { /* an autoscaler must not take an outage for an empty queue */
+        write_queue(text, &store.queue);
+    }
     write_caches(text, &service->engine);
     write_memory(text, service);
     ica_metrics_head(text, "process_cpu_seconds_total", "counter",

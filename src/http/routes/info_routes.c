@@ -9,6 +9,7 @@
 #include "http/replies/json_reply.h"
 #include "http/routes/api_document.h"
 #include "http/routes/model_routes.h"
+#include "http/server/store_monitor.h"
 #include "http/uploads/option_fields.h"
 
 static json_t *append(json_t *list, const char *name)
@@ -146,6 +147,10 @@ enum MHD_Result ica_http_ready_reply(struct ica_http_request *request)
 {
     if (atomic_load(&request->service->shared->is_leaving)) {
         ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0, "The server is shutting down.");
+        return ica_http_reply_problem(request);
+    }
+    if (ica_http_store_state(request->service).is_down) {
+        ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0, "The database is unavailable.");
         return ica_http_reply_problem(request);
     }
     return ica_http_health_reply(request);

@@ -18,6 +18,7 @@
 #include "http/metrics/metrics.h"
 #include "http/routes/api_document.h"
 #include "http/routes/routes.h"
+#include "http/server/store_monitor.h"
 #include "http/server/upkeep.h"
 
 /* Requests that bring images have a thread each while these come and are looked at. */
@@ -214,7 +215,10 @@ static enum ica_status start(struct ica_http_service *service, struct ica_error 
     ica_http_upkeep_start(service->upkeep, &shared->heartbeat);
     enum ica_status status =
         ica_http_service_switch(service, &first, &service->engine, &number, err);
-    return status || !config->events ? status : ica_http_relay_open(&shared->relay, shared, err);
+    if (!status && config->jobs) {
+        status = ica_http_store_monitor_open(&shared->store_monitor, shared, err);
+    }
+    return status || !config->events ? status : ica_http_relay_open(&shared->relay, shared, config->events, err);
 }
 
 enum ica_status ica_http_service_open(struct ica_http_service *service,
@@ -271,6 +275,7 @@ void ica_http_service_close(struct ica_http_service *service)
     if (!service->shared) {
         return;
     }
+    ica_http_store_monitor_close(service->shared->store_monitor);
     ica_http_relay_close(service->shared->relay);
     if (service->shared->heartbeat.call) {
         ica_http_upkeep_stop(service->upkeep, &service->shared->heartbeat);

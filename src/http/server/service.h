@@ -27,6 +27,7 @@ struct ica_http_shared {
     atomic_size_t n_active;             /* requests that are not answered yet */
     struct ica_http_reminder heartbeat; /* of the claims of idempotency keys */
     struct ica_http_relay *relay;       /* fills the feed; NULL without an event log */
+    struct ica_http_store_monitor *store_monitor; /* NULL without a store */
     pthread_mutex_t mutex;              /* of `current`, and of each service's `n_users` */
     struct ica_http_service *current;
 };
