@@ -8,6 +8,7 @@
 #include "ports/job_store.h"
 
 #define ICA_MAX_LOGGED_EVENTS 1000 /* older ones are dropped */
+#define ICA_EVENT_WAIT_MS 100
 
 enum ica_event_kind {
     ICA_EVENT_COLLECTION_CHANGED, /* it has a new revision */
@@ -38,7 +39,7 @@ struct ica_event_log_ops {
     enum ica_status (*read)(struct ica_event_log *self, uint64_t after, ica_visit_event *visit,
                             void *context, struct ica_error *err);
 
-    /* Sleep for up to a tenth of a second, less if events arrive. True if it is time to read. For
+    /* Sleep for up to ICA_EVENT_WAIT_MS, less if events arrive. True if it is time to read. For
      * one thread at a time. */
     bool (*wait)(struct ica_event_log *self);
 

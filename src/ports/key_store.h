@@ -10,7 +10,7 @@
 struct ica_key_store;
 
 /* All fail with ICA_EINVALID (what is kept cannot be understood), ICA_EUNAVAILABLE (a newer program
- * has written it), ICA_EDENIED, ICA_EIO, ICA_ENOMEM, and what is named. */
+ * has written it), ICA_EBUSY, ICA_EDENIED, ICA_EIO, ICA_ENOMEM, and what is named. */
 struct ica_key_store_ops {
     /* Fill the all-zero `out`, which the caller owns, with the keys, the oldest first. */
     enum ica_status (*load)(struct ica_key_store *self, struct ica_access_keys *out,

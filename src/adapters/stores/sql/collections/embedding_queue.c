@@ -4,9 +4,10 @@
 #include "adapters/stores/sql/collections/embedding_queue.h"
 
 #include <string.h>
-#include <time.h>
 
+#include "adapters/stores/sql/clock.h"
 #include "adapters/stores/sql/collections/vector_rows.h"
+#include "adapters/stores/sql/locking.h"
 #include "support/sql/rows.h"
 
 #define EVENT_INTERVAL_MS 1000
@@ -53,11 +54,14 @@ static enum ica_status run(const struct call *call, struct statement what, struc
     return status;
 }
 
-static int64_t now_ms(void)
+/* The collection's other writers change its queue too, by triggers and in another order. */
+static enum ica_status enter(struct call *call, struct ica_error *err)
 {
-    struct timespec now;
-    (void)clock_gettime(CLOCK_REALTIME, &now);
-    return (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
+    static const char lock[] = "SELECT 1 FROM collections WHERE id = ?1 FOR NO KEY UPDATE";
+    enum ica_status status = *call->id && ica_database_dialect(call->database) == ICA_SQL_POSTGRES
+                                 ? run(call, (struct statement){.sql = lock}, err)
+                                 : ICA_OK;
+    return status ? status : ica_sql_now_ms(call->database, &call->now_ms, err);
 }
 
 /* Lock the connection and begin a transaction; end() follows whatever is returned. */
@@ -67,11 +71,10 @@ static enum ica_status begin(struct ica_embedding_queue *self, struct call *call
     enum ica_status status =
         ica_pool_take(queue_of(self)->pool, ICA_CONNECTION_WRITE, &call->database, err);
     status = status ? status : ica_database_begin(call->database, err);
-    call->now_ms = now_ms();
-    return status;
+    return status ? status : enter(call, err);
 }
 
-/* As begin(), but gives up behind a long write; end() follows only ICA_OK. */
+/* As begin(), but gives up behind a long write. */
 static enum ica_status try_begin(struct ica_embedding_queue *self, struct call *call,
                                  struct ica_error *err)
 {
@@ -83,8 +86,7 @@ static enum ica_status try_begin(struct ica_embedding_queue *self, struct call *
     ica_database_set_lock_timeout(call->database, ICA_BRIEF_WAIT_MS);
     status = ica_database_begin(call->database, err);
     ica_database_set_lock_timeout(call->database, 0);
-    call->now_ms = now_ms();
-    return status ? ica_pool_give_back(pool, call->database, status) : ICA_OK;
+    return status ? status : enter(call, err);
 }
 
 static enum ica_status end(struct ica_embedding_queue *self, const struct call *call,
@@ -96,12 +98,18 @@ static enum ica_status end(struct ica_embedding_queue *self, const struct call *
     return ica_pool_give_back(queue_of(self)->pool, call->database, status);
 }
 
+/* A pass that started during another write would miss that write's images, so it is left to the
+ * next call. */
 static enum ica_status start_passes(const struct call *call, struct ica_error *err)
 {
     static const char add_model[] =
-        "INSERT OR IGNORE INTO models (name, version, weights_sha256) VALUES (?2, ?3, ?4)";
-    static const char add_passes[] = "INSERT OR IGNORE INTO embedding_passes (collection, model)"
-                                     " SELECT id, " ICA_SQL_MODEL " FROM collections";
+        "INSERT INTO models (name, version, weights_sha256) SELECT ?2, ?3, ?4"
+        " WHERE NOT EXISTS " ICA_SQL_MODEL " ON CONFLICT DO NOTHING";
+    const char *add_passes = ICA_SQL_LOCKING(call->database,
+        "INSERT INTO embedding_passes (collection, model) SELECT id, " ICA_SQL_MODEL
+        " FROM collections WHERE NOT EXISTS (SELECT 1 FROM embedding_passes"
+        "  WHERE collection = collections.id AND model = " ICA_SQL_MODEL ")",
+        "FOR NO KEY UPDATE SKIP LOCKED", " ON CONFLICT DO NOTHING");
     enum ica_status status = run(call, (struct statement){.sql = add_model}, err);
     return status ? status : run(call, (struct statement){.sql = add_passes}, err);
 }
@@ -124,10 +132,10 @@ static enum ica_status count(const struct call *call, struct ica_queue_progress 
                              struct ica_error *err)
 {
     static const char sql[] =
-        "SELECT n_images, iif(EXISTS (SELECT 1 FROM embedding_passes WHERE" OF_PASS "),"
-        "  (SELECT count(*) FROM embedding_queue WHERE" OF_PASS " AND attempts = 0),"
-        "  (SELECT count(*) FROM images WHERE collection = ?1 AND NOT is_gone AND problem IS NULL"
-        "   AND NOT EXISTS (SELECT 1 FROM vectors WHERE" ICA_SQL_VECTOR_OF_IMAGE "))),"
+        "SELECT n_images, CASE WHEN EXISTS (SELECT 1 FROM embedding_passes WHERE" OF_PASS ")"
+        "  THEN (SELECT count(*) FROM embedding_queue WHERE" OF_PASS " AND attempts = 0)"
+        "  ELSE (SELECT count(*) FROM images WHERE collection = ?1 AND NOT is_gone AND problem IS NULL"
+        "   AND NOT EXISTS (SELECT 1 FROM vectors WHERE" ICA_SQL_VECTOR_OF_IMAGE ")) END,"
         " (SELECT count(*) FROM embedding_queue WHERE" OF_PASS " AND attempts > 0)"
         " FROM collections WHERE id = ?1";
     *out = (struct ica_queue_progress){0};
@@ -176,26 +184,34 @@ static enum ica_status hold(const struct call *call, const struct ica_queue_batc
     return status;
 }
 
+/* An image that no model has embedded is left to the update, which makes its preview. CROSS JOIN
+ * makes SQLite scan the queue first. */
+static enum ica_status find_next(const struct call *call, size_t limit, struct ica_queue_batch *out,
+                                 struct ica_error *err)
+{
+    const char *sql = ICA_SQL_LOCKING(call->database,
+        "SELECT queue.collection, number, priority FROM embedding_queue AS queue CROSS JOIN images"
+        " WHERE images.id = image"
+        "  AND NOT EXISTS (SELECT 1 FROM jobs WHERE state IN ('waiting', 'running'))"
+        "  AND model = " ICA_SQL_MODEL " AND not_before_ms <= ?6 AND attempts < ?8"
+        "  AND queue.collection NOT IN (SELECT collection FROM embedding_passes"
+        "   WHERE model = " ICA_SQL_MODEL " AND not_before_ms > ?6)"
+        "  AND seen_by IS NOT NULL ORDER BY priority DESC, image DESC LIMIT ?7",
+        "FOR UPDATE OF queue SKIP LOCKED", "");
+    const struct statement next = {
+        sql, {(int64_t)limit, ICA_MAX_EMBEDDING_ATTEMPTS}, add_to_batch, out};
+    return run(call, next, err);
+}
+
 static enum ica_status take(struct ica_embedding_queue *self, const struct ica_model *model,
                             size_t limit, unsigned lease_ms, struct ica_queue_batch *out,
                             struct ica_error *err)
 {
-    /* An image that no model has embedded is left to the update, which makes its preview. */
-    static const char sql[] =
-        "SELECT queue.collection, number, priority FROM embedding_queue AS queue"
-        " CROSS JOIN images ON images.id = image"
-        " WHERE NOT EXISTS (SELECT 1 FROM jobs WHERE state IN ('waiting', 'running'))"
-        "  AND model = " ICA_SQL_MODEL " AND not_before_ms <= ?6 AND attempts < ?8"
-        "  AND queue.collection NOT IN (SELECT collection FROM embedding_passes"
-        "   WHERE model = " ICA_SQL_MODEL " AND not_before_ms > ?6)"
-        "  AND seen_by IS NOT NULL ORDER BY priority DESC, image DESC LIMIT ?7";
-    const struct statement next = {
-        sql, {(int64_t)limit, ICA_MAX_EMBEDDING_ATTEMPTS}, add_to_batch, out};
     *out = (struct ica_queue_batch){0};
     struct call call = {.model = model, .id = ""};
     enum ica_status status = begin(self, &call, err);
     status = status ? status : start_passes(&call, err);
-    status = status ? status : run(&call, next, err);
+    status = status ? status : find_next(&call, limit, out, err);
     call.id = out->collection;
     status = status ? status : hold(&call, out, call.now_ms + lease_ms, err);
     return end(self, &call, status, err);
@@ -207,7 +223,7 @@ static enum ica_status count_attempt(const struct call *call, int64_t image, str
 {
     static const char sql[] =
         "UPDATE embedding_queue SET priority = 0, attempts = attempts + 1,"
-        "  not_before_ms = ?6 + ?8 * CAST('1e' || attempts AS REAL) WHERE" OF_IMAGE;
+        "  not_before_ms = ?6 + ?8 * CAST('1e' || attempts AS double precision) WHERE" OF_IMAGE;
     return run(call, (struct statement){.sql = sql, .numbers = {image, FIRST_RETRY_MS}}, err);
 }
 
@@ -267,10 +283,7 @@ static enum ica_status promote(struct ica_embedding_queue *self, const struct ic
     struct call call = {.model = model, .id = id};
     *n_waiting = 0;
     enum ica_status status = try_begin(self, &call, err);
-    if (status) {
-        return status;
-    }
-    status = start_passes(&call, err);
+    status = status ? status : start_passes(&call, err);
     for (size_t i = 0; i < n && !status; i++) {
         int64_t priority = call.now_ms * ICA_MAX_PROMOTED - (int64_t)i; /* the latest search wins */
         status = run(&call, (struct statement){.sql = sql, .numbers = {images[i], priority}}, err);

@@ -3,6 +3,7 @@
 #include "adapters/stores/sql/collections/event_log.h"
 
 #include <stdlib.h>
+#include <time.h>
 
 #include "support/sql/statement.h"
 
@@ -85,13 +86,20 @@ static enum ica_status read_events(struct ica_event_log *self, uint64_t after,
     return ica_pool_give_back(pool, database, status);
 }
 
+static bool wait_to_poll(struct ica_event_log *self)
+{
+    (void)self;
+    (void)nanosleep(&(struct timespec){.tv_nsec = ICA_EVENT_WAIT_MS * 1000000L}, NULL);
+    return true;
+}
+
 static void destroy(struct ica_event_log *self)
 {
     ica_pool_release(((struct event_log *)self)->pool);
     free(self);
 }
 
-static const struct ica_event_log_ops ops = {.read = read_events, .destroy = destroy};
+static const struct ica_event_log_ops ops = {.read = read_events, .wait = wait_to_poll, .destroy = destroy};
 
 enum ica_status ica_sql_event_log_open(struct ica_event_log **out, struct ica_sql_pool *pool,
                                        struct ica_error *err)

@@ -4,12 +4,16 @@
 #define ICA_ADAPTERS_STORES_SQL_JOBS_JOB_LEASE_H
 
 #include "ports/job_store.h"
-#include "support/sql/statement.h"
+#include "support/sql/database.h"
 
 void ica_job_lease_bind(struct ica_job_store *self, const struct ica_lease *lease);
 
-/* Within a write transaction. ICA_ECANCELLED if the calling thread has lost its lease. */
+/* First in a write transaction. ICA_ECANCELLED if the calling thread has lost its lease. */
 enum ica_status ica_job_lease_check(const struct ica_database *database,
                                     struct ica_error *err) ICA_MUST_CHECK;
+
+/* Wait for the writers of a job's collection, and keep them out until the transaction ends. */
+enum ica_status ica_job_lock_collection(const struct ica_database *database, const char *job,
+                                        struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -4,349 +4,395 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
-#include <time.h>
 
+#include "adapters/stores/sql/clock.h"
 #include "adapters/stores/sql/jobs/job_batches.h"
 #include "adapters/stores/sql/jobs/job_lease.h"
-#include "base/text.h"
+#include "adapters/stores/sql/jobs/job_query.h"
+#include "adapters/stores/sql/locking.h"
 
-#define MAX_KEPT "1000" /* jobs that are over; older ones are forgotten */
+#define MAX_KEPT 1000 /* jobs that are over; older ones are forgotten */
+
+#define COLUMNS                                                                                    \
+    "id, collection, state, forgets_missing, created_ms, changed_ms, stage, done, total,"          \
+    " message, owner"
 
 struct job_store {
     struct ica_job_store base;
     struct ica_sql_pool *pool;
 };
 
-static enum ica_status take_writer(struct ica_job_store *self, const struct ica_database **out,
-                                   struct ica_error *err)
+static struct ica_sql_pool *pool_of(struct ica_job_store *self)
 {
-    return ica_pool_take(((struct job_store *)self)->pool, ICA_CONNECTION_WRITE, out, err);
+    return ((struct job_store *)self)->pool;
 }
 
-static enum ica_status give_back(struct ica_job_store *self, const struct ica_database *database,
-                                 enum ica_status status)
+static enum ica_status read_job(void *out, struct ica_statement *row, struct ica_error *err)
 {
-    return ica_pool_give_back(((struct job_store *)self)->pool, database, status);
-}
-
-static int64_t now_ms(void)
-{
-    struct timespec now;
-    (void)clock_gettime(CLOCK_REALTIME, &now);
-    return (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
-}
-
-#define COLUMNS                                                                                    \
-    "id, collection, state, forgets_missing, created_ms, changed_ms, stage, done, total, "         \
-    "message, "                                                                                    \
-    "owner"
-
-static void copy_text(struct ica_statement *row, int column, char *out, size_t size)
-{
-    const char *text = ica_column_string(row, column);
-    (void)snprintf(out, size, "%s", text ? text : "");
-}
-
-static void read_job(struct ica_statement *row, struct ica_job *out)
-{
+    struct ica_job *job = out;
     int state = ICA_JOB_UNSET;
-    copy_text(row, 0, out->id, sizeof out->id);
-    copy_text(row, 1, out->collection, sizeof out->collection);
+    (void)err;
     (void)ica_choice_find(ica_job_states, ica_column_string(row, 2), &state);
-    out->state = (enum ica_job_state)state;
-    out->forgets_missing = ica_column_int(row, 3) != 0;
-    out->created_ms = ica_column_int64(row, 4);
-    out->changed_ms = ica_column_int64(row, 5);
-    copy_text(row, 6, out->stage, sizeof out->stage);
-    out->done = (size_t)ica_column_int64(row, 7);
-    out->total = (size_t)ica_column_int64(row, 8);
-    copy_text(row, 9, out->message, sizeof out->message);
-    copy_text(row, 10, out->owner, sizeof out->owner);
+    *job = (struct ica_job){
+        .state = (enum ica_job_state)state,
+        .forgets_missing = ica_column_int(row, 3) != 0,
+        .created_ms = ica_column_int64(row, 4),
+        .changed_ms = ica_column_int64(row, 5),
+        .done = (size_t)ica_column_int64(row, 7),
+        .total = (size_t)ica_column_int64(row, 8),
+    };
+    (void)ica_column_text(row, 0, job->id, sizeof job->id);
+    (void)ica_column_text(row, 1, job->collection, sizeof job->collection);
+    (void)ica_column_text(row, 6, job->stage, sizeof job->stage);
+    (void)ica_column_text(row, 9, job->message, sizeof job->message);
+    (void)ica_column_text(row, 10, job->owner, sizeof job->owner);
+    return ICA_OK;
 }
 
-/* Run one statement with up to four texts and a number, ?1 to ?4 and ?5; what it returns, if
- * anything, goes into `out`. */
-struct query {
-    const char *sql;
-    const char *texts[4];
-    int64_t number;
+/* Run a query whose ?9 is the time. */
+static enum ica_status run_now(const struct ica_database *database, struct ica_job_query query,
+                               struct ica_error *err)
+{
+    enum ica_status status = ica_sql_now_ms(database, &query.numbers[3], err);
+    return status ? status : ica_job_query_run(database, &query, err);
+}
+
+/* ---- Adding ---- */
+
+struct adding {
+    const char *collection;
+    bool forgets_missing;
+    size_t max_waiting;
+    struct ica_job *out;
 };
 
-static enum ica_status run_query(const struct ica_database *database, const struct query *query,
-                                 struct ica_job *out, struct ica_error *err)
+static enum ica_status lock_collection(const struct ica_database *database, const char *id,
+                                       struct ica_error *err)
 {
-    struct ica_statement *statement = NULL;
-    bool row = false;
-    enum ica_status status = ica_database_prepare(database, query->sql, &statement, err);
-    if (!status) {
-        for (int i = 0; i < 4; i++) { /* what the statement does not have is passed over */
-            ica_bind_text(statement, i + 1, query->texts[i]);
-        }
-        ica_bind_int(statement, 5, query->number);
-        ica_bind_int(statement, 6, now_ms());
-        status = ica_database_step(database, statement, &row, err);
-    }
-    if (row && out) {
-        read_job(statement, out);
-    }
-    ica_statement_free(statement);
-    return status;
+    bool exists = false;
+    const struct ica_job_query lock = {
+        .sql = ICA_SQL_LOCKING(database, "SELECT 1 FROM collections WHERE id = ?1",
+                               "FOR NO KEY UPDATE", ""),
+        .texts = {id},
+        .read = ica_job_query_note_row,
+        .out = &exists,
+    };
+    enum ica_status status = ica_job_query_run(database, &lock, err);
+    return status || exists ? status
+                            : ica_error_set(err, ICA_ENOTFOUND, "There is no collection %.16s.", id);
 }
 
-static enum ica_status run_alone(struct ica_job_store *self, const struct query *query,
-                                 struct ica_job *out, struct ica_error *err)
-{
-    const struct ica_database *database;
-    enum ica_status status = take_writer(self, &database, err);
-    return give_back(self, database, status ? status : run_query(database, query, out, err));
-}
-
-/* ---- Adding and taking ----------------------------------------------------------------------- */
-
-static enum ica_status add_within(const struct ica_database *database, const char *collection,
-                                  bool forgets_missing, size_t max_waiting, struct ica_job *out,
+static enum ica_status insert_job(const struct ica_database *database, const struct adding *adding,
                                   struct ica_error *err)
 {
     char id[ICA_RANDOM_ID_SIZE];
-    const struct query join = {
-        .sql = "UPDATE jobs SET forgets_missing = max(forgets_missing, ?5)"
-               " WHERE collection = ?1 AND state = 'waiting' RETURNING " COLUMNS,
-        .texts = {collection},
-        .number = forgets_missing,
-    };
-    const struct query insert = {
-        .sql = "INSERT INTO jobs (id, collection, state, forgets_missing, created_ms, changed_ms)"
-               " SELECT ?2, id, 'waiting', ?5 & 1, ?6, ?6 FROM collections WHERE id = ?1"
-               "  AND (SELECT count(*) FROM jobs WHERE state = 'waiting') < ?5 >> 1"
-               " RETURNING " COLUMNS,
-        .texts = {collection, id},
-        .number = (int64_t)(max_waiting << 1 | forgets_missing),
-    };
-    const struct query exists = {
-        .sql = "SELECT id, id, '', 0, 0, 0, '', 0, 0, '', '' FROM collections WHERE id = ?1",
-        .texts = {collection},
-    };
-    static const char forget[] =
-        "DELETE FROM jobs WHERE id IN (SELECT id FROM jobs"
-        " WHERE state NOT IN ('waiting', 'running') ORDER BY created_ms DESC"
-        " LIMIT -1 OFFSET " MAX_KEPT ")";
-    *out = (struct ica_job){0};
     ica_random_id(id);
-    enum ica_status status = run_query(database, &join, out, err);
-    if (!status && !*out->id) {
-        status = run_query(database, &insert, out, err);
+    const struct ica_job_query insert = {
+        .sql = "INSERT INTO jobs (id, collection, state, forgets_missing, created_ms, changed_ms)"
+               " SELECT ?1, ?2, 'waiting', ?6 <> 0, ?9, ?9"
+               " WHERE (SELECT count(*) FROM jobs WHERE state = 'waiting') < ?7 RETURNING " COLUMNS,
+        .texts = {id, adding->collection},
+        .numbers = {adding->forgets_missing, (int64_t)adding->max_waiting},
+        .read = read_job,
+        .out = adding->out,
+    };
+    const struct ica_job_query forget = {
+        .sql = ICA_SQL_LOCKING(database,
+                               "DELETE FROM jobs WHERE id IN (SELECT id FROM jobs WHERE id IN"
+                               " (SELECT id FROM jobs WHERE state NOT IN ('waiting', 'running')"
+                               "  ORDER BY created_ms DESC" ICA_SQL_NO_LIMIT " OFFSET ?6)",
+                               "FOR UPDATE SKIP LOCKED", ")"),
+        .numbers = {MAX_KEPT},
+    };
+    enum ica_status status = run_now(database, insert, err);
+    if (!status && !*adding->out->id) {
+        return ica_error_set(err, ICA_EBUSY, "%zu jobs are waiting: try again later.",
+                             adding->max_waiting);
     }
-    if (!status && *out->id) {
-        return ica_database_run(database, forget, err);
-    }
-    if (!status) {
-        status = run_query(database, &exists, out, err);
-    }
-    return status ? status
-           : *out->id
-               ? ica_error_set(err, ICA_EBUSY, "%zu jobs are waiting: try again later.",
-                               max_waiting)
-               : ica_error_set(err, ICA_ENOTFOUND, "There is no collection %.16s.", collection);
+    return status ? status : ica_job_query_run(database, &forget, err);
+}
+
+static enum ica_status add_within(const struct ica_database *database, void *context,
+                                  struct ica_error *err)
+{
+    const struct adding *adding = context;
+    const struct ica_job_query join = {
+        .sql = "UPDATE jobs SET forgets_missing = (forgets_missing OR ?6 <> 0)"
+               " WHERE collection = ?1 AND state = 'waiting' RETURNING " COLUMNS,
+        .texts = {adding->collection},
+        .numbers = {adding->forgets_missing},
+        .read = read_job,
+        .out = adding->out,
+    };
+    *adding->out = (struct ica_job){0};
+    enum ica_status status = lock_collection(database, adding->collection, err);
+    status = status ? status : ica_job_query_run(database, &join, err);
+    return status || *adding->out->id ? status : insert_job(database, adding, err);
 }
 
 static enum ica_status add(struct ica_job_store *self, const char *collection, bool forgets_missing,
                            size_t max_waiting, struct ica_job *out, struct ica_error *err)
 {
-    const struct ica_database *database;
-    enum ica_status status = take_writer(self, &database, err);
-    status = status ? status : ica_database_begin(database, err);
-    if (!status) {
-        status = ica_database_end(
-            database, add_within(database, collection, forgets_missing, max_waiting, out, err),
-            err);
+    struct adding adding = {collection, forgets_missing, max_waiting, out};
+    *out = (struct ica_job){0};
+    return ica_pool_write(pool_of(self), add_within, &adding, err);
+}
+
+/* ---- Taking ---- */
+
+#define IS_AVAILABLE                                                                               \
+    " (state = 'running' AND lease_ms < ?9 OR state = 'waiting' AND NOT EXISTS (SELECT 1"          \
+    "  FROM jobs AS other WHERE other.collection = jobs.collection AND other.state = 'running'))"
+
+struct taking {
+    const char *owner;
+    unsigned lease_ms;
+    const char *collection;
+    struct ica_job *out;
+};
+
+static enum ica_status read_id(void *out, struct ica_statement *row, struct ica_error *err)
+{
+    (void)err;
+    (void)ica_column_text(row, 0, out, ICA_COLLECTION_ID_SIZE);
+    return ICA_OK;
+}
+
+/* `find` locks the collection too: that keeps other takers from its second job, and skips it while
+ * an earlier owner is writing (job_lease.c). `claim` then checks again with a newer snapshot. */
+static enum ica_status take_within(const struct ica_database *database, void *context,
+                                   struct ica_error *err)
+{
+    const struct taking *taking = context;
+    char id[ICA_COLLECTION_ID_SIZE] = "";
+    const struct ica_job_query find = {
+        .sql = ICA_SQL_LOCKING(database,
+                               "SELECT jobs.id FROM jobs JOIN collections ON collections.id = collection"
+                               " WHERE (?1 = '' OR collection = ?1) AND" IS_AVAILABLE
+                               " ORDER BY state = 'waiting', created_ms, jobs.rowid LIMIT 1",
+                               "FOR UPDATE SKIP LOCKED", ""),
+        .texts = {taking->collection ? taking->collection : ""},
+        .read = read_id,
+        .out = id,
+    };
+    const struct ica_job_query claim = {
+        .sql = "UPDATE jobs SET state = 'running', owner = ?2, lease_ms = ?9 + ?6, changed_ms = ?9"
+               " WHERE id = ?1 AND" IS_AVAILABLE " RETURNING " COLUMNS,
+        .texts = {id, taking->owner},
+        .numbers = {taking->lease_ms},
+        .read = read_job,
+        .out = taking->out,
+    };
+    /* The trigger keeps them if a process takes its own expired job. */
+    const struct ica_job_query drop_batches = {.sql = "DELETE FROM job_batches WHERE job = ?1",
+                                               .texts = {id}};
+    *taking->out = (struct ica_job){0};
+    enum ica_status status = run_now(database, find, err);
+    if (!status && *id) {
+        status = run_now(database, claim, err);
     }
-    return give_back(self, database, status);
+    return status || !*taking->out->id ? status : ica_job_query_run(database, &drop_batches, err);
 }
 
 static enum ica_status take(struct ica_job_store *self, const char *owner, unsigned lease_ms,
                             const char *collection, struct ica_job *out, struct ica_error *err)
 {
-    const struct query query = {
-        .sql = "UPDATE jobs SET state = 'running', owner = ?1, lease_ms = ?6 + ?5, changed_ms = ?6"
-               " WHERE id = (SELECT id FROM jobs AS job"
-               "  WHERE (state = 'waiting' OR (state = 'running' AND lease_ms < ?6))"
-               "   AND (?2 IS NULL OR collection = ?2) AND NOT EXISTS (SELECT 1 FROM jobs"
-               "    WHERE collection = job.collection AND state = 'running' AND lease_ms >= ?6)"
-               "  ORDER BY state = 'waiting', created_ms LIMIT 1)"
-               " RETURNING " COLUMNS,
-        .texts = {owner, collection},
-        .number = lease_ms,
-    };
+    struct taking taking = {owner, lease_ms, collection, out};
     *out = (struct ica_job){0};
-    return run_alone(self, &query, out, err);
+    return ica_pool_write(pool_of(self), take_within, &taking, err);
 }
 
-/* ---- While it runs --------------------------------------------------------------------------- */
+/* ---- While it runs ---- */
+
+/* One query whose ?9 is the time, as a transaction. */
+static enum ica_status write_query(const struct ica_database *database, void *query,
+                                   struct ica_error *err)
+{
+    return run_now(database, *(const struct ica_job_query *)query, err);
+}
 
 static enum ica_status report(struct ica_job_store *self, const char *owner, unsigned lease_ms,
                               const struct ica_job *job, bool *lost, struct ica_error *err)
 {
-    const struct ica_database *database;
-    struct ica_statement *statement = NULL;
-    enum ica_status status = take_writer(self, &database, err);
-    status =
-        status ? status
-               : ica_database_prepare(
-                     database,
-                     "UPDATE jobs SET state = ?3, stage = ?4, done = ?5, total = ?6, message = ?7,"
-                     "  changed_ms = ?8, lease_ms = ?8 + ?9"
-                     " WHERE id = ?1 AND owner = ?2 AND state = 'running'",
-                     &statement, err);
-    if (!status) {
-        ica_bind_text(statement, 1, job->id);
-        ica_bind_text(statement, 2, owner);
-        ica_bind_text(statement, 3, ica_choice_name(ica_job_states, (int)job->state));
-        ica_bind_text(statement, 4, job->stage);
-        ica_bind_int(statement, 5, (int64_t)job->done);
-        ica_bind_int(statement, 6, (int64_t)job->total);
-        ica_bind_text(statement, 7, job->message);
-        ica_bind_int(statement, 8, now_ms());
-        ica_bind_int(statement, 9, lease_ms);
-        status = ica_database_execute(database, statement, err);
-        *lost = !status && ica_database_changes(database) == 0;
-    }
-    ica_statement_free(statement);
-    return give_back(self, database, status);
+    bool is_held = false;
+    struct ica_job_query update = {
+        .sql = "UPDATE jobs SET state = ?3, stage = ?4, message = ?5, done = ?6, total = ?7,"
+               "  changed_ms = ?9, lease_ms = ?9 + ?8"
+               " WHERE id = ?1 AND owner = ?2 AND state = 'running' RETURNING 1",
+        .texts = {job->id, owner, ica_choice_name(ica_job_states, (int)job->state), job->stage,
+                  job->message},
+        .numbers = {(int64_t)job->done, (int64_t)job->total, lease_ms},
+        .read = ica_job_query_note_row,
+        .out = &is_held,
+    };
+    enum ica_status status = ica_pool_write(pool_of(self), write_query, &update, err);
+    *lost = !status && !is_held;
+    return status;
+}
+
+static enum ica_status release_within(const struct ica_database *database, void *owner,
+                                      struct ica_error *err)
+{
+    const struct ica_job_query requeue = {
+        .sql = "UPDATE jobs SET state = 'waiting' WHERE owner = ?1 AND state = 'running'",
+        .texts = {owner},
+    };
+    const struct ica_job_query unlock = {.sql = "DELETE FROM locks WHERE owner = ?1",
+                                         .texts = {owner}};
+    enum ica_status status = ica_job_query_run(database, &requeue, err);
+    return status ? status : ica_job_query_run(database, &unlock, err);
 }
 
 static enum ica_status release(struct ica_job_store *self, const char *owner, struct ica_error *err)
 {
-    const struct query query = {
-        .sql = "UPDATE jobs SET state = 'waiting' WHERE owner = ?1 AND state = 'running'",
-        .texts = {owner},
+    return ica_pool_write(pool_of(self), release_within, (void *)(uintptr_t)owner, err);
+}
+
+static enum ica_status cancel_within(const struct ica_database *database, void *id,
+                                     struct ica_error *err)
+{
+    bool exists = false;
+    const struct ica_job_query find = {.sql = "SELECT 1 FROM jobs WHERE id = ?1",
+                                       .texts = {id},
+                                       .read = ica_job_query_note_row,
+                                       .out = &exists};
+    const struct ica_job_query update = {
+        .sql = "UPDATE jobs SET state = 'cancelled', changed_ms = ?9"
+               " WHERE id = ?1 AND state IN ('waiting', 'running')",
+        .texts = {id},
     };
-    const struct query free_locks = {.sql = "DELETE FROM locks WHERE owner = ?1", .texts = {owner}};
-    const struct ica_database *database;
-    enum ica_status status = take_writer(self, &database, err);
-    status = status ? status : run_query(database, &query, NULL, err);
-    return give_back(self, database, status ? status : run_query(database, &free_locks, NULL, err));
+    enum ica_status status = ica_job_lock_collection(database, id, err);
+    status = status ? status : ica_job_query_run(database, &find, err);
+    if (!status && !exists) {
+        return ica_error_set(err, ICA_ENOTFOUND, "There is no job %.16s.", (const char *)id);
+    }
+    return status ? status : run_now(database, update, err);
 }
 
 static enum ica_status cancel(struct ica_job_store *self, const char *id, struct ica_error *err)
 {
-    const struct query query = {
-        .sql = "UPDATE jobs SET changed_ms = iif(state IN ('waiting', 'running'), ?6, changed_ms),"
-               "  state = iif(state IN ('waiting', 'running'), 'cancelled', state)"
-               " WHERE id = ?1 RETURNING " COLUMNS,
-        .texts = {id},
-    };
-    struct ica_job job = {0};
-    enum ica_status status = run_alone(self, &query, &job, err);
-    return status || *job.id ? status
-                             : ica_error_set(err, ICA_ENOTFOUND, "There is no job %.16s.", id);
+    return ica_pool_write(pool_of(self), cancel_within, (void *)(uintptr_t)id, err);
+}
+
+/* ---- Reading ---- */
+
+struct listing {
+    ica_visit_job *visit;
+    void *context;
+};
+
+static enum ica_status visit_row(void *out, struct ica_statement *row, struct ica_error *err)
+{
+    const struct listing *listing = out;
+    struct ica_job job;
+    enum ica_status status = read_job(&job, row, err);
+    return status ? status : listing->visit(listing->context, &job, err);
 }
 
 static enum ica_status list(struct ica_job_store *self, const char *collection, const char *id,
                             ica_visit_job *visit, void *context, struct ica_error *err)
 {
-    const struct ica_database *database;
-    struct ica_statement *statement = NULL;
-    bool row = true;
-    enum ica_status status = take_writer(self, &database, err);
-    status = status
-                 ? status
-                 : ica_database_prepare(database,
-                                        "SELECT " COLUMNS
-                                        " FROM jobs WHERE (?1 IS NULL OR collection = ?1)"
-                                        " AND (?2 IS NULL OR id = ?2) ORDER BY created_ms DESC, id",
-                                        &statement, err);
-    if (!status) {
-        ica_bind_text(statement, 1, collection);
-        ica_bind_text(statement, 2, id);
-    }
-    while (!status && row) {
-        status = ica_database_step(database, statement, &row, err);
-        if (!status && row) {
-            struct ica_job job = {0};
-            read_job(statement, &job);
-            status = visit(context, &job, err);
-        }
-    }
-    ica_statement_free(statement);
-    return give_back(self, database, status);
+    const struct ica_job_query select = {
+        .sql = "SELECT " COLUMNS " FROM jobs WHERE collection = coalesce(?1, collection)"
+               " AND id = coalesce(?2, id) ORDER BY created_ms DESC, id",
+        .texts = {collection, id},
+        .read = visit_row,
+        .out = &(struct listing){visit, context},
+    };
+    return ica_job_query_read(pool_of(self), &select, err);
 }
 
-/* ---- Batches and locks ----------------------------------------------------------------------- */
+static enum ica_status read_queue_length(void *out, struct ica_statement *row,
+                                         struct ica_error *err)
+{
+    struct ica_queue_length *length = out;
+    (void)err;
+    length->running_jobs = (size_t)ica_column_int64(row, 1);
+    length->waiting_jobs = (size_t)ica_column_int64(row, 0) - length->running_jobs;
+    length->running_batches = (size_t)ica_column_int64(row, 3);
+    length->waiting_batches = (size_t)ica_column_int64(row, 2) - length->running_batches;
+    return ICA_OK;
+}
+
+static enum ica_status queue_length(struct ica_job_store *self, struct ica_queue_length *out,
+                                    struct ica_error *err)
+{
+    const struct ica_job_query count = {
+        .sql = "SELECT (SELECT count(*) FROM jobs WHERE state IN ('waiting', 'running')),"
+               "  (SELECT count(*) FROM jobs WHERE state = 'running' AND lease_ms >= ?9),"
+               "  count(*), count(*) FILTER (WHERE lease_ms >= ?9)"
+               " FROM job_batches WHERE is_done = false",
+        .read = read_queue_length,
+        .out = out,
+    };
+    const struct ica_database *database = NULL;
+    *out = (struct ica_queue_length){0};
+    enum ica_status status = ica_pool_take(pool_of(self), ICA_CONNECTION_READ, &database, err);
+    return status ? status
+                  : ica_pool_give_back(pool_of(self), database, run_now(database, count, err));
+}
+
+/* ---- Batches and locks ---- */
 
 static enum ica_status add_batches(struct ica_job_store *self, const char *job,
                                    const struct ica_model *model,
                                    const struct ica_new_batch batches[], size_t n,
                                    struct ica_error *err)
 {
-    const struct ica_database *database;
-    enum ica_status status = take_writer(self, &database, err);
-    status = status ? status : ica_database_begin(database, err);
-    if (!status) {
-        status = ica_database_end(database,
-                                  ica_job_batches_add(database, job, model, batches, n, err), err);
-    }
-    return give_back(self, database, status);
+    return ica_job_batches_add(pool_of(self), job, model, batches, n, err);
 }
 
 static enum ica_status take_batch(struct ica_job_store *self,
                                   const struct ica_batch_request *request,
                                   struct ica_job_batch *out, struct ica_error *err)
 {
-    const struct ica_database *database;
-    enum ica_status status = take_writer(self, &database, err);
-    status = status ? status : ica_database_begin(database, err);
-    out->id = 0;
-    if (!status) {
-        status = ica_database_end(database,
-                                  ica_job_batches_take(database, request, now_ms(), out, err), err);
-    }
-    return give_back(self, database, status);
+    return ica_job_batches_take(pool_of(self), request, out, err);
 }
 
 static enum ica_status renew_batch(struct ica_job_store *self, const struct ica_lease *lease,
                                    unsigned lease_ms, bool *lost, struct ica_error *err)
 {
-    const struct ica_database *database;
-    enum ica_status status = take_writer(self, &database, err);
-    return give_back(self, database,
-                     status ? status
-                            : ica_job_batches_renew(database, lease,
-                                                    lease_ms ? now_ms() + lease_ms : 0, lost, err));
+    return ica_job_batches_renew(pool_of(self), lease, lease_ms, lost, err);
 }
 
 static enum ica_status sum_batches(struct ica_job_store *self, const char *job,
                                    struct ica_batch_totals *out, struct ica_error *err)
 {
-    const struct ica_database *database;
-    enum ica_status status = take_writer(self, &database, err);
-    return give_back(self, database,
-                     status ? status : ica_job_batches_sum(database, job, out, err));
+    return ica_job_batches_sum(pool_of(self), job, out, err);
+}
+
+static enum ica_status read_holder(void *out, struct ica_statement *row, struct ica_error *err)
+{
+    (void)err;
+    (void)ica_column_text(row, 0, out, ICA_MAX_JOB_OWNER);
+    return ICA_OK;
 }
 
 static enum ica_status take_lock(struct ica_job_store *self, const char *name, const char *owner,
                                  unsigned lease_ms, char holder[ICA_MAX_JOB_OWNER],
                                  struct ica_error *err)
 {
-    const struct query query = {
-        .sql = "INSERT INTO locks (name, owner, lease_ms) VALUES (?1, ?2, ?6 + ?5)"
-               " ON CONFLICT (name) DO UPDATE SET owner = iif(lease_ms < ?6, ?2, owner),"
-               "  lease_ms = iif(lease_ms < ?6 OR owner = ?2, ?6 + ?5, lease_ms)"
-               " RETURNING '', '', '', 0, 0, 0, '', 0, 0, '', owner",
+    struct ica_job_query upsert = {
+        .sql = "INSERT INTO locks (name, owner, lease_ms) VALUES (?1, ?2, ?9 + ?6)"
+               " ON CONFLICT (name) DO UPDATE SET"
+               "  owner = CASE WHEN locks.lease_ms < ?9 THEN ?2 ELSE locks.owner END,"
+               "  lease_ms = CASE WHEN locks.lease_ms < ?9 OR locks.owner = ?2"
+               "   THEN ?9 + ?6 ELSE locks.lease_ms END"
+               " RETURNING owner",
         .texts = {name, owner},
-        .number = lease_ms,
+        .numbers = {lease_ms},
+        .read = read_holder,
+        .out = holder,
     };
-    struct ica_job row = {0};
-    enum ica_status status = run_alone(self, &query, &row, err);
-    memcpy(holder, row.owner, sizeof row.owner);
-    return status;
+    holder[0] = 0;
+    return ica_pool_write(pool_of(self), write_query, &upsert, err);
 }
 
-/* ---- Opening --------------------------------------------------------------------------------- */
+/* ---- Opening ---- */
 
 static void destroy(struct ica_job_store *self)
 {
-    ica_pool_release(((struct job_store *)self)->pool);
+    ica_pool_release(pool_of(self));
     free(self);
 }
 
@@ -363,19 +409,19 @@ static const struct ica_job_store_ops ops = {
     .release = release,
     .cancel = cancel,
     .list = list,
+    .queue_length = queue_length,
     .destroy = destroy,
 };
 
 enum ica_status ica_sql_job_store_open(struct ica_job_store **out, struct ica_sql_pool *pool,
                                        struct ica_error *err)
 {
+    struct job_store *store = malloc(sizeof *store);
     *out = NULL;
-    struct job_store *store = calloc(1, sizeof *store);
     if (!store) {
         return ica_error_nomem(err, "the jobs");
     }
-    store->base.ops = &ops;
-    store->pool = ica_pool_keep(pool);
+    *store = (struct job_store){.base = {&ops}, .pool = ica_pool_keep(pool)};
     *out = &store->base;
     return ICA_OK;
 }

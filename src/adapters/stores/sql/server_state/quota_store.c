@@ -2,7 +2,7 @@
 /* The quota store port in the server state. */
 #include <stdlib.h>
 
-#include "adapters/stores/sqlite/server_state/state_database.h"
+#include "adapters/stores/sql/server_state/state_database.h"
 #include "domain/access/allowance.h"
 
 struct quota_store {
@@ -22,7 +22,7 @@ static enum ica_status read_allowance(struct ica_statement *row, void *out, stru
     return ICA_OK;
 }
 
-static enum ica_status take_within(struct ica_state_database *state, void *context,
+static enum ica_status take_within(const struct ica_state_transaction *transaction, void *context,
                                    struct ica_error *err)
 {
     struct taking *taking = context;
@@ -30,22 +30,27 @@ static enum ica_status take_within(struct ica_state_database *state, void *conte
     struct ica_allowance allowance = {0};
     /* The cap matters when the system's clock was set back. */
     const struct ica_state_query select = {
-        .sql = "SELECT min(refilled, ?7 + ?6) FROM quotas WHERE key = ?1 AND unit = ?2",
+        .sql = "SELECT CASE WHEN refilled < ?7 + ?6 THEN refilled ELSE ?7 + ?6 END"
+" FROM quotas WHERE key = ?1 AND unit = ?2",
         .texts = {quota->key, quota->unit},
         .number = quota->period_s,
         .read = read_allowance,
         .out = &allowance,
     };
-    enum ica_status status = ica_state_step(state, &select, err);
+    enum ica_status status = ica_state_step(transaction, &select, err);
     taking->wait_s =
-        ica_allowance_take(&allowance, quota->max, quota->period_s, ica_state_now_s(state));
+        ica_allowance_take(&allowance, quota->max, quota->period_s, transaction->now_s);
     const struct ica_state_query update = {
         .sql = "INSERT INTO quotas VALUES (?1, ?2, ?6)"
-               " ON CONFLICT (key, unit) DO UPDATE SET refilled = ?6 WHERE refilled != ?6",
+               " ON CONFLICT (key, unit) DO UPDATE SET refilled = ?6 WHERE quotas.refilled != ?6",
         .texts = {quota->key, quota->unit},
         .number = allowance.whole_s,
     };
-    return status ? status : ica_state_step(state, &update, err);
+    /* A port's thread must not wait for the disk. A crash forgets the last few requests. */
+    if (!status && ica_database_dialect(transaction->database) == ICA_SQL_POSTGRES) {
+        status = ica_database_run(transaction->database, "SET LOCAL synchronous_commit = off", err);
+    }
+    return status ? status : ica_state_step(transaction, &update, err);
 }
 
 static enum ica_status take(struct ica_quota_store *self, const struct ica_quota *quota,
@@ -54,21 +59,20 @@ static enum ica_status take(struct ica_quota_store *self, const struct ica_quota
     struct quota_store *store = (struct quota_store *)self;
     struct taking taking = {.quota = quota};
     enum ica_status status =
-        quota->max ? ica_state_write(&store->state, take_within, &taking, err) : ICA_OK;
+        quota->max ? ica_state_write(&store->state, quota->key, take_within, &taking, err) : ICA_OK;
     *wait_s = status ? 0 : taking.wait_s;
     return status;
 }
 
 static void destroy(struct ica_quota_store *self)
 {
-    ica_state_close(&((struct quota_store *)self)->state);
+    ica_pool_release(((struct quota_store *)self)->state.pool);
     free(self);
 }
 
 static const struct ica_quota_store_ops ops = {.take = take, .destroy = destroy};
 
-enum ica_status ica_sqlite_quota_store_open(struct ica_quota_store **out, const char *path,
-                                            struct ica_clock *clock, struct ica_error *err)
+enum ica_status ica_sql_quota_store_open(struct ica_quota_store **out, const struct ica_state_database *state, struct ica_error *err)
 {
     struct quota_store *store = calloc(1, sizeof *store);
     if (!store) {
@@ -76,5 +80,6 @@ enum ica_status ica_sqlite_quota_store_open(struct ica_quota_store **out, const 
     }
     store->base.ops = &ops;
     *out = &store->base;
-    return ica_state_open(&store->state, path, clock, err);
+    store->state = ica_state_keep(state);
+    return ICA_OK;
 }

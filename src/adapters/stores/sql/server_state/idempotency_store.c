@@ -3,8 +3,11 @@
 #include <stdatomic.h>
 #include <stdlib.h>
 
-#include "adapters/stores/sqlite/server_state/state_database.h"
+#include "adapters/stores/sql/locking.h"
+#include "adapters/stores/sql/server_state/state_database.h"
+#include "base/deadline.h"
 
+#define LOCK "responses"
 #define QUOTED(text)    #text
 #define TEXT_OF(number) QUOTED(number)
 #define RENEWAL_S       (ICA_CLAIM_LEASE_S / 3.0)
@@ -48,12 +51,13 @@ static enum ica_status read_entry(struct ica_statement *row, void *out, struct i
 }
 
 /* Drop the oldest responses, but no claims, to make room for this one. */
-static enum ica_status insert_claim(struct ica_state_database *state, struct claiming *claiming,
+static enum ica_status insert_claim(const struct ica_state_transaction *transaction, struct claiming *claiming,
                                     struct ica_error *err)
 {
     const struct ica_state_query make_room = {
         .sql = "DELETE FROM responses WHERE id IN (SELECT id FROM responses WHERE owner IS NULL"
-               " ORDER BY id LIMIT max(0, (SELECT count(*) FROM responses) + 1 - ?6))",
+               " ORDER BY id LIMIT (SELECT CASE WHEN count(*) < ?6 THEN 0 ELSE count(*) + 1 - ?6 END"
+"  FROM responses))",
         .number = ICA_MAX_STORED_RESPONSES,
     };
     const struct ica_state_query insert = {
@@ -63,14 +67,14 @@ static enum ica_status insert_claim(struct ica_state_database *state, struct cla
         .texts = {claiming->key, claiming->request, claiming->owner},
         .number = ICA_CLAIM_LEASE_S,
     };
-    enum ica_status status = ica_state_step(state, &make_room, err);
-    status = status ? status : ica_state_step(state, &insert, err);
+    enum ica_status status = ica_state_step(transaction, &make_room, err);
+    status = status ? status : ica_state_step(transaction, &insert, err);
     claiming->result =
-        ica_database_changes(&state->database) ? ICA_CLAIM_GRANTED : ICA_CLAIM_NO_ROOM;
+        ica_database_changes(transaction->database) ? ICA_CLAIM_GRANTED : ICA_CLAIM_NO_ROOM;
     return status;
 }
 
-static enum ica_status claim_within(struct ica_state_database *state, void *context,
+static enum ica_status claim_within(const struct ica_state_transaction *transaction, void *context,
                                     struct ica_error *err)
 {
     struct claiming *claiming = context;
@@ -83,8 +87,8 @@ static enum ica_status claim_within(struct ica_state_database *state, void *cont
         .out = claiming,
     };
     claiming->result = ICA_CLAIM_GRANTED;
-    enum ica_status status = ica_state_step(state, &expire, err);
-    status = status ? status : ica_state_step(state, &select, err);
+    enum ica_status status = ica_state_step(transaction, &expire, err);
+    status = status ? status : ica_state_step(transaction, &select, err);
     return status || claiming->result != ICA_CLAIM_GRANTED ? status
                                                            : insert_claim(state, claiming, err);
 }
@@ -97,7 +101,7 @@ static enum ica_status claim(struct ica_idempotency_store *self, const char *key
     struct claiming claiming = {
         .owner = store->owner, .key = key, .request = request, .response = response};
     *response = (struct ica_stored_response){0};
-    enum ica_status status = ica_state_write(&store->state, claim_within, &claiming, err);
+    enum ica_status status = ica_state_write(&store->state, LOCK, claim_within, &claiming, err);
     if (status || claiming.result != ICA_CLAIM_ANSWERED) {
         ica_buffer_clear(&response->body);
     }
@@ -110,7 +114,7 @@ static enum ica_status claim(struct ica_idempotency_store *self, const char *key
 
 /* ---- Finishing ---- */
 
-static enum ica_status store_and_prune(struct ica_state_database *state, void *context,
+static enum ica_status store_and_prune(const struct ica_state_transaction *transaction, void *context,
                                        struct ica_error *err)
 {
     const struct ica_state_query *update = context;
@@ -118,13 +122,13 @@ static enum ica_status store_and_prune(struct ica_state_database *state, void *c
         .sql = "DELETE FROM responses WHERE key != ?1 AND id IN (SELECT id FROM"
                " (SELECT id, sum(size) OVER (ORDER BY is_new DESC, id DESC) AS total FROM"
                "  (SELECT id, key = ?1 AS is_new, length(body) AS size FROM responses"
-               "   WHERE owner IS NULL LIMIT -1))" /* the limit keeps bodies out of the sort */
-               " WHERE total > ?6)",
+               "   WHERE owner IS NULL" ICA_SQL_NO_LIMIT ") AS sizes)" /* the limit keeps bodies out of the sort */
+               " AS totals WHERE total > ?6)",
         .texts = {update->texts[0]},
         .number = (double)ICA_MAX_STORED_RESPONSE_BYTES,
     };
-    enum ica_status status = ica_state_step(state, update, err);
-    return status ? status : ica_state_step(state, &prune, err);
+    enum ica_status status = ica_state_step(transaction, update, err);
+    return status ? status : ica_state_step(transaction, &prune, err);
 }
 
 static enum ica_status store_response(struct idempotency_store *store, const char *key,
@@ -139,7 +143,7 @@ static enum ica_status store_response(struct idempotency_store *store, const cha
         .number = response->status,
         .blob = &response->body,
     };
-    return ica_state_write(&store->state, store_and_prune, &update, err);
+    return ica_state_write(&store->state, LOCK, store_and_prune, &update, err);
 }
 
 static enum ica_status finish(struct ica_idempotency_store *self, const char *key,
@@ -150,7 +154,7 @@ static enum ica_status finish(struct ica_idempotency_store *self, const char *ke
         .sql = "DELETE FROM responses WHERE key = ?1 AND owner = ?2", .texts = {key, store->owner}};
     atomic_fetch_sub(&store->n_claims, 1);
     return response ? store_response(store, key, response, err)
-                    : ica_state_run(&store->state, &release, err);
+                    : ica_state_run(&store->state, LOCK, &release, err);
 }
 
 /* A claim whose finish() failed is renewed only as long as other claims are open. */
@@ -162,26 +166,26 @@ static enum ica_status renew(struct ica_idempotency_store *self, struct ica_erro
         .texts = {store->owner},
         .number = ICA_CLAIM_LEASE_S,
     };
-    double now_s = ica_state_now_s(&store->state);
+    double now_s = store->state.clock ? ica_clock_now_s(store->state.clock) : ica_now_s();
     double age_s = now_s - atomic_load(&store->renewed_s);
     if (atomic_load(&store->n_claims) == 0 || (age_s >= 0 && age_s < RENEWAL_S)) {
         return ICA_OK;
     }
     atomic_store(&store->renewed_s, now_s);
-    return ica_state_run(&store->state, &query, err);
+    return ica_state_run(&store->state, LOCK, &query, err);
 }
 
 static void destroy(struct ica_idempotency_store *self)
 {
-    ica_state_close(&((struct idempotency_store *)self)->state);
+    ica_pool_release(((struct idempotency_store *)self)->state.pool);
     free(self);
 }
 
 static const struct ica_idempotency_store_ops ops = {
     .claim = claim, .finish = finish, .renew = renew, .destroy = destroy};
 
-enum ica_status ica_sqlite_idempotency_store_open(struct ica_idempotency_store **out,
-                                                  const char *path, struct ica_clock *clock,
+enum ica_status ica_sql_idempotency_store_open(struct ica_idempotency_store **out,
+                                                  const struct ica_state_database *state,
                                                   struct ica_error *err)
 {
     struct idempotency_store *store = calloc(1, sizeof *store);
@@ -191,5 +195,6 @@ enum ica_status ica_sqlite_idempotency_store_open(struct ica_idempotency_store *
     store->base.ops = &ops;
     ica_random_id(store->owner);
     *out = &store->base;
-    return ica_state_open(&store->state, path, clock, err);
+    store->state = ica_state_keep(state);
+    return ICA_OK;
 }

@@ -2,7 +2,10 @@
 /* The login store port in the server state. */
 #include <stdlib.h>
 
-#include "adapters/stores/sqlite/server_state/state_database.h"
+#include "adapters/stores/sql/locking.h"
+#include "adapters/stores/sql/server_state/state_database.h"
+
+#define LOCK "logins"
 
 struct login_store {
     struct ica_login_store base;
@@ -14,27 +17,28 @@ static struct ica_state_database *state_of(struct ica_login_store *self)
     return &((struct login_store *)self)->state;
 }
 
-static enum ica_status insert_and_prune(struct ica_state_database *state, void *insert,
+static enum ica_status insert_and_prune(const struct ica_state_transaction *transaction, void *insert,
                                         struct ica_error *err)
 {
     const struct ica_state_query prune = {
         .sql = "DELETE FROM logins WHERE expires <= ?7 OR rowid IN"
-               " (SELECT rowid FROM logins ORDER BY rowid DESC LIMIT -1 OFFSET ?6)",
+               " (SELECT rowid FROM logins ORDER BY rowid DESC" ICA_SQL_NO_LIMIT " OFFSET ?6)",
         .number = ICA_MAX_LOGINS,
     };
-    enum ica_status status = ica_state_step(state, insert, err);
-    return status ? status : ica_state_step(state, &prune, err);
+    enum ica_status status = ica_state_step(transaction, insert, err);
+    return status ? status : ica_state_step(transaction, &prune, err);
 }
 
 static enum ica_status add(struct ica_login_store *self, const char *token_hash,
                            const char *key_hash, struct ica_error *err)
 {
     struct ica_state_query insert = {
-        .sql = "INSERT OR REPLACE INTO logins VALUES (?1, ?2, ?7 + ?6)",
+        .sql = "INSERT INTO logins (token_hash, key_hash, expires) VALUES (?1, ?2, ?7 + ?6)"
+" ON CONFLICT (token_hash) DO UPDATE SET key_hash = ?2, expires = ?7 + ?6",
         .texts = {token_hash, key_hash},
         .number = ICA_LOGIN_S,
     };
-    return ica_state_write(state_of(self), insert_and_prune, &insert, err);
+    return ica_state_write(state_of(self), LOCK, insert_and_prune, &insert, err);
 }
 
 static enum ica_status read_hash(struct ica_statement *row, void *out, struct ica_error *err)
@@ -54,7 +58,7 @@ static enum ica_status find(struct ica_login_store *self, const char *token_hash
         .out = key_hash,
     };
     key_hash[0] = 0;
-    return ica_state_run(state_of(self), &query, err);
+    return ica_state_read(state_of(self), &query, err);
 }
 
 /* No fallback to memory: the log-in would stay valid on other servers, and the user must know. */
@@ -63,12 +67,12 @@ static enum ica_status remove_login(struct ica_login_store *self, const char *to
 {
     const struct ica_state_query query = {.sql = "DELETE FROM logins WHERE token_hash = ?1",
                                           .texts = {token_hash}};
-    return ica_state_run(state_of(self), &query, err);
+    return ica_state_run(state_of(self), LOCK, &query, err);
 }
 
 static void destroy(struct ica_login_store *self)
 {
-    ica_state_close(state_of(self));
+    ica_pool_release(state_of(self)->pool);
     free(self);
 }
 
@@ -82,8 +86,7 @@ static enum ica_status read_realm(struct ica_statement *row, void *out, struct i
     return ICA_OK;
 }
 
-enum ica_status ica_sqlite_login_store_open(struct ica_login_store **out, const char *path,
-                                            struct ica_clock *clock, struct ica_error *err)
+enum ica_status ica_sql_login_store_open(struct ica_login_store **out, const struct ica_state_database *state, struct ica_error *err)
 {
     struct login_store *store = calloc(1, sizeof *store);
     if (!store) {
@@ -93,6 +96,6 @@ enum ica_status ica_sqlite_login_store_open(struct ica_login_store **out, const 
         .sql = "SELECT id FROM realm", .read = read_realm, .out = store->base.realm};
     store->base.ops = &ops;
     *out = &store->base;
-    enum ica_status status = ica_state_open(&store->state, path, clock, err);
-    return status ? status : ica_state_run(&store->state, &realm, err);
+    store->state = ica_state_keep(state);
+    return ica_state_read(&store->state, &realm, err);
 }

@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the stores of server_state.h share. */
+#ifndef ICA_ADAPTERS_STORES_SQL_SERVER_STATE_STATE_DATABASE_H
+#define ICA_ADAPTERS_STORES_SQL_SERVER_STATE_STATE_DATABASE_H
+
+#include "adapters/stores/sql/server_state/server_state.h"
+#include "support/sql/statement.h"
+
+/* A write transaction. */
+struct ica_state_transaction {
+    const struct ica_database *database;
+    double now_s;
+};
+
+/* A statement with its parameters: the texts are ?1 to ?5, `number` is ?6, the time in seconds ?7,
+ * and `blob` ?8. */
+struct ica_state_query {
+    const char *sql;
+    const char *texts[5];
+    double number;
+    const struct ica_buffer *blob;
+    /* Gets the first row, if there is one; may be NULL. */
+    enum ica_status (*read)(struct ica_statement *row, void *out, struct ica_error *err);
+    void *out;
+};
+
+typedef enum ica_status ica_state_body(const struct ica_state_transaction *transaction,
+                                       void *context, struct ica_error *err);
+
+/* Run one SELECT. */
+enum ica_status ica_state_read(const struct ica_state_database *state,
+                               const struct ica_state_query *query,
+                               struct ica_error *err) ICA_MUST_CHECK;
+
+/* Run `body` in a write transaction, which excludes all others that name the same `lock`. It may
+ * run more than once. */
+enum ica_status ica_state_write(const struct ica_state_database *state, const char *lock,
+                                ica_state_body *body, void *context,
+                                struct ica_error *err) ICA_MUST_CHECK;
+
+/* The same for one statement, and without the fallback. */
+enum ica_status ica_state_run(const struct ica_state_database *state, const char *lock,
+                              const struct ica_state_query *query,
+                              struct ica_error *err) ICA_MUST_CHECK;
+
+/* Run one statement of a body. */
+enum ica_status ica_state_step(const struct ica_state_transaction *transaction,
+                               const struct ica_state_query *query,
+                               struct ica_error *err) ICA_MUST_CHECK;
+
+/* A copy with a reference of its own to the pool. */
+struct ica_state_database ica_state_keep(const struct ica_state_database *state);
+
+#endif
