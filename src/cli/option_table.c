@@ -142,7 +142,7 @@ const struct ica_option ica_options[] = {
      .help = "where the vectors of searched folders are kept, if not with the user's data"},
 
     {.name = "collections", .type = ICA_OPTION_TEXT, INTO(collections),
-     .commands = COLLECTIONS | SERVE | WORKER | DOCTOR, .group = "Collections", .argument = "DIR",
+     .commands = COLLECTIONS | SERVE | WORKER | DOCTOR | KEYS, .group = "Collections", .argument = "DIR",
      .help = "where collections are kept, if not with the user's data"},
     {.name = "blobs", .type = ICA_OPTION_TEXT, INTO(blobs),
      .commands = COLLECTIONS | SERVE | WORKER | DOCTOR, .group = "Collections", .argument = "PLACE",

@@ -8,7 +8,7 @@
 #include "ports/job_store.h"
 
 #define ICA_MAX_LOGGED_EVENTS 1000 /* older ones are dropped */
-#define ICA_EVENT_WAIT_MS 100
+#define ICA_EVENT_WAIT_MS     100
 
 enum ica_event_kind {
     ICA_EVENT_COLLECTION_CHANGED, /* it has a new revision */

@@ -4,6 +4,8 @@
 #include <string.h>
 
 #ifdef ICA_WITH_POSTGRES
+#include "adapters/stores/postgres/event_log.h"
+#include "adapters/stores/postgres/key_store.h"
 #include "adapters/stores/postgres/pool.h"
 #include "adapters/stores/postgres/stores.h"
 #endif
@@ -58,6 +60,30 @@ enum ica_status ica_open_database_collections(struct ica_collection_store **out,
 {
 #ifdef ICA_WITH_POSTGRES
     return ica_postgres_collection_store_open(out, pool, err);
+#else
+    (void)pool;
+    *out = NULL;
+    return refuse_without_libpq(err);
+#endif
+}
+
+enum ica_status ica_open_database_events(struct ica_event_log **out, struct ica_sql_pool *pool,
+                                         struct ica_error *err)
+{
+#ifdef ICA_WITH_POSTGRES
+    return ica_postgres_event_log_open(out, pool, err);
+#else
+    (void)pool;
+    *out = NULL;
+    return refuse_without_libpq(err);
+#endif
+}
+
+enum ica_status ica_open_database_keys(struct ica_key_store **out, struct ica_sql_pool *pool,
+                                       struct ica_error *err)
+{
+#ifdef ICA_WITH_POSTGRES
+    return ica_postgres_key_store_open(out, pool, err);
 #else
     (void)pool;
     *out = NULL;

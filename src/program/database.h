@@ -4,6 +4,8 @@
 #define ICA_PROGRAM_DATABASE_H
 
 #include "ports/collection_store.h"
+#include "ports/event_log.h"
+#include "ports/key_store.h"
 #include "support/sql/pool.h"
 
 /* Whether `location` is a URL, of any scheme, rather than a folder. A URL may contain a password,
@@ -21,5 +23,11 @@ enum ica_status ica_open_database(struct ica_sql_pool **out, const char *url,
 enum ica_status ica_open_database_collections(struct ica_collection_store **out,
                                               struct ica_sql_pool *pool,
                                               struct ica_error *err) ICA_MUST_CHECK;
+
+/* Its event log and its keys. */
+enum ica_status ica_open_database_events(struct ica_event_log **out, struct ica_sql_pool *pool,
+                                         struct ica_error *err) ICA_MUST_CHECK;
+enum ica_status ica_open_database_keys(struct ica_key_store **out, struct ica_sql_pool *pool,
+                                       struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -1,19 +1,44 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The keys of those who may use the server. */
+#include <unistd.h>
+
 #include "adapters/network/remote_collections/remote_keys.h"
 #include "adapters/stores/key_file/key_file.h"
+#include "base/log.h"
 #include "cli/secret.h"
+#include "program/database.h"
 #include "program/program.h"
+
+/* --keys is no error here, because the container image and the systemd unit always set it. */
+static enum ica_status open_in_database(struct ica_key_store **out,
+                                        const struct ica_settings *settings, struct ica_error *err)
+{
+    struct ica_sql_pool *pool;
+    if (*settings->keys && access(settings->keys, F_OK) == 0) {
+        ica_log(ICA_LOG_WARNING, "keys",
+                "%.200s is ignored: with PostgreSQL, the keys are in the database", settings->keys);
+    }
+    enum ica_status status = ica_open_database(&pool, settings->collections, err);
+    status = status ? status : ica_open_database_keys(out, pool, err);
+    ica_pool_release(pool);
+    return status;
+}
+
+static enum ica_status open_in_file(struct ica_key_store **out, const struct ica_settings *settings,
+                                    struct ica_error *err)
+{
+    char path[ICA_MAX_PATH];
+    enum ica_status status = ica_path_keys(path, settings->keys, err);
+    return status ? status : ica_key_file_open(out, path, err);
+}
 
 enum ica_status ica_program_open_keys(struct ica_program *self, const struct ica_settings *settings,
                                       struct ica_key_store **out, struct ica_error *err)
 {
     struct program *program = (struct program *)self;
-    char path[ICA_MAX_PATH];
-    enum ica_status status = ica_path_keys(path, settings->keys, err);
-    if (!status) {
-        status = ica_key_file_open(&program->keys, path, err);
-    }
+    enum ica_status status = ica_is_database_url(settings->collections)
+                                 ? open_in_database(&program->keys, settings, err)
+                                 : open_in_file(&program->keys, settings, err);
     *out = program->keys;
     return status;
 }

@@ -3,10 +3,11 @@
 #include "adapters/network/fetch/curl_fetcher.h"
 #include "adapters/reports/json/json_report.h"
 #include "adapters/reports/json/json_search_report.h"
-#include "adapters/stores/sql/collections/event_log.h"
+#include "adapters/stores/sql/server_state/server_state.h"
 #include "adapters/stores/sqlite/collections/stores.h"
 #include "adapters/stores/sqlite/server_state/server_state.h"
 #include "program/backend.h"
+#include "program/database.h"
 
 struct ica_http_backend ica_program_http_backend(const struct ica_backend *backend)
 {
@@ -63,14 +64,25 @@ static enum ica_status open_keys(struct program *program, const struct ica_setti
     return status == ICA_EINVALID && !*settings->keys ? ICA_OK : status;
 }
 
+/* With a pool of its own: a port's thread must not queue for a connection behind uploads. */
+static enum ica_status open_state_in_database(struct program *program, const char *url,
+                                              struct ica_error *err)
+{
+    struct ica_sql_pool *pool;
+    enum ica_status status = ica_open_database(&pool, url, err);
+    status = status ? status : ica_open_database_events(&program->events, pool, err);
+    status = status ? status : ica_sql_server_state_open(&program->server_state, pool, NULL, err);
+    ica_pool_release(pool);
+    return status;
+}
+
 /* What the servers of one store share. Without a store, the state is this server's alone. */
-static enum ica_status open_shared_state(struct program *program, struct ica_error *err)
+static enum ica_status open_shared_state(struct program *program,
+                                         const struct ica_settings *settings, struct ica_error *err)
 {
     const struct program *parts = &program->backend->parts;
     if (parts->database) {
-        enum ica_status status = ica_sql_event_log_open(&program->events, parts->database, err);
-        return status ? status
-                      : ica_sqlite_server_state_open(&program->server_state, NULL, NULL, err);
+        return open_state_in_database(program, settings->collections, err);
     }
     const struct ica_store_folder *folder = parts->jobs ? &parts->store_folder : NULL;
     enum ica_status status =
@@ -102,7 +114,7 @@ static enum ica_status open_parts(struct program *program, const struct ica_sett
     enum ica_status status = open_fetcher(program, settings, err);
     status = status ? status : ica_program_open_tracer(program, err);
     status = status ? status : ica_backend_open_first(program, settings, err);
-    status = status ? status : open_shared_state(program, err);
+    status = status ? status : open_shared_state(program, settings, err);
     return status ? status : open_keys(program, settings, err);
 }
 

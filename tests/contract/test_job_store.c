@@ -2,14 +2,14 @@
 /* What the job store port promises, by the database of the collections. */
 #include "support/cmocka_all.h"
 
+#include <pthread.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#include <sqlite3.h>
-
-#include "adapters/stores/sqlite/collections/stores.h"
+#include "support/sql/test_stores.h"
 
 #define N_WAITING   1000
 #define LEASE_MS    60000
@@ -47,8 +47,8 @@ static int set_up(void **state)
     (void)snprintf(f->folder, sizeof f->folder, "/tmp/ica-jobs-XXXXXX");
     assert_non_null(mkdtemp(f->folder));
     (void)snprintf(f->path, sizeof f->path, "%s/store.db", f->folder);
-    assert_int_equal(ica_sqlite_collection_store_open(&f->collections, f->path, &f->err), ICA_OK);
-    assert_int_equal(ica_sqlite_job_store_open(&f->store, f->path, &f->err), ICA_OK);
+    f->collections = test_collection_store_open(f->path);
+    f->store = test_job_store_open(f->path);
     create(f, 1);
     create(f, 2);
     *state = f;
@@ -117,7 +117,7 @@ static void test_owners_vanish(void **state)
     assert_false(report(f, "a", &taken, ICA_JOB_DONE)); /* it is too late */
     assert_int_equal(f->store->ops->release(f->store, "b", &f->err), ICA_OK);
     ica_job_store_destroy(f->store);
-    assert_int_equal(ica_sqlite_job_store_open(&f->store, f->path, &f->err), ICA_OK);
+    f->store = test_job_store_open(f->path);
     assert_string_equal(take(f, "c", LEASE_MS).id, job.id);
 }
 
@@ -133,28 +133,32 @@ static void test_cancelled(void **state)
     assert_int_equal(f->store->ops->cancel(f->store, "none", &f->err), ICA_ENOTFOUND);
 }
 
-/* Have 1,000 jobs wait, the third one the longest: at a stroke, as each commit waits for the disk.
- */
-static void fill_queue(const struct fixture *f)
+/* Queue jobs for the collections 3 to `last`, in this order, and in one commit. */
+static void fill_queue(const struct fixture *f, size_t last)
 {
-    static const char sql[] =
-        "WITH RECURSIVE number (n) AS (SELECT 3 UNION ALL SELECT n + 1 FROM number WHERE n < 1002)"
-        " INSERT INTO collections (id, name, created) SELECT printf('%016x', n), 'x', 0 FROM "
-        "number;"
-        "INSERT INTO jobs (id, collection, state, forgets_missing, created_ms, changed_ms)"
-        " SELECT 'f' || substr(id, 2), id, 'waiting', 0, rowid, 0 FROM collections"
-        " WHERE id >= '0000000000000003'";
-    sqlite3 *database;
-    assert_int_equal(sqlite3_open(f->path, &database), SQLITE_OK);
-    assert_int_equal(sqlite3_exec(database, sql, NULL, NULL, NULL), SQLITE_OK);
-    assert_int_equal(sqlite3_close(database), SQLITE_OK);
+    struct ica_sql_pool *pool = test_pool_open(f->path);
+    const struct ica_database *database;
+    assert_int_equal(ica_pool_take(pool, ICA_CONNECTION_WRITE, &database, NULL), ICA_OK);
+    assert_int_equal(ica_database_begin(database, NULL), ICA_OK);
+    for (size_t i = 3; i <= last; i++) {
+        char sql[320];
+        (void)snprintf(sql, sizeof sql,
+                       "INSERT INTO collections (id, name, created) VALUES ('%016zx', 'x', 0);"
+                       "INSERT INTO jobs (id, collection, state, forgets_missing, created_ms,"
+                       " changed_ms) VALUES ('f%015zx', '%016zx', 'waiting', false, %zu, 0)",
+                       i, i, i, i);
+        assert_int_equal(ica_database_run(database, sql, NULL), ICA_OK);
+    }
+    assert_int_equal(ica_pool_give_back(pool, database, ica_database_end(database, ICA_OK, NULL)),
+                     ICA_OK);
+    ica_pool_release(pool);
 }
 
 static void test_many(void **state)
 {
     struct fixture *f = *state;
     struct ica_job job;
-    fill_queue(f);
+    fill_queue(f, N_WAITING + 2);
     assert_int_equal(f->store->ops->add(f->store, id_of(1), false, N_WAITING, &job, &f->err),
                      ICA_EBUSY);
     assert_int_equal(f->store->ops->add(f->store, id_of(0), false, N_WAITING, &job, &f->err),
@@ -268,6 +272,136 @@ static void test_a_batch_is_written_once(void **state)
     assert_images(f, 1);
 }
 
+/* ---- Leases and races ---- */
+
+static const struct ica_model any_model = {.name = "m"};
+
+static void add_batch(struct fixture *f, const char *job)
+{
+    struct ica_new_batch batch = {.n_tasks = 1};
+    ica_buffer_init(&batch.tasks, 16);
+    assert_int_equal(ica_buffer_append(&batch.tasks, "tasks", 5, &f->err), ICA_OK);
+    assert_int_equal(f->store->ops->add_batches(f->store, job, &any_model, &batch, 1, &f->err),
+                     ICA_OK);
+    ica_buffer_clear(&batch.tasks);
+}
+
+/* As after an outage of the database. The job is planned again, so old batches would count twice.
+ */
+static void test_retaking_an_own_job_drops_its_batches(void **state)
+{
+    struct fixture *f = *state;
+    struct ica_job job = add(f, 1);
+    (void)take(f, "a", NO_LEASE_MS);
+    add_batch(f, job.id);
+    while (!*take(f, "a", LEASE_MS).id) { /* until the clock has moved on */
+    }
+    assert_int_equal(take_batch(f, "b", &any_model), 0);
+}
+
+static void assert_queue(struct fixture *f, struct ica_queue_length expected)
+{
+    struct ica_queue_length length;
+    assert_int_equal(f->store->ops->queue_length(f->store, &length, &f->err), ICA_OK);
+    assert_memory_equal(&length, &expected, sizeof length);
+}
+
+static void test_queue_length(void **state)
+{
+    struct fixture *f = *state;
+    assert_queue(f, (struct ica_queue_length){0});
+    struct ica_job job = add(f, 1);
+    (void)take(f, "a", LEASE_MS);
+    (void)add(f, 1);
+    (void)add(f, 2);
+    for (int i = 0; i < 4; i++) {
+        add_batch(f, job.id);
+    }
+    (void)take_batch(f, "b", &any_model);
+    assert_queue(
+        f, (struct ica_queue_length){
+               .waiting_jobs = 2, .running_jobs = 1, .waiting_batches = 3, .running_batches = 1});
+    assert_true(report(f, "a", &job, ICA_JOB_DONE));
+    assert_queue(f, (struct ica_queue_length){.waiting_jobs = 2});
+}
+
+#define N_TAKERS 4
+#define N_RACED  40
+
+struct taker {
+    pthread_t thread;
+    struct ica_job_store *store;
+    char owner[2];
+    atomic_int *n_taken; /* by collection */
+    enum ica_status status;
+};
+
+static void *take_all(void *context)
+{
+    struct taker *taker = context;
+    struct ica_job job;
+    while (!(taker->status =
+                 taker->store->ops->take(taker->store, taker->owner, LEASE_MS, NULL, &job, NULL)) &&
+           *job.id) {
+        atomic_fetch_add(&taker->n_taken[strtoul(job.collection, NULL, 16)], 1);
+    }
+    return NULL;
+}
+
+/* Each collection has two waiting jobs, as after a worker has handed one back. */
+static void test_racing_takers_get_one_job_per_collection(void **state)
+{
+    struct fixture *f = *state;
+    struct taker takers[N_TAKERS];
+    atomic_int n_taken[N_RACED + 1] = {0};
+    fill_queue(f, N_RACED);
+    for (size_t i = 3; i <= N_RACED; i++) {
+        (void)take(f, "gone", LEASE_MS);
+        (void)add(f, i);
+    }
+    assert_int_equal(f->store->ops->release(f->store, "gone", &f->err), ICA_OK);
+    for (size_t i = 0; i < N_TAKERS; i++) {
+        takers[i] = (struct taker){
+            .store = test_job_store_open(f->path), .owner = {(char)('a' + i)}, .n_taken = n_taken};
+    }
+    for (size_t i = 0; i < N_TAKERS; i++) {
+        assert_int_equal(pthread_create(&takers[i].thread, NULL, take_all, &takers[i]), 0);
+    }
+    for (size_t i = 0; i < N_TAKERS; i++) {
+        assert_int_equal(pthread_join(takers[i].thread, NULL), 0);
+        assert_int_equal(takers[i].status, ICA_OK);
+    }
+    (void)take_all(&takers[0]); /* what all of them skipped */
+    for (size_t i = 0; i < N_TAKERS; i++) {
+        ica_job_store_destroy(takers[i].store);
+    }
+    for (size_t i = 3; i <= N_RACED; i++) {
+        assert_int_equal(atomic_load(&n_taken[i]), 1);
+    }
+}
+
+/* Else the next owner would not see what the write adds. SQLite makes takers wait instead. */
+static void test_an_expired_job_is_skipped_during_its_write(void **state)
+{
+    struct fixture *f = *state;
+    struct ica_sql_pool *pool = test_pool_open(f->path);
+    const struct ica_database *database;
+    struct ica_job job = add(f, 1);
+    const struct ica_lease lease = {.job = job.id, .owner = "a"};
+    (void)take(f, "a", NO_LEASE_MS);
+    assert_int_equal(ica_pool_take(pool, ICA_CONNECTION_WRITE, &database, NULL), ICA_OK);
+    f->store->ops->bind(f->store, &lease);
+    assert_int_equal(ica_database_begin(database, NULL), ICA_OK);
+    f->store->ops->bind(f->store, NULL);
+    struct ica_job other = add(f, 2);
+    assert_string_equal(take(f, "b", LEASE_MS).id, other.id);
+    assert_string_equal(take(f, "b", LEASE_MS).id, "");
+    assert_int_equal(ica_pool_give_back(pool, database, ica_database_end(database, ICA_OK, NULL)),
+                     ICA_OK);
+    assert_string_equal(take(f, "b", LEASE_MS).id, job.id);
+    ica_pool_release(pool);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -277,6 +411,16 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_writes_need_the_lease, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_a_batch_is_written_once, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_many, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_retaking_an_own_job_drops_its_batches, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(test_queue_length, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_racing_takers_get_one_job_per_collection, set_up,
+                                        tear_down),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    const struct CMUnitTest postgres_tests[] = {
+        cmocka_unit_test_setup_teardown(test_an_expired_job_is_skipped_during_its_write, set_up,
+                                        tear_down),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL) +
+           (test_uses_postgres() ? cmocka_run_group_tests(postgres_tests, NULL, NULL) : 0);
 }

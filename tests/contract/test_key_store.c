@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The key store port's promises, kept by the file. */
+/* The key store port's promises, kept by the file and by PostgreSQL. */
 #include "ports/key_store.h"
 
 #include <stdio.h>
@@ -7,10 +7,10 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "adapters/stores/key_file/key_file.h"
 #include "application/access/new_key.h"
 #include "base/file_io.h"
 #include "support/cmocka_all.h"
+#include "support/sql/test_stores.h"
 
 struct fixture {
     char folder[64];
@@ -27,7 +27,8 @@ static int set_up(void **state)
         return 1;
     }
     (void)snprintf(fixture->path, sizeof fixture->path, "%s/new/keys.json", fixture->folder);
-    return ica_key_file_open(&fixture->store, fixture->path, NULL) != ICA_OK;
+    fixture->store = test_key_store_open(fixture->path);
+    return 0;
 }
 
 static int tear_down(void **state)
@@ -68,10 +69,18 @@ static void test_keys_are_kept_without_their_secrets(void **state)
     assert_int_equal(key->rights, ICA_RIGHTS_READ);
     assert_int_equal(key->max_requests, 60);
     assert_int_equal(key->max_images, 5000);
-    ica_buffer_init(&text, 1 << 20);
-    assert_int_equal(ica_file_read(fixture->path, &text, NULL), ICA_OK);
-    assert_null(strstr(ica_buffer_text(&text), secret));
-    ica_buffer_clear(&text);
+    if (!test_uses_postgres()) {
+        ica_buffer_init(&text, 1 << 20);
+        assert_int_equal(ica_file_read(fixture->path, &text, NULL), ICA_OK);
+        assert_null(strstr(ica_buffer_text(&text), secret));
+        ica_buffer_clear(&text);
+    }
+
+    version = store->ops->version(store);
+    assert_true(store->ops->version(store) == version);
+    assert_int_equal(store->ops->set_secret(store, key->id, "0", NULL), ICA_OK);
+    assert_int_equal(store->ops->set_secret(store, "none", "0", NULL), ICA_ENOTFOUND);
+    assert_true(store->ops->version(store) != version);
 
     assert_int_equal(store->ops->remove(store, key->id, NULL), ICA_OK);
     assert_int_equal(store->ops->remove(store, key->id, NULL), ICA_ENOTFOUND);
@@ -125,7 +134,10 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_keys_are_kept_without_their_secrets, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(test_names_are_checked, set_up, tear_down),
+    };
+    const struct CMUnitTest file_tests[] = {
         cmocka_unit_test_setup_teardown(test_damage_is_told, set_up, tear_down),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, NULL, NULL) +
+           (test_uses_postgres() ? 0 : cmocka_run_group_tests(file_tests, NULL, NULL));
 }

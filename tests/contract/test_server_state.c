@@ -1,14 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Log-ins, quotas and idempotency keys, as two servers on one file see them. */
+/* Log-ins, quotas and idempotency keys, as two servers of one store see them. */
 #include "support/cmocka_all.h"
 
+#include <pthread.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "adapters/stores/sql/server_state/server_state.h"
 #include "adapters/stores/sqlite/server_state/server_state.h"
 #include "base/file_io.h"
+#include "support/sql/test_stores.h"
 
 static double time_s;
 
@@ -27,7 +31,13 @@ static struct ica_server_state two;
 static void reopen(struct ica_server_state *server, const char *file)
 {
     ica_server_state_close(server);
-    assert_int_equal(ica_sqlite_server_state_open(server, file, &test_clock, NULL), ICA_OK);
+    if (test_uses_postgres()) {
+        struct ica_sql_pool *pool = test_pool_open(file);
+        assert_int_equal(ica_sql_server_state_open(server, pool, &test_clock, NULL), ICA_OK);
+        ica_pool_release(pool);
+    } else {
+        assert_int_equal(ica_sqlite_server_state_open(server, file, &test_clock, NULL), ICA_OK);
+    }
 }
 
 static int set_up(void **state)
@@ -47,7 +57,7 @@ static int tear_down(void **state)
     (void)state;
     ica_server_state_close(&one);
     ica_server_state_close(&two);
-    return unlink(path) || rmdir(folder);
+    return (!test_uses_postgres() && unlink(path)) || rmdir(folder);
 }
 
 /* ---- Idempotency keys ---- */
@@ -213,6 +223,42 @@ static void test_quotas(void **state)
     assert_int_equal(take(&two, "a", "images"), 0);
 }
 
+/* ---- Two servers at once ---- */
+
+#define N_RACES 50
+
+static atomic_int n_units;
+static atomic_int n_claims;
+
+static void *race(void *context)
+{
+    const struct ica_server_state *server = context;
+    const struct ica_quota quota = {
+        .key = "a", .unit = "images", .max = N_RACES, .period_s = 60 * N_RACES};
+    for (int i = 0; i < N_RACES; i++) {
+        const char key[] = {(char)('A' + i), 0};
+        struct ica_stored_response response;
+        enum ica_claim result;
+        double wait_s;
+        n_units += !server->quotas->ops->take(server->quotas, &quota, &wait_s, NULL) && wait_s <= 0;
+        n_claims += !server->idempotency->ops->claim(server->idempotency, key, "a", &result,
+                                                     &response, NULL) &&
+                    result == ICA_CLAIM_GRANTED;
+    }
+    return NULL;
+}
+
+static void test_nothing_is_granted_twice(void **state)
+{
+    pthread_t other;
+    (void)state;
+    assert_int_equal(pthread_create(&other, NULL, race, &two), 0);
+    (void)race(&one);
+    assert_int_equal(pthread_join(other, NULL), 0);
+    assert_int_equal(n_units, N_RACES);
+    assert_int_equal(n_claims, N_RACES);
+}
+
 /* ---- The file ---- */
 
 static void test_a_damaged_file_is_replaced(void **state)
@@ -251,8 +297,12 @@ int main(void)
         TEST(test_logins),
         TEST(test_the_oldest_login_is_dropped),
         TEST(test_quotas),
+        TEST(test_nothing_is_granted_twice),
+    };
+    const struct CMUnitTest file_tests[] = {
         TEST(test_a_damaged_file_is_replaced),
         TEST(test_without_a_file_the_state_is_private),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, NULL, NULL) +
+           (test_uses_postgres() ? 0 : cmocka_run_group_tests(file_tests, NULL, NULL));
 }

@@ -158,10 +158,10 @@ static enum ica_status run(struct work *work, struct ica_collection_summary *sum
     enum ica_status status = update_under_lease(work, summary, &error);
     lock(work);
     work->job.message[0] = 0;
-    work->job.state = !status                    ? ICA_JOB_DONE
+    work->job.state = !status                        ? ICA_JOB_DONE
                       : is_interrupted(work, status) ? ICA_JOB_WAITING
-                      : status == ICA_ECANCELLED ? ICA_JOB_CANCELLED
-                                                 : ICA_JOB_FAILED;
+                      : status == ICA_ECANCELLED     ? ICA_JOB_CANCELLED
+                                                     : ICA_JOB_FAILED;
     if (status) {
         (void)snprintf(work->job.message, sizeof work->job.message, "%s", error.text);
     } else {
@@ -234,7 +234,7 @@ struct ica_jobs {
     struct ica_batch_worker batches;
     struct ica_background_pass background;
     bool has_resumed;
-    bool may_hold_job; /* a write that takes or ends a job has failed, or its answer was lost */
+    bool may_hold_job;     /* a write that takes or ends a job has failed, or its answer was lost */
     pthread_mutex_t mutex; /* of what follows */
     struct work work;      /* at hand; without an id: none */
     double looked_s;       /* at the folders */
@@ -363,8 +363,8 @@ static bool do_next(struct ica_jobs *jobs, const atomic_bool *stop)
     (void)pthread_mutex_unlock(&jobs->mutex);
     enum ica_status status = run(&jobs->work, &summary, &error);
     if (status) {
-        ica_log(status == ICA_EFULL || status == ICA_EBUSY ? ICA_LOG_WARNING : ICA_LOG_INFO, AREA, "collection %s: %s",
-                job.collection, error.text);
+        ica_log(status == ICA_EFULL || status == ICA_EBUSY ? ICA_LOG_WARNING : ICA_LOG_INFO, AREA,
+                "collection %s: %s", job.collection, error.text);
     }
     (void)pthread_mutex_lock(&jobs->mutex);
     jobs->work.job.id[0] = 0;
@@ -379,7 +379,8 @@ static void resume(struct ica_jobs *jobs)
 {
     struct ica_error error = {0};
     release_dead(jobs->config.store);
-    enum ica_status status = ica_upkeep_resume(jobs->config.collections, jobs->config.store, &error);
+    enum ica_status status =
+        ica_upkeep_resume(jobs->config.collections, jobs->config.store, &error);
     jobs->has_resumed = status != ICA_EBUSY;
     if (status && !jobs->has_failed) {
         ica_log(ICA_LOG_WARNING, AREA, "%s", error.text);

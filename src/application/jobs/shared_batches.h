@@ -26,7 +26,8 @@ struct ica_batch_worker {
     char failed_job[ICA_COLLECTION_ID_SIZE]; /* which this process cannot help with; starts "" */
 };
 
-/* Run one batch of another process's job; false if there was none, or the store is unavailable. After a failure, which is logged, or once `*stop` is true, the batch is handed back. */
+/* Run one batch of another process's job; false if there was none, or the store is unavailable.
+ * After a failure, which is logged, or once `*stop` is true, the batch is handed back. */
 bool ica_shared_batches_help(struct ica_batch_worker *worker, const atomic_bool *stop);
 
 #endif

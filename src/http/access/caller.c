@@ -202,8 +202,9 @@ bool ica_http_caller_may(struct ica_http_request *request)
     } else if (wait_s > 0) {
         put_off(request, wait_s);
     } else if (caller->is_unchecked) {
-        ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0,
-                        "The key cannot be checked while the database is unavailable: try again soon.");
+        ica_http_refuse(
+            request, MHD_HTTP_SERVICE_UNAVAILABLE, 0,
+            "The key cannot be checked while the database is unavailable: try again soon.");
     } else if (caller->is_stranger) {
         ica_http_refuse(request, MHD_HTTP_UNAUTHORIZED, 0,
                         "The server does not know this key: it may have been revoked.");

@@ -28,7 +28,7 @@ enum ica_status ica_http_sessions_begin(struct ica_login_store *logins, const ch
 }
 
 enum ica_status ica_http_sessions_find(struct ica_login_store *logins, const char *token,
-                            char key[ICA_SHA256_TEXT_SIZE])
+                                       char key[ICA_SHA256_TEXT_SIZE])
 {
     char hash[ICA_SHA256_TEXT_SIZE];
     struct ica_error error = {0};

@@ -14,9 +14,10 @@ enum ica_status ica_http_sessions_begin(struct ica_login_store *logins, const ch
                                         char token[ICA_HTTP_SESSION_SIZE],
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* The hash of the key's secret; "" if there is no such session. Fails like the store, and logs it. */
+/* The hash of the key's secret; "" if there is no such session. Fails like the store, and logs it.
+ */
 enum ica_status ica_http_sessions_find(struct ica_login_store *logins, const char *token,
-                            char key[ICA_SHA256_TEXT_SIZE]) ICA_MUST_CHECK;
+                                       char key[ICA_SHA256_TEXT_SIZE]) ICA_MUST_CHECK;
 
 enum ica_status ica_http_sessions_end(struct ica_login_store *logins, const char *token,
                                       struct ica_error *err) ICA_MUST_CHECK;

@@ -8,7 +8,8 @@
 
 /* Borrows `shared` and `log`. ICA_ENOMEM. */
 enum ica_status ica_http_relay_open(struct ica_http_relay **out, struct ica_http_shared *shared,
-                                    struct ica_event_log *log, struct ica_error *err) ICA_MUST_CHECK;
+                                    struct ica_event_log *log,
+                                    struct ica_error *err) ICA_MUST_CHECK;
 
 /* Copy all that is committed by now. May wait. */
 void ica_http_relay_sync(struct ica_http_relay *relay);

@@ -107,7 +107,8 @@ void ica_metrics_write_state(struct ica_metrics_text *text, const struct ica_htt
     ICA_METRICS_WRITE(text, PREFIX "info{version=\"%s\",model=\"%s\"} 1\n", service->config.version,
                       service->engine.embedder->model.name);
     gauge(text, PREFIX "ready", "1 if GET /readyz says so.",
-          !atomic_load(&service->model_fails) && !atomic_load(&service->shared->is_leaving) && !store.is_down);
+          !atomic_load(&service->model_fails) && !atomic_load(&service->shared->is_leaving) &&
+              !store.is_down);
     write_requests(text, service);
     if (store.has_queue) { /* an autoscaler must not take an outage for an empty queue */
         write_queue(text, &store.queue);

@@ -218,7 +218,9 @@ static enum ica_status start(struct ica_http_service *service, struct ica_error 
     if (!status && config->jobs) {
         status = ica_http_store_monitor_open(&shared->store_monitor, shared, err);
     }
-    return status || !config->events ? status : ica_http_relay_open(&shared->relay, shared, config->events, err);
+    return status || !config->events
+               ? status
+               : ica_http_relay_open(&shared->relay, shared, config->events, err);
 }
 
 enum ica_status ica_http_service_open(struct ica_http_service *service,

@@ -20,15 +20,15 @@ struct ica_http_limits {
 /* What exists once, however often the model changes. */
 struct ica_http_shared {
     struct ica_http_limits limits;
-    atomic_size_t json_bytes;           /* held by the JSON bodies of all requests */
-    atomic_bool is_leaving;             /* no more requests should come */
-    atomic_bool draining;               /* nothing new is begun */
-    atomic_bool closing;                /* work in progress is to be cancelled */
-    atomic_size_t n_active;             /* requests that are not answered yet */
-    struct ica_http_reminder heartbeat; /* of the claims of idempotency keys */
-    struct ica_http_relay *relay;       /* fills the feed; NULL without an event log */
+    atomic_size_t json_bytes;                     /* held by the JSON bodies of all requests */
+    atomic_bool is_leaving;                       /* no more requests should come */
+    atomic_bool draining;                         /* nothing new is begun */
+    atomic_bool closing;                          /* work in progress is to be cancelled */
+    atomic_size_t n_active;                       /* requests that are not answered yet */
+    struct ica_http_reminder heartbeat;           /* of the claims of idempotency keys */
+    struct ica_http_relay *relay;                 /* fills the feed; NULL without an event log */
     struct ica_http_store_monitor *store_monitor; /* NULL without a store */
-    pthread_mutex_t mutex;              /* of `current`, and of each service's `n_users` */
+    pthread_mutex_t mutex; /* of `current`, and of each service's `n_users` */
     struct ica_http_service *current;
 };
 

@@ -7,12 +7,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "adapters/stores/key_file/key_file.h"
 #include "adapters/stores/sql/jobs/job_store.h"
 #include "adapters/stores/sqlite/collections/pool.h"
 #include "adapters/stores/sqlite/collections/stores.h"
 #ifdef ICA_WITH_POSTGRES
 #include <libpq-fe.h>
 
+#include "adapters/stores/postgres/key_store.h"
 #include "adapters/stores/postgres/pool.h"
 #include "adapters/stores/postgres/stores.h"
 #endif
@@ -94,5 +96,21 @@ struct ica_job_store *test_job_store_open(const char *path)
     struct ica_sql_pool *pool = test_pool_open(path);
     require(ica_sql_job_store_open(&store, pool, &err), &err);
     ica_pool_release(pool);
+    return store;
+}
+
+struct ica_key_store *test_key_store_open(const char *path)
+{
+    struct ica_key_store *store = NULL;
+    struct ica_error err = {0};
+#ifdef ICA_WITH_POSTGRES
+    if (test_uses_postgres()) {
+        struct ica_sql_pool *pool = open_postgres(path);
+        require(ica_postgres_key_store_open(&store, pool, &err), &err);
+        ica_pool_release(pool);
+        return store;
+    }
+#endif
+    require(ica_key_file_open(&store, path, &err), &err);
     return store;
 }

@@ -7,6 +7,7 @@
 
 #include "ports/collection_store.h"
 #include "ports/job_store.h"
+#include "ports/key_store.h"
 #include "support/sql/pool.h"
 
 bool test_uses_postgres(void);
@@ -15,5 +16,6 @@ bool test_uses_postgres(void);
 struct ica_sql_pool *test_pool_open(const char *path);
 struct ica_collection_store *test_collection_store_open(const char *path);
 struct ica_job_store *test_job_store_open(const char *path);
+struct ica_key_store *test_key_store_open(const char *path); /* without PostgreSQL, a key file */
 
 #endif

@@ -7,6 +7,7 @@
 
 #include "adapters/stores/postgres/driver.h"
 #include "adapters/stores/postgres/errors.h"
+#include "adapters/stores/sql/jobs/job_lease.h"
 #include "base/log.h"
 
 #define OLDEST_SERVER 140000
@@ -220,7 +221,9 @@ enum ica_status ica_postgres_begin(const struct ica_database *database, struct i
                    "SET LOCAL idle_in_transaction_session_timeout = " SILENCE_MS ";"
                    "SET LOCAL tcp_user_timeout = " SILENCE_MS "; SET LOCAL lock_timeout = %d",
                    connection->lock_timeout_ms ? connection->lock_timeout_ms : LOCK_TIMEOUT_MS);
-    return run(connection, sql, true, err);
+    enum ica_status status = run(connection, sql, true, err);
+    status = status ? status : ica_job_lease_check(database, err);
+    return status ? ica_postgres_end(database, status, err) : ICA_OK;
 }
 
 void ica_postgres_roll_back(struct ica_postgres_connection *connection)

@@ -105,11 +105,12 @@ static enum ica_status start_passes(const struct call *call, struct ica_error *e
     static const char add_model[] =
         "INSERT INTO models (name, version, weights_sha256) SELECT ?2, ?3, ?4"
         " WHERE NOT EXISTS " ICA_SQL_MODEL " ON CONFLICT DO NOTHING";
-    const char *add_passes = ICA_SQL_LOCKING(call->database,
-        "INSERT INTO embedding_passes (collection, model) SELECT id, " ICA_SQL_MODEL
-        " FROM collections WHERE NOT EXISTS (SELECT 1 FROM embedding_passes"
-        "  WHERE collection = collections.id AND model = " ICA_SQL_MODEL ")",
-        "FOR NO KEY UPDATE SKIP LOCKED", " ON CONFLICT DO NOTHING");
+    const char *add_passes =
+        ICA_SQL_LOCKING(call->database,
+                        "INSERT INTO embedding_passes (collection, model) SELECT id, " ICA_SQL_MODEL
+                        " FROM collections WHERE NOT EXISTS (SELECT 1 FROM embedding_passes"
+                        "  WHERE collection = collections.id AND model = " ICA_SQL_MODEL ")",
+                        "FOR NO KEY UPDATE SKIP LOCKED", " ON CONFLICT DO NOTHING");
     enum ica_status status = run(call, (struct statement){.sql = add_model}, err);
     return status ? status : run(call, (struct statement){.sql = add_passes}, err);
 }
@@ -134,7 +135,8 @@ static enum ica_status count(const struct call *call, struct ica_queue_progress 
     static const char sql[] =
         "SELECT n_images, CASE WHEN EXISTS (SELECT 1 FROM embedding_passes WHERE" OF_PASS ")"
         "  THEN (SELECT count(*) FROM embedding_queue WHERE" OF_PASS " AND attempts = 0)"
-        "  ELSE (SELECT count(*) FROM images WHERE collection = ?1 AND NOT is_gone AND problem IS NULL"
+        "  ELSE (SELECT count(*) FROM images WHERE collection = ?1 AND NOT is_gone AND problem IS "
+        "NULL"
         "   AND NOT EXISTS (SELECT 1 FROM vectors WHERE" ICA_SQL_VECTOR_OF_IMAGE ")) END,"
         " (SELECT count(*) FROM embedding_queue WHERE" OF_PASS " AND attempts > 0)"
         " FROM collections WHERE id = ?1";
@@ -189,7 +191,8 @@ static enum ica_status hold(const struct call *call, const struct ica_queue_batc
 static enum ica_status find_next(const struct call *call, size_t limit, struct ica_queue_batch *out,
                                  struct ica_error *err)
 {
-    const char *sql = ICA_SQL_LOCKING(call->database,
+    const char *sql = ICA_SQL_LOCKING(
+        call->database,
         "SELECT queue.collection, number, priority FROM embedding_queue AS queue CROSS JOIN images"
         " WHERE images.id = image"
         "  AND NOT EXISTS (SELECT 1 FROM jobs WHERE state IN ('waiting', 'running'))"

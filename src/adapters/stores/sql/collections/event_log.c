@@ -99,7 +99,8 @@ static void destroy(struct ica_event_log *self)
     free(self);
 }
 
-static const struct ica_event_log_ops ops = {.read = read_events, .wait = wait_to_poll, .destroy = destroy};
+static const struct ica_event_log_ops ops = {
+    .read = read_events, .wait = wait_to_poll, .destroy = destroy};
 
 enum ica_status ica_sql_event_log_open(struct ica_event_log **out, struct ica_sql_pool *pool,
                                        struct ica_error *err)

@@ -30,7 +30,8 @@ enum ica_status ica_job_query_read(struct ica_sql_pool *pool, const struct ica_j
 {
     const struct ica_database *database = NULL;
     enum ica_status status = ica_pool_take(pool, ICA_CONNECTION_READ, &database, err);
-    return status ? status : ica_pool_give_back(pool, database, ica_job_query_run(database, query, err));
+    return status ? status
+                  : ica_pool_give_back(pool, database, ica_job_query_run(database, query, err));
 }
 
 enum ica_status ica_job_query_note_row(void *out, struct ica_statement *row, struct ica_error *err)

@@ -10,7 +10,7 @@ struct ica_job_query {
     const char *sql;
     const char *texts[5]; /* ?1 to ?5 */
     int64_t numbers[4];   /* ?6 to ?9 */
-    ica_visit_row *read; /* may be NULL */
+    ica_visit_row *read;  /* may be NULL */
     void *out;
 };
 

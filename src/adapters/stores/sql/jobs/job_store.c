@@ -78,8 +78,9 @@ static enum ica_status lock_collection(const struct ica_database *database, cons
         .out = &exists,
     };
     enum ica_status status = ica_job_query_run(database, &lock, err);
-    return status || exists ? status
-                            : ica_error_set(err, ICA_ENOTFOUND, "There is no collection %.16s.", id);
+    return status || exists
+               ? status
+               : ica_error_set(err, ICA_ENOTFOUND, "There is no collection %.16s.", id);
 }
 
 static enum ica_status insert_job(const struct ica_database *database, const struct adding *adding,
@@ -166,11 +167,12 @@ static enum ica_status take_within(const struct ica_database *database, void *co
     const struct taking *taking = context;
     char id[ICA_COLLECTION_ID_SIZE] = "";
     const struct ica_job_query find = {
-        .sql = ICA_SQL_LOCKING(database,
-                               "SELECT jobs.id FROM jobs JOIN collections ON collections.id = collection"
-                               " WHERE (?1 = '' OR collection = ?1) AND" IS_AVAILABLE
-                               " ORDER BY state = 'waiting', created_ms, jobs.rowid LIMIT 1",
-                               "FOR UPDATE SKIP LOCKED", ""),
+        .sql = ICA_SQL_LOCKING(
+            database,
+            "SELECT jobs.id FROM jobs JOIN collections ON collections.id = collection"
+            " WHERE (?1 = '' OR collection = ?1) AND" IS_AVAILABLE
+            " ORDER BY state = 'waiting', created_ms, jobs.rowid LIMIT 1",
+            "FOR UPDATE SKIP LOCKED", ""),
         .texts = {taking->collection ? taking->collection : ""},
         .read = read_id,
         .out = id,

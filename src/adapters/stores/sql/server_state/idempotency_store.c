@@ -7,7 +7,7 @@
 #include "adapters/stores/sql/server_state/state_database.h"
 #include "base/deadline.h"
 
-#define LOCK "responses"
+#define LOCK            "responses"
 #define QUOTED(text)    #text
 #define TEXT_OF(number) QUOTED(number)
 #define RENEWAL_S       (ICA_CLAIM_LEASE_S / 3.0)
@@ -51,13 +51,14 @@ static enum ica_status read_entry(struct ica_statement *row, void *out, struct i
 }
 
 /* Drop the oldest responses, but no claims, to make room for this one. */
-static enum ica_status insert_claim(const struct ica_state_transaction *transaction, struct claiming *claiming,
-                                    struct ica_error *err)
+static enum ica_status insert_claim(const struct ica_state_transaction *transaction,
+                                    struct claiming *claiming, struct ica_error *err)
 {
     const struct ica_state_query make_room = {
-        .sql = "DELETE FROM responses WHERE id IN (SELECT id FROM responses WHERE owner IS NULL"
-               " ORDER BY id LIMIT (SELECT CASE WHEN count(*) < ?6 THEN 0 ELSE count(*) + 1 - ?6 END"
-"  FROM responses))",
+        .sql =
+            "DELETE FROM responses WHERE id IN (SELECT id FROM responses WHERE owner IS NULL"
+            " ORDER BY id LIMIT (SELECT CASE WHEN count(*) < ?6 THEN 0 ELSE count(*) + 1 - ?6 END"
+            "  FROM responses))",
         .number = ICA_MAX_STORED_RESPONSES,
     };
     const struct ica_state_query insert = {
@@ -89,8 +90,9 @@ static enum ica_status claim_within(const struct ica_state_transaction *transact
     claiming->result = ICA_CLAIM_GRANTED;
     enum ica_status status = ica_state_step(transaction, &expire, err);
     status = status ? status : ica_state_step(transaction, &select, err);
-    return status || claiming->result != ICA_CLAIM_GRANTED ? status
-                                                           : insert_claim(state, claiming, err);
+    return status || claiming->result != ICA_CLAIM_GRANTED
+               ? status
+               : insert_claim(transaction, claiming, err);
 }
 
 static enum ica_status claim(struct ica_idempotency_store *self, const char *key,
@@ -114,15 +116,16 @@ static enum ica_status claim(struct ica_idempotency_store *self, const char *key
 
 /* ---- Finishing ---- */
 
-static enum ica_status store_and_prune(const struct ica_state_transaction *transaction, void *context,
-                                       struct ica_error *err)
+static enum ica_status store_and_prune(const struct ica_state_transaction *transaction,
+                                       void *context, struct ica_error *err)
 {
     const struct ica_state_query *update = context;
     const struct ica_state_query prune = {
         .sql = "DELETE FROM responses WHERE key != ?1 AND id IN (SELECT id FROM"
                " (SELECT id, sum(size) OVER (ORDER BY is_new DESC, id DESC) AS total FROM"
                "  (SELECT id, key = ?1 AS is_new, length(body) AS size FROM responses"
-               "   WHERE owner IS NULL" ICA_SQL_NO_LIMIT ") AS sizes)" /* the limit keeps bodies out of the sort */
+               "   WHERE owner IS NULL" ICA_SQL_NO_LIMIT
+               ") AS sizes)" /* the limit keeps bodies out of the sort */
                " AS totals WHERE total > ?6)",
         .texts = {update->texts[0]},
         .number = (double)ICA_MAX_STORED_RESPONSE_BYTES,
@@ -185,8 +188,8 @@ static const struct ica_idempotency_store_ops ops = {
     .claim = claim, .finish = finish, .renew = renew, .destroy = destroy};
 
 enum ica_status ica_sql_idempotency_store_open(struct ica_idempotency_store **out,
-                                                  const struct ica_state_database *state,
-                                                  struct ica_error *err)
+                                               const struct ica_state_database *state,
+                                               struct ica_error *err)
 {
     struct idempotency_store *store = calloc(1, sizeof *store);
     if (!store) {

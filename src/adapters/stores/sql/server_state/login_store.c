@@ -17,8 +17,8 @@ static struct ica_state_database *state_of(struct ica_login_store *self)
     return &((struct login_store *)self)->state;
 }
 
-static enum ica_status insert_and_prune(const struct ica_state_transaction *transaction, void *insert,
-                                        struct ica_error *err)
+static enum ica_status insert_and_prune(const struct ica_state_transaction *transaction,
+                                        void *insert, struct ica_error *err)
 {
     const struct ica_state_query prune = {
         .sql = "DELETE FROM logins WHERE expires <= ?7 OR rowid IN"
@@ -34,7 +34,7 @@ static enum ica_status add(struct ica_login_store *self, const char *token_hash,
 {
     struct ica_state_query insert = {
         .sql = "INSERT INTO logins (token_hash, key_hash, expires) VALUES (?1, ?2, ?7 + ?6)"
-" ON CONFLICT (token_hash) DO UPDATE SET key_hash = ?2, expires = ?7 + ?6",
+               " ON CONFLICT (token_hash) DO UPDATE SET key_hash = ?2, expires = ?7 + ?6",
         .texts = {token_hash, key_hash},
         .number = ICA_LOGIN_S,
     };
@@ -86,7 +86,9 @@ static enum ica_status read_realm(struct ica_statement *row, void *out, struct i
     return ICA_OK;
 }
 
-enum ica_status ica_sql_login_store_open(struct ica_login_store **out, const struct ica_state_database *state, struct ica_error *err)
+enum ica_status ica_sql_login_store_open(struct ica_login_store **out,
+                                         const struct ica_state_database *state,
+                                         struct ica_error *err)
 {
     struct login_store *store = calloc(1, sizeof *store);
     if (!store) {

@@ -31,7 +31,7 @@ static enum ica_status take_within(const struct ica_state_transaction *transacti
     /* The cap matters when the system's clock was set back. */
     const struct ica_state_query select = {
         .sql = "SELECT CASE WHEN refilled < ?7 + ?6 THEN refilled ELSE ?7 + ?6 END"
-" FROM quotas WHERE key = ?1 AND unit = ?2",
+               " FROM quotas WHERE key = ?1 AND unit = ?2",
         .texts = {quota->key, quota->unit},
         .number = quota->period_s,
         .read = read_allowance,
@@ -72,7 +72,9 @@ static void destroy(struct ica_quota_store *self)
 
 static const struct ica_quota_store_ops ops = {.take = take, .destroy = destroy};
 
-enum ica_status ica_sql_quota_store_open(struct ica_quota_store **out, const struct ica_state_database *state, struct ica_error *err)
+enum ica_status ica_sql_quota_store_open(struct ica_quota_store **out,
+                                         const struct ica_state_database *state,
+                                         struct ica_error *err)
 {
     struct quota_store *store = calloc(1, sizeof *store);
     if (!store) {

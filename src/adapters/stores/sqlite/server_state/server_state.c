@@ -18,7 +18,8 @@ enum ica_status ica_sqlite_server_state_open(struct ica_server_state *out, const
         ica_state_discard_damaged(path);
     }
     for (size_t i = 0; i < N_STORES && !status; i++) {
-        states[i] = (struct ica_state_database){.clock = clock, .fall_back = ica_state_pool_fall_back};
+        states[i] =
+            (struct ica_state_database){.clock = clock, .fall_back = ica_state_pool_fall_back};
         status = ica_state_pool_open(&states[i].pool, path, err);
     }
     status = status ? status : ica_sql_login_store_open(&out->logins, &states[0], err);

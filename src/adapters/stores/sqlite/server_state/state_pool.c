@@ -159,7 +159,8 @@ static void destroy(struct ica_sql_pool *self)
     free(pool);
 }
 
-static const struct ica_sql_pool_ops ops = {.take = take, .give_back = give_back, .destroy = destroy};
+static const struct ica_sql_pool_ops ops = {
+    .take = take, .give_back = give_back, .destroy = destroy};
 
 enum ica_status ica_state_pool_open(struct ica_sql_pool **out, const char *path,
                                     struct ica_error *err)
@@ -174,7 +175,8 @@ enum ica_status ica_state_pool_open(struct ica_sql_pool **out, const char *path,
         return ica_error_nomem(err, schema.what);
     }
     pool->base = (struct ica_sql_pool){.ops = &ops, .dialect = ICA_SQL_SQLITE, .path = name};
-    pool->database = (struct ica_database){.driver = &ica_sqlite_driver, .path = name, .schema = &schema};
+    pool->database =
+        (struct ica_database){.driver = &ica_sqlite_driver, .path = name, .schema = &schema};
     (void)pthread_mutex_init(&pool->mutex, NULL);
     *out = &pool->base;
     if (!path) {
@@ -182,5 +184,6 @@ enum ica_status ica_state_pool_open(struct ica_sql_pool **out, const char *path,
     }
     /* Without a descriptor: closing one would drop this process's locks on the file. */
     (void)mknod(path, S_IFREG | 0600, 0);
-    return open_as(&pool->database, path, &cause) ? ica_state_pool_fall_back(*out, &cause, err) : ICA_OK;
+    return open_as(&pool->database, path, &cause) ? ica_state_pool_fall_back(*out, &cause, err)
+                                                  : ICA_OK;
 }
