@@ -137,7 +137,7 @@ struct ica_collection_store_ops {
                               const struct ica_collection_change *change, int64_t *now,
                               struct ica_error *err);
 
-    /* Whether any collection has a file of this content that was uploaded. */
+    /* Whether any collection has an upload or a preview of this content in the blob store. */
     enum ica_status (*uses)(struct ica_collection_store *self, const char *sha256, bool *used,
                             struct ica_error *err);
 

@@ -6,6 +6,7 @@
 #include "adapters/stores/blob_folder/blob_folder.h"
 #include "adapters/stores/sql/jobs/job_store.h"
 #include "adapters/stores/sqlite/backup.h"
+#include "adapters/stores/sqlite/collections/pool.h"
 #include "adapters/stores/sqlite/collections/stores.h"
 #include "adapters/system/system_clock/system_clock.h"
 #include "application/collections/local_client.h"
@@ -13,6 +14,7 @@
 #include "base/log.h"
 #include "base/loopback.h"
 #include "cli/copies/copy_inspection.h"
+#include "program/blobs.h"
 #include "program/database.h"
 #include "program/program.h"
 
@@ -21,6 +23,16 @@ static enum ica_status open_folder(void *context, const char *path, struct ica_i
                                    struct ica_error *err)
 {
     return ica_program_open_folder(context, path, true, out, err);
+}
+
+static enum ica_status open_blobs(struct program *program, struct ica_sql_pool *pool,
+                                  const char *place, const char *own_folder, struct ica_error *err)
+{
+    struct ica_blobs_request request = {.place = place, .own_folder = own_folder};
+    enum ica_status status = ica_pool_take(pool, ICA_CONNECTION_WRITE, &request.database, err);
+    return status ? status
+                  : ica_pool_give_back(pool, request.database,
+                                       ica_program_open_blobs(&request, &program->blobs, err));
 }
 
 static enum ica_status open_in_folder(struct program *program, const struct ica_settings *settings,
@@ -43,25 +55,23 @@ static enum ica_status open_in_folder(struct program *program, const struct ica_
     if (!status) {
         status = ica_sqlite_job_store_open(&program->job_store, folder->database, err);
     }
-    return status ? status : ica_blob_folder_open(&program->blobs, folder->files, err);
+    struct ica_sql_pool *pool = NULL;
+    status = status ? status : ica_sqlite_pool_open(&pool, folder->database, err);
+    status = status ? status : open_blobs(program, pool, settings->blobs, folder->files, err);
+    ica_pool_release(pool);
+    return status;
 }
 
 static enum ica_status open_in_database(struct program *program,
                                         const struct ica_settings *settings, struct ica_error *err)
 {
-    const char *blobs = getenv("ICA_BLOBS");
     enum ica_status status = ica_check_database_url(settings->collections, err);
-    if (!status && !blobs) { /* a default folder would be another one on each machine */
-        return ica_error_set(err, ICA_EINVALID,
-                             "With PostgreSQL, --blobs must say where uploaded images are kept: "
-                             "s3://BUCKET/PREFIX, or a folder that all servers and workers share.");
-    }
     status = status ? status : ica_open_database(&program->database, settings->collections, err);
     if (!status) {
         status = ica_open_database_collections(&program->collection_store, program->database, err);
     }
     status = status ? status : ica_sql_job_store_open(&program->job_store, program->database, err);
-    return status ? status : ica_blob_folder_open(&program->blobs, blobs, err);
+    return status ? status : open_blobs(program, program->database, settings->blobs, NULL, err);
 }
 
 /* Collections that the engine works on; it is copied. */
@@ -74,6 +84,7 @@ static enum ica_status open_store(struct program *program, const struct ica_sett
     const struct ica_collections_config config = {
         .store = program->collection_store,
         .blobs = program->blobs,
+        .offloads_previews = ica_blobs_are_in_s3(settings->blobs),
         .engine = engine,
         .background = settings->no_background_embedding ? NULL : ica_text_search_refiner(engine),
         .grouping = ica_grouping_options_default(), /* the same whoever updates them */
@@ -99,7 +110,8 @@ enum ica_status ica_program_open_jobs(struct program *program, const struct ica_
         .only_queues = settings->command == ICA_COMMAND_SERVE && settings->no_jobs,
     };
     status = status ? status : ica_jobs_open(&program->jobs, &config, err);
-    if (!status || *settings->collections || settings->command == ICA_COMMAND_WORKER) {
+    if (!status || *settings->collections || *settings->blobs ||
+        settings->command == ICA_COMMAND_WORKER) {
         return status;
     }
     /* Nobody has asked for collections: whatever else the server does, it does without them. Where

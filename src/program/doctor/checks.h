@@ -22,7 +22,15 @@ void ica_check_decoders(const struct ica_settings *settings, struct ica_checkup 
 void ica_check_storage(const struct ica_settings *settings, struct ica_checkup *checkup);
 
 /* The PostgreSQL database at `url`, and pgvector. */
-void ica_check_database(const char *url, struct ica_checkup *checkup);
+void ica_check_database(const char *url, const char *blobs, struct ica_checkup *checkup);
+
+/* Whether objects can be stored at the S3 URL. */
+void ica_check_bucket(const char *url, struct ica_checkup *checkup);
+
+/* Whether `place`, the value of --blobs, is where a store keeps its files. */
+void ica_check_blobs_of_folder(const char *folder, const char *place, struct ica_checkup *checkup);
+void ica_check_blobs_of_database(struct ica_sql_pool *pool, const char *place,
+                                 struct ica_checkup *checkup);
 
 /* Ports, keys and certificates. */
 void ica_check_network(struct program *program, const struct ica_settings *settings,

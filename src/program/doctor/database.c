@@ -45,7 +45,7 @@ static void report_pgvector(const struct ica_postgres_facts *facts, struct ica_c
 }
 #endif
 
-void ica_check_database(const char *url, struct ica_checkup *checkup)
+void ica_check_database(const char *url, const char *blobs, struct ica_checkup *checkup)
 {
     struct ica_error err = {0};
     enum ica_status status = ica_check_database_url(url, &err);
@@ -56,6 +56,16 @@ void ica_check_database(const char *url, struct ica_checkup *checkup)
         report_store(&facts, checkup);
         report_pgvector(&facts, checkup);
     }
+    struct ica_sql_pool *pool = NULL;
+    if (!status && facts.format > 0 && !ica_open_database(&pool, url, NULL)) {
+        ica_check_blobs_of_database(pool, blobs, checkup);
+    } else if (!status && !*blobs) {
+        ica_checkup_add(checkup, "blobs", ICA_CHECK_NOTE,
+                        "Servers and workers on PostgreSQL need --blobs.");
+    }
+    ica_pool_release(pool);
+#else
+    (void)blobs;
 #endif
     if (status) {
         ica_checkup_add(checkup, "database", ICA_CHECK_PROBLEM, "%s", err.text);

@@ -99,7 +99,7 @@ static void check_collections(const struct ica_settings *settings, struct ica_ch
     const struct ica_sqlite_store store = {folder, ica_blob_folder_open};
     struct ica_error err = {0};
     if (ica_is_database_url(settings->collections)) {
-        ica_check_database(settings->collections, checkup);
+        ica_check_database(settings->collections, settings->blobs, checkup);
         return;
     }
     if (ica_path_collections(folder, settings->collections, NULL)) {
@@ -111,6 +111,7 @@ static void check_collections(const struct ica_settings *settings, struct ica_ch
     if (!status) {
         ica_checkup_add(checkup, "collections", ICA_CHECK_OK,
                         "%.300s/" ICA_STORE_DATABASE " is whole", folder);
+        ica_check_blobs_of_folder(folder, settings->blobs, checkup);
     } else if (status != ICA_ENOTFOUND) {
         ica_checkup_add(checkup, "collections", ICA_CHECK_PROBLEM, "%s", err.text);
     }
@@ -153,6 +154,11 @@ void ica_check_storage(const struct ica_settings *settings, struct ica_checkup *
     }
     check_index(settings, checkup);
     check_collections(settings, checkup);
+    if (strstr(settings->blobs, "://")) {
+        ica_check_bucket(settings->blobs, checkup);
+    } else if (*settings->blobs) {
+        check_place("blobs", settings->blobs, "--blobs", checkup);
+    }
     check_cache(settings, checkup);
     check_uploads(checkup);
 }

@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "adapters/stores/sql/blob_tables.h"
 #include "adapters/stores/sqlite/check.h"
 #include "adapters/stores/sqlite/collections/collection_schema.h"
 #include "adapters/stores/sqlite/connection.h"
@@ -128,7 +129,10 @@ static enum ica_status copy_uploads(struct copy *copy, const struct ica_database
     enum ica_status status = ica_database_prepare(
         database,
         "SELECT hash, name, path FROM (SELECT sha256 AS hash, name, path" UPLOADS
-        "  UNION ALL SELECT sidecar, name, path || '.xmp'" UPLOADS " AND sidecar IS NOT NULL)"
+        "  UNION ALL SELECT sidecar, name, path || '.xmp'" UPLOADS " AND sidecar IS NOT NULL"
+        "  UNION ALL SELECT CAST(jpeg AS TEXT), name, path || ' (preview)' FROM previews"
+        "  JOIN images ON image = images.id JOIN collections ON collection = collections.id"
+        "  WHERE " ICA_SQL_PREVIEW_IS_BLOB ")"
         " GROUP BY hash",
         &statement, err);
     while (!status && row) {
@@ -174,7 +178,13 @@ static enum ica_status take_stock(struct copy *copy, char *path, struct ica_erro
     /* Temporary files would need room on a disk that may be full. */
     status = status ? status : ica_database_run(&database, "PRAGMA temp_store = MEMORY", err);
     status = status ? status : count(&database, copy->summary, err);
-    status = status ? status : copy_uploads(copy, &database, err);
+    char blobs_id[ICA_RANDOM_ID_SIZE] = "";
+    status = status ? status : ica_sql_blob_store_id(&database, blobs_id, err);
+    if (*blobs_id && copy->to_files) {
+        ica_log(ICA_LOG_WARNING, "collections",
+                "only the database is copied; its files are in the folder %s of --blobs", blobs_id);
+    }
+    status = status || *blobs_id ? status : copy_uploads(copy, &database, err);
     ica_database_close(&database);
     return status;
 }

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "adapters/stores/sql/blob_tables.h"
 #include "adapters/stores/sql/collections/collection_database.h"
 #include "adapters/stores/sql/collections/collection_queries.h"
 #include "adapters/stores/sql/collections/derived_store.h"
@@ -191,10 +192,13 @@ static enum ica_status uses(struct ica_collection_store *self, const char *sha25
         " WHERE (sha256 = ?1 OR sidecar = ?1) AND folder IS NULL LIMIT 1",
         sha256,
         {0}};
-    int64_t found;
-    enum ica_status status = read_number(self, &sql, &found, err);
+    const struct ica_database *database;
+    int64_t found = 0;
+    enum ica_status status = ica_pool_take(pool_of(self), ICA_CONNECTION_READ, &database, err);
+    status = status ? status : ica_sql_number(database, &sql, &found, err);
     *used = found != 0;
-    return status;
+    status = status || *used ? status : ica_sql_is_preview(database, sha256, used, err);
+    return ica_pool_give_back(pool_of(self), database, status);
 }
 
 static enum ica_status size(struct ica_collection_store *self, uint64_t *bytes,

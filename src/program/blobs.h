@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Where a store of collections keeps its files: in its own folder, or in the place that --blobs
+ * names.
+ *
+ * There it uses nothing but PLACE/ID/, with a random id that its database records, so it can never
+ * clean up another store's files. A marker in PLACE/ID/ shows that it is the right place. */
+#ifndef ICA_PROGRAM_BLOBS_H
+#define ICA_PROGRAM_BLOBS_H
+
+#include "ports/blob_store.h"
+#include "support/sql/database.h"
+
+struct ica_blobs_request {
+    const char *place;                   /* an S3 URL or a folder; "": `own_folder` */
+    const char *own_folder;              /* NULL: the database has none */
+    const struct ica_database *database; /* outside a transaction */
+    bool only_inspects; /* do not tie the store to a place that it has not used yet */
+};
+
+bool ica_blobs_are_in_s3(const char *place);
+
+/* The first use of a place ties the store to it. ICA_EINVALID (its files are elsewhere),
+ * ICA_ENOTFOUND (`only_inspects`, and it has not used a place yet); or fails like both stores. */
+enum ica_status ica_program_open_blobs(const struct ica_blobs_request *request,
+                                       struct ica_blob_store **out,
+                                       struct ica_error *err) ICA_MUST_CHECK;
+
+/* Write, read and remove a small file in the place. Fails like the blob store. */
+enum ica_status ica_program_probe_blobs(const char *place, struct ica_error *err) ICA_MUST_CHECK;
+
+#endif

@@ -1,0 +1,149 @@
+# SPDX-License-Identifier: Apache-2.0
+"""--blobs: uploads and previews in a bucket or another folder, and what keeps stores from harming each other."""
+import concurrent.futures
+import json
+import os
+import subprocess
+import unittest
+from unittest import mock
+
+import server as support
+from collection_server import CollectionTest, photo, photos
+from s3_server import SECRET_KEY, S3Server
+
+INVALID = 2
+
+
+def contents(folder):
+    return sorted(path.read_bytes() for path in folder.glob("*/*") if not path.name.startswith("."))
+
+
+class BlobsTest(CollectionTest):
+    def upload(self, files, *flags, store=None):
+        with self.serve(*flags, store=store) as server:
+            shop = server.create("shop")
+            self.assertEqual(server.send(shop, files).status, 202)
+            server.wait()
+        return shop
+
+    def refusal(self, *flags, status=INVALID, **options):
+        done = self.run_command("list", *flags, **options)
+        self.assertEqual(done.returncode, status, done.stderr)
+        return done.stderr
+
+    def doctor(self, *flags):
+        done = subprocess.run(
+            [support.PROGRAM, "doctor", "--json", "--port", "0", "--web-port", "0", "--collections", str(self.store),
+             *support.SMALL_MODEL[:4], *flags], capture_output=True, check=False)
+        return [(check["state"], check["text"]) for check in json.loads(done.stdout)["checks"]
+                if check["part"] in ("blobs", "collections")]
+
+
+class FolderTest(BlobsTest):
+    def test_the_files_stay_in_their_first_place(self):
+        place = self.folder / "blobs"
+        self.upload(photos(("red", 2)), "--blobs", str(place))
+        self.assertFalse((self.store / "files").exists())
+        self.assertIn("use --blobs", self.refusal())
+        self.assertIn("are not in", self.refusal("--blobs", self.folder / "typo"))
+        self.assertFalse((self.folder / "typo").exists())
+        self.assertIn("problem", [state for state, _ in self.doctor()])
+
+        moved = place.rename(self.folder / "moved")
+        self.assertNotIn("problem", [state for state, _ in self.doctor("--blobs", str(moved))])
+        self.command("backup", self.folder / "backup")
+        self.command("show", "shop", "--blobs", moved, "--link-to", self.folder / "out", store=self.folder / "backup")
+        self.assertEqual(contents(self.folder / "out"), sorted(content for _, content in photos(("red", 2))))
+
+    def test_a_store_with_files_of_its_own_is_refused(self):
+        self.upload(photos(("red", 1)))
+        self.assertIn("collections migrate", self.refusal("--blobs", self.folder / "blobs"))
+        self.assertIn("1 images that were sent", self.command("list"))
+
+    def test_another_stores_files_are_not_cleaned_up(self):
+        self.upload(photos(("red", 2)))
+        files = list(self.store.glob("files/*/*"))
+        for path in files:
+            os.utime(path, (0, 0))
+        flags = ("--blobs", str(self.store / "files"))
+        self.upload(photos(("blue", 1)), *flags, store=self.folder / "other")
+        self.assertIn("1 images that were sent", self.command("list", *flags, store=self.folder / "other"))
+        self.assertEqual([path.exists() for path in files], [True, True])
+
+    def test_a_url_is_not_taken_for_a_folder(self):
+        message = self.refusal("--blobs", "https://me:hunter2@127.0.0.1:1/photos", cwd=self.folder)
+        self.assertIn("AWS_ENDPOINT_URL", message)
+        self.assertNotIn("hunter2", message)
+
+
+class BucketTest(BlobsTest):
+    @classmethod
+    def setUpClass(cls):
+        cls.s3 = S3Server()
+        cls.addClassCleanup(cls.s3.close)
+        variables = mock.patch.dict(os.environ, cls.s3.environment)
+        variables.start()
+        cls.addClassCleanup(variables.stop)
+
+    def setUp(self):
+        super().setUp()
+        self.prefix = self.folder.name
+        self.flags = ("--blobs", f"{self.s3.url}/{self.prefix}")
+
+    def files(self):
+        return [key for key in self.s3.keys(self.prefix) if "/files/" in key]
+
+    def test_originals_and_previews(self):
+        files = [("same.png", photo("red", 0)), ("same.png", photo("red", 1)), ("copy.png", photo("red", 0))]
+        shop = self.upload(files, *self.flags)
+        self.assertFalse((self.store / "files").exists())
+        stored = [self.s3.request("GET", key)[1] for key in self.files()]
+        with self.serve(*self.flags) as server:
+            self.assertEqual(server.request("GET", shop + "/images/2/original").body, photo("red", 1))
+            preview = server.request("GET", shop + "/images/1/preview").body
+            self.assertTrue(preview.startswith(b"\xff\xd8"))
+            self.assertIn(preview, stored)
+            self.assertEqual(stored.count(photo("red", 0)), 1)
+        for _ in range(2):  # the second run finds its own copies
+            self.command("show", "shop", *self.flags, "--copy-to", self.folder / "out")
+            self.assertEqual(contents(self.folder / "out"), sorted(content for _, content in files))
+        done = self.run_command("show", "shop", *self.flags, "--link-to", self.folder / "links")
+        self.assertIn("use --copy-to", done.stderr)
+        self.assertIn("copy.png", self.command("duplicates", "shop", *self.flags))
+
+    def test_stores_share_a_prefix_without_seeing_each_other(self):
+        self.upload(photos(("red", 1)), *self.flags)
+        other = self.folder / "other"
+        self.assertNotIn("uploads", self.command("list", *self.flags, store=other))
+        self.assertIn("2 uploads and previews", self.command("list", *self.flags))
+        self.assertIn("are not in", self.refusal("--blobs", f"{self.s3.url}/elsewhere"))
+        self.assertEqual(self.s3.keys("elsewhere"), [])
+
+    def test_processes_that_start_together_agree(self):
+        with concurrent.futures.ThreadPoolExecutor(4) as pool:
+            list(pool.map(lambda _: self.command("list", *self.flags), range(4)))
+        self.assertEqual(len(self.s3.keys(self.prefix)), 1)
+
+    def test_mistakes_name_their_cause(self):
+        message = self.refusal(*self.flags, status=5, variables={"AWS_SECRET_ACCESS_KEY": SECRET_KEY + "!"})
+        self.assertIn("SignatureDoesNotMatch", message)
+        self.assertNotIn(SECRET_KEY, message)
+        for place, variables, cause in (
+                ("s3://me:hunter2@photos", {}, "Invalid S3 URL"),
+                ("s3://photos/a/../b", {}, "segment"),
+                ("s3://photos", {"AWS_ACCESS_KEY_ID": ""}, "AWS_ACCESS_KEY_ID"),
+                ("s3://photos", {"AWS_SESSION_TOKEN": "token\n"}, "line break"),
+                ("s3://photos", {"AWS_ENDPOINT_URL_S3": self.s3.endpoint.removeprefix("http://")}, "AWS_ENDPOINT_URL")):
+            message = self.refusal("--blobs", place, variables=variables)
+            self.assertIn(cause, message)
+            self.assertNotIn("hunter2", message)
+
+    def test_doctor(self):
+        self.assertNotIn("problem", [state for state, _ in self.doctor(*self.flags)])
+        self.assertEqual(self.s3.keys(self.prefix), [])
+        with mock.patch.dict(os.environ, AWS_ACCESS_KEY_ID="nobody"):
+            self.assertRegex(dict(self.doctor(*self.flags))["problem"], "InvalidAccessKeyId")
+
+
+if __name__ == "__main__":
+    unittest.main()
