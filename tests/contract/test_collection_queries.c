@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/stores/sqlite/collections/stores.h"
 #include "application/collections/collections.h"
 #include "application/collections/lookups.h"
+#include "support/sql/test_stores.h"
 #include "support/test_random.h"
 #include "support/test_rounds.h"
 
@@ -41,7 +41,7 @@ static int set_up(void **state)
     (void)snprintf(f->folder, sizeof f->folder, "/tmp/ica-queries-XXXXXX");
     assert_non_null(mkdtemp(f->folder));
     (void)snprintf(path, sizeof path, "%s/store.db", f->folder);
-    assert_int_equal(ica_sqlite_collection_store_open(&f->store, path, NULL), ICA_OK);
+    f->store = test_collection_store_open(path);
     const struct ica_collections_config config = {.store = f->store, .engine = &engine};
     assert_int_equal(ica_collections_open(&f->collections, &config, NULL), ICA_OK);
     create(f);
@@ -133,7 +133,18 @@ static void test_filters(void **state)
     FOUND("123", 0);
     FOUND("1", .tag = "dog");
     FOUND("", .tag = "dog, outdoors");
+    FOUND("2", .tag = "hot dog");
+    FOUND("", .tag = "");
     FOUND("1", .folder = "2019/");
+    FOUND("1", .folder = "2019");
+    FOUND("", .folder = "201");
+    FOUND("123", .folder = "");
+    FOUND("", .name = "caf\xc9"); /* only ASCII letters have a case */
+    FOUND("", .camera = "\xff");
+    FOUND("12", .taken_to = "2020-01-01T00");
+    FOUND("", .near = (const double[]){0, 0});
+    FOUND("", .place = "no such place");
+    FOUND("13", .except = (const int64_t[]){2}, .n_except = 1);
     FOUND("1", .name = "CAF\xe9%");
     FOUND("", .name = "_");
     FOUND("1", .camera = "O'Neil");
@@ -159,6 +170,41 @@ static void test_queries_see_one_revision(void **state)
     ica_collection_queries_close(queries);
     queries = open_queries(f);
     FOUND("12", .name = "");
+    ica_collection_queries_close(queries);
+}
+
+/* More images than one round trip to PostgreSQL carries. */
+static void test_long_lists(void **state)
+{
+    enum { N = 1300, LIMIT = 600 };
+    struct fixture *f = *state;
+    static struct ica_image_entry entries[N];
+    static int64_t numbers[N];
+    for (size_t i = 0; i < N; i++) {
+        entries[i] = (struct ica_image_entry){.image.path = "x", .is_new = true};
+        numbers[i] = N - (int64_t)i;
+    }
+    change(f, (struct ica_collection_change){.images = entries, .n_images = N});
+    change(f, (struct ica_collection_change){.gone = (const int64_t[]){1, 1, N + 1}, .n_gone = 3});
+    struct ica_collection_queries *queries = open_queries(f);
+    assert_int_equal(queries->reader.collection.n_images, N - 1);
+    const struct ica_image_filter filters[] = {{.numbers = numbers, .n_numbers = N},
+                                               {.except = (const int64_t[]){N}, .n_except = 1},
+                                               {.name = "x"}};
+    for (size_t i = 0; i < sizeof filters / sizeof *filters; i++) {
+        const struct ica_image_query query = {
+            .grouping = 1, .filter = filters[i], .after = 10, .limit = LIMIT};
+        struct ica_number_list found = {0};
+        size_t n;
+        assert_int_equal(ica_lookup_images(queries, &query, &found, NULL), ICA_OK);
+        assert_int_equal(found.n, LIMIT);
+        for (size_t k = 0; k < found.n; k++) {
+            assert_int_equal(found.items[k], 11 + k);
+        }
+        free(found.items);
+        assert_int_equal(queries->ops->count(queries, &query, &n, NULL, NULL), ICA_OK);
+        assert_int_equal(n, N - 1 - filters[i].n_except);
+    }
     ica_collection_queries_close(queries);
 }
 
@@ -295,6 +341,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(test_filters, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_queries_see_one_revision, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_long_lists, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_assignments_equal_a_replay, set_up, tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/stores/sqlite/collections/stores.h"
+#include "support/sql/test_stores.h"
 #include "support/test_threads.h"
 
 #define ID    "0123456789abcdef"
@@ -26,7 +26,7 @@ struct fixture {
 
 static void open_store(struct fixture *f)
 {
-    assert_int_equal(ica_sqlite_collection_store_open(&f->store, f->path, &f->err), ICA_OK);
+    f->store = test_collection_store_open(f->path);
 }
 
 /* Where an adapter keeps what it has, what follows is read from there. */

@@ -12,7 +12,6 @@
 
 #include "adapters/codecs/jpeg/jpeg_encoder.h"
 #include "adapters/stores/blob_folder/blob_folder.h"
-#include "adapters/stores/sqlite/collections/stores.h"
 #include "adapters/system/folder/walked_folder.h"
 #include "adapters/system/system_clock/system_clock.h"
 #include "application/collections/update/collection_update.h"
@@ -20,6 +19,7 @@
 #include "support/memory_decoder.h"
 #include "support/memory_embedder.h"
 #include "support/serial_executor.h"
+#include "support/sql/test_stores.h"
 
 #define SIDE     8
 #define MAX_FILE 1024
@@ -49,7 +49,7 @@ static void open_collections(struct fixture *f)
 {
     char path[100];
     (void)snprintf(path, sizeof path, "%s/store.db", f->folder);
-    assert_int_equal(ica_sqlite_collection_store_open(&f->config.store, path, &f->err), ICA_OK);
+    f->config.store = test_collection_store_open(path);
     (void)snprintf(path, sizeof path, "%s/files", f->folder);
     assert_int_equal(ica_blob_folder_open(&f->config.blobs, path, &f->err), ICA_OK);
     assert_int_equal(ica_collections_open(&f->collections, &f->config, &f->err), ICA_OK);

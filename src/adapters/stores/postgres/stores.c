@@ -6,5 +6,5 @@
 enum ica_status ica_postgres_collection_store_open(struct ica_collection_store **out,
                                                    struct ica_sql_pool *pool, struct ica_error *err)
 {
-    return ica_sql_collection_store_open(out, pool, ica_collection_delete, err);
+    return ica_sql_collection_store_open(out, pool, NULL, err);
 }

@@ -171,8 +171,9 @@ static const char assignments[] =
     "  position bigint NOT NULL,"
     "  found_position bigint NOT NULL,"
     "  PRIMARY KEY (collection, grouping, image)," OF_GROUPING ");"
+    /* With the group first, a planner without statistics cannot take it for the primary key. */
     "CREATE INDEX assignments_by_group"
-    "  ON assignments (collection, grouping, group_id, position, image);"
+    "  ON assignments (group_id, grouping, collection, position, image);"
     "CREATE TABLE groups (" IN_GROUPING ","
     "  id bigint NOT NULL,"
     "  size bigint NOT NULL,"

@@ -104,12 +104,23 @@ enum ica_status ica_collection_delete(const struct ica_database *database, const
                : ica_error_set(err, ICA_ENOTFOUND, "There is no collection %.16s.", id);
 }
 
+static enum ica_status write_removal(const struct ica_database *database, void *context,
+                                     struct ica_error *err)
+{
+    const struct writing *writing = context;
+    return ica_collection_delete(database, writing->id, err);
+}
+
 static enum ica_status remove_collection(struct ica_collection_store *self, const char *id,
                                          struct ica_error *err)
 {
+    ica_collection_remover *remover = ((struct collection_store *)self)->remover;
+    if (!remover) {
+        return ica_pool_write(pool_of(self), write_removal, &(struct writing){.id = id}, err);
+    }
     const struct ica_database *database;
     enum ica_status status = ica_pool_take(pool_of(self), ICA_CONNECTION_WRITE, &database, err);
-    status = status ? status : ((struct collection_store *)self)->remover(database, id, err);
+    status = status ? status : remover(database, id, err);
     return ica_pool_give_back(pool_of(self), database, status);
 }
 

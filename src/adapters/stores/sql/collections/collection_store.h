@@ -11,11 +11,12 @@
 typedef enum ica_status ica_collection_remover(const struct ica_database *database, const char *id,
                                                struct ica_error *err);
 
-/* The plain way: one statement. */
+/* The statement alone, in a transaction or not. */
 enum ica_status ica_collection_delete(const struct ica_database *database, const char *id,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
-/* Keeps a reference to the pool. ICA_ENOMEM. */
+/* Keeps a reference to the pool. Without a `remover`, a collection is deleted in one transaction.
+ * ICA_ENOMEM. */
 enum ica_status ica_sql_collection_store_open(struct ica_collection_store **out,
                                               struct ica_sql_pool *pool,
                                               ica_collection_remover *remover,
