@@ -111,6 +111,20 @@ class BucketTest(BlobsTest):
         self.assertIn("use --copy-to", done.stderr)
         self.assertIn("copy.png", self.command("duplicates", "shop", *self.flags))
 
+    def test_nothing_is_acknowledged_during_an_outage(self):
+        with self.serve(*self.flags) as server:
+            shop = server.create("shop")
+            self.s3.kill()
+            try:
+                answer = server.send(shop, photos(("red", 1)))
+            finally:
+                self.s3.start()
+            self.assertEqual(answer.status, 503)
+            self.assertEqual(server.names(shop), {})
+            self.assertEqual(server.send(shop, photos(("red", 1))).status, 202)
+            server.wait()
+            self.assertEqual(server.request("GET", shop + "/images/1/preview").status, 200)
+
     def test_stores_share_a_prefix_without_seeing_each_other(self):
         self.upload(photos(("red", 1)), *self.flags)
         other = self.folder / "other"

@@ -7,6 +7,7 @@
 #include "base/text.h"
 
 #define MAX_WAIT_S 5 /* of an image for others */
+#define MAX_STALL_S (12 * 3600) /* half the time after which files without an image are deleted */
 
 void ica_http_image_batch_init(struct ica_http_image_batch *batch,
                                struct ica_collections *collections, const char *id)
@@ -34,6 +35,9 @@ enum ica_status ica_http_image_batch_send(struct ica_http_image_batch *batch, st
         return ICA_OK;
     }
     enum ica_status status = blobs->ops->sync(blobs, err);
+    if (!status && ica_now_s() - batch->begun_s > MAX_STALL_S) {
+        status = ica_error_set(err, ICA_EBUSY, "The upload stalled for hours: send it again.");
+    }
     if (!status) {
         status = ica_collections_send(batch->collections, batch->id, batch->files, batch->n,
                                       numbers, err);

@@ -36,6 +36,7 @@ struct ica_s3_client {
     char signature[96]; /* for CURLOPT_AWS_SIGV4 */
     bool is_direct;
     atomic_size_t n_requests; /* varies the back-off */
+    atomic_bool is_down; /* retries have not helped: do without until the server answers again */
     pthread_mutex_t mutex;    /* guards the idle handles, each of which keeps its connection */
     CURL *idle[MAX_IDLE_HANDLES];
     size_t n_idle;
@@ -266,7 +267,8 @@ static enum ica_status try_with_retries(struct ica_s3_client *client, CURL *curl
         enum ica_status status = try_once(&attempt, err);
         n_timeouts += attempt.code == CURLE_OPERATION_TIMEDOUT;
         if (status != ICA_EBUSY || n == MAX_ATTEMPTS || n_timeouts == MAX_TIMEOUTS ||
-            (double)attempt.retry_after_s > ICA_MAX_BACKOFF_S) {
+            (double)attempt.retry_after_s > ICA_MAX_BACKOFF_S || atomic_load(&client->is_down)) {
+            atomic_store(&client->is_down, status == ICA_EBUSY);
             return status;
         }
         double delay_s = ica_retry_delay_s(FIRST_DELAY_S, n, who, (double)attempt.retry_after_s);

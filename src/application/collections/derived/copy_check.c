@@ -14,13 +14,13 @@ static bool has_content(const char *path, const char *sha256)
 }
 
 /* Reading a blob verifies it. */
-static bool is_in_store(struct ica_blob_store *blobs, const char *sha256)
+static enum ica_status verify_blob(struct ica_blob_store *blobs, const char *sha256, struct ica_error *err)
 {
     struct ica_buffer content;
     ica_buffer_init(&content, SIZE_MAX);
-    bool is_intact = blobs && !blobs->ops->read(blobs, sha256, &content, NULL);
+    enum ica_status status = blobs ? blobs->ops->read(blobs, sha256, &content, err) : ICA_ENOTFOUND;
     ica_buffer_clear(&content);
-    return is_intact;
+    return status;
 }
 
 static enum ica_status check_upload(struct ica_blob_store *blobs,
@@ -28,8 +28,13 @@ static enum ica_status check_upload(struct ica_blob_store *blobs,
                                     struct ica_copy_facts *out, struct ica_error *err)
 {
     const char *sidecar = image->sidecar.sha256;
-    out->is_changed = !(out->is_untouched || is_in_store(blobs, image->sha256)) ||
-                      (*sidecar && !is_in_store(blobs, sidecar));
+    struct ica_error failure = {0};
+    enum ica_status status = out->is_untouched ? ICA_OK : verify_blob(blobs, image->sha256, &failure);
+    status = status || !*sidecar ? status : verify_blob(blobs, sidecar, &failure);
+    if (status == ICA_EBUSY) { /* an outage must not be cached as a changed file */
+        return ica_error_set(err, status, "%s", failure.text);
+    }
+    out->is_changed = status != ICA_OK;
     if (!*sidecar) {
         return ICA_OK;
     }
@@ -103,7 +108,7 @@ bool ica_copy_is_intact(const struct ica_collections_config *config,
         return true;
     }
     if (!*collection->folder) {
-        return is_in_store(config->blobs, image->sha256);
+        return !verify_blob(config->blobs, image->sha256, NULL);
     }
     char *path = ica_copy_path(config, collection, image);
     bool is_intact = has_content(path, image->sha256);

@@ -69,25 +69,39 @@ void ica_image_intake_read_facts(const struct ica_image_intake *intake,
     const struct ica_collections_config *config = ica_collections_config(intake->collections);
     const struct ica_fact_readers readers = {config->sidecar, config->takeout};
     const char *path = task->file ? task->file->path : task->known->path;
-    const char *sent = task->file ? "" : task->known->sidecar.sha256;
-    struct ica_buffer content;
     ica_outside_facts_read(&readers, intake->folder, path, &task->beside, info, notes);
+}
+
+/* A sidecar that is lost is left out, but one that is out of reach for now is waited for. */
+static enum ica_status read_sent_sidecar(const struct chunk *chunk, struct slot *slot,
+                                         struct ica_image_info *info, struct ica_error *err)
+{
+    const struct ica_collections_config *config = ica_collections_config(chunk->intake->collections);
+    const char *sha256 = slot->task->file ? "" : slot->task->known->sidecar.sha256;
+    if (!*sha256 || !config->sidecar) {
+        return ICA_OK;
+    }
+    struct ica_buffer content;
+    struct ica_error failure = {0};
     ica_buffer_init(&content, ICA_MAX_SIDECAR_BYTES);
-    if (*sent && config->sidecar &&
-        !config->blobs->ops->read(config->blobs, sent, &content, NULL)) {
-        ica_outside_facts_take_xmp(config->sidecar, &content, info, notes);
+    enum ica_status status = config->blobs->ops->read(config->blobs, sha256, &content, &failure);
+    if (!status) {
+        ica_outside_facts_take_xmp(config->sidecar, &content, info, &slot->features.notes);
     }
     ica_buffer_clear(&content);
+    return status == ICA_EBUSY ? ica_error_set(err, status, "%s", failure.text) : ICA_OK;
 }
 
 /* The entry has the file's own facts, the slot its own notes. */
-static void add_outside_facts(const struct chunk *chunk, struct ica_image_entry *entry,
-                              struct slot *slot)
+static enum ica_status add_outside_facts(const struct chunk *chunk, struct ica_image_entry *entry,
+                              struct slot *slot, struct ica_error *err)
 {
     ica_image_intake_read_facts(chunk->intake, slot->task, &entry->image.info,
                                 &slot->features.notes);
+    enum ica_status status = read_sent_sidecar(chunk, slot, &entry->image.info, err);
     entry->image.notes = slot->features.notes;
     entry->image.facts_stamp = slot->task->facts_stamp;
+    return status;
 }
 
 static enum ica_status take_features(struct chunk *chunk, struct slot *slot,
@@ -102,7 +116,7 @@ static enum ica_status take_features(struct chunk *chunk, struct slot *slot,
     }
     memcpy(entry->image.sha256, features->sha256, sizeof entry->image.sha256);
     entry->image.info = features->info;
-    add_outside_facts(chunk, entry, slot);
+    status = status ? status : add_outside_facts(chunk, entry, slot, err);
     entry->image.sharpness = features->sharpness;
     entry->image.quality = features->quality;
     entry->image.colours = ica_colour_shares_shown(&features->colours);
@@ -229,8 +243,7 @@ static enum ica_status add_unchanged(struct chunk *chunk, const struct ica_image
     if (entry->image.notes && !slot->features.notes) {
         return ica_error_nomem(err, "the notes of an image");
     }
-    add_outside_facts(chunk, entry, slot);
-    return ICA_OK;
+    return add_outside_facts(chunk, entry, slot, err);
 }
 
 static void add_to_batch(struct chunk *chunk, struct ica_batch *batch,

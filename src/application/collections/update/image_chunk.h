@@ -26,7 +26,7 @@ struct ica_image_intake {
     char failure[ICA_MAX_ERROR_TEXT]; /* the first of them, and why */
 };
 
-/* Add what its name and sidecars say to the facts of a task's image. */
+/* Add what its name and the files beside it say to the facts of a task's image. */
 void ica_image_intake_read_facts(const struct ica_image_intake *intake,
                                  const struct ica_image_task *task, struct ica_image_info *info,
                                  char **notes);
