@@ -1,14 +1,18 @@
 # SPDX-License-Identifier: Apache-2.0
 """--blobs: uploads and previews in a bucket or another folder, and what keeps stores from harming each other."""
 import concurrent.futures
+import contextlib
+import hashlib
 import json
 import os
+import sqlite3
 import subprocess
+import time
 import unittest
 from unittest import mock
 
 import server as support
-from collection_server import CollectionTest, photo, photos
+from collection_server import PATIENCE_S, CollectionTest, photo, photos
 from s3_server import SECRET_KEY, S3Server
 
 INVALID = 2
@@ -60,15 +64,32 @@ class FolderTest(BlobsTest):
         self.assertIn("collections migrate", self.refusal("--blobs", self.folder / "blobs"))
         self.assertIn("1 images that were sent", self.command("list"))
 
-    def test_another_stores_files_are_not_cleaned_up(self):
-        self.upload(photos(("red", 2)))
-        files = list(self.store.glob("files/*/*"))
-        for path in files:
+    def test_clean_up_removes_only_its_own_unused_files(self):
+        self.upload(photos(("red", 2)), store=self.folder / "other")
+        place = self.folder / "other" / "files"  # by mistake
+        shop = self.upload(photos(("blue", 1)), "--blobs", str(place))
+        own, = place.glob("*/files")
+
+        def put(content, name=None):
+            name = name or hashlib.sha256(content).hexdigest()
+            (own / name[:2]).mkdir(exist_ok=True)
+            (own / name[:2] / name).write_bytes(content)
+            return own / name[:2] / name
+
+        preview = put(b"a preview")
+        with contextlib.closing(sqlite3.connect(self.store / "collections.db")) as database, database:
+            database.execute("UPDATE previews SET jpeg = ?", (preview.name.encode(),))
+        kept = [path for path in place.rglob("*") if path.is_file()]
+        unused = put(b"unused", "f" * 64)  # the last one that is looked at
+        for path in [*kept, unused]:
             os.utime(path, (0, 0))
-        flags = ("--blobs", str(self.store / "files"))
-        self.upload(photos(("blue", 1)), *flags, store=self.folder / "other")
-        self.assertIn("1 images that were sent", self.command("list", *flags, store=self.folder / "other"))
-        self.assertEqual([path.exists() for path in files], [True, True])
+        with self.serve("--blobs", str(place)) as server:
+            end = time.monotonic() + PATIENCE_S
+            while unused.exists():
+                self.assertLess(time.monotonic(), end)
+                time.sleep(0.05)
+            self.assertEqual(server.request("GET", shop + "/images/1/preview").body, b"a preview")
+        self.assertEqual([path for path in kept if not path.exists()], [])
 
     def test_a_url_is_not_taken_for_a_folder(self):
         message = self.refusal("--blobs", "https://me:hunter2@127.0.0.1:1/photos", cwd=self.folder)

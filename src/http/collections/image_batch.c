@@ -6,7 +6,7 @@
 #include "base/deadline.h"
 #include "base/text.h"
 
-#define MAX_WAIT_S 5 /* of an image for others */
+#define MAX_WAIT_S  5           /* of an image for others */
 #define MAX_STALL_S (12 * 3600) /* half the time after which files without an image are deleted */
 
 void ica_http_image_batch_init(struct ica_http_image_batch *batch,

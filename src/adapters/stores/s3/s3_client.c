@@ -36,8 +36,8 @@ struct ica_s3_client {
     char signature[96]; /* for CURLOPT_AWS_SIGV4 */
     bool is_direct;
     atomic_size_t n_requests; /* varies the back-off */
-    atomic_bool is_down; /* retries have not helped: do without until the server answers again */
-    pthread_mutex_t mutex;    /* guards the idle handles, each of which keeps its connection */
+    atomic_bool is_down;   /* retries have not helped: do without until the server answers again */
+    pthread_mutex_t mutex; /* guards the idle handles, each of which keeps its connection */
     CURL *idle[MAX_IDLE_HANDLES];
     size_t n_idle;
 };

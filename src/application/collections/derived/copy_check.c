@@ -14,7 +14,8 @@ static bool has_content(const char *path, const char *sha256)
 }
 
 /* Reading a blob verifies it. */
-static enum ica_status verify_blob(struct ica_blob_store *blobs, const char *sha256, struct ica_error *err)
+static enum ica_status verify_blob(struct ica_blob_store *blobs, const char *sha256,
+                                   struct ica_error *err)
 {
     struct ica_buffer content;
     ica_buffer_init(&content, SIZE_MAX);
@@ -29,7 +30,8 @@ static enum ica_status check_upload(struct ica_blob_store *blobs,
 {
     const char *sidecar = image->sidecar.sha256;
     struct ica_error failure = {0};
-    enum ica_status status = out->is_untouched ? ICA_OK : verify_blob(blobs, image->sha256, &failure);
+    enum ica_status status =
+        out->is_untouched ? ICA_OK : verify_blob(blobs, image->sha256, &failure);
     status = status || !*sidecar ? status : verify_blob(blobs, sidecar, &failure);
     if (status == ICA_EBUSY) { /* an outage must not be cached as a changed file */
         return ica_error_set(err, status, "%s", failure.text);

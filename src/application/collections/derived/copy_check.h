@@ -6,7 +6,8 @@
 #include "application/collections/collections.h"
 
 /* Fill in the facts from the disk (struct ica_copy_facts) for the result, which has a row for each
- * of `images`. Reads every near-duplicate and its related files. ICA_ENOMEM, ICA_EBUSY (the bucket is unreachable). */
+ * of `images`. Reads every near-duplicate and its related files. ICA_ENOMEM, ICA_EBUSY (the bucket
+ * is unreachable). */
 enum ica_status ica_copies_check(const struct ica_collections_config *config,
                                  const struct ica_collection *collection,
                                  const struct ica_collection_image *const images[],

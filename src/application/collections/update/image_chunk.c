@@ -76,7 +76,8 @@ void ica_image_intake_read_facts(const struct ica_image_intake *intake,
 static enum ica_status read_sent_sidecar(const struct chunk *chunk, struct slot *slot,
                                          struct ica_image_info *info, struct ica_error *err)
 {
-    const struct ica_collections_config *config = ica_collections_config(chunk->intake->collections);
+    const struct ica_collections_config *config =
+        ica_collections_config(chunk->intake->collections);
     const char *sha256 = slot->task->file ? "" : slot->task->known->sidecar.sha256;
     if (!*sha256 || !config->sidecar) {
         return ICA_OK;
@@ -94,7 +95,7 @@ static enum ica_status read_sent_sidecar(const struct chunk *chunk, struct slot 
 
 /* The entry has the file's own facts, the slot its own notes. */
 static enum ica_status add_outside_facts(const struct chunk *chunk, struct ica_image_entry *entry,
-                              struct slot *slot, struct ica_error *err)
+                                         struct slot *slot, struct ica_error *err)
 {
     ica_image_intake_read_facts(chunk->intake, slot->task, &entry->image.info,
                                 &slot->features.notes);
