@@ -143,7 +143,8 @@ const struct ica_option ica_options[] = {
 
     {.name = "collections", .type = ICA_OPTION_TEXT, INTO(collections),
      .commands = COLLECTIONS | SERVE | WORKER | DOCTOR | KEYS, .group = "Collections", .argument = "DIR",
-     .help = "where collections are kept, if not with the user's data"},
+     .help = "where collections are kept, if not with the user's data: a folder, or "
+             "postgres://USER@HOST/DATABASE"},
     {.name = "blobs", .type = ICA_OPTION_TEXT, INTO(blobs),
      .commands = COLLECTIONS | SERVE | WORKER | DOCTOR, .group = "Collections", .argument = "PLACE",
      .help = "keep uploaded images in s3://BUCKET/PREFIX or in this folder, instead of with the "

@@ -252,6 +252,28 @@ static void only_transient_failures_are_retried(void **state)
     assert_int_equal(ask(f->database, "SELECT count(*) FROM t"), n_transient);
 }
 
+/* PostgreSQL only. The second insert returns once the server has ended the first session. */
+static void a_stalled_bulk_writer_loses_its_locks(void **state)
+{
+    struct fixture *f = *state;
+    const struct ica_database *other = NULL;
+    struct ica_statement *insert = prepare(f, "INSERT INTO t VALUES (1)");
+    require(f, ica_database_begin(f->database, &f->err));
+    assert_int_equal(ask(f->database, "SELECT current_setting("
+                                      "'idle_in_transaction_session_timeout') <> '0'"),
+                     1);
+    run(f, "INSERT INTO t VALUES (0)");
+    run(f, "SET LOCAL idle_in_transaction_session_timeout = 200");
+    enum ica_status status = ica_database_enqueue(f->database, insert, &f->err);
+    require(f, ica_pool_take(f->pool, ICA_CONNECTION_WRITE, &other, &f->err));
+    require(f, ica_database_run(other, "INSERT INTO t VALUES (0)", &f->err));
+
+    assert_int_equal(ica_database_end(f->database, status, &f->err), ICA_EBUSY);
+    assert_int_equal(ask(other, "SELECT count(*) FROM t"), 1);
+    ica_statement_free(insert);
+    (void)ica_pool_give_back(f->pool, other, ICA_OK);
+}
+
 static enum ica_status log_event(const struct ica_database *database, void *context,
                                  struct ica_error *err)
 {
@@ -310,5 +332,7 @@ int main(void)
         TEST(only_transient_failures_are_retried),
         TEST(event_ids_become_visible_in_order),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    const struct CMUnitTest postgres_tests[] = {TEST(a_stalled_bulk_writer_loses_its_locks)};
+    return cmocka_run_group_tests(tests, NULL, NULL) +
+           (test_uses_postgres() ? cmocka_run_group_tests(postgres_tests, NULL, NULL) : 0);
 }

@@ -58,16 +58,15 @@ class Postgres:
         self.settings = {**SETTINGS, "port": self.port, **settings}
         self.url = self.url_of("postgres")
         self.as_owner = {"cwd": self.folder, "env": {"LC_ALL": "C"}, "stdin": subprocess.DEVNULL}
-        if os.geteuid() == 0:  # the server refuses to run as root
-            nobody = pwd.getpwnam("nobody")
-            os.chown(self.folder, nobody.pw_uid, nobody.pw_gid)
-            self.as_owner.update(user=nobody.pw_uid, group=nobody.pw_gid, extra_groups=[])
+        self.launcher = []
         try:
+            if os.geteuid() == 0:
+                self.leave_root()
             (self.folder / "password").write_text(self.password)
             (self.folder / "password").chmod(0o644)
-            subprocess.run([self.programs / "initdb", "--pgdata=data", "--username=ica", "--pwfile=password", "--no-sync",
-                            "--auth=scram-sha-256", "--encoding=UTF8"], check=True, stdout=subprocess.DEVNULL,
-                           **self.as_owner)
+            subprocess.run([*self.launcher, self.programs / "initdb", "--pgdata=data", "--username=ica", "--no-sync",
+                            "--pwfile=password", "--auth=scram-sha-256", "--encoding=UTF8"],
+                           check=True, stdout=subprocess.DEVNULL, **self.as_owner)
             self.start()
         except BaseException:
             self.close()
@@ -78,6 +77,17 @@ class Postgres:
 
     def __exit__(self, *_):
         self.close()
+
+    def leave_root(self):
+        """The server refuses to run as root. If `nobody` cannot reach the programs, as in a checkout below /root,
+        a user namespace gives us that user's id instead."""
+        nobody = pwd.getpwnam("nobody")
+        user = {"user": nobody.pw_uid, "group": nobody.pw_gid, "extra_groups": []}
+        if subprocess.run(["test", "-x", self.programs / "postgres"], check=False, **user).returncode == 0:
+            os.chown(self.folder, nobody.pw_uid, nobody.pw_gid)
+            self.as_owner.update(user)
+        else:
+            self.launcher = ["unshare", f"--map-user={nobody.pw_uid}", f"--map-group={nobody.pw_gid}"]
 
     def url_of(self, database):
         return f"postgres://ica:{self.password}@127.0.0.1:{self.port}/{database}"
@@ -103,8 +113,8 @@ class Postgres:
         """Also after stop() or kill(), on the same port."""
         options = [f"--{name}={value}" for name, value in self.settings.items()]
         with open(self.folder / "log", "ab") as log:
-            self.process = subprocess.Popen([self.programs / "postgres", "-D", "data", *options], stdout=log, stderr=log,
-                                            **self.as_owner)
+            self.process = subprocess.Popen([*self.launcher, self.programs / "postgres", "-D", "data", *options],
+                                            stdout=log, stderr=log, **self.as_owner)
         deadline = time.monotonic() + PATIENCE_S
         while subprocess.run([self.programs / "pg_isready", "-q", "-d", self.url], check=False).returncode:
             if self.process.poll() is not None or time.monotonic() > deadline:

@@ -3,7 +3,8 @@
 
 #include <string.h>
 
-#define PLACEHOLDER "(a file of the server)"
+#define HIDDEN_PATH "(a file of the server)"
+#define HIDDEN_URL  "(address hidden)" /* of a database */
 #define API_PREFIX  "/v1/"
 #define MAX_QUOTED  200 /* bytes of a path that messages quote */
 
@@ -49,11 +50,12 @@ bool ica_http_hide_paths(const struct ica_http_service *service, enum ica_http_h
     for (const char *at = text; *at && used + 1 < ICA_MAX_ERROR_TEXT;) {
         bool begins_word = at == text || strchr(" \"(", at[-1]);
         size_t length = begins_word ? match_path(service, hidden, at) : 0;
-        if (length && used + sizeof PLACEHOLDER > ICA_MAX_ERROR_TEXT) {
+        const char *placeholder = memmem(at, length, "://", 3) ? HIDDEN_URL : HIDDEN_PATH;
+        size_t n = length ? strlen(placeholder) : 1;
+        if (used + n >= ICA_MAX_ERROR_TEXT) {
             break;
         }
-        size_t n = length ? strlen(PLACEHOLDER) : 1;
-        memcpy(out + used, length ? PLACEHOLDER : at, n);
+        memcpy(out + used, length ? placeholder : at, n);
         used += n;
         at += length ? length : 1;
         found |= length > 0;

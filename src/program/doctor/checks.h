@@ -24,6 +24,9 @@ void ica_check_storage(const struct ica_settings *settings, struct ica_checkup *
 /* The PostgreSQL database at `url`, and pgvector. */
 void ica_check_database(const char *url, const char *blobs, struct ica_checkup *checkup);
 
+/* Whether it can be opened without creating or upgrading its tables. */
+bool ica_is_database_up_to_date(const char *url);
+
 /* Whether objects can be stored at the S3 URL. */
 void ica_check_bucket(const char *url, struct ica_checkup *checkup);
 

@@ -6,6 +6,7 @@
 
 #ifdef ICA_WITH_POSTGRES
 #include "adapters/stores/postgres/inspection.h"
+#include "adapters/stores/postgres/tables.h"
 
 #define WITHOUT_INDEX "Searches scan all embeddings until then."
 
@@ -57,7 +58,7 @@ void ica_check_database(const char *url, const char *blobs, struct ica_checkup *
         report_pgvector(&facts, checkup);
     }
     struct ica_sql_pool *pool = NULL;
-    if (!status && facts.format > 0 && !ica_open_database(&pool, url, NULL)) {
+    if (!status && facts.format == ICA_POSTGRES_FORMAT && !ica_open_database(&pool, url, NULL)) {
         ica_check_blobs_of_database(pool, blobs, checkup);
     } else if (!status && !*blobs) {
         ica_checkup_add(checkup, "blobs", ICA_CHECK_NOTE,
@@ -70,4 +71,16 @@ void ica_check_database(const char *url, const char *blobs, struct ica_checkup *
     if (status) {
         ica_checkup_add(checkup, "database", ICA_CHECK_PROBLEM, "%s", err.text);
     }
+}
+
+bool ica_is_database_up_to_date(const char *url)
+{
+#ifdef ICA_WITH_POSTGRES
+    struct ica_postgres_facts facts;
+    return !ica_check_database_url(url, NULL) && !ica_postgres_inspect(url, &facts, NULL) &&
+           facts.format == ICA_POSTGRES_FORMAT;
+#else
+    (void)url;
+    return false;
+#endif
 }

@@ -5,6 +5,7 @@
 #include "base/loopback.h"
 #include "cli/health.h"
 #include "http/server/listener.h"
+#include "program/database.h"
 #include "program/doctor/checks.h"
 #include "support/curl/authorities.h"
 
@@ -35,6 +36,10 @@ static void check_keys(struct program *program, const struct ica_settings *setti
     struct ica_error err = {0};
     struct ica_access_keys keys = {0};
     struct ica_key_store *store;
+    if (ica_is_database_url(settings->collections) &&
+        !ica_is_database_up_to_date(settings->collections)) {
+        return;
+    }
     if (ica_program_open_keys(&program->base, settings, &store, &err)) {
         return; /* nobody has a home: there are none */
     }

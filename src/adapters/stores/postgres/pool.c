@@ -12,8 +12,9 @@
 #include "base/text.h"
 
 #define AREA           "postgres"
-#define MAX_WAIT_S     10   /* for a free connection */
-#define RESTART_MS     5000 /* of an outage, during which callers wait for its end */
+#define MAX_WAIT_S     10    /* for a free connection */
+#define MAX_IDLE_MS    60000 /* until an unused connection is closed */
+#define RESTART_MS     5000  /* of an outage, during which callers wait for its end */
 #define FIRST_PAUSE_MS 25
 #define MAX_PAUSE_MS   400
 
@@ -22,6 +23,7 @@ struct slot {
     struct slot *next;
     bool is_taken;
     pthread_t holder;
+    int64_t released_ms;
 };
 
 struct pool {
@@ -84,6 +86,16 @@ static struct slot *claim(struct pool *pool)
         pool->n_taken++;
     }
     return *link;
+}
+
+/* The server has few connections, so a burst must not keep them from other processes for good. */
+static void close_idle(struct pool *pool, int64_t now)
+{
+    for (struct slot *slot = pool->slots; slot; slot = slot->next) {
+        if (!slot->is_taken && now - slot->released_ms > MAX_IDLE_MS) {
+            ica_postgres_disconnect(&slot->connection);
+        }
+    }
 }
 
 /* ---- Connecting ---- */
@@ -150,7 +162,9 @@ static void release(struct pool *pool, struct slot *slot)
     slot->connection.lock_timeout_ms = 0;
     (void)pthread_mutex_lock(&pool->mutex);
     slot->is_taken = false;
+    slot->released_ms = now_ms();
     pool->n_taken--;
+    close_idle(pool, slot->released_ms);
     (void)pthread_cond_signal(&pool->released);
     (void)pthread_mutex_unlock(&pool->mutex);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The connections to a store in PostgreSQL. They are opened on demand and replaced when lost. While
- * the server is unreachable, taking one waits for a restart for a few seconds, and from then on
- * fails at once with ICA_EBUSY. */
+/* The connections to a store in PostgreSQL. They are opened on demand, replaced when lost, and
+ * closed when long unused. In the first seconds of an outage, taking one waits for the server to
+ * restart; after that it tries once, and fails with ICA_EBUSY. */
 #ifndef ICA_ADAPTERS_STORES_POSTGRES_POOL_H
 #define ICA_ADAPTERS_STORES_POSTGRES_POOL_H
 
