@@ -157,6 +157,9 @@ static void test_filters(void **state)
     FOUND("3", .has_problem = true);
     FOUND("13", .numbers = (const int64_t[]){3, 5, 1, 3}, .n_numbers = 4);
     FOUND("123", .group = &(int64_t){ICA_NO_CLUSTER});
+    FOUND("2", .group = &(int64_t){ICA_NO_CLUSTER}, .numbers = &(int64_t){2}, .n_numbers = 1);
+    FOUND("", .group = &(int64_t){7}, .numbers = &(int64_t){2}, .n_numbers = 1);
+    FOUND("1", .group = &(int64_t){ICA_NO_CLUSTER}, .sha256 = "aa");
     ica_collection_queries_close(queries);
 }
 

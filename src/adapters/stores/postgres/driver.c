@@ -15,7 +15,8 @@
 
 #define MAX_PARAMETERS  64
 #define MAX_VALUE_BYTES (((size_t)1 << 30) - ((size_t)1 << 20)) /* a message holds under 1 GiB */
-#define FETCH_ROWS      512
+#define FIRST_FETCH     128 /* rows; a caller may only want a page */
+#define LATER_FETCH     1024
 
 struct statement {
     struct ica_statement base;
@@ -34,6 +35,7 @@ struct statement {
 
     PGresult *result; /* NULL: it has not run */
     int row;
+    int n_asked; /* rows, in the last fetch */
     bool is_streamed;
     uint64_t cursor;      /* 0: none is open */
     uint64_t transaction; /* in which the cursor lives */
@@ -225,11 +227,12 @@ static enum ica_status check_bindings(const struct statement *statement, struct 
     return statement->bind_status ? ica_error_nomem(err, "a SQL parameter") : ICA_OK;
 }
 
-static enum ica_status fetch(struct statement *statement, struct ica_error *err)
+static enum ica_status fetch(struct statement *statement, int n_rows, struct ica_error *err)
 {
     char sql[48];
     const struct ica_postgres_query query = {.sql = sql};
-    (void)snprintf(sql, sizeof sql, "FETCH %d FROM c%" PRIu64, FETCH_ROWS, statement->cursor);
+    (void)snprintf(sql, sizeof sql, "FETCH %d FROM c%" PRIu64, n_rows, statement->cursor);
+    statement->n_asked = n_rows;
     PQclear(statement->result);
     statement->row = 0;
     return ica_postgres_query(statement->connection, &query, &statement->result, err);
@@ -253,7 +256,7 @@ static enum ica_status open_cursor(struct statement *statement, struct ica_error
     }
     statement->cursor = cursor;
     statement->transaction = connection->n_transactions;
-    return fetch(statement, err);
+    return fetch(statement, FIRST_FETCH, err);
 }
 
 static enum ica_status start(struct statement *statement, struct ica_error *err)
@@ -277,8 +280,8 @@ static enum ica_status step(const struct ica_database *database, struct ica_stat
     (void)database;
     if (!statement->result) {
         status = start(statement, err);
-    } else if (++statement->row == FETCH_ROWS && statement->cursor) {
-        status = fetch(statement, err);
+    } else if (++statement->row == statement->n_asked && statement->cursor) {
+        status = fetch(statement, LATER_FETCH, err);
     }
     *row = !status && statement->row < PQntuples(statement->result);
     if (!*row) {

@@ -14,8 +14,7 @@
 
 #define MAX_SQL_BYTES 4096
 
-#define MEMBERS                                                                                    \
-    "(SELECT image FROM assignments WHERE collection = ?1 AND grouping = ?2 AND group_id = ?6)"
+#define FROM_ASSIGNMENTS " FROM assignments WHERE collection = ?1 AND grouping = ?2 AND"
 
 /* ---- The statement --------------------------------------------------------------------------- */
 
@@ -29,8 +28,13 @@ static enum ica_status append_conditions(struct ica_buffer *sql, enum ica_sql_di
         const char *postgres; /* NULL: the same */
     } conditions[] = {
         {filter->numbers != NULL, "number = ?5", NULL},
+        {filter->group && filter->numbers,
+         "(SELECT group_id" FROM_ASSIGNMENTS " image = number) = ?6", NULL},
         /* An array is computed once, however few rows the planner expects. */
-        {filter->group != NULL, "number IN " MEMBERS, "number = ANY (ARRAY" MEMBERS ")"},
+        {filter->group && !filter->numbers,
+         "number IN (SELECT image" FROM_ASSIGNMENTS " group_id = ?6)",
+         "images.id = ANY (ARRAY(SELECT (SELECT id FROM images WHERE collection = ?1"
+         " AND number = image)" FROM_ASSIGNMENTS " group_id = ?6 AND image > ?3))"},
         {filter->sha256 != NULL, "images.id IN (SELECT id FROM images WHERE sha256 = ?7)",
          "sha256 = ?7"},
         {filter->colour != NULL, "(colours & ?8) <> 0", NULL},
@@ -155,6 +159,19 @@ static enum ica_status visit_numbers(const struct ica_lookup *lookup,
     return page->is_full ? ICA_OK : status;
 }
 
+/* A hash or a group finds its images faster than a scan of the collection. An expression on a
+ * column keeps the planner off its index. */
+static const char *page_range(const struct ica_database *database,
+                              const struct ica_image_filter *filter)
+{
+    if (filter->numbers || (!filter->sha256 && !filter->group)) {
+        return "images.collection = ?1 AND number > ?3";
+    }
+    return filter->sha256 || ica_database_dialect(database) == ICA_SQL_POSTGRES
+               ? "images.collection || '' = ?1 AND +number > ?3"
+               : "images.collection = ?1 AND +number > ?3";
+}
+
 /* Applies the conditions that SQL can test. */
 static enum ica_status run_query(const struct ica_database *database, const char *collection,
                                  const char *select, const struct ica_image_query *query,
@@ -166,12 +183,9 @@ static enum ica_status run_query(const struct ica_database *database, const char
     char dates[2][ICA_TAKEN_AT_SIZE]; /* bound to the statement */
     struct ica_buffer text;
     ica_buffer_init(&text, MAX_SQL_BYTES);
-    /* A unary plus keeps SQLite off an index: a hash or a group finds its images faster. */
-    const char *unindexed = ica_database_choose(database, "+", "");
 
-    enum ica_status status = ica_buffer_printf(
-        &text, err, "%s WHERE %simages.collection = ?1 AND %snumber > ?3 AND%s", select,
-        filter->sha256 ? unindexed : "", filter->group ? unindexed : "", ICA_SQL_IS_SHOWN);
+    enum ica_status status = ica_buffer_printf(&text, err, "%s WHERE %s AND" ICA_SQL_IS_SHOWN,
+                                               select, page_range(database, filter));
     status =
         status ? status : append_conditions(&text, ica_database_dialect(database), filter, err);
     status = status ? status : ica_buffer_append_text(&text, " ORDER BY number LIMIT ?4", err);
