@@ -4,7 +4,8 @@
 
 --images images with vectors of the default model are written straight into a store, in groups of
 20, and a server is started on it. Processor time is that of the server, which other work on the
-machine hardly changes; waits are those of one client.
+machine hardly changes; waits are those of one client. With --postgres, the store is migrated to
+that database and measured there.
 """
 
 import argparse
@@ -73,9 +74,10 @@ class Client:
             return next(int(line.split()[1]) * 1024 for line in status if line.startswith("VmRSS"))
 
 
-def serve(program: str, folder: str) -> Server:
+def serve(program: str, folder: str, url: str | None = None) -> Server:
     """Without SigLIP, whose background pass would disturb the measurements."""
-    return Server(program, folder, "--collections", folder, "--models-dir", os.path.join(folder, "no-models"))
+    store = ["--collections", url, "--blobs", os.path.join(folder, "blobs")] if url else ["--collections", folder]
+    return Server(program, folder, *store, "--models-dir", os.path.join(folder, "no-models"))
 
 
 def make_store(program: str, folder: str, photo: str) -> str:
@@ -182,12 +184,12 @@ def time_requests(client: Client, n: int, request: Callable[[int], object]) -> s
     return f"{statistics.median(waits):.1f}; {percentile(waits, 0.99):.1f}; {used:.1f} ms"
 
 
-def measure_cold(program: str, folder: str, path: str) -> None:
+def measure_cold(program: str, folder: str, url: str | None, path: str) -> None:
     """Each request is the first one of a new server; the system has the file in its cache."""
     for name, rest in COLD_REQUESTS.items():
         waits = []
         for _ in range(5):
-            with serve(program, folder) as server:
+            with serve(program, folder, url) as server:
                 waits.append(timed(functools.partial(Client(server).ask, "GET", path + rest)))
         print(f"{name}, cold: {1e3 * statistics.median(waits):.1f} ms", flush=True)
 
@@ -272,7 +274,10 @@ def main() -> None:
     parser.add_argument("--folder", help="where the store is made, 1.1 GB")
     parser.add_argument("--page", action="store_true", help="then measure the web page with it")
     parser.add_argument("--siglip", metavar="MODELS_DIR", help="a store of models with SigLIP, to measure text search with it")
+    parser.add_argument("--postgres", metavar="URL", help="an empty PostgreSQL database")
     options = parser.parse_args()
+    if options.postgres and (options.page or options.siglip):
+        parser.error("--page and --siglip only work with SQLite")
     print(machine(), file=sys.stderr)
     os.environ["ICA_NO_CACHE"] = "1"
     with tempfile.TemporaryDirectory(dir=options.folder) as folder:
@@ -283,8 +288,11 @@ def main() -> None:
             client = Client(server)
             client.ask("POST", path + "/redo", If_Match=client.ask("GET", path)[1])  # derives the assignments
             print(f"duplicates of all images, once: {timed(lambda: client.ask('GET', path + '/duplicates')):.1f} s")
-        measure_cold(options.program, folder, path)
-        with serve(options.program, folder) as server:
+        if options.postgres:
+            subprocess.run([options.program, "collections", "migrate", "--to-blobs", os.path.join(folder, "blobs"), folder,
+                            options.postgres], check=True)
+        measure_cold(options.program, folder, options.postgres, path)
+        with serve(options.program, folder, options.postgres) as server:
             client = Client(server)
             measure_warm(client, path, options.images)
             print(f"memory: {client.memory() / MB:.0f} MB, of which {options.images * size / MB:.0f} MB are vectors",
