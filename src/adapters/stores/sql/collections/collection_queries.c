@@ -76,7 +76,7 @@ static enum ica_status visit_assigned_image(void *context, struct ica_statement 
 
 #define SELECT_ASSIGNED_IMAGES(dialect)                                                            \
     ICA_SQL_SELECT_IMAGE                                                                           \
-        ", coalesce(a.group_id, -1), a.position FROM images" ICA_SQL_WITH_ASSIGNMENT(dialect)
+    ", coalesce(a.group_id, -1), a.position FROM images" ICA_SQL_WITH_ASSIGNMENT(dialect)
 
 static enum ica_status images(struct ica_collection_queries *self,
                               const struct ica_image_query *query, ica_visit_assigned_image *visit,
@@ -249,15 +249,17 @@ static enum ica_status visit_group(void *context, struct ica_statement *row, str
 /* clang-format on */
 #define OF_GROUPING        " WHERE g.collection = ?1 AND g.grouping = ?2"
 #define ONE_GROUP(dialect) SELECT_GROUPS(dialect, "groups") OF_GROUPING " AND id = ?3"
-#define BY_SIZE            " ORDER BY is_pinned DESC, size DESC, id"
-#define BY_DATE            " ORDER BY is_pinned DESC, first_taken_at = '', first_taken_at, id"
+#define BY_SIZE            "is_pinned DESC, size DESC, id"
+#define BY_DATE            "is_pinned DESC, first_taken_at = '', first_taken_at, id"
 
 /* PostgreSQL would compute the columns of the rows that OFFSET skips, unless a subquery skips them.
  */
 #define GROUPS_FROM_OFFSET(database, order)                                                        \
     ica_database_choose(                                                                           \
-        database, SELECT_GROUPS(SQLITE, "groups") OF_GROUPING order " LIMIT -1 OFFSET ?3",         \
-        SELECT_GROUPS(POSTGRES, "(SELECT * FROM groups g" OF_GROUPING order " OFFSET ?3)") order)
+        database,                                                                                  \
+        SELECT_GROUPS(SQLITE, "groups") OF_GROUPING " ORDER BY " order " LIMIT -1 OFFSET ?3",      \
+        SELECT_GROUPS(POSTGRES, "(SELECT * FROM groups g" OF_GROUPING " ORDER BY " order           \
+                                " OFFSET ?3)") " ORDER BY " order)
 
 /* All groups of a grouping from `offset` on, in their order. */
 static enum ica_status list_groups(const void *self, int64_t grouping, size_t offset,
