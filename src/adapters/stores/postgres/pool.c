@@ -141,12 +141,11 @@ static enum ica_status make_ready(struct pool *pool, struct ica_postgres_connect
                                   enum ica_connection_use use, struct ica_error *err)
 {
     if (ica_postgres_is_alive(connection) &&
-        (use == ICA_CONNECTION_WRITE || !ica_postgres_begin_read(connection, NULL))) {
+        (use != ICA_CONNECTION_READ || !ica_postgres_begin_read(connection, NULL))) {
         return ICA_OK;
     }
     enum ica_status status = reconnect(pool, connection, err);
-    return status || use == ICA_CONNECTION_WRITE ? status
-                                                 : ica_postgres_begin_read(connection, err);
+    return status || use != ICA_CONNECTION_READ ? status : ica_postgres_begin_read(connection, err);
 }
 
 /* ---- The pool ---- */
