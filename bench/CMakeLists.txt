@@ -1,6 +1,9 @@
 # Measuring programs; see README.md here. They may use every adapter. The target "benchmarks" builds them.
 add_custom_target(benchmarks)
 file(GLOB sources CONFIGURE_DEPENDS bench_*.c)
+if(NOT TARGET ica_pkg_pq)
+  list(FILTER sources EXCLUDE REGEX bench_vectors)
+endif()
 foreach(source IN LISTS sources)
   get_filename_component(name ${source} NAME_WE)
   add_executable(${name} EXCLUDE_FROM_ALL ${source})

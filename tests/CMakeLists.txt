@@ -23,7 +23,7 @@ file(GLOB support_sources CONFIGURE_DEPENDS support/*.c)
 add_library(ica_test_support STATIC ${support_sources})
 target_include_directories(ica_test_support PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(ica_test_support PRIVATE ica_options
-  PUBLIC ica_ports ica_pkg_jansson Threads::Threads PkgConfig::cmocka)
+  PUBLIC ica_ports ica_support_sql ica_pkg_jansson Threads::Threads PkgConfig::cmocka)
 target_compile_definitions(ica_test_support PUBLIC
   ICA_TEST_DATA="${CMAKE_CURRENT_SOURCE_DIR}/data"
   ICA_DATA_DIR="${PROJECT_SOURCE_DIR}/data"
@@ -84,6 +84,13 @@ foreach(source IN LISTS contracts)
     ica_postgres_test(contract/postgres/${name} $<TARGET_FILE:contract_${name}>)
   endif()
 endforeach()
+
+if(TARGET ica_pkg_pq AND NOT ICA_SANITIZE MATCHES thread)
+  add_executable(contract_vector_index contract/postgres/test_vector_index.c)
+  target_link_libraries(contract_vector_index PRIVATE ica_options ica_test_stores)
+  ica_postgres_test(contract/postgres/vector_scan $<TARGET_FILE:contract_vector_index>)
+  ica_postgres_test(contract/postgres/vector_index --pgvector $<TARGET_FILE:contract_vector_index> pgvector)
+endif()
 
 # The program has no command that prints a text's embedding.
 add_executable(embed_texts tools/embed_texts.c)

@@ -53,6 +53,7 @@ typedef enum ica_status ica_visit_vector(void *context, int64_t image, const flo
 typedef enum ica_status ica_visit_model(void *context, const char *name, const char *version,
                                         const char *weights_sha256, struct ica_error *err);
 
+struct ica_vector_index;
 struct ica_vector_store;
 
 /* `id` names a collection; to reads, an unknown one is empty. All fail like the collection store.
@@ -71,7 +72,8 @@ struct ica_vector_store_ops {
                             const struct ica_model *model, const int64_t which[], size_t n,
                             ica_visit_vector *visit, void *context, struct ica_error *err);
 
-    /* Put the `query->limit` best images into `hits`, best first; equal scores go by number. */
+    /* Put the `query->limit` best images into `hits`, best first; equal scores go by number.
+     * With an index, a few of the best may be missed; the scores are exact. */
     enum ica_status (*nearest)(struct ica_vector_store *self, const char *id,
                                const struct ica_model *model, const struct ica_vector_query *query,
                                struct ica_vector_hit hits[], size_t *n, struct ica_error *err);
@@ -96,6 +98,7 @@ struct ica_vector_store_ops {
 /* Owned by its collection store. */
 struct ica_vector_store {
     const struct ica_vector_store_ops *ops;
+    struct ica_vector_index *index; /* owned (vector_index.h); NULL: searches are exact scans */
 };
 
 #endif

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/stores/sqlite/collections/stores.h"
+#include "support/sql/test_stores.h"
 
 #define ID        "0123456789abcdef"
 #define DIM       2
@@ -20,6 +20,7 @@ static const struct ica_model second = {
 /* `writer` stands for another process than the one that reads. */
 struct fixture {
     char folder[64];
+    char path[80];
     struct ica_collection_store *writer;
     struct ica_collection_store *reader;
     struct ica_vector_store *vectors;
@@ -54,13 +55,12 @@ static void embed(struct fixture *f, const struct ica_model *model, int64_t numb
 static int set_up(void **state)
 {
     struct fixture *f = calloc(1, sizeof *f);
-    char path[80];
     assert_non_null(f);
     (void)snprintf(f->folder, sizeof f->folder, "/tmp/ica-vectors-XXXXXX");
     assert_non_null(mkdtemp(f->folder));
-    (void)snprintf(path, sizeof path, "%s/store.db", f->folder);
-    assert_int_equal(ica_sqlite_collection_store_open(&f->writer, path, &f->err), ICA_OK);
-    assert_int_equal(ica_sqlite_collection_store_open(&f->reader, path, &f->err), ICA_OK);
+    (void)snprintf(f->path, sizeof f->path, "%s/store.db", f->folder);
+    f->writer = test_collection_store_open(f->path);
+    f->reader = test_collection_store_open(f->path);
     f->vectors = f->reader->vectors;
     const struct ica_collection collection = {.id = ID, .name = "Family"};
     const struct ica_grouping grouping = {.id = 1, .name = "", .settings = "", .reason = ""};
@@ -328,9 +328,8 @@ static void test_attempts_are_limited(void **state)
 static void test_jobs_go_before_the_queue(void **state)
 {
     struct fixture *f = *state;
-    struct ica_job_store *jobs;
+    struct ica_job_store *jobs = test_job_store_open(f->path);
     struct ica_job job;
-    assert_int_equal(ica_sqlite_job_store_open(&jobs, f->writer->path, NULL), ICA_OK);
     assert_int_equal(jobs->ops->add(jobs, ID, false, 1, &job, NULL), ICA_OK);
     assert_taken(f, 9, 0, "");
     assert_int_equal(jobs->ops->cancel(jobs, job.id, NULL), ICA_OK);

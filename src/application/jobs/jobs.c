@@ -10,6 +10,7 @@
 
 #include "application/ingest/scheduler.h"
 #include "application/jobs/background_pass.h"
+#include "application/jobs/indexer.h"
 #include "application/jobs/job_owner.h"
 #include "application/jobs/shared_batches.h"
 #include "application/jobs/upkeep.h"
@@ -233,6 +234,7 @@ struct ica_jobs {
     struct ica_scheduler *scheduler; /* NULL: this process runs no jobs */
     struct ica_batch_worker batches;
     struct ica_background_pass background;
+    struct ica_indexer indexer;
     bool has_resumed;
     bool may_hold_job;     /* a write that takes or ends a job has failed, or its answer was lost */
     pthread_mutex_t mutex; /* of what follows */
@@ -426,6 +428,9 @@ enum ica_status ica_jobs_open(struct ica_jobs **out, const struct ica_jobs_confi
     enum ica_status status = config->only_queues
                                  ? ICA_OK
                                  : ica_scheduler_start(&jobs->scheduler, work_on_jobs, jobs, err);
+    if (!status && !config->only_queues) {
+        status = ica_indexer_start(&jobs->indexer, config->collections, err);
+    }
     if (status) {
         ica_jobs_close(jobs);
         return status;
@@ -507,6 +512,7 @@ enum ica_status ica_jobs_cancel(struct ica_jobs *jobs, const char *id, struct ic
 void ica_jobs_halt(struct ica_jobs *jobs)
 {
     ica_scheduler_halt(jobs ? jobs->scheduler : NULL);
+    ica_scheduler_halt(jobs ? jobs->indexer.scheduler : NULL);
 }
 
 void ica_jobs_close(struct ica_jobs *jobs)
@@ -514,6 +520,7 @@ void ica_jobs_close(struct ica_jobs *jobs)
     if (!jobs) {
         return;
     }
+    ica_scheduler_stop(jobs->indexer.scheduler);
     if (jobs->scheduler) {
         ica_scheduler_stop(jobs->scheduler);
         (void)jobs->config.store->ops->release(jobs->config.store, jobs->owner, NULL);

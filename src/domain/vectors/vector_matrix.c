@@ -48,9 +48,8 @@ static enum ica_status fill_row(struct ica_vector_matrix *matrix, size_t i,
 {
     struct ica_vector_key key = source->keys[i];
     float *row = matrix->rows + i * matrix->dim;
-    size_t known = older ? ica_vector_matrix_find(older, key.image) : SIZE_MAX;
     matrix->keys[i] = key;
-    if (known == SIZE_MAX || older->keys[known].version != key.version) {
+    if (!older || !ica_vector_matrix_has(older, key)) {
         enum ica_status status = source->read(source->context, key, row, err);
         if (!status) {
             (void)ica_unit_length(row, matrix->dim, row);
@@ -58,6 +57,7 @@ static enum ica_status fill_row(struct ica_vector_matrix *matrix, size_t i,
         return status;
     }
     if (matrix->block != older->block) {
+        size_t known = ica_vector_matrix_find(older, key.image);
         memcpy(row, older->rows + known * matrix->dim, matrix->dim * sizeof *row);
     }
     return ICA_OK;
@@ -111,6 +111,12 @@ size_t ica_vector_matrix_find(const struct ica_vector_matrix *matrix, int64_t im
         }
     }
     return low < matrix->n && matrix->keys[low].image == image ? low : SIZE_MAX;
+}
+
+bool ica_vector_matrix_has(const struct ica_vector_matrix *matrix, struct ica_vector_key key)
+{
+    size_t row = matrix ? ica_vector_matrix_find(matrix, key.image) : SIZE_MAX;
+    return row != SIZE_MAX && matrix->keys[row].version == key.version;
 }
 
 struct ica_vector_matrix *ica_vector_matrix_keep(struct ica_vector_matrix *matrix)

@@ -5,6 +5,7 @@
 #define ICA_DOMAIN_VECTORS_VECTOR_MATRIX_H
 
 #include <stdatomic.h>
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -35,7 +36,7 @@ struct ica_vector_source {
     const struct ica_vector_key *keys; /* ascending by image */
     size_t n;
     size_t dim;
-    ica_read_vector *read; /* may be NULL if the older matrix has every row */
+    ica_read_vector *read; /* called in key order; may be NULL if the older matrix has every row */
     void *context;
 };
 
@@ -48,6 +49,9 @@ enum ica_status ica_vector_matrix_make(struct ica_vector_matrix **out,
 
 /* The row of an image, or SIZE_MAX. */
 size_t ica_vector_matrix_find(const struct ica_vector_matrix *matrix, int64_t image);
+
+/* Whether it has that version of the embedding. Accepts NULL. */
+bool ica_vector_matrix_has(const struct ica_vector_matrix *matrix, struct ica_vector_key key);
 
 /* One more user; returns the matrix. */
 struct ica_vector_matrix *ica_vector_matrix_keep(struct ica_vector_matrix *matrix);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "adapters/stores/postgres/connection.h"
 
+#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,6 +13,7 @@
 
 #define OLDEST_SERVER 140000
 #define MAX_PIPELINED 1024
+#define STOP_POLL_MS  100
 
 /* The server ends a write transaction whose client has been silent for this long, so a stopped
  * process loses its locks before those who wait for them give up. */
@@ -194,6 +196,45 @@ enum ica_status ica_postgres_run(const struct ica_database *database, const char
                                  struct ica_error *err)
 {
     return run(database->handle, sql, ica_postgres_in_transaction(database), err);
+}
+
+static void cancel(PGconn *libpq)
+{
+    char reason[256];
+    PGcancel *request = PQgetCancel(libpq);
+    if (request) {
+        (void)PQcancel(request, reason, sizeof reason);
+        PQfreeCancel(request);
+    }
+}
+
+/* The next result, or NULL after the last. A cancellation can be missed, so it is repeated. */
+static PGresult *await_result(PGconn *libpq, const atomic_bool *stop)
+{
+    while (PQconsumeInput(libpq) && PQisBusy(libpq)) {
+        struct pollfd input = {.fd = PQsocket(libpq), .events = POLLIN};
+        if (poll(&input, 1, STOP_POLL_MS) == 0 && atomic_load(stop)) {
+            cancel(libpq);
+        }
+    }
+    return PQgetResult(libpq);
+}
+
+enum ica_status ica_postgres_run_until(const struct ica_database *database, const char *sql,
+                                       const atomic_bool *stop, struct ica_error *err)
+{
+    struct ica_postgres_connection *connection = database->handle;
+    enum ica_status status = drain(connection, err);
+    if (status || !PQsendQuery(connection->libpq, sql)) {
+        return status ? status : ica_postgres_error(connection, NULL, true, err);
+    }
+    for (PGresult *result; (result = await_result(connection->libpq, stop));) {
+        status = status ? status : check(connection, result, true, err);
+        PQclear(result);
+    }
+    return status && atomic_load(stop)
+               ? ica_error_set(err, ICA_ECANCELLED, "The statement was cancelled.")
+               : status;
 }
 
 /* ---- Transactions ---- */

@@ -5,6 +5,7 @@
 #define ICA_ADAPTERS_STORES_POSTGRES_CONNECTION_H
 
 #include <libpq-fe.h>
+#include <stdatomic.h>
 
 #include "support/sql/database.h"
 
@@ -61,6 +62,11 @@ enum ica_status ica_postgres_begin(const struct ica_database *database, struct i
 enum ica_status ica_postgres_end(const struct ica_database *database, enum ica_status status,
                                  struct ica_error *err);
 bool ica_postgres_in_transaction(const struct ica_database *database);
+
+/* Like ica_postgres_run() within a transaction, but ICA_ECANCELLED soon after `*stop` is true. */
+enum ica_status ica_postgres_run_until(const struct ica_database *database, const char *sql,
+                                       const atomic_bool *stop,
+                                       struct ica_error *err) ICA_MUST_CHECK;
 
 /* Roll back the open transaction, if there is one. */
 void ica_postgres_roll_back(struct ica_postgres_connection *connection);

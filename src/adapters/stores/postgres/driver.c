@@ -126,6 +126,12 @@ static void bind_blob(struct ica_statement *self, int parameter, const void *byt
     (void)bind_value(own(self), parameter, ICA_POSTGRES_BYTEA, bytes, size);
 }
 
+void ica_postgres_bind_binary(struct ica_statement *statement, int parameter, const void *bytes,
+                              size_t size)
+{
+    (void)bind_value(own(statement), parameter, ICA_POSTGRES_INFERRED, bytes, size);
+}
+
 static void bind_clear(struct ica_statement *self)
 {
     own(self)->bind_status = ICA_OK;

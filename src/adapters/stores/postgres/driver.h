@@ -10,4 +10,8 @@
 
 extern const struct ica_sql_driver ica_postgres_driver;
 
+/* Bind a value in the binary format of the type that the statement casts it to. Borrowed. */
+void ica_postgres_bind_binary(struct ica_statement *statement, int parameter, const void *bytes,
+                              size_t size);
+
 #endif

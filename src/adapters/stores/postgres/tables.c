@@ -104,6 +104,7 @@ static const char embeddings[] =
     "  model bigint NOT NULL REFERENCES models,"
     "  n_numbers bigint NOT NULL,"
     "  vector bytea NOT NULL,"
+    "  in_collection" TEXT " NOT NULL," /* the image's, set by a trigger */
     "  UNIQUE (image, model));"
     "CREATE INDEX vectors_by_model ON vectors (model, image, n_numbers);"
     "CREATE TABLE looks ("
@@ -329,6 +330,25 @@ static const char embedding_queue[] =
     "  EXECUTE FUNCTION image_embedded();";
 /* clang-format on */
 
+/* clang-format off */
+/* See pgvector/index_tables.h. There is no foreign key, so that deleting a collection does not wait
+ * for its index to be built. */
+static const char vector_indexes[] =
+    "CREATE INDEX vectors_in_order ON vectors (in_collection, model, id);"
+    TRIGGER_FUNCTION("set_vector_collection",
+        "SELECT collection INTO new.in_collection FROM images WHERE id = new.image; RETURN new;")
+    "CREATE TRIGGER set_vector_collection BEFORE INSERT ON vectors FOR EACH ROW"
+    "  EXECUTE FUNCTION set_vector_collection();"
+    "CREATE TABLE vector_indexes ("
+    "  id" ROW_ID ","
+    "  collection" TEXT ","
+    "  model bigint NOT NULL,"
+    "  n_numbers bigint NOT NULL,"
+    "  last_vector bigint NOT NULL DEFAULT 0,"
+    "  revision bigint NOT NULL DEFAULT 0," /* of collection_models, when it was last pruned */
+    "  UNIQUE (collection, model, n_numbers));";
+/* clang-format on */
+
 static const char server_state[] =
     "CREATE TABLE realm (id" TEXT " NOT NULL);"
     "INSERT INTO realm VALUES (left(encode(sha256(uuid_send(gen_random_uuid())), 'hex'), 16));"
@@ -365,5 +385,6 @@ static const char access_keys[] = "CREATE TABLE access_keys ("
 
 const struct ica_postgres_migration ica_postgres_migrations[] = {
     {1, images}, {1, embeddings},      {1, groupings},    {1, assignments}, {1, jobs},
-    {1, events}, {1, embedding_queue}, {1, server_state}, {1, access_keys}, {0, NULL},
+    {1, events}, {1, embedding_queue}, {1, server_state}, {1, access_keys}, {1, vector_indexes},
+    {0, NULL},
 };

@@ -31,27 +31,45 @@ static enum ica_status explain_missing(struct ica_collection_store *store, const
                                   (long long)number);
 }
 
+struct vector_sum {
+    float *sum;
+    float *unit; /* scratch */
+    size_t dim;
+    size_t n;
+};
+
+static enum ica_status add_vector(void *context, int64_t image, const float *vector,
+                                  struct ica_error *err)
+{
+    struct vector_sum *total = context;
+    (void)image;
+    (void)err;
+    (void)ica_unit_length(vector, total->dim, total->unit);
+    for (size_t k = 0; k < total->dim; k++) {
+        total->sum[k] += total->unit[k];
+    }
+    total->n++;
+    return ICA_OK;
+}
+
 /* The mean of the images' embeddings. */
 static enum ica_status add_images(const struct ica_collections_config *config, const char *id,
                                   const struct ica_collection_query *query, float *out,
                                   struct ica_error *err)
 {
     struct ica_vector_store *vectors = config->store->vectors;
-    struct ica_vector_matrix *matrix = NULL;
-    enum ica_status status =
-        vectors->ops->matrix(vectors, id, &config->engine->embedder->model, &matrix, err);
+    const struct ica_model *model = &config->engine->embedder->model;
+    struct vector_sum total = {out, ica_array_new(model->dim, sizeof *out), model->dim, 0};
+    enum ica_status status = total.unit ? ICA_OK : ica_error_nomem(err, "a search");
     for (size_t i = 0; i < query->n_images && !status; i++) {
-        size_t row = ica_vector_matrix_find(matrix, query->images[i]);
         status =
-            row == SIZE_MAX ? explain_missing(config->store, id, query->images[i], err) : ICA_OK;
-        for (size_t k = 0; k < matrix->dim && !status; k++) {
-            out[k] += matrix->rows[row * matrix->dim + k];
+            vectors->ops->scan(vectors, id, model, &query->images[i], 1, add_vector, &total, err);
+        if (!status && total.n == i) {
+            status = explain_missing(config->store, id, query->images[i], err);
         }
     }
-    if (!status) {
-        (void)ica_unit_length(out, matrix->dim, out);
-    }
-    ica_vector_matrix_release(matrix);
+    (void)ica_unit_length(out, model->dim, out);
+    free(total.unit);
     return status;
 }
 

@@ -1,5 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* SQLite has no vector index, so a search compares with every row of a cached matrix. */
 #include "adapters/stores/sql/collections/vector_store.h"
 
 #include <stdio.h>
@@ -8,11 +7,10 @@
 
 #include "adapters/stores/sql/collections/collection_database.h"
 #include "adapters/stores/sql/collections/vector_rows.h"
+#include "adapters/stores/sql/collections/vector_search.h"
 #include "base/memory.h"
-#include "base/top_k.h"
-#include "domain/vectors/dot.h"
-
-#define BLOCK 1024 /* rows that a worker compares at a time */
+#include "ports/vector_index.h"
+#include "support/sql/rows.h"
 
 #define MAX_RECENT_ROWS 4096 /* before they are merged into the cached matrix */
 
@@ -20,7 +18,9 @@
     " FROM images CROSS JOIN vectors WHERE collection = ?1 AND NOT is_gone "                       \
     "AND" ICA_SQL_VECTOR_OF_IMAGE
 
-typedef enum ica_status visit_row(void *context, struct ica_statement *row, struct ica_error *err);
+#define IS_RECENT                                                                                  \
+    " vectors.id > ?6 AND collection = ?1 AND NOT is_gone AND" ICA_SQL_VECTOR_OF_IMAGE             \
+    " ORDER BY number"
 
 static struct ica_sql_vector_store *store_of(struct ica_vector_store *self)
 {
@@ -38,27 +38,13 @@ static enum ica_status prepare(const struct ica_database *database, const char *
     return status;
 }
 
-/* Visit all rows, and reset the statement. */
-static enum ica_status step_all(const struct ica_database *database,
-                                struct ica_statement *statement, visit_row *visit, void *context,
-                                struct ica_error *err)
-{
-    enum ica_status status = ICA_OK;
-    for (bool row = true; row && !status;) {
-        status = ica_database_step(database, statement, &row, err);
-        status = !status && row ? visit(context, statement, err) : status;
-    }
-    ica_statement_reset(statement);
-    return status;
-}
-
 static enum ica_status select_all(const struct ica_database *database, const char *sql,
-                                  const char *id, const struct ica_model *model, visit_row *visit,
-                                  void *context, struct ica_error *err)
+                                  const char *id, const struct ica_model *model,
+                                  ica_visit_row *visit, void *context, struct ica_error *err)
 {
     struct ica_statement *statement = NULL;
     enum ica_status status = prepare(database, sql, id, model, &statement, err);
-    status = status ? status : step_all(database, statement, visit, context, err);
+    status = status ? status : ica_rows_visit(database, statement, visit, context, err);
     ica_statement_free(statement);
     return status;
 }
@@ -93,7 +79,7 @@ static enum ica_status put_entry(struct ica_vector_writer *writer, const char *i
     struct image_row row = {0};
     ica_bind_int(mark, 6, entry->image);
     ica_bind_text(mark, 7, entry->features->sha256);
-    enum ica_status status = step_all(writer->database, mark, take_image_row, &row, err);
+    enum ica_status status = ica_rows_visit(writer->database, mark, take_image_row, &row, err);
     if (!status && row.id == 0) {
         return ica_error_set(err, ICA_ECONFLICT,
                              "Image %lld was changed or removed while it was embedded.",
@@ -111,8 +97,8 @@ static enum ica_status put_entries(const struct ica_database *database, const ch
                                    struct ica_error *err)
 {
     static const char mark_sql[] =
-        "UPDATE images SET n_seen = iif(ifnull(seen_by = " ICA_SQL_MODEL ", 1), ?5, n_seen),"
-        "  seen_by = ifnull(seen_by, " ICA_SQL_MODEL ")"
+        "UPDATE images SET n_seen = CASE WHEN seen_by <> " ICA_SQL_MODEL " THEN n_seen ELSE ?5 END,"
+        "  seen_by = coalesce(seen_by, " ICA_SQL_MODEL ")"
         " WHERE collection = ?1 AND number = ?6 AND sha256 = ?7 RETURNING id,"
         "  EXISTS (SELECT 1 FROM vectors WHERE image = images.id AND model = " ICA_SQL_MODEL ")";
     struct ica_vector_writer writer = {0};
@@ -138,7 +124,14 @@ static enum ica_status write_entries(const struct ica_database *database, void *
                                      struct ica_error *err)
 {
     const struct putting *putting = context;
-    return put_entries(database, putting->id, putting->model, putting->entries, putting->n, err);
+    /* Under this lock, the ids of a collection's embeddings become visible in order. */
+    const char *lock = ica_database_choose(
+        database, "SELECT 1", "SELECT 1 FROM collections WHERE id = ?1 FOR NO KEY UPDATE");
+    enum ica_status status =
+        ica_sql_run(database, &(struct ica_sql){lock, putting->id, {0}}, NULL, NULL, err);
+    return status ? status
+                  : put_entries(database, putting->id, putting->model, putting->entries, putting->n,
+                                err);
 }
 
 static enum ica_status put(struct ica_vector_store *self, const char *id,
@@ -195,10 +188,13 @@ static enum ica_status scan(struct ica_vector_store *self, const char *id,
                               "SELECT number, vector" FROM_VECTORS
                               " AND number BETWEEN ?6 AND ?7 ORDER BY number",
                               id, model, &statement, err);
+    if (!status && !which) {
+        ica_statement_stream(statement);
+    }
     for (size_t i = 0; i < (which ? n : 1) && !status; i++) {
         ica_bind_int(statement, 6, which ? which[i] : 0);
         ica_bind_int(statement, 7, which ? which[i] : INT64_MAX);
-        status = step_all(database, statement, visit_vector, &scanning, err);
+        status = ica_rows_visit(database, statement, visit_vector, &scanning, err);
     }
     ica_statement_free(statement);
     free(scanning.vector);
@@ -209,7 +205,8 @@ static enum ica_status scan(struct ica_vector_store *self, const char *id,
 
 struct loading {
     const struct ica_database *database;
-    struct ica_statement *select; /* one vector */
+    struct ica_statement *select; /* one vector; or with `ids`, the vector of each in turn */
+    struct ica_buffer ids;
     size_t dim;
     struct ica_vector_key *keys;
     size_t n;
@@ -238,7 +235,34 @@ static enum ica_status read_vector(void *context, struct ica_vector_key key, flo
     if (!status && !(row && copy_vector(loading->select, 0, out, loading->dim))) {
         status = ica_collection_damaged(loading->database, err);
     }
-    ica_statement_reset(loading->select);
+    if (loading->ids.size == 0) {
+        ica_statement_reset(loading->select);
+    }
+    return status;
+}
+
+/* On a server, a query for each row would be too slow: ask for all that `older` lacks at once. */
+static enum ica_status prepare_reads(struct loading *loading, const struct ica_vector_matrix *older,
+                                     struct ica_error *err)
+{
+    static const char all_sql[] = "SELECT (SELECT vector FROM vectors WHERE id = wanted)"
+                                  " FROM unnest(string_to_array(?2, ',')::bigint[]) AS wanted";
+    if (ica_database_dialect(loading->database) == ICA_SQL_SQLITE) {
+        return ica_database_prepare(loading->database, "SELECT vector FROM vectors WHERE id = ?1",
+                                    &loading->select, err);
+    }
+    enum ica_status status =
+        ica_database_prepare(loading->database, all_sql, &loading->select, err);
+    for (size_t i = 0; i < loading->n && !status; i++) {
+        if (!ica_vector_matrix_has(older, loading->keys[i])) {
+            status = ica_buffer_printf(&loading->ids, err, "%s%lld", loading->ids.size ? "," : "",
+                                       (long long)loading->keys[i].version);
+        }
+    }
+    if (!status) {
+        ica_bind_text(loading->select, 2, ica_buffer_text(&loading->ids));
+        ica_statement_stream(loading->select);
+    }
     return status;
 }
 
@@ -250,15 +274,13 @@ static enum ica_status load(const struct ica_database *database,
     struct loading loading = {.database = database, .dim = cached->model.dim};
     struct ica_vector_matrix *loaded = NULL;
     struct ica_statement *keys = NULL;
+    ica_buffer_init(&loading.ids, SIZE_MAX);
     enum ica_status status = prepare(database, sql, cached->collection, &cached->model, &keys, err);
     if (!status) {
         ica_bind_int(keys, 6, cached->last_row);
-        status = step_all(database, keys, add_key, &loading, err);
+        status = ica_rows_visit(database, keys, add_key, &loading, err);
     }
-    if (!status) {
-        status = ica_database_prepare(database, "SELECT vector FROM vectors WHERE id = ?1",
-                                      &loading.select, err);
-    }
+    status = status ? status : prepare_reads(&loading, *matrix, err);
     if (!status) {
         const struct ica_vector_source source = {loading.keys, loading.n, loading.dim, read_vector,
                                                  &loading};
@@ -266,6 +288,7 @@ static enum ica_status load(const struct ica_database *database,
     }
     ica_statement_free(keys);
     ica_statement_free(loading.select);
+    ica_buffer_clear(&loading.ids);
     free(loading.keys);
     ica_vector_matrix_release(*matrix);
     *matrix = loaded;
@@ -284,9 +307,10 @@ static enum ica_status load_all(const struct ica_database *database,
 static enum ica_status load_recent(const struct ica_database *database,
                                    struct ica_cached_matrix *cached, struct ica_error *err)
 {
-    static const char sql[] = "SELECT number, vectors.id FROM vectors NOT INDEXED CROSS JOIN images"
-                              " WHERE vectors.id > ?6 AND collection = ?1 AND NOT is_gone"
-                              " AND" ICA_SQL_VECTOR_OF_IMAGE " ORDER BY number";
+    const char *sql = ica_database_choose(
+        database,
+        "SELECT number, vectors.id FROM vectors NOT INDEXED CROSS JOIN images WHERE" IS_RECENT,
+        "SELECT number, vectors.id FROM vectors, images WHERE in_collection = ?1 AND" IS_RECENT);
     return load(database, cached, sql, &cached->recent, err);
 }
 
@@ -296,12 +320,16 @@ static enum ica_status refresh(const struct ica_database *database,
 {
     static const char revision_sql[] =
         "SELECT revision FROM collection_models WHERE collection = ?1 AND model = " ICA_SQL_MODEL;
+    /* On PostgreSQL, writers of different collections commit their ids in any order. */
+    const char *last_row_sql = ica_database_choose(
+        database, "SELECT max(id) FROM vectors",
+        "SELECT max(id) FROM vectors WHERE in_collection = ?1 AND model = " ICA_SQL_MODEL);
     int64_t revision = 0;
     int64_t last_row = 0;
     enum ica_status status = select_all(database, revision_sql, cached->collection, &cached->model,
                                         take_number, &revision, err);
     if (!status) {
-        status = select_all(database, "SELECT max(id) FROM vectors", "", NULL, take_number,
+        status = select_all(database, last_row_sql, cached->collection, &cached->model, take_number,
                             &last_row, err);
     }
     if (!status && (!cached->matrix || cached->revision != revision ||
@@ -383,57 +411,6 @@ static enum ica_status parts(struct ica_vector_store *self, const char *id,
     return read_cached(store_of(self), id, model, &out[0], &out[1], err);
 }
 
-/* ---- nearest ---- */
-
-struct search {
-    const struct ica_vector_matrix *matrix;
-    const struct ica_vector_query *query;
-    double *scores; /* per row; below -1 where the filter excludes it */
-};
-
-static void score_block(void *context, size_t block)
-{
-    const struct search *search = context;
-    const struct ica_vector_matrix *all = search->matrix;
-    const struct ica_vector_query *query = search->query;
-    size_t end = ica_size_min((block + 1) * BLOCK, all->n);
-    for (size_t i = block * BLOCK; i < end; i++) {
-        bool passes = !query->among ||
-                      ica_number_find(query->among, query->n_among, all->keys[i].image) != SIZE_MAX;
-        search->scores[i] =
-            passes ? ica_dot(query->vector, all->rows + i * all->dim, all->dim) : -2;
-    }
-}
-
-static enum ica_status nearest(struct ica_vector_store *self, const char *id,
-                               const struct ica_model *model, const struct ica_vector_query *query,
-                               struct ica_vector_hit hits[], size_t *n, struct ica_error *err)
-{
-    struct ica_vector_matrix *all = NULL;
-    *n = 0;
-    enum ica_status status = matrix(self, id, model, &all, err);
-    if (status) {
-        return status;
-    }
-    struct search search = {all, query, ica_array_new(all->n, sizeof(double))};
-    if (!search.scores) {
-        ica_vector_matrix_release(all);
-        return ica_error_nomem(err, "a search");
-    }
-    struct ica_top_k top = {hits, 0, query->limit, sizeof *hits, ica_vector_hit_compare};
-    ica_parallel_run(query->parallel, (all->n + BLOCK - 1) / BLOCK, score_block, &search);
-    for (size_t i = 0; i < all->n; i++) {
-        if (search.scores[i] >= query->threshold) {
-            ica_top_k_offer(&top, &(struct ica_vector_hit){all->keys[i].image, search.scores[i]});
-        }
-    }
-    ica_top_k_sort(&top);
-    *n = top.n;
-    free(search.scores);
-    ica_vector_matrix_release(all);
-    return ICA_OK;
-}
-
 /* ---- models ---- */
 
 struct model_visit {
@@ -471,7 +448,7 @@ static enum ica_status models(struct ica_vector_store *self, const char *id, ica
 static const struct ica_vector_store_ops ops = {
     .put = put,
     .scan = scan,
-    .nearest = nearest,
+    .nearest = ica_vector_search,
     .matrix = matrix,
     .parts = parts,
     .models = models,
@@ -479,7 +456,7 @@ static const struct ica_vector_store_ops ops = {
 
 void ica_sql_vector_store_init(struct ica_sql_vector_store *store, struct ica_sql_pool *pool)
 {
-    *store = (struct ica_sql_vector_store){.base = {&ops}, .pool = pool};
+    *store = (struct ica_sql_vector_store){.base = {.ops = &ops}, .pool = pool};
     (void)pthread_mutex_init(&store->mutex, NULL);
 }
 
@@ -488,5 +465,6 @@ void ica_sql_vector_store_clear(struct ica_sql_vector_store *store)
     for (size_t i = 0; i < ICA_CACHED_MATRICES; i++) {
         forget(&store->cache[i]);
     }
+    ica_vector_index_destroy(store->base.index);
     (void)pthread_mutex_destroy(&store->mutex);
 }

@@ -1,0 +1,194 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* pgvector applies a filter after it has searched the graph, so a search may return too few rows.
+ * Then it is repeated as an exact scan of the half-precision table. */
+#include <stdio.h>
+#include <string.h>
+
+#include "adapters/stores/postgres/driver.h"
+#include "adapters/stores/postgres/pgvector/halfvec.h"
+#include "adapters/stores/postgres/pgvector/index_tables.h"
+#include "base/buffer.h"
+#include "base/memory.h"
+
+#define MIN_EF_SEARCH   200
+#define MAX_EF_SEARCH   1000 /* pgvector's limit */
+#define SPARE_ROWS      10   /* half precision may swap close neighbours at the end of the list */
+#define MAX_EXACT_AMONG 5000 /* a filter this narrow is faster without the graph */
+#define MAX_PENDING     5000 /* rows that are read besides the index */
+#define SQL_SIZE        512
+
+struct index {
+    int64_t id; /* 0: there is none to use */
+    size_t n_images;
+    bool can_iterate; /* pgvector 0.8 scans on until enough rows have passed the filter */
+};
+
+/* A PostgreSQL array as text. */
+struct number_list {
+    struct ica_buffer text;
+    size_t n;
+};
+
+static enum ica_status list_add(struct number_list *list, int64_t number, struct ica_error *err)
+{
+    return ica_buffer_printf(&list->text, err, "%s%lld", list->n++ ? "," : "", (long long)number);
+}
+
+#define LIST(parameter) "unnest(string_to_array(" parameter ", ',')::bigint[])"
+
+static enum ica_status find_index(const struct ica_database *database,
+                                  const struct ica_pgvector_search *search, struct index *out,
+                                  struct ica_error *err)
+{
+    static const char sql[] =
+        "SELECT ix.id, n_images, (SELECT extversion !~ '^0[.]7[.]' FROM pg_extension"
+        "  WHERE extname = 'vector')"
+        " FROM vector_indexes ix JOIN collections ON collections.id = ix.collection"
+        " WHERE ix.collection = ?1 AND" ICA_PGVECTOR_IS_OF_MODEL " AND" ICA_PGVECTOR_HAS_GRAPH
+        " AND NOT EXISTS (SELECT FROM vectors WHERE" ICA_PGVECTOR_IS_PENDING
+        "  ORDER BY vectors.id OFFSET ?6)";
+    struct ica_statement *select = NULL;
+    bool row = false;
+    enum ica_status status = ica_database_prepare(database, sql, &select, err);
+    if (!status) {
+        ica_bind_text(select, 1, search->collection);
+        ica_pgvector_bind_model(select, search->model);
+        ica_bind_int(select, 6, MAX_PENDING);
+        status = ica_database_step(database, select, &row, err);
+    }
+    if (!status && row) {
+        *out = (struct index){ica_column_int64(select, 0), (size_t)ica_column_int64(select, 1),
+                              ica_column_int(select, 2) != 0};
+    }
+    ica_statement_free(select);
+    return status;
+}
+
+struct ranking {
+    struct index index;
+    struct ica_halfvec vector;
+    struct number_list among;
+    size_t limit;
+    struct number_list best; /* ids of `vectors` */
+};
+
+/* Replace `ranking->best`. The scalar subquery stays a filter of the scan, which a join would not.
+ */
+static enum ica_status rank(const struct ica_database *database, struct ranking *ranking,
+                            const char *filter, const char *order, struct ica_error *err)
+{
+    char sql[SQL_SIZE];
+    (void)snprintf(sql, sizeof sql,
+                   "SELECT id FROM " ICA_PGVECTOR_TABLE " entry WHERE %s AND (SELECT NOT is_gone"
+                   "  FROM vectors JOIN images ON images.id = image WHERE vectors.id = entry.id)"
+                   " ORDER BY %s LIMIT ?3",
+                   (long long)ranking->index.id, ranking->among.n ? filter : "true", order);
+    struct ica_statement *select = NULL;
+    ica_buffer_clear(&ranking->best.text);
+    ranking->best.n = 0;
+    enum ica_status status = ica_database_prepare(database, sql, &select, err);
+    if (!status) {
+        ica_postgres_bind_binary(select, 1, ranking->vector.bytes, ranking->vector.size);
+        ica_bind_text(select, 2, ica_buffer_text(&ranking->among.text));
+        ica_bind_int(select, 3, (int64_t)ranking->limit);
+    }
+    for (bool row = true; row && !status;) {
+        status = ica_database_step(database, select, &row, err);
+        status =
+            status || !row ? status : list_add(&ranking->best, ica_column_int64(select, 0), err);
+    }
+    ica_statement_free(select);
+    return status;
+}
+
+static enum ica_status rank_by_graph(const struct ica_database *database, struct ranking *ranking,
+                                     struct ica_error *err)
+{
+    /* The fewer images pass the filter, the more candidates it takes. */
+    size_t ef_search = ranking->limit * 2 < MIN_EF_SEARCH ? MIN_EF_SEARCH : ranking->limit * 2;
+    if (ranking->among.n > 0 && ranking->among.n < ranking->index.n_images) {
+        ef_search = ef_search * ranking->index.n_images / ranking->among.n;
+    }
+    /* Without sorting, the graph is the only plan, whatever the planner's statistics say. */
+    char settings[SQL_SIZE];
+    (void)snprintf(
+        settings, sizeof settings, "SET LOCAL enable_sort = off; SET LOCAL hnsw.ef_search = %zu%s",
+        ica_size_min(ef_search, MAX_EF_SEARCH),
+        ranking->index.can_iterate ? "; SET LOCAL hnsw.iterative_scan = relaxed_order" : "");
+    enum ica_status status = ica_database_run(database, settings, err);
+    /* IS TRUE makes it a hashed subplan instead of a join. */
+    status = status ? status
+                    : rank(database, ranking, "(number IN (SELECT " LIST("?2") ")) IS TRUE",
+                           "embedding <#> ?1::halfvec", err);
+    return status ? status : ica_database_run(database, "SET LOCAL enable_sort = on", err);
+}
+
+static enum ica_status rank_exactly(const struct ica_database *database, struct ranking *ranking,
+                                    struct ica_error *err)
+{
+    /* The graph cannot supply the order of a sum. */
+    return rank(database, ranking, "number IN (SELECT " LIST("?2") ")",
+                "(embedding <#> ?1::halfvec) + 0, number", err);
+}
+
+/* Visit the full-precision embeddings of the best rows, and of those that are not indexed yet. */
+static enum ica_status visit_rows(const struct ica_database *database,
+                                  const struct ica_pgvector_search *search,
+                                  const struct ranking *ranking, struct ica_error *err)
+{
+    static const char sql[] =
+        "SELECT number, vector FROM vectors JOIN images ON images.id = image"
+        " WHERE NOT is_gone AND n_numbers = ?5 AND vectors.id = ANY (ARRAY (SELECT " LIST(
+            "?1") "  UNION ALL SELECT vectors.id FROM vector_indexes ix, LATERAL (SELECT id FROM "
+                  "vectors"
+                  "   WHERE" ICA_PGVECTOR_IS_PENDING " ORDER BY id) vectors WHERE ix.id = ?6))";
+    float vector[ICA_MAX_HALFVEC_DIM];
+    const size_t size = search->model->dim * sizeof *vector;
+    struct ica_statement *select = NULL;
+    enum ica_status status = ica_database_prepare(database, sql, &select, err);
+    if (!status) {
+        ica_bind_text(select, 1, ica_buffer_text(&ranking->best.text));
+        ica_pgvector_bind_model(select, search->model);
+        ica_bind_int(select, 6, ranking->index.id);
+    }
+    for (bool row = true; row && !status;) {
+        status = ica_database_step(database, select, &row, err);
+        if (!status && row && ica_column_size(select, 1) == size) {
+            memcpy(vector, ica_column_blob(select, 1), size);
+            status = search->visit(search->context, ica_column_int64(select, 0), vector, err);
+        }
+    }
+    ica_statement_free(select);
+    return status;
+}
+
+enum ica_status ica_pgvector_search(const struct ica_database *database,
+                                    const struct ica_pgvector_search *search, bool *is_indexed,
+                                    struct ica_error *err)
+{
+    const struct ica_vector_query *query = search->query;
+    struct ranking ranking = {0};
+    enum ica_status status = find_index(database, search, &ranking.index, err);
+    *is_indexed = ranking.index.id != 0;
+    if (status || !*is_indexed || (query->among && query->n_among == 0)) {
+        return status;
+    }
+    ranking.limit = ica_size_min(query->limit, ranking.index.n_images) + SPARE_ROWS;
+    ica_halfvec_encode(&ranking.vector, query->vector, search->model->dim);
+    ica_buffer_init(&ranking.among.text, SIZE_MAX);
+    ica_buffer_init(&ranking.best.text, SIZE_MAX);
+    for (size_t i = 0; query->among && i < query->n_among && !status; i++) {
+        status = list_add(&ranking.among, query->among[i], err);
+    }
+    bool is_narrow = query->among && query->n_among <= MAX_EXACT_AMONG;
+    if (!status && !is_narrow && ranking.limit <= MAX_EF_SEARCH) {
+        status = rank_by_graph(database, &ranking, err);
+    }
+    if (!status && ranking.best.n < ranking.limit) {
+        status = rank_exactly(database, &ranking, err);
+    }
+    status = status ? status : visit_rows(database, search, &ranking, err);
+    ica_buffer_clear(&ranking.best.text);
+    ica_buffer_clear(&ranking.among.text);
+    return status;
+}
