@@ -7,6 +7,7 @@
 #include "adapters/metadata/xmp/xmp_sidecar.h"
 #include "adapters/reports/gallery/gallery_search_report.h"
 #include "adapters/reports/json/json_search_report.h"
+#include "adapters/system/system_clock/system_clock.h"
 #include "ports/colour.h"
 #include "program/backend.h"
 #include "program/codecs/codecs.h"
@@ -61,6 +62,7 @@ int main(int argc, char *argv[])
                 .sidecar = &ica_xmp_sidecar,
                 .find_xmp = ica_codecs_find_xmp,
                 .takeout = ica_takeout_json_read,
+                .clock = &ica_system_clock,
                 .group_list = &ica_group_list,
                 .open_engine = ica_program_open_engine,
                 .open_search = ica_program_open_search,
@@ -68,6 +70,7 @@ int main(int argc, char *argv[])
                 .open_folder = ica_program_open_folder,
                 .open_collections = ica_program_open_collections,
                 .copy_collections = ica_program_copy_collections,
+                .migrate_collections = ica_program_migrate_collections,
                 .open_models = ica_program_open_models,
                 .open_concepts = ica_program_open_concepts,
                 .open_keys = ica_program_open_keys,

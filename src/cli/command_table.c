@@ -88,7 +88,8 @@ static const char collections_text[] =
     "       image-cluster-ai collections undo|redo COLLECTION\n"
     "       image-cluster-ai collections regroup [OPTION]... COLLECTION\n"
     "       image-cluster-ai collections remove COLLECTION\n"
-    "       image-cluster-ai collections backup|restore [--force] DIR\n\n"
+    "       image-cluster-ai collections backup|restore [--force] DIR\n"
+    "       image-cluster-ai collections migrate [OPTION]... FROM TO\n\n"
     "Keeps the photos of a folder in groups. What you decide - names, merges, moves - stays when\n"
     "photos are added, with another strategy and with a newer model. The folder is only read.\n"
     "COLLECTION is its name, its folder or its id, GROUP a name or a number of the table, IMAGE a\n"
@@ -106,6 +107,11 @@ static const char collections_text[] =
     "photos. `backup` copies all that is kept, also while a server runs; `--collections DIR`\n"
     "opens the copy. `restore` verifies a backup and makes it the store; the previous one is "
     "kept.\n\n"
+    "`migrate` copies all collections, their uploaded images and the keys into an empty store, "
+    "and\n"
+    "verifies the copy. FROM and TO are folders or postgres:// URLs. Stop the servers first. If "
+    "it\n"
+    "is interrupted, run it again to continue.\n\n"
     "`share` lets another key of the server use a collection, or lists those that may; `unshare`\n"
     "withdraws that, and `transfer` makes the key its owner. KEY is a key's name or id.\n\n"
     "Examples:\n"
@@ -265,7 +271,7 @@ const struct ica_command_info ica_commands[ICA_COMMAND_COUNT] = {
                                  .verbs = "list add update relocate show duplicates labels search "
                                           "bursts clean-up issues outliers compare "
                                           "sidecars rename merge move split share unshare transfer "
-                                          "undo redo regroup remove backup",
+                                          "undo redo regroup remove backup migrate",
                                  .text = collections_text},
     [ICA_COMMAND_SERVE] = {.name = "serve",
                            .arguments = "",

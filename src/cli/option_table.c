@@ -386,6 +386,13 @@ const struct ica_option ica_options[] = {
      .commands = COLLECTIONS, .group = "Backups",
      .help = "backup: replace the earlier backup in DIR; restore: accept one that lacks files or "
              "fails its checksum"},
+    {.name = "from-blobs", .type = ICA_OPTION_TEXT, INTO(from_blobs),
+     .commands = COLLECTIONS, .group = "Migration", .argument = "PLACE",
+     .help = "where the source keeps uploaded images; by default in its folder, or for PostgreSQL "
+             "at --blobs"},
+    {.name = "to-blobs", .type = ICA_OPTION_TEXT, INTO(to_blobs),
+     .commands = COLLECTIONS, .group = "Migration", .argument = "PLACE",
+     .help = "the same for the target"},
 
     {.name = "library", .type = ICA_OPTION_TEXT, INTO(library),
      .commands = SERVE, .group = "Server", .argument = "DIR",

@@ -17,6 +17,7 @@
 #include "ports/image_folder.h"
 #include "ports/image_index.h"
 #include "ports/key_store.h"
+#include "ports/migration.h"
 #include "ports/model_catalogue.h"
 #include "ports/report.h"
 #include "ports/search_report.h"
@@ -58,6 +59,7 @@ struct ica_program {
     /* Append the XMP packet of an image's file to the empty `packet`, if it has one. */
     void (*find_xmp)(const uint8_t *bytes, size_t size, struct ica_buffer *packet);
     const struct ica_group_list *group_list;
+    struct ica_clock *clock;
 
     enum ica_status (*open_engine)(struct ica_program *self, const struct ica_settings *settings,
                                    struct ica_engine *out, struct ica_error *err);
@@ -89,6 +91,12 @@ struct ica_program {
     enum ica_status (*copy_collections)(const struct ica_settings *settings, bool is_restore,
                                         const struct ica_backup_request *request,
                                         struct ica_backup_summary *summary, struct ica_error *err);
+
+    /* Copy one store of collections into another; neither may be open in this process. */
+    enum ica_status (*migrate_collections)(const struct ica_settings *settings,
+                                           const struct ica_migration_request *request,
+                                           struct ica_migration_summary *summary,
+                                           struct ica_error *err);
 
     enum ica_status (*open_concepts)(struct ica_program *self, const struct ica_settings *settings,
                                      struct ica_concept_store **out, struct ica_error *err);

@@ -150,6 +150,8 @@ struct ica_settings {
     bool fail_fast;
     bool trust;
     bool force;
+    const char *from_blobs;
+    const char *to_blobs;
 
     /* What cluster, search and models write */
     const char *format; /* "table", "paths" or the name of a report */

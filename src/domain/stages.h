@@ -15,4 +15,8 @@
 
 #define ICA_STAGE_CONVERTING "converting" /* of a model's installation; done: bytes of weights */
 
+/* Of a migration; done: rows of the current table, or files. */
+#define ICA_STAGE_COPYING   "copying"
+#define ICA_STAGE_VERIFYING "verifying"
+
 #endif

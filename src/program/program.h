@@ -93,6 +93,10 @@ enum ica_status ica_program_open_collections(struct ica_program *self,
                                              const struct ica_settings *settings, bool looks,
                                              struct ica_collection_tools *out,
                                              struct ica_error *err);
+enum ica_status ica_program_migrate_collections(const struct ica_settings *settings,
+                                                const struct ica_migration_request *request,
+                                                struct ica_migration_summary *summary,
+                                                struct ica_error *err);
 enum ica_status ica_program_copy_collections(const struct ica_settings *settings, bool is_restore,
                                              const struct ica_backup_request *request,
                                              struct ica_backup_summary *summary,

@@ -94,6 +94,8 @@ enum ica_status ica_collections_remove_verb(const struct ica_collection_command 
                                             struct ica_error *err);
 enum ica_status ica_collections_backup_verb(const struct ica_collection_command *command,
                                             struct ica_error *err);
+enum ica_status ica_collections_migrate_verb(const struct ica_collection_command *command,
+                                             struct ica_error *err);
 enum ica_status ica_collections_restore_verb(const struct ica_collection_command *command,
                                              struct ica_error *err);
 enum ica_status ica_collections_show_verb(const struct ica_collection_command *command,

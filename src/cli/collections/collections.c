@@ -57,6 +57,8 @@ static const struct verb verbs[] = {
     {"remove", ica_collections_remove_verb, 0, 1, 1, "a collection"},
     {"backup", ica_collections_backup_verb, HERE | CLOSED, 1, 1, "a folder"},
     {"restore", ica_collections_restore_verb, HERE | CLOSED, 1, 1, "the folder of a backup"},
+    {"migrate", ica_collections_migrate_verb, HERE | CLOSED, 2, 2,
+     "a source and a target, each a folder or a postgres:// URL"},
 };
 
 static const struct verb *find_verb(const char *name)

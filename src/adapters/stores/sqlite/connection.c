@@ -120,6 +120,11 @@ enum ica_status ica_database_open_to_read(struct ica_database *database, struct 
     return open_with(database, SQLITE_OPEN_READONLY, ica_schema_recognise, err);
 }
 
+enum ica_status ica_database_open_as_newest(struct ica_database *database, struct ica_error *err)
+{
+    return open_with(database, SQLITE_OPEN_READONLY, ica_schema_accept, err);
+}
+
 enum ica_status ica_database_reopen(struct ica_database *database, struct ica_error *err)
 {
     return open_with(database, SQLITE_OPEN_READWRITE, ica_schema_accept, err);

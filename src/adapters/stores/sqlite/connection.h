@@ -16,6 +16,11 @@ enum ica_status ica_database_open(struct ica_database *database,
 enum ica_status ica_database_open_to_read(struct ica_database *database,
                                           struct ica_error *err) ICA_MUST_CHECK;
 
+/* The same, but an older version is read like the newest, through views. Fails like
+ * ica_schema_accept(). */
+enum ica_status ica_database_open_as_newest(struct ica_database *database,
+                                            struct ica_error *err) ICA_MUST_CHECK;
+
 /* A further connection for reading a file that ica_database_open() has opened; it does not wait for
  * writers. To be closed whatever is returned. */
 enum ica_status ica_database_reopen(struct ica_database *database,

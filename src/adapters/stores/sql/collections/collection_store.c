@@ -10,6 +10,7 @@
 #include "adapters/stores/sql/collections/derived_store.h"
 #include "adapters/stores/sql/collections/embedding_queue.h"
 #include "adapters/stores/sql/collections/vector_store.h"
+#include "adapters/stores/sql/migration/target.h"
 #include "support/sql/rows.h"
 
 struct collection_store {
@@ -281,7 +282,13 @@ enum ica_status ica_sql_collection_store_open(struct ica_collection_store **out,
                                               ica_collection_remover *remover,
                                               struct ica_error *err)
 {
+    const struct ica_database *database;
     *out = NULL;
+    enum ica_status status = ica_pool_take(pool, ICA_CONNECTION_READ, &database, err);
+    status = status ? status : ica_migration_check_finished(database, err);
+    if (ica_pool_give_back(pool, database, status)) {
+        return status;
+    }
     struct collection_store *store = calloc(1, sizeof *store);
     if (!store) {
         return ica_error_nomem(err, "the store of collections");

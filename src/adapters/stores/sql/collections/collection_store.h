@@ -16,7 +16,7 @@ enum ica_status ica_collection_delete(const struct ica_database *database, const
                                       struct ica_error *err) ICA_MUST_CHECK;
 
 /* Keeps a reference to the pool. Without a `remover`, a collection is deleted in one transaction.
- * ICA_ENOMEM. */
+ * ICA_ENOMEM, ICA_ECORRUPT (an unfinished migration), or as the database fails. */
 enum ica_status ica_sql_collection_store_open(struct ica_collection_store **out,
                                               struct ica_sql_pool *pool,
                                               ica_collection_remover *remover,

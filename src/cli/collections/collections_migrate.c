@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* `collections migrate`. */
+#include "cli/collections/collection_verbs.h"
+#include "cli/console.h"
+#include "cli/models/byte_progress.h"
+#include "cli/progress.h"
+
+static const char *plural(size_t n)
+{
+    return n == 1 ? "" : "s";
+}
+
+static void print_summary(const struct ica_migration_summary *summary)
+{
+    char size[32];
+    ica_bytes_format(size, sizeof size, summary->file_bytes);
+    if (summary->is_resumed) {
+        ica_complain("Resumed an interrupted migration.");
+    }
+    ica_complain("Migrated and verified %zu collection%s with %zu image%s, %zu file%s (%s) and %zu "
+                 "key%s. The source is unchanged.",
+                 summary->n_collections, plural(summary->n_collections), summary->n_images,
+                 plural(summary->n_images), summary->n_files, plural(summary->n_files), size,
+                 summary->n_keys, plural(summary->n_keys));
+}
+
+enum ica_status ica_collections_migrate_verb(const struct ica_collection_command *command,
+                                             struct ica_error *err)
+{
+    const struct ica_settings *settings = command->settings;
+    struct ica_progress progress;
+    ica_progress_init(&progress, command->program->clock, 0, settings->quiet);
+    const struct ica_migration_request request = {
+        .from = {command->arguments[0], settings->from_blobs},
+        .to = {command->arguments[1], settings->to_blobs},
+        .monitor = &progress.monitor,
+    };
+    struct ica_migration_summary summary = {0};
+    enum ica_status status =
+        command->program->migrate_collections(settings, &request, &summary, err);
+    ica_progress_erase(&progress);
+    if (summary.is_complete && !settings->quiet) {
+        print_summary(&summary);
+    }
+    return status;
+}
