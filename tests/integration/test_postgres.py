@@ -2,12 +2,16 @@
 """--collections postgres://...: URLs and passwords, migrations, restarts of the database, and `doctor`."""
 import concurrent.futures
 import json
+import os
+import pathlib
+import re
 import subprocess
 
 import server as support
 from collection_server import CollectionTest, Worker, photos
 from postgres_server import Postgres
 
+FORMATS = pathlib.Path(__file__).parents[1] / "data/collections"
 SECRET = "hunter2"
 TABLES = "SELECT count(*) FROM pg_tables WHERE schemaname = 'public'"
 
@@ -86,6 +90,31 @@ class Migrations(PostgresTest):
         with concurrent.futures.ThreadPoolExecutor(4) as threads:
             list(threads.map(lambda _: self.command("list", *self.blobs), range(4)))
         self.assertEqual(self.sql("SELECT format FROM ica_migrations"), [("1",)])
+
+    def record_format(self):
+        self.write(photos(("red", 2), ("blue", 2)))
+        self.command("add", self.photos, "--strategy", "kmeans", "--clusters", "2", *self.blobs)
+        table = self.command("show", "photos", *self.blobs)
+        red, blue = (re.search(rf"(\d+) .* {hue}-0", table)[1] for hue in ("red", "blue"))
+        for edit in (("rename", "photos", blue, "Sea"), ("merge", "photos", blue, red), ("undo", "photos")):
+            self.command(*edit, *self.blobs)
+        dump = subprocess.check_output([self.postgres.programs / "pg_dump", "--no-owner", "--exclude-table-data=blob_store",
+                                        self.store], text=True)
+        (version,), = self.sql("SELECT max(format) FROM ica_migrations")
+        (FORMATS / f"postgres-{version}.sql").write_text(re.sub(r"(?m)^(--.*|\\(un)?restrict .*|)\n", "", dump))
+
+    def test_a_dump_of_each_format_opens_whole(self):
+        if "ICA_TEST_UPDATE" in os.environ:
+            self.record_format()
+        self.assertTrue(list(FORMATS.glob("postgres-*.sql")))
+        for path in FORMATS.glob("postgres-*.sql"):
+            with self.subTest(path.name):
+                self.store = self.postgres.new_database()
+                subprocess.run([self.postgres.programs / "psql", "-X", "--set=ON_ERROR_STOP=1", "--file", path, self.store],
+                               check=True, stdout=subprocess.DEVNULL)
+                self.assertRegex(self.command("show", "photos", *self.blobs), r" 2  Sea +blue-\d.png, blue-\d.png\n")
+                self.assertEqual(len(self.command("search", "photos", "red-0.png", *self.blobs).splitlines()), 4)
+                self.assertRegex(self.command("redo", "photos", *self.blobs), r" 4  Sea ")
 
     def test_a_newer_format_is_refused(self):
         self.command("list", *self.blobs)

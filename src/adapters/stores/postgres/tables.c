@@ -3,6 +3,8 @@
  * are bytea because they need not be UTF-8, and texts sort bytewise, as they do there. */
 #include "adapters/stores/postgres/tables.h"
 
+#include <stddef.h>
+
 #include "adapters/stores/sql/blob_tables.h"
 
 #define TEXT          " text COLLATE \"C\""
