@@ -108,6 +108,16 @@ class RoundTrips(MigrationTest):
             contents, _ = use(self.store, hue="red")
             self.assertEqual(use(self.url, *self.blobs, hue="green"), (contents, 7))
             self.migrate(self.url, self.back)
+        unused = self.back / "files/ff" / ("f" * 64)  # the last file that clean-up looks at
+        unused.parent.mkdir(exist_ok=True)
+        unused.touch()
+        for path in self.back.glob("files/*/*"):
+            os.utime(path, (0, 0))
+        with self.serve(*QUIET, store=self.back):
+            end = time.monotonic() + PATIENCE_S
+            while unused.exists():
+                self.assertLess(time.monotonic(), end)
+                time.sleep(0.05)
         self.assertEqual(use(self.back, hue="blue"), (contents, 8))
 
     def test_an_older_format_is_migrated_but_not_upgraded(self):
