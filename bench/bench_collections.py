@@ -156,6 +156,14 @@ def fill_store(folder: str, collection: str, n: int, n_decisions: int) -> int:
     return size
 
 
+def migrate(program: str, folder: str, url: str) -> None:
+    """The generated images have no files, so the command fails after it has copied everything else."""
+    done = subprocess.run([program, "collections", "migrate", "--to-blobs", os.path.join(folder, "blobs"), folder, url],
+                          stderr=subprocess.PIPE, text=True, check=False)
+    if "Migrated and verified" not in done.stderr:
+        sys.exit(done.stderr[-1000:])
+
+
 def timed(work: Callable[[], object]) -> float:
     begun = time.perf_counter()
     work()
@@ -289,8 +297,7 @@ def main() -> None:
             client.ask("POST", path + "/redo", If_Match=client.ask("GET", path)[1])  # derives the assignments
             print(f"duplicates of all images, once: {timed(lambda: client.ask('GET', path + '/duplicates')):.1f} s")
         if options.postgres:
-            subprocess.run([options.program, "collections", "migrate", "--to-blobs", os.path.join(folder, "blobs"), folder,
-                            options.postgres], check=True)
+            migrate(options.program, folder, options.postgres)
         measure_cold(options.program, folder, options.postgres, path)
         with serve(options.program, folder, options.postgres) as server:
             client = Client(server)
