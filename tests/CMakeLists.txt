@@ -186,7 +186,7 @@ endfunction()
 file(GLOB integration CONFIGURE_DEPENDS integration/test_*.py)
 # What the contract tests try under the sanitizers already, in a tenth of the time.
 if(ICA_SANITIZE MATCHES thread)
-  list(FILTER integration EXCLUDE REGEX "/test_(backup|captioners|checkpoints|cli|collection_commands|collection_walk|copies|datasets|default_onnx|embed|files|folders|model_data|models|released|search|shells|sidecars|user_folders|words)\\.py")
+  list(FILTER integration EXCLUDE REGEX "/test_(backup|captioners|checkpoints|cli|collection_commands|collection_walk|copies|datasets|default_onnx|embed|files|folders|migrate|model_data|models|released|search|shells|sidecars|user_folders|words)\\.py")
 elseif(ICA_SANITIZE)
   list(FILTER integration EXCLUDE REGEX "/test_(captioners|default_onnx|embed|search|words)\\.py")
 endif()

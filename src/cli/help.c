@@ -126,6 +126,8 @@ const char *const ica_help_groups[] = {
     "Pulling and removing a model",
     "Server",
     "Access",
+    "Backups",
+    "Migration",
     "Program",
     NULL,
 };

@@ -9,6 +9,7 @@
 #include "adapters/stores/postgres/pgvector/index_tables.h"
 #include "base/buffer.h"
 #include "base/memory.h"
+#include "support/sql/lookups.h"
 
 #define MIN_EF_SEARCH   200
 #define MAX_EF_SEARCH   1000 /* pgvector's limit */
@@ -34,7 +35,13 @@ static enum ica_status list_add(struct number_list *list, int64_t number, struct
     return ica_buffer_printf(&list->text, err, "%s%lld", list->n++ ? "," : "", (long long)number);
 }
 
-#define LIST(parameter) "unnest(string_to_array(" parameter ", ',')::bigint[])"
+#define AMONG_NUMBERS "SELECT unnest(string_to_array(?2, ',')::bigint[])"
+#define BEST_IDS      "SELECT unnest(string_to_array(?1, ',')::bigint[])"
+#define PENDING_IDS                                                                                \
+    "SELECT pending.id FROM vector_indexes ix, LATERAL"                                            \
+    " (SELECT id FROM vectors WHERE" ICA_PGVECTOR_IS_PENDING " OFFSET 0) pending WHERE ix.id = ?6"
+#define WANTED_VECTOR ICA_SQL_JOIN(POSTGRES, "vectors", "vectors", "vectors.id = wanted.id")
+#define ITS_IMAGE     ICA_SQL_JOIN(POSTGRES, "images", "images", "images.id = vectors.image")
 
 static enum ica_status find_index(const struct ica_database *database,
                                   const struct ica_pgvector_search *search, struct index *out,
@@ -80,7 +87,7 @@ static enum ica_status rank(const struct ica_database *database, struct ranking 
     char sql[SQL_SIZE];
     (void)snprintf(sql, sizeof sql,
                    "SELECT id FROM " ICA_PGVECTOR_TABLE " entry WHERE %s AND (SELECT NOT is_gone"
-                   "  FROM vectors JOIN images ON images.id = image WHERE vectors.id = entry.id)"
+                   "  FROM vectors" ITS_IMAGE " WHERE vectors.id = entry.id)"
                    " ORDER BY %s LIMIT ?3",
                    (long long)ranking->index.id, ranking->among.n ? filter : "true", order);
     struct ica_statement *select = NULL;
@@ -118,7 +125,7 @@ static enum ica_status rank_by_graph(const struct ica_database *database, struct
     enum ica_status status = ica_database_run(database, settings, err);
     /* IS TRUE makes it a hashed subplan instead of a join. */
     status = status ? status
-                    : rank(database, ranking, "(number IN (SELECT " LIST("?2") ")) IS TRUE",
+                    : rank(database, ranking, "(number IN (" AMONG_NUMBERS ")) IS TRUE",
                            "embedding <#> ?1::halfvec", err);
     return status ? status : ica_database_run(database, "SET LOCAL enable_sort = on", err);
 }
@@ -127,7 +134,7 @@ static enum ica_status rank_exactly(const struct ica_database *database, struct 
                                     struct ica_error *err)
 {
     /* The graph cannot supply the order of a sum. */
-    return rank(database, ranking, "number IN (SELECT " LIST("?2") ")",
+    return rank(database, ranking, "number IN (" AMONG_NUMBERS ")",
                 "(embedding <#> ?1::halfvec) + 0, number", err);
 }
 
@@ -137,11 +144,8 @@ static enum ica_status visit_rows(const struct ica_database *database,
                                   const struct ranking *ranking, struct ica_error *err)
 {
     static const char sql[] =
-        "SELECT number, vector FROM vectors JOIN images ON images.id = image"
-        " WHERE NOT is_gone AND n_numbers = ?5 AND vectors.id = ANY (ARRAY (SELECT " LIST(
-            "?1") "  UNION ALL SELECT vectors.id FROM vector_indexes ix, LATERAL (SELECT id FROM "
-                  "vectors"
-                  "   WHERE" ICA_PGVECTOR_IS_PENDING " ORDER BY id) vectors WHERE ix.id = ?6))";
+        "SELECT number, vector FROM (" BEST_IDS " UNION ALL " PENDING_IDS
+        ") wanted (id)" WANTED_VECTOR ITS_IMAGE " WHERE NOT is_gone AND n_numbers = ?5";
     float vector[ICA_MAX_HALFVEC_DIM];
     const size_t size = search->model->dim * sizeof *vector;
     struct ica_statement *select = NULL;

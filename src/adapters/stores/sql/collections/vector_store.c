@@ -10,17 +10,29 @@
 #include "adapters/stores/sql/collections/vector_search.h"
 #include "base/memory.h"
 #include "ports/vector_index.h"
-#include "support/sql/rows.h"
+#include "support/sql/lookups.h"
 
 #define MAX_RECENT_ROWS 4096 /* before they are merged into the cached matrix */
 
-#define FROM_VECTORS                                                                               \
-    " FROM images CROSS JOIN vectors WHERE collection = ?1 AND NOT is_gone "                       \
-    "AND" ICA_SQL_VECTOR_OF_IMAGE
+#define IS_SHOWN " collection = ?1 AND NOT is_gone"
 
-#define IS_RECENT                                                                                  \
-    " vectors.id > ?6 AND collection = ?1 AND NOT is_gone AND" ICA_SQL_VECTOR_OF_IMAGE             \
-    " ORDER BY number"
+#define FROM_VECTORS(dialect)                                                                      \
+    " FROM images" ICA_SQL_JOIN(dialect, "vectors", "vectors",                                     \
+                                ICA_SQL_VECTOR_OF_IMAGE) " WHERE" IS_SHOWN
+
+#define SELECT_RANGE(dialect)                                                                      \
+    "SELECT number, vector" FROM_VECTORS(dialect) " AND number BETWEEN ?6 AND ?7 ORDER BY number"
+
+#define SELECT_KEYS(dialect) "SELECT number, vectors.id" FROM_VECTORS(dialect) " ORDER BY number"
+
+#define NEW_VECTORS_SQLITE "vectors NOT INDEXED"
+#define NEW_VECTORS_POSTGRES                                                                       \
+    "(SELECT * FROM vectors WHERE in_collection = ?1 AND model = " ICA_SQL_MODEL ") vectors"
+#define SELECT_RECENT_KEYS(dialect)                                                                \
+    "SELECT number, vectors.id FROM " NEW_VECTORS_##dialect ICA_SQL_JOIN(                          \
+        dialect, "images", "images",                                                               \
+        "images.id = vectors.image") " WHERE vectors.id > ?6 AND" IS_SHOWN                         \
+                                     " AND" ICA_SQL_VECTOR_OF_IMAGE " ORDER BY number"
 
 static struct ica_sql_vector_store *store_of(struct ica_vector_store *self)
 {
@@ -183,11 +195,9 @@ static enum ica_status scan(struct ica_vector_store *self, const char *id,
     struct ica_statement *statement = NULL;
     enum ica_status status =
         ica_pool_take(store_of(self)->pool, ICA_CONNECTION_READ, &database, err);
-    status = status ? status
-                    : prepare(database,
-                              "SELECT number, vector" FROM_VECTORS
-                              " AND number BETWEEN ?6 AND ?7 ORDER BY number",
-                              id, model, &statement, err);
+    status =
+        status ? status
+               : prepare(database, ICA_SQL_FOR(database, SELECT_RANGE), id, model, &statement, err);
     if (!status && !which) {
         ica_statement_stream(statement);
     }
@@ -300,18 +310,13 @@ static enum ica_status load_all(const struct ica_database *database,
                                 struct ica_error *err)
 {
     cached->last_row = last_row;
-    return load(database, cached, "SELECT number, vectors.id" FROM_VECTORS " ORDER BY number",
-                &cached->matrix, err);
+    return load(database, cached, ICA_SQL_FOR(database, SELECT_KEYS), &cached->matrix, err);
 }
 
 static enum ica_status load_recent(const struct ica_database *database,
                                    struct ica_cached_matrix *cached, struct ica_error *err)
 {
-    const char *sql = ica_database_choose(
-        database,
-        "SELECT number, vectors.id FROM vectors NOT INDEXED CROSS JOIN images WHERE" IS_RECENT,
-        "SELECT number, vectors.id FROM vectors, images WHERE in_collection = ?1 AND" IS_RECENT);
-    return load(database, cached, sql, &cached->recent, err);
+    return load(database, cached, ICA_SQL_FOR(database, SELECT_RECENT_KEYS), &cached->recent, err);
 }
 
 /* With `merges`, `cached->recent` is left empty. */
