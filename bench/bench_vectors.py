@@ -13,7 +13,7 @@ import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(ROOT / "tests/integration"))
-from postgres_server import Postgres  # noqa: E402
+from postgres_server import Postgres
 
 
 def main() -> int:
