@@ -372,7 +372,7 @@ main() {
             if [[ ${2:-} == all ]]; then
                 ray_packages
                 conda_programs servers "PostgreSQL with pgvector, and SeaweedFS"
-                conda_programs deploy-tools "docker-compose and kubectl"
+                conda_programs deploy-tools "docker-compose, kubectl and Caddy"
             fi
             ;;
         node) node_runtime ;;
