@@ -12,6 +12,7 @@ import tempfile
 import time
 import unittest
 
+import remote_store
 import server as support
 from api import png
 from server import SMALL_MODEL, Server, form
@@ -19,8 +20,15 @@ from server import SMALL_MODEL, Server, form
 PATIENCE_S = 240
 # CollectionTest.serve() starts two servers and a worker, and requests alternate between the servers.
 TWO_SERVERS = bool(os.environ.get("ICA_TEST_TWO_SERVERS"))
+# CollectionTest.store is a PostgreSQL URL, and blobs go to S3.
+REMOTE_STORE = bool(os.environ.get("ICA_TEST_REMOTE_STORE"))
 WORKER_OPTIONS = ("--library-interval", "--cache-dir", "--max-file-size", "--max-pixels", "--exclude")
 HUES = ("red", "green", "blue")
+
+
+def local_store_only(test):
+    """Marks a test of SQLite's files, which the run on PostgreSQL and S3 does not include."""
+    return None if REMOTE_STORE else test
 
 
 def photo(hue, n):
@@ -215,7 +223,7 @@ class CollectionTest(unittest.TestCase):
     def setUp(self):
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="ica-collections-"))
         self.addCleanup(shutil.rmtree, self.folder, ignore_errors=True)
-        self.store = self.folder / "store"
+        self.store = remote_store.create(self) if REMOTE_STORE else self.folder / "store"
         self.photos = self.folder / "photos"
         self.photos.mkdir()
 

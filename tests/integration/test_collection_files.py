@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What collections copy out: uploads come from the store, and related files come along."""
 import server as support
-from collection_server import CollectionTest, photo
+from collection_server import CollectionTest, local_store_only, photo
 
 
 def contents(folder):
@@ -9,6 +9,7 @@ def contents(folder):
 
 
 class CollectionFiles(CollectionTest):
+    @local_store_only
     def test_the_name_of_an_upload_is_no_path(self):
         note = self.folder / "note.png"
         note.write_bytes(b"private")
@@ -32,6 +33,7 @@ class CollectionFiles(CollectionTest):
         self.assertRegex(done.stderr, "note.png: .*damaged")
         self.assertNotIn("note.png", contents(self.folder / "again"))
 
+    @local_store_only
     def test_related_files_come_along(self):
         images = ["IMG_0001.PNG", "IMG_2.PNG", "IMG_2_02.PNG", "PXL_1.MP.png"]
         related = ["IMG_0001.MP4", "IMG_O0001.AAE", "IMG_2_HEVC.MOV", "IMG_2_01.PNG.xmp",

@@ -9,7 +9,7 @@ import sqlite3
 from unittest import mock
 
 import server as support
-from collection_server import CollectionTest
+from collection_server import CollectionTest, local_store_only
 from drawn_pictures import (
     brighter,
     cropped,
@@ -99,6 +99,7 @@ class Identity(Watched):
         self.write([("a.png", encode(brighter(draw(1)), "edited"))])
         self.assertEqual(self.update(), {"a.png": before["a.png"]})
 
+    @local_store_only
     def test_interrupted_update(self):
         """The store fails after the new paths are written, and before any image is looked at."""
         self.write((f"{n}.png", encode(draw(n))) for n in range(3))
@@ -141,6 +142,7 @@ class Identity(Watched):
             refused = server.send_json("PATCH", collection, {"folder": str(self.folder)}, server.etag(collection))
             self.assertEqual(refused.status, 403, refused.body)
 
+    @local_store_only
     def test_format_6_gains_facts_and_keeps_decisions(self):
         self.write((f"{n}.png", encode(draw(n))) for n in range(4))
         self.command("add", self.photos)
@@ -151,6 +153,7 @@ class Identity(Watched):
         self.assertEqual(self.command("update", "photos"), groups)
         self.assertIn("2017-07-14T02:40:00", self.command("show", "photos", "-f", "json"))
 
+    @local_store_only
     def test_store_in_the_folder(self):
         self.store = self.photos / "store"
         before = self.watch([("a.png", encode(draw(1)))])

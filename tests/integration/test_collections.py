@@ -8,7 +8,7 @@ import shutil
 import sqlite3
 
 import server as support
-from collection_server import CollectionTest, Keeper, photo, photos
+from collection_server import CollectionTest, Keeper, local_store_only, photo, photos
 
 FORMATS = pathlib.Path(__file__).resolve().parents[1] / "data" / "collections"
 TWO_GROUPS = {"strategy": "kmeans", "clusters": 2}
@@ -178,6 +178,7 @@ class Collections(CollectionTest):
 
     # ---- Copies and older formats --------------------------------------------------------------
 
+    @local_store_only
     def test_backup(self):
         """A copy that is made while the server works is a store of its own."""
         copy = self.folder / "copy"
@@ -225,6 +226,7 @@ class Collections(CollectionTest):
             server.wait()
             self.assertEqual({server.group_of(shop, name[:-4]) for name, _ in late}, {first})
 
+    @local_store_only
     def test_formats(self):
         """Stores of all formats that ever were are opened, whole."""
         if "ICA_TEST_UPDATE" in os.environ:

@@ -9,7 +9,7 @@ import subprocess
 import zlib
 
 import server as support
-from collection_server import CollectionTest
+from collection_server import CollectionTest, local_store_only
 
 JOURNAL = ".image-cluster-ai.moves"
 DATA = pathlib.Path(__file__).parent.parent / "data"
@@ -120,6 +120,7 @@ class Duplicates(CollectionTest):
         self.assertCountEqual(tree(self.out), ["a/0.jpg", "2 (1).jpg", "z/3.jpg", "z/3.jpg.pp3",
                                                "5.jpg"])
 
+    @local_store_only
     def test_moves_are_undone(self):
         files = {f"{folder}/{n}{suffix}": content for folder in "az" for n in range(3)
                  for suffix, content in ((".jpg", SAMPLES[n]), (".aae", b"edits"))}
