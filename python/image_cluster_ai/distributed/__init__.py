@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Datasets of millions of images on Ray: folders, WebDataset shards or Parquet in, Parquet out. See docs/scale.md.
+"""Datasets of millions of images on Ray: folders, WebDataset shards or Parquet in, Parquet out. See docs/ray.md.
 
     from image_cluster_ai import distributed
     summary = distributed.cluster("s3://bucket/shards/", output="s3://bucket/groups/")
