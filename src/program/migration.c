@@ -2,6 +2,8 @@
 /* The two stores of `collections migrate`. */
 #include "adapters/stores/sql/migration/migration.h"
 
+#include <sys/stat.h>
+
 #include "adapters/stores/key_file/key_file.h"
 #include "adapters/stores/sql/migration/target.h"
 #include "adapters/stores/sqlite/collections/collection_schema.h"
@@ -93,6 +95,19 @@ static enum ica_status open_keys(struct store *store, const struct ica_settings 
     return status ? status : ica_key_file_open(&store->parts.keys, path, err);
 }
 
+/* Otherwise the source's own lock would make the target look busy. */
+static enum ica_status check_different(const struct store *source, const char *target,
+                                       struct ica_error *err)
+{
+    struct stat a;
+    struct stat b;
+    bool is_same = !source->pool && fstat(source->folder.fd, &a) == 0 && stat(target, &b) == 0 &&
+                   a.st_dev == b.st_dev && a.st_ino == b.st_ino;
+    return is_same ? ica_error_set(err, ICA_EINVALID, "%.200s is both the source and the target.",
+                                   target)
+                   : ICA_OK;
+}
+
 enum ica_status ica_program_migrate_collections(const struct ica_settings *settings,
                                                 const struct ica_migration_request *request,
                                                 struct ica_migration_summary *summary,
@@ -105,6 +120,7 @@ enum ica_status ica_program_migrate_collections(const struct ica_settings *setti
     status = status ? status : ica_sql_inspect_source(from.parts.database, summary, err);
     status = status ? status : open_blobs(&from, settings, request->from.blobs, true, err);
     status = status ? status : open_keys(&from, settings, err);
+    status = status ? status : check_different(&from, request->to.collections, err);
     status = status ? status : open_database(&to, request->to.collections, false, err);
     /* Before the blobs, because opening them ties the store to their place. */
     status = status ? status : ica_migration_check_target(to.parts.database, err);

@@ -188,6 +188,7 @@ class Refusals(MigrationTest):
         self.assertIn("must be empty", self.migrate(self.store, self.url, status=INVALID))
         self.assertIn("must be empty", self.migrate(self.url, self.url, status=INVALID))
         self.assertIn("must be empty", self.migrate(self.url, self.store, status=INVALID))
+        self.assertIn("both the source and the target", self.migrate(self.store, self.store, status=INVALID))
         self.assertEqual(rows(self.store), before)
         self.assert_comes_back_whole()
 
