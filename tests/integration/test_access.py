@@ -56,7 +56,7 @@ class Encrypted(Guarded):
 class Access(CollectionTest):
     def keys(self, *arguments):
         done = subprocess.run(
-            [support.PROGRAM, "keys", *arguments, "--keys", self.folder / "keys.json"],
+            [support.PROGRAM, "keys", *arguments, "--keys", self.folder / "keys.json", "--collections", self.store],
             capture_output=True, text=True, check=False, timeout=support.ANSWER_TIMEOUT_S)
         self.assertEqual(done.returncode, 0, done.stderr)
         return done.stdout.strip()

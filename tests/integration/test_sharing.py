@@ -8,7 +8,7 @@ import subprocess
 
 import server as support
 import test_access
-from collection_server import CollectionTest, photos
+from collection_server import REMOTE_STORE, CollectionTest, photos
 
 HUNG_S = 30
 
@@ -152,7 +152,8 @@ class Sharing(CollectionTest):
         self.assertEqual(self.using(rotated).get(self.shop + "/access")["role"], "owner")
         self.assertLess(self.server.decide(self.shop, kind="gather", into="new", images=[1]).status, 300)
         self.assertTrue(any(b"event: changed" in staying.readline() for _ in range(6)))
-        self.assertEqual(json.loads((self.folder / "keys.json").read_text())["format"], 1)
+        if not REMOTE_STORE:
+            self.assertEqual(json.loads((self.folder / "keys.json").read_text())["format"], 1)
 
 
 if __name__ == "__main__":
