@@ -46,6 +46,7 @@ struct ica_group_query {
     int64_t grouping;     /* an id */
     const int64_t *group; /* only this one; NULL: all */
     size_t offset;
+    size_t n_members; /* a hint: the visitor will ask for this many members of each group */
 };
 
 struct ica_grouping_summary {

@@ -211,6 +211,42 @@ static void test_long_lists(void **state)
     ica_collection_queries_close(queries);
 }
 
+static enum ica_status check_members(void *context, const struct ica_group *group,
+                                     struct ica_error *err)
+{
+    static const int64_t expected[][3] = {{3, 1, 4}, {2}};
+    for (size_t limit = 0; limit <= 3; limit++) {
+        struct ica_number_list found = {0};
+        assert_int_equal(ica_lookup_members(context, 1, group->id, limit, &found, err), ICA_OK);
+        assert_int_equal(found.n, limit < group->n_images ? limit : group->n_images);
+        for (size_t i = 0; i < found.n; i++) {
+            assert_int_equal(found.items[i], expected[group->id][i]);
+        }
+        free(found.items);
+    }
+    return ICA_OK;
+}
+
+static void test_members_while_listing_groups(void **state)
+{
+    static const struct ica_assignment found[] = {{1, 0, 1}, {2, 1, 0}, {3, 0, 0}, {4, 0, 2}};
+    const struct ica_grouping grouping = {.id = 1,
+                                          .name = "",
+                                          .settings = "",
+                                          .reason = "",
+                                          .assignments = found,
+                                          .n_assignments = 4};
+    struct fixture *f = *state;
+    for (int64_t number = 1; number <= 4; number++) {
+        put(f, (struct ica_collection_image){.number = number, .path = "x"}, true);
+    }
+    change(f, (struct ica_collection_change){.grouping = &grouping});
+    struct ica_collection_queries *queries = open_queries(f);
+    const struct ica_group_query query = {.grouping = 1, .n_members = 2};
+    assert_int_equal(queries->ops->groups(queries, &query, check_members, queries, NULL), ICA_OK);
+    ica_collection_queries_close(queries);
+}
+
 /* ---- Stored assignments equal a replay ------------------------------------------------------- */
 
 static void assert_same_text(const char *a, const char *b)
@@ -345,6 +381,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_filters, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_queries_see_one_revision, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_long_lists, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_members_while_listing_groups, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_assignments_equal_a_replay, set_up, tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -73,7 +73,9 @@ static enum ica_status list_groups(struct group_page *page, size_t n_groups, con
 {
     static const int64_t no_group_id = ICA_NO_CLUSTER;
     struct ica_collection_queries *queries = page->queries;
-    const struct ica_group_query groups = {.grouping = page->grouping, .offset = first};
+    const struct ica_group_query groups = {.grouping = page->grouping,
+                                           .offset = first,
+                                           .n_members = (size_t)page->parameters->members};
     const struct ica_image_query alone = {.grouping = page->grouping,
                                           .filter = {.group = &no_group_id, .is_embedded = true},
                                           .limit =

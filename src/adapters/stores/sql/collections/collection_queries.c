@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "adapters/stores/sql/collections/collection_queries.h"
 
+#include <endian.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,10 +10,23 @@
 #include "adapters/stores/sql/collections/image_filter.h"
 #include "base/memory.h"
 
+#define MAX_PREFETCHED 256 /* members of each group */
+
+/* The first members of the group that is being visited. PostgreSQL sends them with the group,
+ * which saves a round trip for each one. */
+struct prefetched {
+    int64_t grouping;
+    int64_t group;
+    size_t limit;       /* that they were read with */
+    const char *images; /* big-endian 64-bit numbers, borrowed from the row; NULL: none */
+    size_t n;
+};
+
 struct queries {
     struct ica_collection_queries base;
     struct ica_sql_pool *pool;
     const struct ica_database *database;
+    struct prefetched prefetched;
 };
 
 /* `self` is the queries or their reader. */
@@ -228,6 +242,31 @@ static enum ica_status visit_group(void *context, struct ica_statement *row, str
     return visit->group(visit->context, &group, err);
 }
 
+struct group_listing {
+    struct visit rows;
+    struct queries *queries;
+    int64_t grouping;
+    size_t n_members;
+};
+
+static enum ica_status visit_listed_group(void *context, struct ica_statement *row,
+                                          struct ica_error *err)
+{
+    struct group_listing *listing = context;
+    const struct prefetched outer = listing->queries->prefetched;
+    listing->queries->prefetched =
+        (struct prefetched){listing->grouping, ica_column_int64(row, 0), listing->n_members,
+                            ica_column_blob(row, 12), ica_column_size(row, 12) / sizeof(int64_t)};
+    enum ica_status status = visit_group(&listing->rows, row, err);
+    listing->queries->prefetched = outer;
+    return status;
+}
+
+#define FIRST_MEMBERS_SQLITE "NULL"
+#define FIRST_MEMBERS_POSTGRES                                                                     \
+    "(SELECT string_agg(int8send(image), '' ORDER BY position) FROM assignments WHERE ?4 > 0"      \
+    " AND collection = ?1 AND grouping = ?2 AND group_id = g.id AND position < ?4)"
+
 /* The chosen cover counts while it is in the group. */
 #define MEMBERS "SELECT image FROM assignments WHERE collection = ?1 AND grouping = ?2 AND"
 /* clang-format off */
@@ -238,7 +277,7 @@ static enum ica_status visit_group(void *context, struct ica_statement *row, str
     "  size - coalesce((SELECT position + 1 FROM assignments"                                      \
     "   WHERE collection = ?1 AND grouping = ?2 AND group_id = g.id"                               \
     "   AND (SELECT flags FROM images WHERE collection = ?1 AND number = image) = 0"               \
-    "   ORDER BY position DESC LIMIT 1), 0)"                                                       \
+    "   ORDER BY position DESC LIMIT 1), 0), " FIRST_MEMBERS_##dialect                               \
     " FROM " groups " g"                                                                           \
     ICA_SQL_LEFT_JOIN(dialect, "group_texts", "t",                                                 \
         "t.collection = ?1 AND t.grouping = ?2 AND t.group_id = g.id"                              \
@@ -261,18 +300,22 @@ static enum ica_status visit_group(void *context, struct ica_statement *row, str
         SELECT_GROUPS(POSTGRES, "(SELECT * FROM groups g" OF_GROUPING " ORDER BY " order           \
                                 " OFFSET ?3)") " ORDER BY " order)
 
-/* All groups of a grouping from `offset` on, in their order. */
-static enum ica_status list_groups(const void *self, int64_t grouping, size_t offset,
-                                   struct visit *rows, struct ica_error *err)
+/* All groups of a grouping from the offset on, in their order. */
+static enum ica_status list_groups(void *self, const struct ica_group_query *query,
+                                   const struct visit *rows, struct ica_error *err)
 {
+    struct group_listing listing = {*rows, self, query->grouping,
+                                    ica_size_min(query->n_members, MAX_PREFETCHED)};
     bool is_by_event = false;
-    enum ica_status status =
-        ica_collection_is_by_event(database_of(self), id_of(self), grouping, &is_by_event, err);
+    enum ica_status status = ica_collection_is_by_event(database_of(self), id_of(self),
+                                                        query->grouping, &is_by_event, err);
     const struct ica_sql sql = {is_by_event ? GROUPS_FROM_OFFSET(database_of(self), BY_DATE)
                                             : GROUPS_FROM_OFFSET(database_of(self), BY_SIZE),
                                 id_of(self),
-                                {grouping, (int64_t)ica_size_min(offset, INT64_MAX)}};
-    return status ? status : ica_sql_stream(database_of(self), &sql, visit_group, rows, err);
+                                {query->grouping, (int64_t)ica_size_min(query->offset, INT64_MAX),
+                                 (int64_t)listing.n_members}};
+    return status ? status
+                  : ica_sql_stream(database_of(self), &sql, visit_listed_group, &listing, err);
 }
 
 static enum ica_status groups(struct ica_collection_queries *self,
@@ -285,7 +328,7 @@ static enum ica_status groups(struct ica_collection_queries *self,
     struct visit rows = {.context = context, .group = visit};
     enum ica_status status = query->group
                                  ? ica_sql_run(database_of(self), &one, visit_group, &rows, err)
-                                 : list_groups(self, query->grouping, query->offset, &rows, err);
+                                 : list_groups(self, query, &rows, err);
     return status == ICA_ECANCELLED ? ICA_OK : status;
 }
 
@@ -293,7 +336,7 @@ static enum ica_status all_groups(struct ica_collection_reader *self, int64_t gr
                                   ica_visit_group *visit, void *context, struct ica_error *err)
 {
     struct visit rows = {.context = context, .group = visit};
-    return list_groups(self, grouping, 0, &rows, err);
+    return list_groups(self, &(struct ica_group_query){.grouping = grouping}, &rows, err);
 }
 
 static enum ica_status visit_group_count(void *context, struct ica_statement *row,
@@ -329,10 +372,29 @@ static enum ica_status visit_assignment(void *context, struct ica_statement *row
 #define SELECT_ASSIGNMENTS                                                                         \
     "SELECT image, group_id, position FROM assignments WHERE collection = ?1 AND grouping = ?2"
 
+static enum ica_status visit_prefetched(const struct prefetched *first, size_t limit,
+                                        ica_visit_assignment *visit, void *context,
+                                        struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < ica_size_min(first->n, limit) && !status; i++) {
+        uint64_t bits;
+        memcpy(&bits, first->images + i * sizeof bits, sizeof bits);
+        const struct ica_assignment member = {(int64_t)be64toh(bits), first->group, (uint32_t)i};
+        status = visit(context, &member, err);
+    }
+    return status;
+}
+
 static enum ica_status members(struct ica_collection_queries *self, int64_t grouping, int64_t group,
                                size_t limit, ica_visit_assignment *visit, void *context,
                                struct ica_error *err)
 {
+    const struct prefetched *first = &((struct queries *)self)->prefetched;
+    if (first->images && first->grouping == grouping && first->group == group &&
+        limit <= first->limit) {
+        return visit_prefetched(first, limit, visit, context, err);
+    }
     const struct ica_sql sql = {SELECT_ASSIGNMENTS
                                 " AND group_id = ?3 ORDER BY position, image LIMIT ?4",
                                 id_of(self),
