@@ -29,6 +29,7 @@ from .partitions import (
 
 NO_SET = -1
 MAX_CELL_ROWS = 50_000  # 1.4 GB with the default model
+_SPLIT_ROWS = 10_000  # comparing a cell takes quadratic time, so partitions are split long before memory runs out
 _PROBES = 3  # nearest partitions that a row goes to
 _REACH = 2  # a part of an oversized partition is compared with this many parts on either side
 
@@ -65,11 +66,13 @@ class Router:
     missed."""
     partitions: Partitions
     n_parts: Integers  # per partition
+    n_routed: int  # rows in all partitions
 
     @property
-    def n_cells(self) -> int:
-        """An upper bound."""
-        return int(np.where(self.n_parts > 1, _REACH * self.n_parts, 1).sum())
+    def n_tasks(self) -> int:
+        """Small cells share a task."""
+        n_cells = int(np.where(self.n_parts > 1, _REACH * self.n_parts, 1).sum())
+        return min(n_cells, self.n_routed // _SPLIT_ROWS + 1)
 
     def _cells(self, partition: int, content_hash: int) -> set[int]:
         n_parts = int(self.n_parts[partition])
@@ -121,12 +124,12 @@ def _split_oversized(scan: Scan, partitions: Partitions, loads: Integers, max_ro
 
 
 def plan(scan: Scan, partitions: Partitions, max_rows: int = MAX_CELL_ROWS) -> Router:
-    """A router whose cells get at most about `max_rows` rows each. Takes one pass, or three if the partitions are skewed."""
-    loads = _loads(scan, partitions)
-    if loads.max() > max_rows:
-        partitions = _split_oversized(scan, partitions, loads, max_rows)
+    """A router whose cells get at most about `max_rows` rows each. Takes one pass, or three if partitions must be split."""
+    loads, split_rows = _loads(scan, partitions), min(max_rows, _SPLIT_ROWS)
+    if loads.max() > split_rows:
+        partitions = _split_oversized(scan, partitions, loads, split_rows)
         loads = _loads(scan, partitions)
-    return Router(partitions, np.where(loads > max_rows, -(-2 * loads // max_rows), 1))
+    return Router(partitions, np.where(loads > max_rows, -(-2 * loads // max_rows), 1), int(loads.sum()))
 
 
 def link(cell: pa.Table, **options: Option) -> pa.Table:

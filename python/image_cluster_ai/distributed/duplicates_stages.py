@@ -38,7 +38,7 @@ def find_duplicates(features: ray.data.Dataset, partitions: Partitions, **option
 
     links = (features.select_columns(columns)
              .map_batches(route_to_cells, batch_format="pyarrow", batch_size=_BATCH_ROWS)
-             .groupby("cell", num_partitions=router.n_cells)
+             .groupby("cell", num_partitions=router.n_tasks)
              .map_groups(link_duplicates, batch_format="pyarrow")
              .materialize())
     return ray.remote(_join_links).remote(links.to_arrow_refs())
