@@ -139,11 +139,9 @@ static const char serve_text[] =
 static const char worker_text[] =
     "Usage: image-cluster-ai worker [OPTION]...\n\n"
     "Runs the jobs of a store of collections, without HTTP: it embeds and groups new images, and\n"
-    "checks the collections' folders for changes. Any number of workers and servers on one "
-    "machine\n"
-    "can share a store; give them the same model. On Ctrl-C or SIGTERM it hands its job back to "
-    "the\n"
-    "queue and exits with code 0.\n\n"
+    "checks the collections' folders for changes. Any number of workers and servers can share a\n"
+    "store, on one machine unless it is in PostgreSQL; give them the same model. On Ctrl-C or\n"
+    "SIGTERM it hands its job back to the queue and exits with code 0.\n\n"
     "Example:\n"
     "  image-cluster-ai serve --collections /srv/groups --no-jobs &\n"
     "  image-cluster-ai worker --collections /srv/groups\n";
