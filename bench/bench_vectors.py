@@ -21,7 +21,7 @@ def main() -> int:
     parser.add_argument("--images", type=int, default=300_000)
     parser.add_argument("--dimensions", type=int, default=1280)
     parser.add_argument("--exact", action="store_true", help="use the distribution's server, without pgvector")
-    parser.add_argument("--program", default=ROOT / "build/release/bin/bench_vectors")
+    parser.add_argument("--program", default=ROOT / "build/debug/bin/bench_vectors")
     options = parser.parse_args()
     graph_mb = 64 + options.images * (2 * options.dimensions + 1200) // 2**20
     settings = {
