@@ -63,15 +63,15 @@ test("a finer level that parts nothing but what is alone changes nothing", () =>
 });
 
 const WORDS = {
-  en: ["Coarser than suggested: 1 group instead of 6 groups and 1 image alone.",
-    "Finer than suggested: 40 images alone instead of 6 groups and 1 image alone.",
-    "Rearranged by you. The suggestion was 6 groups and 1 image alone."],
-  pt: ["Menos dividido que o sugerido: 1 grupo em vez de 6 grupos e 1 imagem avulsa.",
-    "Mais dividido que o sugerido: 40 imagens avulsas em vez de 6 grupos e 1 imagem avulsa.",
-    "Reorganizado por você. A sugestão era de 6 grupos e 1 imagem avulsa."],
-  es: ["Menos dividido que lo sugerido: 1 grupo en vez de 6 grupos y 1 imagen suelta.",
-    "Más dividido que lo sugerido: 40 imágenes sueltas en vez de 6 grupos y 1 imagen suelta.",
-    "Reorganizado por ti. La sugerencia era de 6 grupos y 1 imagen suelta."],
+  en: ["Coarser than suggested: 1 group instead of 6 groups and 1 ungrouped image.",
+    "Finer than suggested: 40 ungrouped images instead of 6 groups and 1 ungrouped image.",
+    "Edited by you. Originally 6 groups and 1 ungrouped image."],
+  pt: ["Menos dividido que o sugerido: 1 grupo em vez de 6 grupos e 1 imagem sem grupo.",
+    "Mais dividido que o sugerido: 40 imagens sem grupo em vez de 6 grupos e 1 imagem sem grupo.",
+    "Editado por você. Originalmente, 6 grupos e 1 imagem sem grupo."],
+  es: ["Menos dividido que lo sugerido: 1 grupo en vez de 6 grupos y 1 imagen sin grupo.",
+    "Más dividido que lo sugerido: 40 imágenes sin grupo en vez de 6 grupos y 1 imagen sin grupo.",
+    "Editado por ti. Originalmente, 6 grupos y 1 imagen sin grupo."],
 };
 
 for (const [lang, [coarser, finer, edited]] of Object.entries(WORDS)) {

@@ -4,7 +4,7 @@
 import { language, plural, t } from "./i18n.js";
 
 /**
- * "9 groups and 3 images alone"
+ * "9 groups and 3 ungrouped images"
  * @param {number} groups
  * @param {number} alone
  * @param {boolean} byEvent

@@ -101,19 +101,20 @@ export class LabelsView extends CollectionView {
     const { doubt, image } = row;
     const verdict = this.#verdicts[image.id];
     const short = image.name.split("/").at(-1) ?? image.name;
-    /** @type {(sign: "check"|"close", value: Verdict) => HTMLElement} */
-    const choice = (sign, value) => button(`button small verdict-${value}`,
-      [icon(sign, 16), t(`labels.${value}`)], () => this.#judge(row, value),
-      { "aria-pressed": String(verdict === value), "aria-label": `${t(`labels.${value}`)}: ${short}` });
-    return element("div", { className: `doubt ${verdict ?? ""}` },
+    /** @type {(value: Verdict, label: string|null) => HTMLElement} */
+    const choice = (value, label) => {
+      const text = t(`labels.${value}`, { label: nameOf(label) });
+      return button(`button small verdict-${value}`, element("span", {}, text), () => this.#judge(row, value),
+        { title: text, "aria-pressed": String(verdict === value), "aria-label": `${text}: ${short}` });
+    };
+    return element("div", { className: `doubt outlier ${verdict ?? ""}` },
       button("doubt-picture", this.preview(image.id), () => showPicture(this, image),
         { "aria-label": image.name }),
       element("div", { className: "doubt-words" },
         element("p", { className: "doubt-name", title: image.name }, short),
-        element("p", {}, t("labels.doubt",
-          { label: nameOf(doubt.label), likely: nameOf(doubt.likely) })),
-        element("div", { className: "doubt-choices" }, choice("check", "right"),
-          choice("close", "wrong"))));
+        element("p", { className: "doubt-groups" }, t("labels.doubt",
+          { label: nameOf(doubt.label), likely: nameOf(doubt.likely) }))),
+      element("div", { className: "doubt-choices" }, choice("right", doubt.label), choice("wrong", doubt.likely)));
   }
 
   /** Judge, or take the same judgement back. @param {Row} row @param {Verdict} verdict @param {boolean} [goesOn] */
