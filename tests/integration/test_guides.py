@@ -1,0 +1,176 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Runs every command of docs/guides/ on a small set of images, and checks what the guides promise."""
+import csv
+import json
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import tempfile
+import unittest
+
+import camera_roll
+import drawn_pictures
+import server as support
+from collection_server import Keeper
+
+GUIDES = pathlib.Path(support.HERE).parents[1] / "docs" / "guides"
+BLACK = drawn_pictures.encode([[0] * 200] * 200)
+
+
+def files_in(folder):
+    return {str(path.relative_to(folder)): path.read_bytes() for path in folder.rglob("*") if path.is_file()}
+
+
+class Guides(unittest.TestCase):
+    def open_guide(self, name):
+        """Reads the guide's code blocks, and prepares an empty home folder to run them in."""
+        self.blocks = re.findall(r"^```sh\n(.*?)^```$", (GUIDES / name).read_text(encoding="utf-8"), re.M | re.S)
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.home = pathlib.Path(folder.name)
+        self.environment = {"HOME": folder.name, "XDG_DATA_HOME": f"{folder.name}/.local/share",
+                            "ICA_COLLECTIONS": f"{folder.name}/.collections", "ICA_KEYS": f"{folder.name}/.keys.json",
+                            "ICA_MODELS_DIR": f"{folder.name}/.models",
+                            "PATH": os.path.dirname(support.PROGRAM) + os.pathsep + os.environ["PATH"]}
+        self.server = None
+        self.variables = ""
+
+    def shell(self, script):
+        if self.server:
+            script = script.replace("localhost:8001", f"localhost:{self.server.port}")
+        done = subprocess.run(["bash", "-euo", "pipefail", "-c", script], cwd=self.home, text=True, check=False,
+                              env={**os.environ, **self.environment}, capture_output=True,
+                              stdin=subprocess.DEVNULL, timeout=support.ANSWER_TIMEOUT_S)
+        self.assertEqual(done.returncode, 0, f"{script}\n{done.stdout}\n{done.stderr}")
+        return done.stdout
+
+    def next_block(self, containing):
+        block = self.blocks.pop(0)
+        self.assertIn(containing, block)
+        return block
+
+    def step(self, containing):
+        """Runs the next block, and returns its output."""
+        return self.shell(self.variables + self.next_block(containing))
+
+    def serve(self):
+        """Runs the next block, which must be `serve`, on free ports."""
+        self.assertEqual(self.next_block("serve"), "image-cluster-ai serve\n")
+        self.server = Keeper(environment=self.environment)
+        self.addCleanup(self.server.__exit__)
+        self.server.wait()
+
+    def groups(self, collection):
+        document = json.loads(self.shell(f"image-cluster-ai collections show {collection} --format json"))
+        return {group["description"]: sorted(map(os.path.basename, group["image_ids"]))
+                for group in document["clusters"]}
+
+    def table(self, name):
+        with open(self.home / name, encoding="utf-8-sig", newline="") as file:
+            return list(csv.DictReader(file))
+
+    def test_family(self):
+        self.open_guide("family.md")
+        pictures = self.home / "Pictures"
+        pictures.mkdir()
+        roll = camera_roll.Roll(pictures, camera_roll.build_reframe(self.home))
+        camera_roll.fill(roll)
+        shutil.copy(pictures / "IMG_1001.jpg", pictures / "IMG_1001 (1).jpg")
+        originals = files_in(pictures)
+
+        self.assertIn("Lisbon, 12-16 July 2025", self.step("collections add"))
+        before = self.groups("family")
+        self.step("rename")
+        after = self.groups("family")
+        self.assertIn("Anna's birthday", after)
+        self.assertEqual(sorted(after.values()), sorted(before.values()))
+        self.assertIn(".jpg", self.step("search"))
+        self.serve()
+        self.assertEqual([one["name"] for one in self.server.get("/v1/collections")["collections"]], ["family"])
+
+        self.step("--move-to")
+        self.assertTrue((self.home / "set-aside/IMG_1001 (1).jpg").exists())
+        self.assertTrue((pictures / "IMG_1001.jpg").exists())
+        self.step("--move-back")
+        self.assertEqual(files_in(pictures), originals)
+
+        self.step("--copy-to")
+        self.assertTrue(list((self.home / "Albums/2025-07-12 Lisbon").glob("*.jpg")))
+        self.assertIn("Lisbon", (self.home / "family.html").read_text(encoding="utf-8"))
+
+        roll.shoot("2025-07-14 16:00", "lisbon", "Lisbon")
+        (new,) = files_in(pictures).keys() - originals.keys()
+        self.step("update")
+        groups = self.groups("family --collections family-backup")
+        self.assertIn("Anna's birthday", groups)
+        self.assertIn(new, next(names for title, names in groups.items() if "Lisbon" in title))
+        self.assertEqual(self.blocks, [])
+
+    def test_shop(self):
+        self.open_guide("shop.md")
+        products = self.home / "products"
+        products.mkdir()
+        for name, content in support.samples():
+            (products / name).write_bytes(content)
+        late = (products / "candle-5.jpg").rename(self.home / "candle-5.jpg")
+        shutil.copy(products / "balloon-1.jpg", products / "balloon-1 - Copy.jpg")
+        (products / "placeholder.png").write_bytes(BLACK)
+
+        self.assertIn("coffee mugs", self.step("cluster"))
+        self.assertIn("coffee mugs", (self.home / "preview.html").read_text(encoding="utf-8"))
+        self.step("collections add")
+        self.assertIn("mug-1.jpg", self.groups("shop")["Gifts"])
+        found = self.step("duplicates")
+        self.assertIn("balloon-1 - Copy.jpg", found)
+        self.assertIn("placeholder.png", found)
+        self.step("--copy-to")
+        self.assertEqual(len(self.table("categories.csv")), 31)
+        self.assertEqual(len(list((self.home / "categories").glob("*Gifts/mug-1.jpg"))), 1)
+
+        self.serve()
+        self.variables = self.next_block("api=")
+        self.assertRegex(self.step("text="), r"\A(clock-\d\.jpg\n){3}\Z")
+        self.assertRegex(self.step("images="), r"\A(mug-\d\.jpg\n){3}\Z")
+        self.step("If-Match")
+
+        shutil.move(late, products)
+        self.step("update")
+        groups = self.groups("shop")
+        self.assertIn("mug-1.jpg", groups["Gift ideas"])
+        self.assertIn("candle-1.jpg", next(names for names in groups.values() if "candle-5.jpg" in names))
+        self.assertEqual(self.blocks, [])
+
+    def test_dataset(self):
+        self.open_guide("dataset.md")
+        data = self.home / "data"
+        for name, content in support.samples():
+            folder = data / ("clock" if name == "mug-1.jpg" else name.rpartition("-")[0])
+            folder.mkdir(parents=True, exist_ok=True)
+            (folder / name).write_bytes(content)
+        shutil.copy(data / "balloon/balloon-1.jpg", data / "balloon/balloon-1 (1).jpg")
+        (data / "candle/black.png").write_bytes(BLACK)
+
+        self.step("collections add")
+        self.assertIn("clock/mug-1.jpg", self.step("labels"))
+        self.assertIn("clock/mug-1.jpg", self.table("mislabelled.csv")[0].values())
+        self.assertEqual(re.findall(r"\S+\.(?:jpg|png)", self.step("outliers"))[0], "candle/black.png")
+        self.assertIn("candle/black.png", self.table("issues.csv")[0].values())
+        self.step("--move-rest")
+        self.assertEqual([path.name for path in (self.home / "removed").rglob("*.jpg")], ["balloon-1 (1).jpg"])
+        self.assertNotIn("clock/mug-1.jpg", self.step("mv "))
+        self.assertIn("merged", self.step("compare"))
+
+        self.step("coco")
+        coco = json.loads((self.home / "dataset.json").read_text(encoding="utf-8"))
+        classes = {category["id"]: category["name"] for category in coco["categories"]}
+        paths = {image["id"]: image["file_name"] for image in coco["images"]}
+        self.assertEqual({paths[one["image_id"]]: classes[one["category_id"]] for one in coco["annotations"]},
+                         {path: os.path.dirname(path) for path in files_in(data)})
+        self.assertEqual(len((self.home / "embeddings.ndjson").read_text(encoding="utf-8").splitlines()), 31)
+        self.assertEqual(self.blocks, [])
+
+
+if __name__ == "__main__":
+    support.main()
