@@ -76,8 +76,7 @@ class Guides(unittest.TestCase):
         pictures = self.home / "Pictures"
         pictures.mkdir()
         roll = camera_roll.Roll(pictures, camera_roll.build_reframe(self.home))
-        camera_roll.fill(roll)
-        shutil.copy(pictures / "IMG_1001.jpg", pictures / "IMG_1001 (1).jpg")
+        truth = camera_roll.fill(roll)
         originals = files_in(pictures)
 
         self.assertIn("Lisbon, 12-16 July 2025", self.step("collections add"))
@@ -86,13 +85,17 @@ class Guides(unittest.TestCase):
         after = self.groups("family")
         self.assertIn("Anna's birthday", after)
         self.assertEqual(sorted(after.values()), sorted(before.values()))
-        self.assertIn(".jpg", self.step("search"))
+        found = re.findall(r"\w+\.jpg", self.step("search"))
+        self.assertEqual(roll.photos[found[0]]["kind"], "candle")
+        self.assertEqual(roll.photos[found[-1]]["kind"], "balloon")
+        self.assertIn(roll.photos[found[-1]]["event"], ("lisbon", "sintra"))
         self.serve()
         self.assertEqual([one["name"] for one in self.server.get("/v1/collections")["collections"]], ["family"])
 
         self.step("--move-to")
-        self.assertTrue((self.home / "set-aside/IMG_1001 (1).jpg").exists())
-        self.assertTrue((pictures / "IMG_1001.jpg").exists())
+        self.assertLessEqual({truth["copy"], truth["black"], truth["burst_blurred"]},
+                             files_in(self.home / "set-aside").keys())
+        self.assertTrue((pictures / truth["original"]).exists())
         self.step("--move-back")
         self.assertEqual(files_in(pictures), originals)
 
@@ -132,7 +135,7 @@ class Guides(unittest.TestCase):
         self.serve()
         self.variables = self.next_block("api=")
         self.assertRegex(self.step("text="), r"\A(clock-\d\.jpg\n){3}\Z")
-        self.assertRegex(self.step("images="), r"\A(mug-\d\.jpg\n){3}\Z")
+        self.assertRegex(self.step("images="), r"\A(mug-[1345]\.jpg\n){3}\Z")
         self.step("If-Match")
 
         shutil.move(late, products)
