@@ -122,7 +122,7 @@ static enum ica_status run_command(struct ica_program *program, const struct ica
     case ICA_COMMAND_COUNT:
         break;
     }
-    return ica_error_set(err, ICA_EINVALID, "No command was given.");
+    return ica_error_set(err, ICA_EINVALID, "No command given.");
 }
 
 /* Tell what went wrong and, when the arguments are at fault, where help is. */

@@ -50,9 +50,9 @@ enum ica_status ica_output_prepare(struct ica_output *output,
     }
     if (*settings->gallery) {
         output->gallery = ica_report_find(reports, GALLERY);
-        enum ica_status status = output->gallery
-                                     ? ica_output_file_check(settings->gallery, err)
-                                     : ica_error_set(err, ICA_EUNAVAILABLE, "Not in this build.");
+        enum ica_status status =
+            output->gallery ? ica_output_file_check(settings->gallery, err)
+                            : ica_error_set(err, ICA_EUNAVAILABLE, "Not supported by this build.");
         if (status) {
             return ica_error_prefix(err, status, "--gallery %.200s: ", settings->gallery);
         }
@@ -184,7 +184,7 @@ static void warn_of_descriptions(const struct ica_result *result)
         n += note[0] != '\0';
     }
     if (n > 0) {
-        ica_complain("%zu of %zu groups are described by concepts instead of %s: %s", n,
+        ica_complain("%zu of %zu groups were named by the concepts describer instead of %s: %s", n,
                      result->clustering.n_clusters, result->describer, first);
     }
 }
@@ -197,8 +197,8 @@ static void warn_of_missing_ends(const struct ica_result *result)
         n += result->images[i].info.incomplete;
     }
     if (n > 0) {
-        ica_complain("%zu %s no end; what is there was read:", n,
-                     n == 1 ? "file has" : "files have");
+        ica_complain("%zu %s truncated, and only partly read:", n,
+                     n == 1 ? "file is" : "files are");
     }
     size_t told = 0;
     for (size_t i = 0; i < result->n_images && told < MAX_WARNINGS; i++) {
@@ -208,7 +208,7 @@ static void warn_of_missing_ends(const struct ica_result *result)
         }
     }
     if (n > told) {
-        ica_complain("  and %zu more; --format json notes all", n - told);
+        ica_complain("  and %zu more; --format json lists all", n - told);
     }
 }
 
@@ -221,14 +221,16 @@ static const struct ica_format *unread_format(const struct ica_result_error *err
 
 /* Files that could not be read, but for those that were named and are of formats that never are:
  * these are counted with the others that were skipped. */
-static void warn_of_errors(const struct ica_result *result, struct ica_format_counts *skipped)
+static void warn_of_errors(const struct ica_result *result, bool took_videos,
+                           struct ica_format_counts *skipped)
 {
     size_t told = 0;
     size_t n = result->n_errors;
     for (size_t i = 0; i < result->n_errors; i++) {
         const struct ica_format *format = unread_format(&result->errors[i]);
         if (format) {
-            ica_format_count(skipped, format);
+            ica_format_count(
+                skipped, took_videos && ica_is_video_name(result->errors[i].id) ? NULL : format);
             n--;
         }
     }
@@ -246,15 +248,23 @@ static void warn_of_errors(const struct ica_result *result, struct ica_format_co
     }
 }
 
-void ica_output_warn(const struct ica_result *result, size_t n_repeated)
+void ica_output_warn(const struct ica_output *output, const struct ica_result *result,
+                     size_t n_repeated)
 {
-    struct ica_format_counts skipped = ica_skipped_counts(result->skipped, result->n_skipped);
-    warn_of_errors(result, &skipped);
+    bool took_videos = *ica_folders_wanted(output->settings, NULL).path &&
+                       ica_clustering_has_events(&result->clustering);
+    struct ica_format_counts skipped = {0};
+    for (size_t i = 0; i < result->n_skipped; i++) {
+        if (!took_videos || !ica_is_video_name(result->skipped[i].id)) {
+            ica_format_count(&skipped, result->skipped[i].format);
+        }
+    }
+    warn_of_errors(result, took_videos, &skipped);
     warn_of_missing_ends(result);
     warn_of_descriptions(result);
     ica_skipped_tell(&skipped);
     if (n_repeated > 0) {
-        ica_complain("%zu %s left out: links to images that are there, or other names of them",
+        ica_complain("%zu %s ignored: symbolic or hard links to images that are already included",
                      n_repeated, n_repeated == 1 ? "file" : "files");
     }
 }

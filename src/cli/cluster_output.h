@@ -45,7 +45,9 @@ enum ica_status ica_output_write(const struct ica_output *output, const struct i
                                  const char *const names[], struct ica_progress *progress,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* Say on stderr which files could not be read, and how many were skipped. */
-void ica_output_warn(const struct ica_result *result, size_t n_repeated);
+/* Say on stderr which files could not be read, and how many were skipped. Videos that were
+ * put into the folders of events do not count as skipped. */
+void ica_output_warn(const struct ica_output *output, const struct ica_result *result,
+                     size_t n_repeated);
 
 #endif

@@ -22,8 +22,8 @@ enum ica_status ica_cluster_run_open(struct ica_run **out, const struct ica_engi
                                                        settings->grouping.describer, &found, err);
     if (!status && *settings->phrases && !(found && found->ops->reads_words)) {
         status = ica_error_set(err, ICA_EINVALID,
-                               "--phrases is for the describer zero-shot, which needs a model that "
-                               "reads words: name one with --model.");
+                               "--phrases uses the zero-shot describer, which needs a model with a "
+                               "text encoder. Choose one with --model.");
     }
     return status ? status : ica_run_open(out, engine, &options, monitor, err);
 }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The commands `completion` and, for its scripts, `complete`. */
+#include <stdio.h>
 #include <string.h>
 
 #include "cli/commands.h"
@@ -55,21 +56,33 @@ static enum ica_status offer_models(struct ica_program *program,
     return status;
 }
 
-static enum ica_status offer_formats(const struct ica_program *program, bool of_search,
+static enum ica_status offer_formats(const struct ica_program *program, enum ica_command command,
                                      const struct ica_settings *settings, struct ica_buffer *out,
                                      struct ica_error *err)
 {
+    bool of_search = command == ICA_COMMAND_SEARCH;
+    bool of_groups = command == ICA_COMMAND_CLUSTER || command == ICA_COMMAND_COLLECTIONS;
     enum ica_status status = offer(settings, "table", out, err);
-    if (!status && of_search) {
-        status = offer(settings, "paths", out, err);
+    if (!status && !of_groups) {
+        status = offer(settings, of_search ? "paths" : "json", out, err);
+        status = status ? status : offer(settings, "csv", out, err);
     }
     for (size_t i = 0; !status && of_search && program->search_reports[i]; i++) {
         status = offer(settings, program->search_reports[i]->name, out, err);
     }
-    for (size_t i = 0; !status && !of_search && program->reports[i]; i++) {
+    for (size_t i = 0; !status && of_groups && program->reports[i]; i++) {
         status = offer(settings, program->reports[i]->name, out, err);
     }
     return status;
+}
+
+/* The command that follows ICA_COMPLETE_FORMATS in `line`. */
+static enum ica_command command_of(const char *line)
+{
+    char name[ICA_MAX_OPTION_NAME];
+    const char *rest = line + strlen(ICA_COMPLETE_FORMATS);
+    (void)snprintf(name, sizeof name, "%.*s", (int)strcspn(rest, "\n"), rest);
+    return ica_command_find(name);
 }
 
 enum ica_status ica_command_complete(struct ica_program *program,
@@ -81,11 +94,11 @@ enum ica_status ica_command_complete(struct ica_program *program,
     const char *found = ica_buffer_text(&text);
     bool wants_models = strcmp(found, ICA_COMPLETE_MODELS "\n") == 0;
     bool wants_formats = strncmp(found, ICA_COMPLETE_FORMATS, sizeof ICA_COMPLETE_FORMATS - 1) == 0;
-    bool of_search = strcmp(found, ICA_COMPLETE_FORMATS "search\n") == 0;
+    enum ica_command command = wants_formats ? command_of(found) : ICA_COMMAND_UNSET;
     if (!status && (wants_models || wants_formats)) {
         ica_buffer_clear(&text);
         status = wants_models ? offer_models(program, settings, &text, err)
-                              : offer_formats(program, of_search, settings, &text, err);
+                              : offer_formats(program, command, settings, &text, err);
     }
     return print(&text, status, err);
 }

@@ -6,6 +6,7 @@
 #include "cli/console.h"
 #include "cli/feed.h"
 #include "cli/interrupt.h"
+#include "cli/listing.h"
 #include "cli/progress.h"
 
 #define MAX_TABLE_BYTES ((size_t)1 << 20)
@@ -72,7 +73,7 @@ static enum ica_status keep(struct ica_concept_store *store, struct ica_own_conc
 static enum ica_status tell(const struct lesson *lesson, bool quiet, struct ica_error *err)
 {
     for (size_t i = 0; i < lesson->result.n_errors && i < MAX_WARNINGS && !quiet; i++) {
-        ica_complain("not learnt from %s: %s", lesson->result.errors[i].id,
+        ica_complain("skipped the example %s: %s", lesson->result.errors[i].id,
                      lesson->result.errors[i].reason);
     }
     if (!quiet) {
@@ -90,8 +91,8 @@ static enum ica_status add(struct ica_program *program, const struct ica_setting
 {
     if (settings->n_paths < 3) {
         return ica_error_set(err, ICA_EINVALID,
-                             "concepts add takes a name and the folder or the files of its "
-                             "examples: concepts add \"red mug\" mugs/");
+                             "concepts add takes a name and example images or folders: concepts "
+                             "add \"red mug\" mugs/");
     }
     struct lesson lesson = {.name = settings->paths[1]};
     ica_interrupt_watch();
@@ -132,17 +133,39 @@ static enum ica_status append_concept(const struct ica_own_concept *concept, str
                                       concept->n_examples, concept->threshold, concept->model_name);
 }
 
-static enum ica_status list(struct ica_concept_store *store, struct ica_error *err)
+static json_t *concept_rows(const struct ica_own_concepts *all)
+{
+    json_t *rows = json_array();
+    for (size_t i = 0; i < all->n; i++) {
+        const struct ica_own_concept *concept = &all->items[i];
+        ica_listing_add(&rows,
+                        json_pack("{s:o, s:I, s:f, s:o}", "name", ica_listing_text(concept->name),
+                                  "examples", (json_int_t) concept->n_examples, "threshold",
+                                  (double)concept->threshold, "model",
+                                  ica_listing_text(concept->model_name)));
+    }
+    return rows;
+}
+
+static enum ica_status list(struct ica_concept_store *store, const struct ica_settings *settings,
+                            struct ica_error *err)
 {
     struct ica_own_concepts all = {0};
     struct ica_buffer table;
     ica_buffer_init(&table, MAX_TABLE_BYTES);
     enum ica_status status = ica_concept_store_load(store, &all, err);
+    if (!status && ica_listing_is_wanted(settings)) {
+        json_t *rows = concept_rows(&all);
+        ica_own_concepts_clear(&all);
+        return ica_listing_print_rows(settings, rows, "concepts", "name,examples,threshold,model",
+                                      err);
+    }
     if (!status && all.n == 0) {
-        status = ica_buffer_append_text(&table,
-                                        "There are no own concepts yet. Teach one by a folder of "
-                                        "examples:\n  image-cluster-ai concepts add NAME DIR\n",
-                                        err);
+        status =
+            ica_buffer_append_text(&table,
+                                   "There are no custom concepts yet. Create one from a folder of "
+                                   "examples:\n  image-cluster-ai concepts add NAME DIR\n",
+                                   err);
     } else if (!status) {
         status = ica_buffer_printf(&table, err, "%-*s  %8s  %9s  %s\n", NAME_COLUMNS, "concept",
                                    "examples", "threshold", "model");
@@ -160,11 +183,9 @@ static enum ica_status remove_named(struct ica_concept_store *store, const char 
     struct ica_own_concepts all = {0};
     enum ica_status status = ica_concept_store_load(store, &all, err);
     if (!status && ica_own_concepts_remove(&all, name) == 0) {
-        status =
-            ica_error_set(err, ICA_ENOTFOUND,
-                          "There is no own concept \"%.80s\": `image-cluster-ai concepts list` "
-                          "lists them.",
-                          name);
+        status = ica_error_set(
+            err, ICA_ENOTFOUND,
+            "Concept \"%.80s\" not found. `image-cluster-ai concepts list` lists them.", name);
     }
     if (!status) {
         status = ica_concept_store_save(store, &all, err);
@@ -178,18 +199,21 @@ enum ica_status ica_command_concepts(struct ica_program *program,
 {
     const char *verb = settings->n_paths > 0 ? settings->paths[0] : "list";
     struct ica_concept_store *store;
-    if (strcmp(verb, "add") == 0) {
-        return add(program, settings, err);
-    }
+    bool is_add = strcmp(verb, "add") == 0;
     bool is_list = strcmp(verb, "list") == 0 && settings->n_paths <= 1;
     bool is_remove = strcmp(verb, "remove") == 0 && settings->n_paths == 2;
-    if (!is_list && !is_remove) {
+    if (!is_add && !is_list && !is_remove) {
         return ica_error_set(err, ICA_EINVALID,
                              "concepts takes add NAME DIR, list or remove NAME.");
     }
-    enum ica_status status = program->open_concepts(program, settings, &store, err);
+    enum ica_status status =
+        ica_format_check(settings, verb, is_list ? ICA_LISTING_FORMATS : ICA_TABLE_ONLY, err);
+    if (status || is_add) {
+        return status ? status : add(program, settings, err);
+    }
+    status = program->open_concepts(program, settings, &store, err);
     if (status) {
         return status;
     }
-    return is_list ? list(store, err) : remove_named(store, settings->paths[1], err);
+    return is_list ? list(store, settings, err) : remove_named(store, settings->paths[1], err);
 }

@@ -143,7 +143,7 @@ void ica_note_search_filters(const struct ica_search_filters *filters)
         ica_complain(
             "%s filter: %s (%zu image%s)%s", filter->kind == ICA_FILTER_DATE ? "Date" : "Place",
             filter->label, filter->n_images, filter->n_images == 1 ? "" : "s",
-            filter->n_images ? "" : ". Put words in double quotes to take them literally.");
+            filter->n_images ? "" : ". Put words in double quotes to search for them literally.");
     }
 }
 
@@ -157,7 +157,7 @@ void ica_warn_of_unknown_words(char *const words[], size_t n)
                                    (int)ica_text_cut(words[i], MAX_SHOWN_WORD), words[i]);
     }
     if (list.size > 0) {
-        ica_complain("Not understood, so corrected or looked for in names and keywords: %s.",
+        ica_complain("Unknown words, spell-corrected or matched against names and keywords: %s.",
                      ica_buffer_text(&list));
     }
     ica_buffer_clear(&list);

@@ -83,6 +83,6 @@ enum ica_status ica_command_doctor(struct ica_program *program, const struct ica
     ica_buffer_clear(&text);
     free(checkup);
     return status || n_problems == 0 ? status
-                                     : ica_error_set(err, ICA_EUNFIT, "%zu problem%s to be mended.",
-                                                     n_problems, n_problems == 1 ? " is" : "s are");
+                                     : ica_error_set(err, ICA_EUNFIT, "Found %zu problem%s.",
+                                                     n_problems, n_problems == 1 ? "" : "s");
 }

@@ -42,7 +42,7 @@ static enum ica_status print_line(json_t *value, struct ica_error *err)
     ica_buffer_init(&line, MAX_LINE_BYTES);
     char *text = value ? json_dumps(value, JSON_COMPACT | JSON_REAL_PRECISION(FLOAT_DIGITS)) : NULL;
     enum ica_status status =
-        text ? ica_buffer_append_text(&line, text, err) : ica_error_nomem(err, "an image's vector");
+        text ? ica_buffer_append_text(&line, text, err) : ica_error_nomem(err, "an embedding");
     if (!status) {
         status = ica_buffer_append_text(&line, "\n", err);
     }
@@ -64,7 +64,7 @@ static enum ica_status visit(void *context, const struct ica_run_finding *findin
     char *shown = ica_text_copy_exact(path, strlen(path));
     char *bytes = NULL;
     enum ica_status status = shown ? ica_path_bytes(shown, path, strlen(path), &bytes, err)
-                                   : ica_error_nomem(err, "an image's vector");
+                                   : ica_error_nomem(err, "an embedding");
     if (status) {
         free(shown);
         return status;

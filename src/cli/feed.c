@@ -31,13 +31,13 @@ static enum ica_status nothing_found(const struct ica_feed *feed, struct ica_err
 {
     char kinds[ICA_SKIPPED_TEXT_SIZE];
     struct ica_format_counts counts = ica_skipped_counts(feed->skipped, feed->n_skipped);
-    const char *hint = feed->found.n_excluded > 0  ? " Look at what --exclude leaves out."
-                       : feed->found.n_folders > 0 ? " Use --recursive to descend into folders."
+    const char *hint = feed->found.n_excluded > 0  ? " Check the --exclude patterns."
+                       : feed->found.n_folders > 0 ? " Use --recursive to include subfolders."
                                                    : "";
     ica_skipped_text(&counts, kinds);
-    return ica_error_set(err, ICA_EINVALID, "There is no image in %.200s%s%s.%s", feed->first_path,
+    return ica_error_set(err, ICA_EINVALID, "No images found in %.200s%s%s.%s", feed->first_path,
                          feed->n_skipped > 0  ? ", only "
-                         : feed->n_others > 0 ? ": what is there is something else"
+                         : feed->n_others > 0 ? ", only other files"
                                               : "",
                          kinds, hint);
 }

@@ -108,17 +108,22 @@ enum ica_status ica_folders_prepare(const char *path, bool in_groups, struct ica
     return contents.n == 0 || contents.is_unfinished || !in_groups || contents.is_grouped
                ? ICA_OK
                : ica_error_set(err, ICA_EINVALID,
-                               "Folder %.300s is not empty: name a new or an empty one.", path);
+                               "Folder %.300s is not empty. Choose a new or empty folder.", path);
 }
 
 /* ---- Names of the groups' folders -------------------------------------------------------------
  */
 
 /* Digits of the largest group's number. */
-static int number_width(size_t n_clusters)
+static int number_width(const struct ica_result *result)
 {
     int width = MIN_DIGITS;
-    for (size_t largest = n_clusters - 1; largest >= 100; largest /= 10) {
+    size_t largest = result->clustering.n_clusters - 1;
+    for (size_t c = 0; result->group_ids && c < result->clustering.n_clusters; c++) {
+        size_t number = ica_result_group_number(result, c);
+        largest = number > largest ? number : largest;
+    }
+    for (; largest >= 100; largest /= 10) {
         width++;
     }
     return width;
@@ -133,8 +138,8 @@ void ica_folder_name(const struct ica_result *result, size_t c, char name[ICA_FO
     const char *text = result->descriptions[c].text;
     char safe[ICA_NAME_SIZE];
     ica_portable_text(safe, text, ica_text_cut(text, ICA_MAX_FOLDER_TEXT));
-    (void)snprintf(name, ICA_FOLDER_NAME_SIZE, "%0*zu%s%.*s",
-                   number_width(result->clustering.n_clusters), c, *text ? " " : "",
+    (void)snprintf(name, ICA_FOLDER_NAME_SIZE, "%0*zu%s%.*s", number_width(result),
+                   ica_result_group_number(result, c), *text ? " " : "",
                    (int)ica_text_cut(safe, ICA_MAX_FOLDER_TEXT), safe);
     name[ica_name_length(name, strlen(name))] = 0;
 }
@@ -371,8 +376,8 @@ static enum ica_status check_contents(struct filling *filling, struct ica_error 
     return status || filling->n_there == filling->n_expected
                ? status
                : ica_error_set(err, ICA_EINVALID,
-                               "It is not empty, and holds other files than would be put there "
-                               "now: name a new or an empty one.");
+                               "It is not empty, and contains files that this command would not "
+                               "create. Choose a new or empty folder.");
 }
 
 /* ---- From the first file to the last ----------------------------------------------------------
@@ -386,7 +391,7 @@ static enum ica_status mark(struct filling *filling, struct ica_error *err)
         return ica_error_set_errno(err, errno);
     }
     if (flock(filling->mark, LOCK_EX | LOCK_NB) && errno == EWOULDBLOCK) {
-        return ica_error_set(err, ICA_EBUSY, "Another process is filling it.");
+        return ica_error_set(err, ICA_EBUSY, "Another process is writing to it.");
     }
     (void)!ica_file_write_all(filling->mark, MARK_TEXT, strlen(MARK_TEXT), NULL);
     return ICA_OK;

@@ -63,11 +63,11 @@ static enum ica_status ask(CURL *curl, const char *url, struct ica_error *err)
     CURLcode code = curl_easy_perform(curl);
     (void)curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &http_status);
     if (code != CURLE_OK) {
-        return ica_error_set(err, ICA_EBUSY, "%s does not answer: %s.", url,
+        return ica_error_set(err, ICA_EBUSY, "%s does not respond: %s.", url,
                              *reason ? reason : curl_easy_strerror(code));
     }
     if (http_status != HTTP_STATUS_OK) {
-        return ica_error_set(err, ICA_EBUSY, "%s answers %ld: %.200s", url, http_status,
+        return ica_error_set(err, ICA_EBUSY, "%s responded with %ld: %.200s", url, http_status,
                              answer.text);
     }
     return ICA_OK;
@@ -92,7 +92,7 @@ enum ica_status ica_command_health(const struct ica_settings *settings, struct i
     char url[ICA_MAX_HEALTH_URL];
     enum ica_status status = ica_health_ask(settings, settings->port, url, err);
     if (!status) {
-        (void)printf("%s is well\n", url);
+        (void)printf("%s is healthy\n", url);
     }
     return status;
 }

@@ -7,6 +7,7 @@
 #include "application/access/new_key.h"
 #include "cli/commands.h"
 #include "cli/console.h"
+#include "cli/listing.h"
 
 #define MAX_TABLE_BYTES ((size_t)1 << 20)
 #define NAME_COLUMNS    24
@@ -16,7 +17,8 @@ static enum ica_status print_secret(const struct ica_settings *settings, const c
                                     const char *secret, struct ica_error *err)
 {
     if (!settings->quiet) {
-        ica_complain("this key for %s is shown only now; a running server knows it within seconds",
+        ica_complain("save this API key for %s: it is not shown again. A running server accepts it "
+                     "within seconds",
                      name);
     }
     struct ica_buffer text;
@@ -35,7 +37,7 @@ static enum ica_status create(struct ica_key_store *store, const struct ica_sett
                                  .max_images = settings->quota};
     char secret[ICA_KEY_SECRET_SIZE];
     if (strlen(settings->paths[1]) >= sizeof key.name) {
-        return ica_error_set(err, ICA_EINVALID, "A key's name has at most %zu bytes.",
+        return ica_error_set(err, ICA_EINVALID, "The key name is too long: the limit is %zu bytes.",
                              sizeof key.name - 1);
     }
     (void)snprintf(key.name, sizeof key.name, "%s", settings->paths[1]);
@@ -70,18 +72,50 @@ static enum ica_status append_key(const struct ica_access_key *key, struct ica_b
                                       limit_text(key->max_images, images), day);
 }
 
-static enum ica_status list(struct ica_key_store *store, struct ica_error *err)
+static json_t *limit_json(uint64_t limit)
+{
+    return limit ? json_integer((json_int_t)limit) : json_null();
+}
+
+static json_t *key_rows(const struct ica_access_keys *keys)
+{
+    json_t *rows = json_array();
+    for (size_t i = 0; i < keys->n; i++) {
+        const struct ica_access_key *key = &keys->items[i];
+        char created[32] = "";
+        struct tm parts;
+        if (gmtime_r(&(time_t){(time_t)key->created_s}, &parts)) {
+            (void)strftime(created, sizeof created, "%Y-%m-%dT%H:%M:%SZ", &parts);
+        }
+        ica_listing_add(&rows, json_pack("{s:s, s:o, s:s, s:o, s:o, s:s}", "id", key->id, "name",
+                                         ica_listing_text(key->name), "rights",
+                                         ica_choice_name(ica_rights_names, (int)key->rights),
+                                         "rate", limit_json(key->max_requests), "quota",
+                                         limit_json(key->max_images), "created_at", created));
+    }
+    return rows;
+}
+
+static enum ica_status list(struct ica_key_store *store, const struct ica_settings *settings,
+                            struct ica_error *err)
 {
     struct ica_access_keys keys = {0};
     struct ica_buffer table;
     ica_buffer_init(&table, MAX_TABLE_BYTES);
     enum ica_status status = store->ops->load(store, &keys, err);
+    if (!status && ica_listing_is_wanted(settings)) {
+        json_t *rows = key_rows(&keys);
+        ica_access_keys_clear(&keys);
+        return ica_listing_print_rows(settings, rows, "keys",
+                                      "id,name,rights,rate,quota,created_at", err);
+    }
     if (!status && keys.n == 0) {
         status = ica_buffer_append_text(
-            &table, "There are no keys. Make one:\n  image-cluster-ai keys create NAME\n", err);
+            &table, "There are no API keys. Create one:\n  image-cluster-ai keys create NAME\n",
+            err);
     } else if (!status) {
         status = ica_buffer_printf(&table, err, "%-*s  %-16s  %-6s  %12s  %10s  %s\n", NAME_COLUMNS,
-                                   "name", "id", "rights", "requests/min", "images/day", "made");
+                                   "name", "id", "rights", "requests/min", "images/day", "created");
     }
     for (size_t i = 0; i < keys.n && !status; i++) {
         status = append_key(&keys.items[i], &table, err);
@@ -151,6 +185,11 @@ enum ica_status ica_command_keys(struct ica_program *program, const struct ica_s
         return ica_error_set(err, ICA_EINVALID,
                              "keys takes create NAME, list, rotate NAME|ID or revoke NAME|ID.");
     }
+    enum ica_status status =
+        ica_format_check(settings, verb, is_list ? ICA_LISTING_FORMATS : ICA_TABLE_ONLY, err);
+    if (status) {
+        return status;
+    }
     if (*settings->server && is_rotate) {
         return rotate_remote(program, settings, err);
     }
@@ -158,11 +197,11 @@ enum ica_status ica_command_keys(struct ica_program *program, const struct ica_s
         return ica_error_set(err, ICA_EINVALID,
                              "keys %s works on the server's machine, not with --server.", verb);
     }
-    enum ica_status status = program->open_keys(program, settings, &store, err);
+    status = program->open_keys(program, settings, &store, err);
     if (status) {
         return status;
     }
-    return is_list     ? list(store, err)
+    return is_list     ? list(store, settings, err)
            : is_create ? create(store, settings, err)
            : is_rotate ? rotate(store, settings, err)
                        : revoke(store, settings->paths[1], err);

@@ -28,7 +28,7 @@ static enum ica_status read_prompt(const struct ica_settings *settings, struct i
     if (!status) {
         trim_end(prompt);
         if (prompt->size == 0 || !ica_text_is_utf8(ica_buffer_text(prompt), prompt->size)) {
-            status = ica_error_set(err, ICA_EINVALID, "The file is empty or no text in UTF-8.");
+            status = ica_error_set(err, ICA_EINVALID, "The file is empty or not valid UTF-8.");
         }
     }
     return status

@@ -29,12 +29,6 @@ struct list {
 enum ica_status ica_quality_list_check(const struct ica_settings *settings, unsigned *flags,
                                        struct ica_error *err)
 {
-    int format;
-    if (!ica_choice_find(ica_list_formats, settings->format, &format)) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "--format must be table, json or csv for this list, not \"%.40s\".",
-                             settings->format);
-    }
     *flags = ICA_ALL_FLAGS;
     return !*settings->flag || ica_quality_read_flags(settings->flag, flags)
                ? ICA_OK

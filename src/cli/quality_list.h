@@ -20,7 +20,7 @@ struct ica_quality_row {
     const char *nearest; /* likewise */
 };
 
-/* ICA_EINVALID unless --format and --flag suit such a list. `*flags` gets the latter. */
+/* ICA_EINVALID unless --flag is valid. `*flags` gets it. */
 enum ica_status ica_quality_list_check(const struct ica_settings *settings, unsigned *flags,
                                        struct ica_error *err) ICA_MUST_CHECK;
 

@@ -26,9 +26,9 @@ static enum ica_status find_key(struct ica_buffer *key, struct ica_error *err)
     }
     return visible && key->size > 0
                ? ICA_OK
-               : ica_error_set(err, ICA_EINVALID,
-                               "A key is one line of letters, digits and signs, without blanks "
-                               "or control characters.");
+               : ica_error_set(
+                     err, ICA_EINVALID,
+                     "An API key must be one line of printable characters, without spaces.");
 }
 
 enum ica_status ica_secret_read(const struct ica_secret_source *source, struct ica_buffer *out,

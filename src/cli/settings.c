@@ -11,6 +11,7 @@
 #include "base/text_file.h"
 #include "cli/command_table.h"
 #include "cli/option.h"
+#include "cli/store_location.h"
 #include "ports/describer.h"
 
 #define MAX_CONFIG_BYTES (64 * 1024)
@@ -82,11 +83,11 @@ static enum ica_status refuse_flag(enum ica_command command, const char *argumen
                                    struct ica_error *err)
 {
     if (option) {
-        return ica_error_set(err, ICA_EINVALID, "%s is no option of %s.", argument,
+        return ica_error_set(err, ICA_EINVALID, "%s is not an option of %s.", argument,
                              *ica_command_name(command) ? ica_command_name(command) : "this");
     }
     const char *meant = flag->is_letter ? NULL : ica_option_suggest(command, flag->name);
-    return ica_error_set(err, ICA_EINVALID, "There is no option %.80s%s%s%s", argument,
+    return ica_error_set(err, ICA_EINVALID, "Unknown option %.80s%s%s%s", argument,
                          meant ? "; did you mean --" : "", meant ? meant : "", meant ? "?" : ".");
 }
 
@@ -128,7 +129,7 @@ static enum ica_status refuse_command(const char *name, struct ica_error *err)
         }
     }
     return ica_error_set(err, ICA_EINVALID,
-                         "There is no command \"%.80s\"; they are %s. To group images: "
+                         "Unknown command \"%.80s\"; expected one of %s. To group images: "
                          "image-cluster-ai cluster %.80s",
                          name, known, name);
 }
@@ -204,8 +205,8 @@ static enum ica_status read_line(struct reading *reading, char *line, const char
     const struct ica_option *option = ica_option_find(command, key);
     if (!option) {
         const char *meant = ica_option_suggest(ICA_COMMAND_UNSET, key);
-        return ica_error_set(err, ICA_EINVALID, "%s: there is no option \"%.80s\"%s%s%s", origin,
-                             key, meant ? "; did you mean \"" : "", meant ? meant : "",
+        return ica_error_set(err, ICA_EINVALID, "%s: unknown option \"%.80s\"%s%s%s", origin, key,
+                             meant ? "; did you mean \"" : "", meant ? meant : "",
                              meant ? "\"?" : ".");
     }
     return ica_option_is_for(option, command)
@@ -266,13 +267,12 @@ static enum ica_status check_together(const struct ica_settings *settings, struc
 {
     enum ica_command command = settings->command;
     if (*settings->copy_to && *settings->link_to) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "--copy-to and --link-to exclude each other: choose one.");
+        return ica_error_set(err, ICA_EINVALID, "--copy-to and --link-to cannot be used together.");
     }
     if (settings->grouping.clustering.n_clusters > 0 &&
         settings->grouping.clustering.distance_threshold >= 0) {
         return ica_error_set(err, ICA_EINVALID,
-                             "--clusters and --distance-threshold exclude each other: choose one.");
+                             "--clusters and --distance-threshold cannot be used together.");
     }
     bool describes = command == ICA_COMMAND_CLUSTER || command == ICA_COMMAND_COLLECTIONS ||
                      command == ICA_COMMAND_SERVE;
@@ -321,6 +321,10 @@ enum ica_status ica_settings_read(struct ica_settings *settings, int argc, char 
     }
     note_given(&reading, &settings->grouping);
     settings->has_limit = reading.sources[offsetof(struct ica_settings, limit)] > SOURCE_DEFAULT;
+    settings->has_format_flag =
+        reading.sources[offsetof(struct ica_settings, format)] == SOURCE_FLAG;
+    status =
+        status ? status : ica_store_location_check(settings->collections, "--collections", err);
     return status ? status : check_together(settings, err);
 }
 

@@ -111,7 +111,7 @@ struct ica_settings {
     bool no_background_embedding;
     const char *embeddings; /* the model that a grouping uses; "": the default */
     uint64_t job_lease_s;
-    uint64_t grouping_id; /* 0: the first */
+    const char *grouping_name; /* or its number; "": the first */
 
     /* Model and description */
     const char *model; /* "": the store's default; search, index: of those that will do */
@@ -154,8 +154,9 @@ struct ica_settings {
     const char *to_blobs;
 
     /* What cluster, search and models write */
-    const char *format; /* "table", "paths" or the name of a report */
-    bool json;          /* of the command that has nothing else but a table */
+    const char *format;   /* "table", "paths" or the name of a report */
+    bool has_format_flag; /* it is not from the environment or the config file */
+    bool json;            /* of the command that has nothing else but a table */
     const char *copy_to;
     const char *link_to;
     const char *gallery;

@@ -51,8 +51,8 @@ void ica_skipped_tell(const struct ica_format_counts *counts)
 void ica_skipped_tell_folders(size_t n, const char *first)
 {
     if (n > 0) {
-        ica_complain("%zu %s left out (%s%.300s): thumbnails, deleted files or .nomedia; to read "
-                     "one, name it",
+        ica_complain("%zu %s ignored (%s%.300s): thumbnails, trash or .nomedia. To include one, "
+                     "pass it as an argument",
                      n, n == 1 ? "folder" : "folders", n == 1 ? "" : "the first is ", first);
     }
 }

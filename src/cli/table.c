@@ -125,7 +125,7 @@ static size_t room_for_images(const struct table *table)
 static void line(struct table *table, size_t c)
 {
     const struct ica_cluster *cluster = &table->result->clustering.clusters[c];
-    number(table, "%5zu", c);
+    number(table, "%5zu", ica_result_group_number(table->result, c));
     number(table, "  %7zu  ", cluster->n_members);
     style(table, BOLD);
     cell(table, table->result->descriptions[c].text, table->description_columns,
@@ -163,7 +163,7 @@ static void unclustered(struct table *table, size_t first)
         return;
     }
     style(table, DIM);
-    text(table, "in no group");
+    text(table, "ungrouped");
     style(table, PLAIN);
     text(table, "\n");
     size_t end = n_clusters - first > MAX_UNCLUSTERED + 1 ? first + MAX_UNCLUSTERED : n_clusters;
@@ -215,15 +215,11 @@ enum ica_status ica_table_append_merits(const struct ica_best_copy *best, struct
                                         struct ica_error *err)
 {
     static const char *const merits[ICA_N_MERITS] = {
-        [ICA_MERIT_ORIGINAL] = "the original",
-        [ICA_MERIT_COLOUR] = "in colour",
-        [ICA_MERIT_FORMAT] = "better format",
-        [ICA_MERIT_METADATA] = "more metadata",
-        [ICA_MERIT_COMPANIONS] = "has related files",
-        [ICA_MERIT_SHARPNESS] = "sharper",
-        [ICA_MERIT_RESOLUTION] = "more pixels",
-        [ICA_MERIT_COMPRESSION] = "less compressed",
-        [ICA_MERIT_DATE] = "has its date",
+        [ICA_MERIT_ORIGINAL] = "the original",        [ICA_MERIT_COLOUR] = "in colour",
+        [ICA_MERIT_FORMAT] = "better format",         [ICA_MERIT_METADATA] = "more metadata",
+        [ICA_MERIT_COMPANIONS] = "has related files", [ICA_MERIT_SHARPNESS] = "sharper",
+        [ICA_MERIT_RESOLUTION] = "more pixels",       [ICA_MERIT_COMPRESSION] = "less compressed",
+        [ICA_MERIT_DATE] = "has a capture date",
     };
     const char *before = " (";
     enum ica_status status = ICA_OK;
@@ -290,7 +286,7 @@ static void foot(struct table *table, size_t n_groups)
         n_alone += result->clustering.clusters[c].n_members;
     }
     if (n_alone > 0) {
-        number(table, ", %zu in none", n_alone);
+        number(table, ", %zu ungrouped", n_alone);
     }
     if (!table->status) {
         table->status =

@@ -4,6 +4,11 @@
 
 #include <stdlib.h>
 
+size_t ica_result_group_number(const struct ica_result *result, size_t c)
+{
+    return result->group_ids && result->group_ids[c] >= 0 ? (size_t)result->group_ids[c] : c;
+}
+
 void ica_result_clear(struct ica_result *result)
 {
     for (size_t i = 0; i < result->n_images; i++) {
@@ -25,6 +30,7 @@ void ica_result_clear(struct ica_result *result)
     free(result->images);
     free(result->errors);
     free(result->tags);
+    free(result->group_ids);
     free(result->descriptions);
     free(result->node_descriptions);
     ica_clustering_clear(&result->clustering);

@@ -84,6 +84,8 @@ struct ica_result {
     struct ica_image_tags *tags;               /* one per image; NULL without classes */
     struct ica_description *descriptions;      /* one per cluster */
     struct ica_description *node_descriptions; /* one per node of clustering.hierarchy */
+    /* Of a collection: the id of each cluster's group, negative for ungrouped images. Else NULL. */
+    int64_t *group_ids;
     size_t n_unused;
     struct ica_unused_option unused[ICA_MAX_UNUSED_OPTIONS]; /* that were asked for */
     double granularity;                                      /* that was asked for */
@@ -93,6 +95,9 @@ struct ica_result {
     struct ica_model model;
     struct ica_timings timings;
 };
+
+/* The number that people see for cluster `c`: the id of its group in a collection, else `c`. */
+size_t ica_result_group_number(const struct ica_result *result, size_t c);
 
 /* Free everything and return to all zero. */
 void ica_result_clear(struct ica_result *result);

@@ -130,7 +130,8 @@ static void save_default(const struct program *parts, const char *name)
 {
     struct ica_error error = {0};
     if (ica_model_store_save_default(parts->store, name, &error)) {
-        ica_log(ICA_LOG_WARNING, "serve", "%s is used until the server ends: %s", name, error.text);
+        ica_log(ICA_LOG_WARNING, "serve", "%s is only used until the server stops: %s", name,
+                error.text);
     }
 }
 
@@ -152,7 +153,7 @@ enum ica_status ica_backend_follow_model_change(struct program *program, struct 
     ica_jobs_halt(old->parts.jobs);
     ica_library_halt(old->parts.library);
     if (switch_to(program, keeps_model ? old->settings.model : change.name, &failure)) {
-        ica_log(ICA_LOG_ERROR, "serve", "%s is not taken up: %s", change.name, failure.text);
+        ica_log(ICA_LOG_ERROR, "serve", "could not switch to %s: %s", change.name, failure.text);
         return switch_to(program, old->settings.model, err);
     }
     if (!keeps_model) {

@@ -33,8 +33,8 @@ static enum ica_status refuse(const char *describer, const struct ica_settings *
     char data_dir[ICA_MAX_PATH];
     if (entry) {
         return ica_error_set(err, ICA_ENOTFOUND,
-                             "--describer %s needs a captioning model, and none is installed: "
-                             "`image-cluster-ai models pull %s` brings one.",
+                             "--describer %s needs a captioning model, and none is installed. Run "
+                             "`image-cluster-ai models pull %s`.",
                              describer, entry->model.name);
     }
     enum ica_status status = ica_path_data_dir(data_dir, settings->data_dir, err);

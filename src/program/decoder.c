@@ -9,7 +9,8 @@
 
 #define MAX_SECONDS 60 /* of processor time for an image, as a raw photo has; photos take one */
 
-#define NO_FILTER "The kernel does not let decoders give up files and network (seccomp)."
+#define NO_FILTER                                                                                  \
+    "The kernel does not allow seccomp, which blocks the decoders' file and network access."
 
 static enum ica_status open_sandbox(struct program *program, const struct ica_settings *settings,
                                     const struct ica_decode_limits *limits, size_t n_threads,
@@ -29,7 +30,7 @@ static enum ica_status open_sandbox(struct program *program, const struct ica_se
     if (settings->sandbox == ICA_SANDBOX_ON) {
         return ica_error_set(err, ICA_EUNAVAILABLE, NO_FILTER);
     }
-    ica_log(ICA_LOG_WARNING, "decode", NO_FILTER " They still run in processes of their own.");
+    ica_log(ICA_LOG_WARNING, "decode", NO_FILTER " They still run in separate processes.");
     return ICA_OK;
 }
 

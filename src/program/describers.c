@@ -154,8 +154,8 @@ enum ica_status ica_program_open_zero_shot(struct program *program,
                    ? status
                    : ica_error_set(
                          err, ICA_EINVALID,
-                         "--phrases needs a model that reads words, and none is installed: "
-                         "`image-cluster-ai models` lists what can be pulled.");
+                         "--phrases needs a model with a text encoder, and none is installed. "
+                         "`image-cluster-ai models` lists those you can pull.");
     }
     status = ica_path_concepts(concepts, settings->data_dir, err);
     if (!status) {

@@ -41,7 +41,7 @@ static enum ica_status open_folder(struct store *store, const char *path, bool i
     if (!status && is_source && !ica_store_folder_has(&store->folder, ICA_STORE_DATABASE)) {
         return ica_error_set(
             err, ICA_ENOTFOUND,
-            "There is no store of collections in %.200s: " ICA_STORE_DATABASE " is missing.", path);
+            "No collection store found in %.200s: " ICA_STORE_DATABASE " is missing.", path);
     }
     if (!status && !is_source && ica_store_folder_has(&store->folder, ICA_STORE_CHECKSUM)) {
         return ica_error_set(err, ICA_EINVALID,

@@ -215,7 +215,7 @@ static enum ica_status name_model(const struct program *program,
         int length = snprintf(name, ICA_MAX_MODEL_NAME, "%s", settings->model);
         return length < ICA_MAX_MODEL_NAME
                    ? ICA_OK
-                   : ica_error_set(err, ICA_EINVALID, "No model has a name as long as \"%.80s\".",
+                   : ica_error_set(err, ICA_EINVALID, "The model name \"%.80s\" is too long.",
                                    settings->model);
     }
     if (program->store) {
@@ -236,9 +236,8 @@ static enum ica_status refuse_model(const struct ica_model_catalogue *catalogue,
 {
     const struct ica_catalogue_entry *entry = ica_catalogue_find(catalogue, name);
     if (!entry) {
-        return ica_error_set(
-            err, ICA_EINVALID,
-            "There is no model named \"%s\": `image-cluster-ai models` lists them.", name);
+        return ica_error_set(err, ICA_EINVALID,
+                             "Model \"%s\" not found. `image-cluster-ai models` lists them.", name);
     }
     if (entry->problem) {
         return ica_error_set(err, ICA_EINVALID, "%s", entry->problem);

@@ -59,7 +59,8 @@ static enum ica_status find_user_data(char path[ICA_MAX_PATH], const char *wante
         return ica_path_join(path, wanted, "", err);
     }
     if (!ica_user_folder_find(ICA_USER_DATA, data, sizeof data)) {
-        return ica_error_set(err, ICA_EINVALID, "There is no home for %s: give %s.", name, option);
+        return ica_error_set(err, ICA_EINVALID, "No home directory to store %s in. Use %s.", name,
+                             option);
     }
     enum ica_status status = ica_path_join(folder, data, PROGRAM, err);
     return status ? status : ica_path_join(path, folder, name, err);

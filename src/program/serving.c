@@ -34,7 +34,8 @@ static bool refresh_keys(const struct program *program)
     struct ica_error error = {0};
     enum ica_status status = ica_http_server_refresh_keys(program->server, &error);
     if (status) {
-        ica_log(ICA_LOG_ERROR, "serve", "the keys stay as they were: %s", error.text);
+        ica_log(ICA_LOG_ERROR, "serve", "could not reload the API keys, keeping the old ones: %s",
+                error.text);
     }
     return !status;
 }
@@ -44,7 +45,8 @@ static bool refresh_certificate(const struct program *program)
     struct ica_error error = {0};
     enum ica_status status = ica_http_server_refresh_certificate(program->server, &error);
     if (status) {
-        ica_log(ICA_LOG_ERROR, "serve", "the certificate stays as it was: %s", error.text);
+        ica_log(ICA_LOG_ERROR, "serve", "could not reload the certificate, keeping the old one: %s",
+                error.text);
     }
     return !status;
 }
@@ -61,7 +63,8 @@ static bool refresh_limits(const struct program *program)
         status = ica_http_server_limit(program->server, &config, &error);
     }
     if (status) {
-        ica_log(ICA_LOG_ERROR, "serve", "the limits stay as they were: %s", error.text);
+        ica_log(ICA_LOG_ERROR, "serve", "could not reload the limits, keeping the old ones: %s",
+                error.text);
     }
     ica_settings_clear(&settings);
     return !status;
@@ -74,7 +77,7 @@ static void reload(const struct program *program)
     is_whole &= refresh_certificate(program);
     is_whole &= refresh_limits(program);
     if (is_whole) {
-        ica_log(ICA_LOG_INFO, "serve", "keys, certificate and limits were read again");
+        ica_log(ICA_LOG_INFO, "serve", "reloaded keys, certificate and limits");
     }
 }
 
@@ -94,7 +97,7 @@ static enum ica_status wait_for_end(struct program *program, const sigset_t *sig
         const struct timespec pause = {.tv_sec = program->backend->previous ? 1 : IDLE_PAUSE_S};
         int signal_number = sigtimedwait(signals, NULL, &pause);
         if (is_end(signal_number)) {
-            ica_log(ICA_LOG_INFO, "serve", "signal %d: finishing what is in work", signal_number);
+            ica_log(ICA_LOG_INFO, "serve", "signal %d: finishing active requests", signal_number);
             break;
         }
         status = ica_backend_follow_model_change(program, err);
@@ -137,7 +140,7 @@ static void finish_requests(const struct program *program, const sigset_t *signa
         signal_number = sigtimedwait(signals, NULL, &pause);
     }
     if (!ica_http_server_is_done(program->server)) {
-        ica_log(ICA_LOG_WARNING, "serve", "requests that are not finished are cancelled");
+        ica_log(ICA_LOG_WARNING, "serve", "cancelling unfinished requests");
     }
 }
 

@@ -224,9 +224,9 @@ static void test_mistakes_in_flags(void **state)
     assert_refuses(f, "cluster x --gallery --quiet", "--gallery", "needs a value");
     assert_refuses(f, "serve --prot 1", "--prot", "did you mean --port?");
     assert_refuses(f, "cluster x --min-sample 1", "--min-sample", "did you mean --min-samples?");
-    assert_refuses(f, "cluster x --frobnicate", "no option", "--frobnicate.");
-    assert_refuses(f, "cluster x -rq", "no option", "-rq");
-    assert_refuses(f, "cluster x --port 1", "--port", "no option of cluster");
+    assert_refuses(f, "cluster x --frobnicate", "Unknown option", "--frobnicate.");
+    assert_refuses(f, "cluster x -rq", "Unknown option", "-rq");
+    assert_refuses(f, "cluster x --port 1", "--port", "not an option of cluster");
     assert_refuses(f, "cluster x --strategy best",
                    "--strategy:", "one of auto, hdbscan, agglomerative, kmeans, poc, events");
     assert_refuses(f, "cluster x --clusters 1000001", "--clusters:", "0 to 1000000");
@@ -253,7 +253,7 @@ static void test_mistakes_in_arguments(void **state)
     struct fixture *f = *state;
     assert_refuses(f, "cluster", "at least one image or folder", "");
     assert_refuses(f, "serve now", "serve takes no argument", "now");
-    assert_refuses(f, "photos/", "no command \"photos/\"", "cluster photos/");
+    assert_refuses(f, "photos/", "Unknown command \"photos/\"", "cluster photos/");
 }
 
 static void test_mistakes_elsewhere(void **state)

@@ -213,7 +213,7 @@ class Access(CollectionTest):
             second = self.write_certificate(file)
             self.reload(server, lambda: server.certificate() == second)
             file.write_text(first)
-            self.reload(server, lambda: "certificate stays as it was" in server.read_log())
+            self.reload(server, lambda: "could not reload the certificate" in server.read_log())
             self.assertIn("--tls-key", server.read_log())
             self.assertEqual(server.certificate(), second)
 

@@ -62,7 +62,7 @@ class FolderTest(BlobsTest):
     def test_a_store_with_files_of_its_own_is_refused(self):
         self.upload(photos(("red", 1)))
         self.assertIn("collections migrate", self.refusal("--blobs", self.folder / "blobs"))
-        self.assertIn("1 images that were sent", self.command("list"))
+        self.assertIn("1 uploaded images", self.command("list"))
 
     def test_clean_up_removes_only_its_own_unused_files(self):
         self.upload(photos(("red", 2)), store=self.folder / "other")

@@ -288,7 +288,7 @@ class CliTest(unittest.TestCase):
         (folder / "IMG_1.MOV").rename(folder / "films" / "IMG_1.MOV")
         alone = run("cluster", "photos/films", cwd=self.folder)
         self.assertEqual(alone.returncode, INVALID, alone.stderr)
-        self.assertIn(b"There is no image in photos/films, only 1 MOV.", alone.stderr)
+        self.assertIn(b"No images found in photos/films, only 1 MOV.", alone.stderr)
 
     def test_files_that_vanish_are_told(self):
         folder = self.many_photos(300)
@@ -367,7 +367,7 @@ class CliTest(unittest.TestCase):
         (self.folder / "a.jpg").symlink_to("b.jpg")
         document, messages = self.cluster("a.jpg", "b.jpg", "b.jpg", *SMALL_MODEL)
         self.assertEqual([i["id"] for i in document["images"]], ["b.jpg"])
-        self.assertIn("2 files left out: links to images that are there", messages)
+        self.assertIn("2 files ignored: symbolic or hard links to images", messages)
 
     # How it fails
 
@@ -412,7 +412,7 @@ class CliTest(unittest.TestCase):
         for path in self.samples:
             if path.name.startswith("balloon"):
                 shutil.copy(path, examples)
-        self.assertIn(b"no own concepts yet", self.concepts("list").stdout)
+        self.assertIn(b"no custom concepts yet", self.concepts("list").stdout)
         taught = self.concepts("add", "Party line", "examples")
         self.assertEqual(taught.returncode, OK, taught.stderr)
         self.assertIn(b'Learnt "Party line" from', taught.stdout)
@@ -448,7 +448,7 @@ class CliTest(unittest.TestCase):
     def test_own_concepts_that_cannot_be_learnt(self):
         self.photos(count=2)
         self.assert_fails(INVALID, "at least 3", "concepts", "add", "few", "photos")
-        self.assert_fails(INVALID, "a name and the folder", "concepts", "add", "few")
+        self.assert_fails(INVALID, "a name and example images", "concepts", "add", "few")
         self.assert_fails(INVALID, "1 to 63 bytes", "concepts", "add", "x" * 64, "photos")
         self.assert_fails(INVALID, "list or remove", "concepts", "learn", "few", "photos")
         (self.folder / "own.json").write_text("{")
@@ -472,8 +472,8 @@ class CliTest(unittest.TestCase):
         self.assert_fails(INVALID, "table", "cluster", "photos", "--format", "xml")
         self.assert_fails(INVALID, "no model", "cluster", "photos", "--model", "none")
         self.assert_fails(INVALID, "describer", "cluster", "photos", "--describer", "poetry")
-        self.assert_fails(INVALID, "There is no image in empty", "cluster", "empty")
-        self.assert_fails(INVALID, "There is no image in texts", "cluster", "texts")
+        self.assert_fails(INVALID, "No images found in empty", "cluster", "empty")
+        self.assert_fails(INVALID, "No images found in texts", "cluster", "texts")
         self.assert_fails(INVALID, "--recursive", "cluster", "outer")
         self.assert_fails(INVALID, "1 to 1000000", "cluster", ".", "--max-images", "0")
         self.assert_fails(NO_IMAGE, "text.jpg: ", "cluster", "text.jpg")

@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The verbs of `collections` that find, compare, correct and hand on what is kept."""
+import csv
+import json
 import os
 import pathlib
 import tempfile
@@ -46,7 +48,53 @@ class CollectionCommands(CollectionTest):
         compared = self.command("compare", "photos", 1, 2)
         self.assertRegex(compared, r" 7  .+ \(7\)  ->  .+ \(10\)\n")
         self.assertIn(" 1  (no name yet) (1)  ->  (no name yet) (1)\n", compared)
-        self.assert_refused(5, "no grouping 9", "compare", "photos", 1, 9)
+        self.assert_refused(5, 'Grouping "9" not found', "compare", "photos", 1, 9)
+
+    def test_groupings_by_name(self):
+        done = self.run_command("regroup", "photos", "--name", "one", "--strategy", "kmeans", "--clusters", 1)
+        self.assertIn('grouping 2, "one"', done.stderr)
+        self.assertRegex(self.command("groupings", "photos"), r"\n +1 +2  .*\n +2 +1  one\n$")
+        self.assertEqual(self.command("compare", "photos", 1, "one"), self.command("compare", "photos", 1, 2))
+        for verb in ("show", "update"):
+            self.assertIn("in 1 group,", self.command(verb, "photos", "--grouping", "one"))
+        self.assert_refused(5, 'Grouping "two" not found', "show", "photos", "--grouping", "two")
+
+    def test_merges_are_reported_as_merges(self):
+        self.command("regroup", "photos", "--name", "one", "--strategy", "kmeans", "--clusters", 1)
+        self.assertRegex(self.command("compare", "photos", 1, "one"),
+                         r"(?s)1 group merged; 0 of \d+ images moved.* 5  .+ \(5\)  merged into  .+ \(11\)\n")
+        compared = json.loads(self.command("compare", "photos", 1, "one", "-f", "json"))
+        with self.serve() as server:
+            collection = server.get("/v1/collections")["collections"][0]["id"]
+            response = server.get(f"/v1/collections/{collection}/comparison?before=1&after=2")
+        for found in (compared, response):
+            kept, merged = found["groups"]
+            self.assertEqual((merged["before"], merged["after"], merged["merged_into"], merged["merged_images"]),
+                             (1, None, kept["after"], 5))
+            self.assertEqual((found["merged"], len(found["moved"])), (found["moved"], 5))
+
+    def test_group_numbers_are_the_same_in_every_output(self):
+        self.command("split", "photos", *(f"red/{n}.png" for n in range(6)))  # now the largest group is 2
+        self.command("rename", "photos", 2, "Roses")
+        self.command("rename", "photos", 1, "Seas")
+        self.assertRegex(self.command("show", "photos"), r"\n +2 +6  Roses")
+        self.assertRegex(self.command("show", "photos", "--link-to", self.folder / "out"), r"\n +2 +6  Roses")
+        self.assertEqual(sorted(os.listdir(self.folder / "out")), ["01 Seas", "02 Roses"])
+        document = json.loads(self.command("show", "photos", "-f", "json"))
+        self.assertEqual([(one["name"], one["group_id"]) for one in document["clusters"]], [(0, 2), (1, 1)])
+        self.assertEqual({(one["cluster"], one["group_id"]) for one in document["images"]}, {(0, 2), (1, 1)})
+        rows = csv.DictReader(self.command("show", "photos", "-f", "csv").splitlines())
+        self.assertEqual({(row["cluster"], row["group_id"]) for row in rows}, {("0", "2"), ("1", "1")})
+
+    def test_connection_strings_are_refused_without_being_printed(self):
+        for text in ("host=db password=hunter2", " password = 'hunter2'", "connect_timeout=3 password=hunter2"):
+            for done in (self.run_command("list", store=text, cwd=self.folder),
+                         self.run_command("migrate", self.store, text, cwd=self.folder),
+                         self.run_command("migrate", text, "new", cwd=self.folder)):
+                self.assertEqual(done.returncode, 2)
+                self.assertIn("postgres://USER@HOST/DATABASE", done.stderr)
+                self.assertNotIn("hunter2", done.stdout + done.stderr)
+            self.assertFalse((self.folder / text).exists())
 
     def test_names_are_handed_on(self):
         out = self.folder / "keywords"
@@ -55,7 +103,7 @@ class CollectionCommands(CollectionTest):
             self.command("rename", "photos", 0, name)
             self.assertIn("11 sidecars", self.command("sidecars", "photos", out))
             self.assertEqual([keywords(path) for path in out.glob("red/0.*")], [{name}])
-        self.assert_refused(2, "only read", "sidecars", "photos", self.photos / "red")
+        self.assert_refused(2, "read-only", "sidecars", "photos", self.photos / "red")
         self.command("show", "photos", "--gallery", self.folder / "page.html")
         page = (self.folder / "page.html").read_text(encoding="utf-8")
         self.assertIn("Ann &amp; &lt;Bo&gt;", page)

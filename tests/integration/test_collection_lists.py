@@ -25,14 +25,14 @@ class CollectionLists(CollectionTest):
         done = self.run_command("import", "photos", colours)
         self.assertIn("1 image of the list is not in the collection", done.stderr)
         self.assertRegex(done.stdout,
-                         r" 2  Röses (.|\n)* 1  Seas (.|\n)*5 images in 2 groups, 2 in none")
-        self.assertIn("5 images in 2 groups, 0 in none", self.command("import", "photos"))
+                         r" 2  Röses (.|\n)* 1  Seas (.|\n)*5 images in 2 groups, 2 ungrouped")
+        self.assertIn("5 images in 2 groups, 0 ungrouped", self.command("import", "photos"))
         # What is written can be read: as a grouping of its own, with the same groups.
         for kind in ("json", "ndjson", "csv", "coco", "fiftyone"):
             with self.subTest(kind):
                 written = self.command("show", "photos", "--grouping", "2", "--format", kind)
                 again = self.command("import", "photos", self.write_list("again." + kind, written))
-                self.assertRegex(again, r" 2  Röses (.|\n)* 1  Seas (.|\n)* 2 in none")
+                self.assertRegex(again, r" 2  Röses (.|\n)* 1  Seas (.|\n)* 2 ungrouped")
 
     def test_names_as_people_write_them(self):
         self.write([("red/cafe\u0301.png", photo("red", 7)), ("red/twice.png", photo("red", 8)),
@@ -43,7 +43,7 @@ class CollectionLists(CollectionTest):
                            "café.png;Röses\r\ntwice.png;Seas\r\nblue-0;Trees\r\nblue-0.png;Seas\r\nA.png;Seas\r\n"
                            "other/red-2.png;Seas\r\n".encode("cp1252"))
         done = self.run_command("import", "photos", listed, "--path-column", "datei", "--label-column", "Art")
-        for words in ("twice.png fits several", 'as "Trees" and as "Seas"', "other/red-2.png is not in"):
+        for words in ("twice.png matches several", 'as "Trees" and as "Seas"', "other/red-2.png is not in"):
             self.assertIn(words, done.stderr)
         exported = json.loads(self.command("show", "photos", "--grouping", "2", "--format", "fiftyone"))
         self.assertEqual({key: exported["classes"][label] for key, label in exported["labels"].items() if label is not None},

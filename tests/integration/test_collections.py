@@ -251,7 +251,7 @@ class Collections(CollectionTest):
                 table = self.command("show", "photos")
                 self.assertRegex(table, r" 2  Sea +blue-\d.png, blue-\d.png\n")
                 self.assertRegex(table, r" 2  Anna's birthday +red-\d.png, red-\d.png\n")
-                self.assertIn("4 images in 2 groups, 0 in none; 1 file cannot be read", table)
+                self.assertIn("4 images in 2 groups, 0 ungrouped; 1 file cannot be read", table)
                 self.assertEqual(len(self.command("search", "photos", re.search(r"red-\d.png", table)[0])
                                      .splitlines()), 4)
                 self.assertRegex(self.command("redo", "photos"), r" 4  (Sea|Anna's birthday) ")

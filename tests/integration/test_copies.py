@@ -69,7 +69,7 @@ class Copies(unittest.TestCase):
             _, messages = self.run_program("cluster", "photos", "--clusters", "1", "--strategy", "kmeans", flag, flag[2:])
             self.assertEqual(self.copied(flag[2:]),
                              ["12_30.jpg", "IMG_1.JPG", "_nul.jpg", "café.jpg", "img_1 (2).jpg", "what_.jpg"])
-            self.assertIn("5 files have another name", messages)
+            self.assertIn("5 files were renamed", messages)
             self.assertRegex(messages, r"photos/12:30.jpg -> 00 [^/]*/12_30.jpg\n")
 
     def test_companions_come_along(self):
@@ -108,17 +108,17 @@ class Copies(unittest.TestCase):
         for target, command in commands.items():
             with self.subTest(target=target):
                 _, messages = self.run_program(*command)
-                self.assertIn(f"2 of 2 files were in {target} already", messages)
+                self.assertIn(f"2 of 2 files were already in {target}", messages)
                 self.assertEqual(self.copied(target), ["0.jpg", "1.jpg"])
         self.put("photos/2.jpg")
         for target, command in commands.items():
             with self.subTest(target=target):
                 _, messages = self.run_program(*command)
-                self.assertIn(f"2 of 3 files were in {target} already", messages)
+                self.assertIn(f"2 of 3 files were already in {target}", messages)
                 self.assertEqual(self.copied(target), ["0.jpg", "1.jpg", "2.jpg"])
                 (self.folder / target / "01 mine").mkdir()
                 _, messages = self.run_program(*command, status=INVALID)
-                self.assertIn("holds other files", messages)
+                self.assertIn("contains files that this command would not create", messages)
                 self.assertEqual(self.copied(target), ["0.jpg", "1.jpg", "2.jpg"])
 
     def test_a_full_disk(self):
@@ -145,7 +145,7 @@ class Copies(unittest.TestCase):
         self.assertEqual(len(json.loads((self.folder / "answer-1m").read_text())["images"]), len(wanted))
         self.assertEqual(int(roomy.splitlines()[0]), 0)
         self.assertEqual(sorted(line.split()[0] for line in roomy.splitlines()[1:]), wanted)
-        self.assertIn(f"{len(hashes)} of {len(wanted)} files were in out already",
+        self.assertIn(f"{len(hashes)} of {len(wanted)} files were already in out",
                       (self.folder / "messages-64m").read_text())
 
     def test_the_target_may_lie_among_the_photos(self):
@@ -190,7 +190,7 @@ class Copies(unittest.TestCase):
         others = next((self.folder / "out").glob("00*")) / f"{third}.jpg"
         others.write_text("another's")
         _, messages = self.run_program(*grouping, "--copy-to", "out")
-        self.assertIn("2 of 4 files were in out already", messages)
+        self.assertIn("2 of 4 files were already in out", messages)
         self.assertEqual(self.copied(), sorted([f"{first}.jpg", f"{second}.jpg", f"{second}.MOV", f"{third}.jpg",
                                                 f"{third} (2).jpg"]))
         self.assertEqual(others.read_text(), "another's")

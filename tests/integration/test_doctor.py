@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""`image-cluster-ai doctor`: what it finds in an installation that is whole, and in one that is not."""
+"""`image-cluster-ai doctor`: what it finds in an installation that is intact, and in one that is not."""
 
 import contextlib
 import http.server
@@ -69,8 +69,8 @@ class DoctorTest(unittest.TestCase):
         self.assertEqual((code, messages), (OK, ""), found)
         self.assertIn("dinov2-tiny", found["ok", "model"][0])
         self.assertIn("JPEG, PNG", found["ok", "formats"][0])
-        self.assertIn(f"{index} is whole", found["ok", "index"])
-        self.assertIn(f"{port} has a server that is well", found["ok", "port"])
+        self.assertIn(f"{index} is intact", found["ok", "index"])
+        self.assertIn(f"{port} is used by a healthy server", found["ok", "port"])
 
     def test_each_problem_is_named(self):
         index = self.make_index()
@@ -84,7 +84,7 @@ class DoctorTest(unittest.TestCase):
                 "--model", "unheard-of", "--port", port, "--index", index, "--keys", keys)
         problems = {part: texts for (state, part), texts in found.items() if state == "problem"}
         self.assertEqual(code, UNFIT)
-        self.assertIn(f"{len(problems)} problems are to be mended", messages)
+        self.assertIn(f"Found {len(problems)} problems", messages)
         for part, words in (("model", "unheard-of"), ("index", "index update"), ("keys", "keys.json"), ("port", "--port")):
             self.assertIn(words, problems.pop(part)[0])
         self.assertEqual(problems, {})

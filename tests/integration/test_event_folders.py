@@ -60,9 +60,14 @@ class EventFolders(CollectionTest):
         messages = self.cluster("--strategy", "events", "--copy-to", self.out)
         self.assertEqual(tree(self.out), self.expected())
         self.assertIn("4 videos went with their events", messages)
-        self.assertRegex(messages, r'2 videos fit no event and are in "other videos":\n.*damaged.mp4\n.*lonely.mp4')
-        self.assertIn("14 of 14 files were in", self.cluster("--strategy", "events", "--copy-to", self.out))
+        self.assertNotIn("skipped", messages)
+        self.assertRegex(messages, r'2 videos match no event and are in "other videos":\n.*damaged.mp4\n.*lonely.mp4')
+        self.assertIn("14 of 14 files were already in", self.cluster("--strategy", "events", "--copy-to", self.out))
         self.assertEqual(tree(self.out), self.expected())
+
+    def test_videos_that_are_not_copied_are_reported_as_skipped(self):
+        self.assertRegex(self.cluster("--strategy", "events"), r"7 files skipped: .*MP4")
+        self.assertRegex(self.run_command("add", self.photos).stderr, r"7 files skipped: .*MP4")
 
     def test_a_date_from_a_reset_clock_counts_as_none(self):
         reset = datetime.datetime.fromisoformat("2000-01-01T00:10+00:00")

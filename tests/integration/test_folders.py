@@ -62,7 +62,7 @@ class Folders(unittest.TestCase):
         answer, messages = self.run_program("cluster", "-r", "photos", "-f", "json")
         self.assertEqual([image["id"] for image in json.loads(answer)["images"]], ["photos/a.jpg"])
         self.assertEqual(messages.count("\n"), 1)
-        self.assertIn("5 folders left out (the first is photos/#recycle)", messages)
+        self.assertIn("5 folders ignored (the first is photos/#recycle)", messages)
         self.assertEqual(self.run_program("cluster", "-r", "photos", "--quiet")[1], "")
         self.assertEqual(self.paths("photos/private", "photos/@eaDir", "-r"), [
             "photos/private/deeper/x.jpg", "photos/private/x.jpg", "photos/@eaDir/a.jpg/SYNOPHOTO_THUMB_XL.jpg"])
@@ -87,7 +87,7 @@ class Folders(unittest.TestCase):
         self.photos("photos/a.jpg", "photos/raw/a.jpg", "photos/@eaDir/a.jpg")
         found, messages = self.search()
         self.assertEqual(found, ["photos/a.jpg", "photos/raw/a.jpg"])
-        self.assertIn("1 folder left out (photos/@eaDir)", messages.replace(str(self.folder) + "/", ""))
+        self.assertIn("1 folder ignored (photos/@eaDir)", messages.replace(str(self.folder) + "/", ""))
         self.assertEqual(self.search("--exclude", "raw"), (["photos/a.jpg"], ""))
         self.assertEqual(self.search("--exclude", "photos/raw/", "--no-update"), (["photos/a.jpg"], ""))
         self.assertEqual(self.search("--no-update"), (["photos/a.jpg", "photos/raw/a.jpg"], ""))

@@ -134,7 +134,7 @@ class ModelChange(api.TestCase):
             # It reads no words, which the server's describer needs: the one before it comes back.
             self.assertEqual(self.ask(server, "POST", f"/v1/models/{SMALL}/use", chief).status, 202)
             self.assertEqual(self.change_end(server, chief)["data"][0]["name"], READS_WORDS)
-            self.assertIn(f"{SMALL} is not taken up", server.read_log())
+            self.assertIn(f"could not switch to {SMALL}", server.read_log())
             self.assertEqual(server.stop(), 0)
 
 

@@ -377,7 +377,7 @@ class ModelsTest(unittest.TestCase):
         name = "clip-vit-b-32"
         path = self.data / "models" / f"{name}.json"
         path.write_text(json.dumps({**json.loads(path.read_text()), "choice": "best of all"}))
-        table, choices = self.good().split("Which to take:")
+        table, choices = self.good().split("Recommended:")
         marked = {line.split()[0] for line in table.splitlines() if line.endswith("(untested)")}
         untested = {key for key, entry in self.listed().items() if entry["untested"]}
         self.assertIn(name, marked & untested)
@@ -565,13 +565,13 @@ class ModelsTest(unittest.TestCase):
         self.good("remove", "mine", "--force")
         self.assertEqual(self.good("default"), "efficientnet-lite2\n")
         self.bad(NOT_FOUND, "no model", "remove", "mine")
-        self.bad(INVALID, "came with the program", "remove", "efficientnet-lite2")
+        self.bad(INVALID, "is bundled with the program", "remove", "efficientnet-lite2")
 
     def test_what_is_no_verb(self):
         self.bad(INVALID, "verify", "mend")
         self.bad(INVALID, "Usage", "show")
         self.bad(INVALID, "Usage", "list", "it")
-        self.bad(INVALID, "table or json", "list", "-f", "xml")
+        self.bad(INVALID, "Supported: table, json, csv", "list", "-f", "xml")
 
 
 def missing():

@@ -308,10 +308,10 @@ class OpenaiTest(unittest.TestCase):
             (("--openai-url", f"http://me:{KEY}@host/v1"), INVALID, "no user name"),
             ((*url, "--openai-key-file", self.folder / "none"), NOT_FOUND, "--openai-key-file"),
             ((*url, "--openai-key-file", self.folder), INVALID, "regular file"),
-            ((*url, "--openai-key-file", empty), INVALID, "A key is one line"),
-            ((*url, "--openai-key-file", lines), INVALID, "A key is one line"),
+            ((*url, "--openai-key-file", empty), INVALID, "An API key must be one line"),
+            ((*url, "--openai-key-file", lines), INVALID, "An API key must be one line"),
             ((*url, "--openai-key-file", large), 4, "limit"),
-            ((*url, "--openai-prompt", binary), INVALID, "no text in UTF-8"),
+            ((*url, "--openai-prompt", binary), INVALID, "not valid UTF-8"),
             ((*url, "--openai-images", "9"), INVALID, "a whole number from 1 to 8"),
         ]
         for more, status, words in cases:
@@ -320,7 +320,7 @@ class OpenaiTest(unittest.TestCase):
             self.assertIn(words, done.stderr.decode())
         done = self.run_program(*url, OPENAI_API_KEY="two words")
         self.assertEqual(done.returncode, INVALID)
-        self.assertIn(b"OPENAI_API_KEY: A key is one line", done.stderr)
+        self.assertIn(b"OPENAI_API_KEY: An API key must be one line", done.stderr)
         self.assertNotIn(b"two words", done.stderr)
 
     def test_serve(self):

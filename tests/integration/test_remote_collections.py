@@ -43,16 +43,16 @@ class RemoteCollections(CollectionTest):
         self.ask("add", self.photos, "--strategy", "kmeans", "--clusters", "1")
         self.assertIn("in 2 groups", self.ask("regroup", "photos", "--strategy", "kmeans", "--clusters", "2"))
         self.ask("regroup", "photos", "--name", "one", "--strategy", "kmeans", "--clusters", "1")
-        self.assertIn("3 of 7 images went another way", self.ask("compare", "photos", 1, 2))
+        self.assertIn("1 group merged; 0 of 7 images moved", self.ask("compare", "photos", 1, 2))
         split = self.ask("split", "photos", "red-0.png", "--grouping", 2)
         only = re.search(r"(\d+) +6 ", split).group(1)
         self.assertRegex(self.ask("rename", "photos", only, "Rest", "--grouping", 2), r" 6  Rest ")
 
     def test_refused(self):
         for arguments, wanted, words in (
-                (("show", "cats", "--server", self.url), 5, 'no collection "cats"'),
+                (("show", "cats", "--server", self.url), 5, 'Collection "cats" not found'),
                 (("add", "/no/such/folder", "--server", self.url), 5, "/no/such/folder"),
-                (("labels", "cats", "--server", self.url), 2, "not with --server"),
+                (("labels", "cats", "--server", self.url), 2, "does not work with --server"),
                 (("list", "--server", "nas:8001"), 2, "http://nas:8001")):
             with self.subTest(arguments):
                 done = self.run_command(*arguments)

@@ -104,7 +104,7 @@ class SearchTest(unittest.TestCase):
         paths = self.works(*query, "-f", "paths").decode().splitlines()
         self.assertEqual(paths, [l["image_id"] for l in lines])
         self.assertEqual(self.works(*query, "-f", "paths", "-0").decode(), "\0".join(paths) + "\0")
-        self.fails(INVALID, "is not one of table, paths, html, ndjson, json.", *query, "-f", "csv")
+        self.fails(INVALID, "is not one of table, paths, csv, html, ndjson, json.", *query, "-f", "coco")
         self.fails(INVALID, "--format paths", *query, "-0")
 
     def test_names_that_are_no_text(self):
@@ -475,20 +475,20 @@ class SearchTest(unittest.TestCase):
     # How it fails
 
     def test_arguments(self):
-        self.fails(INVALID, 'search takes words and the folders', "search", "red shoes")
+        self.fails(INVALID, 'search takes a text and the folders', "search", "red shoes")
         self.fails(INVALID, "search --image takes the folders", "search", "-i", "a.jpg")
-        self.fails(NOT_FOUND, "put in quotes", "search", "red", "shoes", "photos")
+        self.fails(NOT_FOUND, "put them in quotes", "search", "red", "shoes", "photos")
         self.fails(NOT_FOUND, "Folder gone: ", "search", "red shoes", "gone")
         self.fails(INVALID, "is no folder", "search", "mug", "photos/mug-1.jpg")
         self.fails(NOT_FOUND, "--image gone.jpg: ", "search", "-i", "gone.jpg", "photos")
         self.fails(NO_IMAGE, "test_search.py: ", "search", "-i", __file__, "photos")
-        self.fails(INVALID, "no model named", "search", "-i", SAMPLES / "mug-1.jpg", "photos",
+        self.fails(INVALID, "not found. `image-cluster-ai models`", "search", "-i", SAMPLES / "mug-1.jpg", "photos",
                    "--model", "nobody")
         self.fails(NOT_FOUND, "without --no-update", "search", "-i", SAMPLES / "mug-1.jpg",
                    "photos", "--no-update")
         empty = self.folder / "empty"
         (empty / "deeper").mkdir(parents=True)
-        self.fails(INVALID, "There is no image in empty. Use --recursive", "search", "-i",
+        self.fails(INVALID, "No images found in empty. Use --recursive", "search", "-i",
                    SAMPLES / "mug-1.jpg", "empty")
 
     # Words

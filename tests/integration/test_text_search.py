@@ -109,7 +109,7 @@ class WithoutDownload(TextSearch):
         self.add_samples("mug")
         done = self.run_search("-f", "json", "mug of Zoë")
         document = json.loads(done.stdout)
-        self.assertIn('Not understood, so corrected or looked for in names and keywords: "Zoë"', done.stderr)
+        self.assertIn('Unknown words, spell-corrected or matched against names and keywords: "Zoë"', done.stderr)
         self.assertEqual((document["unknown_words"], document["refiner"], len(document["results"])), (["Zoë"], None, 5))
         self.assertEqual(self.run_search("-q", "Zoë", "-f", "paths").stderr, "")
         self.assertEqual(self.found("?!"), [])

@@ -57,7 +57,7 @@ class Words(unittest.TestCase):
             self.assertEqual(len(group["evidence"]), 2)
 
     def test_phrases_that_nobody_reads_are_refused(self):
-        for words in ("none is installed", "needs a model that reads words"):
+        for words in ("none is installed", "needs a model with a text encoder"):
             done = self.cluster("--phrases", self.phrases)
             self.assertNotEqual(done.returncode, 0)
             self.assertIn(words, done.stderr)

@@ -103,6 +103,26 @@ static void test_what_moved(void **state)
     ica_regrouped_clear(&r);
 }
 
+static void test_merges(void **state)
+{
+    (void)state;
+    /* Most of 5 joins 3; 6 is halved, and most of 7 is ungrouped. */
+    const int64_t before[] = {3, 3, 3, 3, 5, 5, 5, 6, 6, 7, 7, 7};
+    const int64_t after[] = {8, 8, 8, 8, NONE, 8, 8, 8, NONE, NONE, 8, NONE};
+    struct ica_regrouped r;
+    assert_int_equal(ica_regrouped_find(before, after, 12, &r, NULL), ICA_OK);
+    assert_int_equal(r.n_matches, 4);
+    for (size_t i = 0; i < r.n_matches; i++) {
+        assert_int_equal(r.matches[i].merged_into, r.matches[i].before == 5 ? 8 : NONE);
+        assert_int_equal(r.matches[i].n_merged, r.matches[i].before == 5 ? 2 : 0);
+    }
+    const size_t merged[] = {5, 6};
+    assert_int_equal(r.n_merged, 2);
+    assert_memory_equal(r.merged, merged, sizeof merged);
+    assert_int_equal(r.n_moved, 8);
+    ica_regrouped_clear(&r);
+}
+
 static void test_new_numbers_move_nobody(void **state)
 {
     (void)state;
@@ -125,6 +145,7 @@ int main(void)
         cmocka_unit_test(test_nothing_to_compare),
         cmocka_unit_test(test_all_pairs),
         cmocka_unit_test(test_what_moved),
+        cmocka_unit_test(test_merges),
         cmocka_unit_test(test_new_numbers_move_nobody),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

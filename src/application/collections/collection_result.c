@@ -145,14 +145,14 @@ static void name_clusters(struct ica_collection_result *out, const struct ica_sn
     const struct ica_clustering *clustering = &out->result.clustering;
     for (size_t c = 0; c < clustering->n_clusters; c++) {
         int32_t label = shown->labels[clustering->clusters[c].members[0]];
-        out->groups[c] = ICA_NO_CLUSTER;
+        out->result.group_ids[c] = ICA_NO_CLUSTER;
         if (label == ICA_NOISE) {
             continue;
         }
         const struct ica_decided_group *group = &snapshot->groups[grouping].items[label];
         const char *name = ica_snapshot_group_name(group);
         struct ica_description *description = &out->result.descriptions[c];
-        out->groups[c] = group->id;
+        out->result.group_ids[c] = group->id;
         if (*name) {
             (void)snprintf(description->text, sizeof description->text, "%.*s",
                            (int)ica_text_cut(name, sizeof description->text - 1), name);
@@ -378,8 +378,9 @@ static enum ica_status make(struct ica_collection_result *out, struct ica_collec
     }
     out->images = run->images;
     run->images = NULL;
-    out->groups = ica_array_new(out->result.clustering.n_clusters, sizeof *out->groups);
-    if (!out->groups) {
+    out->result.group_ids =
+        ica_array_new(out->result.clustering.n_clusters, sizeof *out->result.group_ids);
+    if (!out->result.group_ids) {
         return ica_error_nomem(err, "the groups");
     }
     if (!wish->only_duplicates) {
@@ -438,7 +439,6 @@ void ica_collection_result_clear(struct ica_collection_result *result)
 {
     ica_result_clear(&result->result);
     free(result->images);
-    free(result->groups);
     free(result->is_decided);
     free(result->fates);
     *result = (struct ica_collection_result){0};

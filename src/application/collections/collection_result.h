@@ -11,7 +11,6 @@ struct ica_collection_result {
     struct ica_result result;
     const struct ica_collection_image **images; /* owned; of each image of the result, borrowed from
                                                    the snapshot */
-    int64_t *groups;  /* owned; the id of each cluster, or ICA_NO_CLUSTER for what is in none */
     bool *is_decided; /* owned; per set of near-duplicates: a user has chosen which copies stay */
     struct ica_copy_fate *fates; /* owned; per image of such a set, by the files as they are now */
 };

@@ -44,6 +44,11 @@ enum ica_status ica_collection_look(const struct ica_collection_command *command
                                     struct ica_snapshot **snapshot, size_t *grouping,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
+/* The index of the grouping with that number, else with that name; of the first for "" and "0".
+ * ICA_ENOTFOUND, ICA_EINVALID (several have the name). */
+enum ica_status ica_collection_find_grouping(const struct ica_snapshot *snapshot, const char *name,
+                                             size_t *index, struct ica_error *err) ICA_MUST_CHECK;
+
 /* The index of the image at that path, within the collection's folder or else as the shell knows
  * it; SIZE_MAX if there is none. */
 size_t ica_collection_find_image(const struct ica_snapshot *snapshot, const char *path);
@@ -51,14 +56,15 @@ size_t ica_collection_find_image(const struct ica_snapshot *snapshot, const char
 /* What a group is called in a table; never "". */
 const char *ica_collection_group_title(const struct ica_decided_group *group);
 
-/* Print the groups of a snapshot as a table; with an older snapshot of it (or NULL) only those that
- * have changed since. */
-enum ica_status ica_collection_print_groups(const struct ica_snapshot *snapshot, size_t grouping,
+/* Print the groups of a snapshot in the --format; with an older snapshot of it (or NULL) only those
+ * that have changed since. */
+enum ica_status ica_collection_print_groups(const struct ica_settings *settings,
+                                            const struct ica_snapshot *snapshot, size_t grouping,
                                             const struct ica_snapshot *before,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same of the collection `id` as it is now; of its first grouping if there is no such one. Also
- * says which files cannot be read. */
+/* The same of the collection `id` as it is now. For `grouping` 0 it is that of --grouping; the
+ * first if there is no such one. Also says which files cannot be read. */
 enum ica_status ica_collection_print_now(const struct ica_collection_command *command,
                                          const char *id, int64_t grouping,
                                          struct ica_error *err) ICA_MUST_CHECK;
@@ -114,6 +120,8 @@ enum ica_status ica_collections_outliers_verb(const struct ica_collection_comman
                                               struct ica_error *err);
 enum ica_status ica_collections_labels_verb(const struct ica_collection_command *command,
                                             struct ica_error *err);
+enum ica_status ica_collections_groupings_verb(const struct ica_collection_command *command,
+                                               struct ica_error *err);
 enum ica_status ica_collections_compare_verb(const struct ica_collection_command *command,
                                              struct ica_error *err);
 enum ica_status ica_collections_sidecars_verb(const struct ica_collection_command *command,

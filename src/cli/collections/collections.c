@@ -8,6 +8,7 @@
 #include "cli/copies/confined_path.h"
 #include "cli/copies/portable_name.h"
 #include "cli/interrupt.h"
+#include "cli/listing.h"
 
 typedef enum ica_status run_verb(const struct ica_collection_command *command,
                                  struct ica_error *err);
@@ -16,6 +17,9 @@ enum need {
     MODELS = 1, /* it looks at images */
     HERE = 2,   /* vectors or files, which a server does not give away */
     CLOSED = 4, /* it works on the store's files, without opening it */
+    /* Its --format is table, json or csv, unless: */
+    NO_LIST = 8,  /* it lists nothing */
+    REPORTS = 16, /* it has the formats of `cluster` */
 };
 
 struct verb {
@@ -32,18 +36,19 @@ static const struct verb verbs[] = {
     {"add", ica_collections_add_verb, MODELS, 1, 1, "a folder"},
     {"update", ica_collections_update_verb, MODELS, 1, SIZE_MAX, "collections"},
     {"relocate", ica_collections_relocate_verb, MODELS, 2, 2, "a collection and its new folder"},
-    {"show", ica_collections_show_verb, MODELS, 1, 1, "a collection"},
+    {"show", ica_collections_show_verb, MODELS | REPORTS, 1, 1, "a collection"},
     {"duplicates", ica_collections_duplicates_verb, MODELS | HERE, 1, 1, "a collection"},
     {"bursts", ica_collections_bursts_verb, MODELS, 1, 1, "a collection"},
     {"clean-up", ica_collections_clean_up_verb, MODELS | HERE, 1, 1, "a collection"},
     {"search", ica_collections_search_verb, MODELS, 2, 2,
-     "a collection, and words or an image of it"},
+     "a collection and a search text or one of its images"},
     {"issues", ica_collections_issues_verb, 0, 1, 1, "a collection"},
     {"outliers", ica_collections_outliers_verb, MODELS, 1, 1, "a collection"},
     {"labels", ica_collections_labels_verb, MODELS | HERE, 1, 1, "a collection"},
+    {"groupings", ica_collections_groupings_verb, 0, 1, 1, "a collection"},
     {"compare", ica_collections_compare_verb, 0, 3, 3, "a collection and two groupings"},
     {"import", ica_collections_import_verb, HERE, 1, 2, "a collection and a list of groups"},
-    {"sidecars", ica_collections_sidecars_verb, 0, 2, 2, "a collection and a folder"},
+    {"sidecars", ica_collections_sidecars_verb, NO_LIST, 2, 2, "a collection and a folder"},
     {"rename", ica_collections_rename_verb, 0, 3, 3, "a collection, a group and its name"},
     {"merge", ica_collections_merge_verb, MODELS, 3, SIZE_MAX, "a collection and its groups"},
     {"move", ica_collections_move_verb, MODELS, 3, SIZE_MAX, "a collection, a group and images"},
@@ -54,10 +59,11 @@ static const struct verb verbs[] = {
     {"undo", ica_collections_undo_verb, MODELS, 1, 1, "a collection"},
     {"redo", ica_collections_redo_verb, MODELS, 1, 1, "a collection"},
     {"regroup", ica_collections_regroup_verb, MODELS, 1, 1, "a collection"},
-    {"remove", ica_collections_remove_verb, 0, 1, 1, "a collection"},
-    {"backup", ica_collections_backup_verb, HERE | CLOSED, 1, 1, "a folder"},
-    {"restore", ica_collections_restore_verb, HERE | CLOSED, 1, 1, "the folder of a backup"},
-    {"migrate", ica_collections_migrate_verb, HERE | CLOSED, 2, 2,
+    {"remove", ica_collections_remove_verb, NO_LIST, 1, 1, "a collection"},
+    {"backup", ica_collections_backup_verb, HERE | CLOSED | NO_LIST, 1, 1, "a folder"},
+    {"restore", ica_collections_restore_verb, HERE | CLOSED | NO_LIST, 1, 1,
+     "the folder of a backup"},
+    {"migrate", ica_collections_migrate_verb, HERE | CLOSED | NO_LIST, 2, 2,
      "a source and a target, each a folder or a postgres:// URL"},
 };
 
@@ -85,10 +91,10 @@ enum ica_status ica_command_collections(struct ica_program *program,
         .n_arguments = settings->n_paths > 0 ? settings->n_paths - 1 : 0,
     };
     if (!verb) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "collections does not know \"%.40s\": `image-cluster-ai collections "
-                             "--help` lists what it does.",
-                             settings->paths[0]);
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "Unknown subcommand \"%.40s\". `image-cluster-ai collections --help` lists them.",
+            settings->paths[0]);
     }
     if (command.n_arguments < verb->min_arguments || command.n_arguments > verb->max_arguments) {
         return ica_error_set(err, ICA_EINVALID, "collections %s takes %s.", verb->name,
@@ -96,6 +102,11 @@ enum ica_status ica_command_collections(struct ica_program *program,
     }
     enum ica_status status =
         verb->needs & HERE ? ica_collection_demand_here(&command, verb->name, err) : ICA_OK;
+    if (!status && !(verb->needs & REPORTS)) {
+        status =
+            ica_format_check(settings, verb->name,
+                             verb->needs & NO_LIST ? ICA_TABLE_ONLY : ICA_LISTING_FORMATS, err);
+    }
     ica_interrupt_watch();
     if (!status && !(verb->needs & CLOSED)) {
         status =
@@ -109,8 +120,8 @@ enum ica_status ica_collection_demand_here(const struct ica_collection_command *
 {
     return *command->settings->server
                ? ica_error_set(err, ICA_EINVALID,
-                               "collections %s works where the collections are, or on the web page "
-                               "there, not with --server.",
+                               "collections %s does not work with --server. Run it on the server's "
+                               "machine, or use its web page.",
                                what)
                : ICA_OK;
 }
@@ -121,13 +132,13 @@ enum ica_status ica_collection_check_target(const struct ica_collection_command 
 {
     if (*target && ica_path_is_within(target, snapshot->collection.folder)) {
         return ica_error_set(err, ICA_EINVALID,
-                             "%.300s is in the collection's folder, where the files would be found "
-                             "again: name a folder outside it.",
+                             "%.300s is in the collection's folder, so the files would be added "
+                             "again. Choose a folder outside it.",
                              target);
     }
     return *target && ica_path_is_within(target, command->tools.store_folder)
                ? ica_error_set(err, ICA_EINVALID,
-                               "%.300s is in the store of collections: name a folder outside it.",
+                               "%.300s is in the collection store. Choose a folder outside it.",
                                target)
                : ICA_OK;
 }
@@ -163,15 +174,16 @@ enum ica_status ica_collection_find(const struct ica_collection_command *command
     enum ica_status status = client->ops->list(client, compare, &search, err);
     free(search.folder);
     if (!status && search.n != 1) {
-        status = search.n == 0
-                     ? ica_error_set(err, ICA_ENOTFOUND,
-                                     "There is no collection \"%.100s\": `image-cluster-ai "
-                                     "collections` lists them.",
-                                     name)
-                     : ica_error_set(err, ICA_EINVALID,
-                                     "%zu collections are called \"%.100s\": name the one that is "
-                                     "meant by its id.",
-                                     search.n, name);
+        status =
+            search.n == 0
+                ? ica_error_set(
+                      err, ICA_ENOTFOUND,
+                      "Collection \"%.100s\" not found. `image-cluster-ai collections` lists them.",
+                      name)
+                : ica_error_set(err, ICA_EINVALID,
+                                "%zu collections are named \"%.100s\". Use an id from "
+                                "`image-cluster-ai collections`.",
+                                search.n, name);
     }
     return status;
 }
@@ -235,7 +247,6 @@ enum ica_status ica_collection_look(const struct ica_collection_command *command
                                     struct ica_error *err)
 {
     char id[ICA_COLLECTION_ID_SIZE];
-    int64_t wanted = (int64_t)command->settings->grouping_id;
     enum ica_status status = ica_collection_find(command, command->arguments[0], id, err);
     if (!status) {
         status = ica_collection_load(command, id, snapshot, err);
@@ -243,10 +254,10 @@ enum ica_status ica_collection_look(const struct ica_collection_command *command
     if (status) {
         return status;
     }
-    *grouping = ica_snapshot_find_grouping(*snapshot, wanted);
-    if (*grouping == SIZE_MAX) {
+    status =
+        ica_collection_find_grouping(*snapshot, command->settings->grouping_name, grouping, err);
+    if (status) {
         ica_snapshot_release(*snapshot);
-        return ica_error_set(err, ICA_ENOTFOUND, "There is no grouping %lld.", (long long)wanted);
     }
-    return ICA_OK;
+    return status;
 }

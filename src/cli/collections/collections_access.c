@@ -4,6 +4,7 @@
 
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
+#include "cli/listing.h"
 
 #define MAX_TABLE_BYTES ((size_t)1 << 20)
 
@@ -30,11 +31,16 @@ struct listing {
     const char *id;
     const struct ica_access_keys *keys;
     struct ica_buffer table;
+    json_t *rows; /* the same for JSON and CSV */
 };
 
 static enum ica_status append_key(struct listing *listing, enum ica_role role, const char *id,
                                   const char *remote_name, struct ica_error *err)
 {
+    const char *name = *id ? ica_collection_key_name(listing->keys, id, remote_name) : NULL;
+    ica_listing_add(&listing->rows, json_pack("{s:s, s:s?, s:o}", "role",
+                                              ica_choice_name(ica_role_names, (int)role), "id",
+                                              *id ? id : NULL, "name", ica_listing_text(name)));
     enum ica_status status =
         ica_buffer_printf(&listing->table, err, "%-5s  %-16s  ",
                           ica_choice_name(ica_role_names, (int)role), *id ? id : "-");
@@ -67,13 +73,20 @@ static enum ica_status append_access(void *context, const struct ica_collection 
 }
 
 /* Prints nothing if a server no longer shows the collection, as after a transfer. */
-static enum ica_status print_access(struct ica_collection_client *client, const char *id,
+static enum ica_status print_access(const struct ica_collection_command *command, const char *id,
                                     const struct ica_access_keys *keys, struct ica_error *err)
 {
-    struct listing listing = {.id = id, .keys = keys};
+    struct ica_collection_client *client = command->tools.client;
+    struct listing listing = {.id = id, .keys = keys, .rows = json_array()};
     ica_buffer_init(&listing.table, MAX_TABLE_BYTES);
     enum ica_status status = client->ops->list(client, append_access, &listing, err);
-    status = status ? status : ica_console_print(&listing.table, err);
+    if (!status) {
+        status = ica_listing_is_wanted(command->settings)
+                     ? ica_listing_print_rows(command->settings, json_incref(listing.rows), "keys",
+                                              "role,id,name", err)
+                     : ica_console_print(&listing.table, err);
+    }
+    json_decref(listing.rows);
     ica_buffer_clear(&listing.table);
     return status;
 }
@@ -92,7 +105,7 @@ static enum ica_status set_role(const struct ica_collection_command *command, en
     if (!status && command->n_arguments > 1) {
         status = client->ops->share(client, id, &keys, command->arguments[1], role, err);
     }
-    status = status ? status : print_access(client, id, &keys, err);
+    status = status ? status : print_access(command, id, &keys, err);
     ica_access_keys_clear(&keys);
     return status;
 }

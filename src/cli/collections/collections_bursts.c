@@ -9,6 +9,7 @@
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
 #include "cli/json_text.h"
+#include "cli/listing.h"
 #include "cli/progress.h"
 
 #define MAX_TEXT_BYTES ((size_t)512 << 20)
@@ -198,12 +199,8 @@ static enum ica_status write_json(struct listing *listing, struct ica_error *err
 enum ica_status ica_collections_bursts_verb(const struct ica_collection_command *command,
                                             struct ica_error *err)
 {
-    const char *format = command->settings->format;
-    bool is_table = strcmp(format, "table") == 0;
-    bool is_json = strcmp(format, "json") == 0;
-    if (!is_table && !is_json && strcmp(format, "csv") != 0) {
-        return ica_error_set(err, ICA_EINVALID, "collections bursts writes table, json or csv.");
-    }
+    bool is_table = !ica_listing_is_wanted(command->settings);
+    bool is_json = strcmp(command->settings->format, "json") == 0;
     struct ica_collection_client *client = command->tools.client;
     struct ica_snapshot *snapshot;
     size_t grouping;

@@ -10,6 +10,7 @@
 #include "cli/collections/copy_moves.h"
 #include "cli/console.h"
 #include "cli/json_text.h"
+#include "cli/listing.h"
 #include "cli/progress.h"
 
 #define MAX_TEXT_BYTES 4096
@@ -105,6 +106,22 @@ static json_t *summary_json(const struct summary *summary)
                      tally_json(suggested[ICA_CLEAN_UP_BAD_SHOTS]));
 }
 
+static json_t *tally_row(const char *section, struct tally tally)
+{
+    return json_pack("{s:s, s:I, s:I}", "section", section, "images", (json_int_t)tally.n,
+                     "size_bytes", (json_int_t)tally.bytes);
+}
+
+static json_t *summary_rows(const struct summary *summary)
+{
+    json_t *rows = json_array();
+    ica_listing_add(&rows, tally_row("aside", summary->aside));
+    for (const struct ica_choice *section = sections; section->name; section++) {
+        ica_listing_add(&rows, tally_row(section->name, summary->suggested[section->value]));
+    }
+    return rows;
+}
+
 static void print_next_steps(const struct ica_collection_command *command,
                              const struct ica_snapshot *snapshot, const struct summary *summary)
 {
@@ -113,13 +130,13 @@ static void print_next_steps(const struct ica_collection_command *command,
         n_suggested += summary->suggested[i].n;
     }
     if (n_suggested > 0) {
-        ica_complain("review the suggestions on the page of `image-cluster-ai serve`, at "
-                     "#/c/%s/clean-up, or take them with --accept",
+        ica_complain("review the suggestions on the web page (`image-cluster-ai serve`, "
+                     "#/c/%s/clean-up), or accept them with --accept",
                      snapshot->collection.id);
     }
     if (summary->aside.n > 0 && *snapshot->collection.folder) {
         ica_complain(
-            "`collections clean-up %s --move-to DIR` moves what is set aside out of the folder",
+            "`collections clean-up %s --move-to DIR` moves the set-aside photos out of the folder",
             command->arguments[0]);
     }
 }
@@ -127,18 +144,22 @@ static void print_next_steps(const struct ica_collection_command *command,
 static enum ica_status summarize(const struct ica_collection_command *command,
                                  const struct ica_snapshot *snapshot, struct ica_error *err)
 {
-    bool is_json = strcmp(command->settings->format, "json") == 0;
+    const struct ica_settings *settings = command->settings;
     struct ica_suggestions suggestions = {0};
     struct ica_buffer text;
     ica_buffer_init(&text, MAX_TEXT_BYTES);
     enum ica_status status = suggest(&suggestions, command, snapshot, err);
     const struct summary summary = summary_of(snapshot, &suggestions);
-    if (!status) {
-        status = is_json ? ica_json_text_append(summary_json(&summary), &text, err)
-                         : append_table(&text, &summary, err);
+    if (!status && strcmp(settings->format, "csv") == 0) {
+        status = ica_listing_print_rows(settings, summary_rows(&summary), "sections",
+                                        "section,images,size_bytes", err);
+    } else if (!status) {
+        status = strcmp(settings->format, "json") == 0
+                     ? ica_json_text_append(summary_json(&summary), &text, err)
+                     : append_table(&text, &summary, err);
+        status = status ? status : ica_console_print(&text, err);
     }
-    status = status ? status : ica_console_print(&text, err);
-    if (!status && !is_json && !command->settings->quiet) {
+    if (!status && !ica_listing_is_wanted(settings) && !settings->quiet) {
         print_next_steps(command, snapshot, &summary);
     }
     ica_buffer_clear(&text);
@@ -268,15 +289,19 @@ static enum ica_status check_options(const struct ica_settings *settings, unsign
             err, ICA_EINVALID,
             "collections clean-up takes one of --accept, --move-to and --move-back.");
     }
-    if (!moves && strcmp(settings->format, "table") != 0 && strcmp(settings->format, "json") != 0) {
-        return ica_error_set(err, ICA_EINVALID, "collections clean-up writes table or json.");
+    enum ica_status status =
+        moves ? ica_format_check(settings,
+                                 *settings->move_to ? "clean-up --move-to" : "clean-up --move-back",
+                                 ICA_TABLE_ONLY, err)
+              : ICA_OK;
+    if (status) {
+        return status;
     }
     return !*settings->accept || ica_choice_list_read(sections, "all", settings->accept, accepted)
                ? ICA_OK
-               : ica_error_set(
-                     err, ICA_EINVALID,
-                     "--accept must be all, or a list of duplicates, bursts and bad_shots "
-                     "with commas between.");
+               : ica_error_set(err, ICA_EINVALID,
+                               "--accept must be all, or a comma-separated list of duplicates, "
+                               "bursts and bad_shots.");
 }
 
 enum ica_status ica_collections_clean_up_verb(const struct ica_collection_command *command,

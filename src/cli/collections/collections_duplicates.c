@@ -8,6 +8,7 @@
 #include "cli/collections/copy_moves.h"
 #include "cli/console.h"
 #include "cli/copies/confined_path.h"
+#include "cli/listing.h"
 #include "cli/progress.h"
 #include "cli/table.h"
 
@@ -17,7 +18,7 @@
 static const char *const reasons[ICA_COPY_SPARE + 1] = {
     [ICA_COPY_CHOSEN] = "your choice",
     [ICA_COPY_VERSION] = "another version",
-    [ICA_COPY_UNIQUE] = "no other copy has all that it has",
+    [ICA_COPY_UNIQUE] = "has something that the other copies lack",
     [ICA_COPY_LINKED] = "a link, or linked to another copy",
     [ICA_COPY_CHANGED] = "missing or changed since the last update",
     [ICA_COPY_UNCONFIRMED] = "a copy that you chose is missing, changed or a link",
@@ -96,10 +97,60 @@ static enum ica_status append_rest(struct ica_buffer *out, const struct ica_coll
     return status;
 }
 
-static enum ica_status print(const struct ica_collection_result *made,
-                             const struct ica_snapshot *snapshot, bool only_rest,
-                             struct ica_error *err)
+static json_t *copy_row(const struct ica_collection_result *made, size_t s, size_t row)
 {
+    static const char *const verdicts[ICA_COPY_SPARE + 1] = {
+        [ICA_COPY_BEST] = "best",
+        [ICA_COPY_CHOSEN] = "chosen",
+        [ICA_COPY_VERSION] = "version",
+        [ICA_COPY_UNIQUE] = "unique",
+        [ICA_COPY_LINKED] = "linked",
+        [ICA_COPY_CHANGED] = "changed",
+        [ICA_COPY_UNCONFIRMED] = "unconfirmed",
+        [ICA_COPY_SPARE] = "spare",
+    };
+    const struct ica_result_image *image = &made->result.images[row];
+    enum ica_copy_verdict verdict = made->fates[row].verdict;
+    json_t *because = json_array();
+    if (verdict == ICA_COPY_BEST) {
+        const struct ica_best_copy best = ica_best_copy(&made->result, s);
+        for (size_t i = 0; i < ICA_N_MERITS; i++) {
+            if (best.because[i]) {
+                ica_listing_add(&because, json_string(ica_merit_names[i]));
+            }
+        }
+    }
+    return json_pack("{s:s, s:I, s:b, s:s, s:o, s:I, s:s?}", "path", image->id, "set",
+                     (json_int_t)s, "keep", verdict != ICA_COPY_SPARE, "verdict", verdicts[verdict],
+                     "because", because, "size_bytes", (json_int_t)made->images[row]->size_bytes,
+                     "path_bytes", image->path_bytes);
+}
+
+static json_t *copy_rows(const struct ica_collection_result *made, bool only_rest)
+{
+    const struct ica_near_duplicates *found = &made->result.clustering.near_duplicates;
+    json_t *rows = json_array();
+    for (size_t s = 0; s < found->n_sets; s++) {
+        for (size_t m = 0; m < found->sets[s].n_members; m++) {
+            size_t row = found->sets[s].members[m];
+            if (!only_rest || made->fates[row].verdict == ICA_COPY_SPARE) {
+                ica_listing_add(&rows, copy_row(made, s, row));
+            }
+        }
+    }
+    return rows;
+}
+
+static enum ica_status print(const struct ica_collection_result *made,
+                             const struct ica_snapshot *snapshot,
+                             const struct ica_settings *settings, struct ica_error *err)
+{
+    bool only_rest = settings->rest;
+    /* Scripts rely on the bare paths of --rest, whatever the environment says. */
+    if (ica_listing_is_wanted(settings) && (!only_rest || settings->has_format_flag)) {
+        return ica_listing_print_rows(settings, copy_rows(made, only_rest), "images",
+                                      "path,set,keep,verdict,because,size_bytes,path_bytes", err);
+    }
     struct ica_buffer text;
     ica_buffer_init(&text, MAX_TEXT_BYTES);
     enum ica_status status = only_rest ? append_rest(&text, made, *snapshot->collection.folder, err)
@@ -124,7 +175,7 @@ static void name_held_back(const struct ica_collection_result *made, size_t s)
         const char *name = made->result.images[set->members[m]].id;
         if (verdict == ICA_COPY_LINKED || verdict == ICA_COPY_CHANGED ||
             verdict == ICA_COPY_UNCONFIRMED) {
-            ica_complain("%s is left alone: %s", name, reasons[verdict]);
+            ica_complain("%s is skipped: %s", name, reasons[verdict]);
         } else if (has_changed && verdict != ICA_COPY_SPARE && verdict != ICA_COPY_CHOSEN) {
             ica_complain("%s stays: a copy of it is %s", name, reasons[ICA_COPY_CHANGED]);
         }
@@ -180,7 +231,7 @@ static enum ica_status judge(const struct ica_collection_command *command,
     }
     if (!status) {
         status = *settings->move_rest ? move_rest(command, snapshot, &made, err)
-                                      : print(&made, snapshot, settings->rest, err);
+                                      : print(&made, snapshot, settings, err);
     }
     ica_collection_result_clear(&made);
     return status;
@@ -199,9 +250,13 @@ static enum ica_status check_options(const struct ica_collection_command *comman
             err, ICA_EINVALID,
             "collections duplicates takes --move-rest, not --move-to or --accept.");
     }
-    return *settings->move_rest || *settings->move_back
-               ? ica_copies_check_move(command, snapshot, settings->move_rest, err)
-               : ICA_OK;
+    if (!*settings->move_rest && !*settings->move_back) {
+        return ICA_OK;
+    }
+    enum ica_status status = ica_format_check(
+        settings, *settings->move_rest ? "duplicates --move-rest" : "duplicates --move-back",
+        ICA_TABLE_ONLY, err);
+    return status ? status : ica_copies_check_move(command, snapshot, settings->move_rest, err);
 }
 
 enum ica_status ica_collections_duplicates_verb(const struct ica_collection_command *command,

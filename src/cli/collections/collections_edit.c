@@ -27,11 +27,12 @@ static enum ica_status find_group(const struct ica_snapshot *snapshot, size_t gr
             n++;
         }
     }
-    return n == 1 ? ICA_OK
-                  : ica_error_set(err, n ? ICA_EINVALID : ICA_ENOTFOUND,
-                                  "%s group \"%.100s\": name one by its number, which "
-                                  "`image-cluster-ai collections show` prints.",
-                                  n ? "There is more than one" : "There is no", name);
+    return n == 1
+               ? ICA_OK
+               : ica_error_set(
+                     err, n ? ICA_EINVALID : ICA_ENOTFOUND,
+                     "Group \"%.100s\" %s. Use a number from `image-cluster-ai collections show`.",
+                     name, n ? "is ambiguous" : "not found");
 }
 
 /* The images at those paths. */
@@ -42,8 +43,8 @@ static enum ica_status find_images(const struct ica_snapshot *snapshot, char *co
         size_t found = ica_collection_find_image(snapshot, paths[i]);
         if (found == SIZE_MAX) {
             return ica_error_set(err, ICA_ENOTFOUND,
-                                 "There is no image %.200s in the collection: give its path within "
-                                 "the folder.",
+                                 "Image %.200s not found in the collection. Use its path relative "
+                                 "to the collection's folder.",
                                  paths[i]);
         }
         out[i] = snapshot->images->numbers[found];
@@ -66,7 +67,7 @@ static enum ica_status apply(const struct ica_collection_command *command,
         status = ica_collection_load(command, snapshot->collection.id, &now, err);
     }
     if (!status) {
-        status = ica_collection_print_groups(now, grouping, snapshot, err);
+        status = ica_collection_print_groups(command->settings, now, grouping, snapshot, err);
     }
     ica_snapshot_release(now);
     return status;
@@ -178,7 +179,7 @@ static enum ica_status turn_back(const struct ica_collection_command *command, b
         status = ica_collection_load(command, id, &now, err);
     }
     if (!status) {
-        status = ica_collection_print_groups(now, grouping, snapshot, err);
+        status = ica_collection_print_groups(command->settings, now, grouping, snapshot, err);
     }
     ica_snapshot_release(now);
     ica_snapshot_release(snapshot);

@@ -64,7 +64,7 @@ static enum ica_status visit(void *context, const struct ica_listed_image *image
     struct ica_named_images found;
     enum ica_status status = ica_image_names_find(&listing->names, image->path, &found, err);
     if (!status && found.is_ambiguous && listing->n_ambiguous++ < MAX_NAMED) {
-        ica_complain("%s fits several images, and is left out: give its folder too", image->path);
+        ica_complain("%s matches several images and is skipped: include its folder", image->path);
     } else if (!status && !found.is_ambiguous && found.n == 0 && listing->n_unknown++ < MAX_NAMED) {
         ica_complain("%s is not in the collection", image->path);
     }
@@ -85,17 +85,15 @@ static enum ica_status sum_up(const struct listing *listing, struct ica_error *e
 {
     size_t n_unknown = listing->n_unknown;
     if (listing->n_found == 0) {
-        return ica_error_set(
-            err, ICA_EINVALID,
-            "None of its %zu images is in the collection, by its path or the end of "
-            "it. --path-column names the column of paths.",
-            n_unknown + listing->n_ambiguous);
+        return ica_error_set(err, ICA_EINVALID,
+                             "None of its %zu images matches a path in the collection. Select the "
+                             "path column with --path-column.",
+                             n_unknown + listing->n_ambiguous);
     }
     if (listing->n_labelled == 0) {
         return ica_error_set(
             err, ICA_EINVALID,
-            "None of its %zu images has a label. --label-column names the column of "
-            "labels.",
+            "None of its %zu images has a label. Select the label column with --label-column.",
             listing->n_found);
     }
     if (n_unknown > 0) {
@@ -103,7 +101,7 @@ static enum ica_status sum_up(const struct listing *listing, struct ica_error *e
                      n_unknown == 1 ? "" : "s", n_unknown == 1 ? "is" : "are");
     }
     if (listing->n_ambiguous > MAX_NAMED || listing->n_relabelled > MAX_NAMED) {
-        ica_complain("in all, %zu names fit several images and %zu images have several labels",
+        ica_complain("in total, %zu names match several images and %zu images have several labels",
                      listing->n_ambiguous, listing->n_relabelled);
     }
     return ICA_OK;

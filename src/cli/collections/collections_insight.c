@@ -8,9 +8,9 @@
 #include "base/text.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
-#include "cli/json_text.h"
+#include "cli/listing.h"
 #include "cli/progress.h"
-#include "domain/agreement/regrouped.h"
+#include "support/json/agreement_json.h"
 #include "support/json/search_filters_json.h"
 
 #define MAX_TEXT_BYTES ((size_t)64 << 20)
@@ -131,11 +131,11 @@ enum ica_status ica_collections_search_verb(const struct ica_collection_command 
     ica_progress_erase(&progress);
     ica_buffer_init(&text, MAX_TEXT_BYTES);
     if (!status) {
-        status = strcmp(command->settings->format, "json") == 0
-                     ? ica_json_text_append(hits_json(snapshot, &hits), &text, err)
-                     : append_hits(&text, snapshot, &hits, err);
+        status = ica_listing_is_wanted(command->settings)
+                     ? ica_listing_print(command->settings, hits_json(snapshot, &hits), "results",
+                                         "image_id,score", err)
+                     : print(&text, append_hits(&text, snapshot, &hits, err), err);
     }
-    status = print(&text, status, err);
     if (!status && !command->settings->quiet) {
         print_notes(&query, &hits);
     }
@@ -152,16 +152,16 @@ static enum ica_status append_labels(struct ica_buffer *out, const struct ica_sn
 {
     if (labels->n_names == 0) {
         return ica_buffer_append_text(
-            out, "No image lies in a subfolder, so there are no labels to compare with.\n", err);
+            out, "No images are in subfolders, so there are no labels to compare with.\n", err);
     }
     const struct ica_agreement *agreement = &labels->agreement;
     enum ica_status status = ica_buffer_printf(
         out, err,
         "%zu folders as labels. Agreement with the groups: adjusted Rand index %.3f, precision "
-        "%.3f,\nrecall %.3f, purity %.3f. %zu image%s rather in the wrong folder%s\n",
+        "%.3f,\nrecall %.3f, purity %.3f. %zu image%s probably mislabelled%s\n",
         labels->n_names, agreement->rand_index, agreement->precision, agreement->recall,
         agreement->purity, labels->doubts.n, labels->doubts.n == 1 ? " is" : "s are",
-        labels->doubts.n ? ", surest first:" : ".");
+        labels->doubts.n ? ", most likely first:" : ".");
     for (size_t i = 0; i < labels->doubts.n && i < limit && !status; i++) {
         const struct ica_label_doubt *doubt = &labels->doubts.items[i];
         char rest[ICA_MAX_COLLECTION_PATH];
@@ -170,6 +170,26 @@ static enum ica_status append_labels(struct ica_buffer *out, const struct ica_sn
                              rest, err);
     }
     return status;
+}
+
+/* Programs get every image, unless --limit is given. */
+static json_t *labels_json(const struct ica_snapshot *snapshot,
+                           const struct ica_folder_labels *labels,
+                           const struct ica_settings *settings)
+{
+    json_t *rows = json_array();
+    for (size_t i = 0; i < labels->doubts.n && (!settings->has_limit || i < settings->limit); i++) {
+        const struct ica_label_doubt *doubt = &labels->doubts.items[i];
+        ica_listing_add(&rows,
+                        json_pack("{s:o, s:o, s:o, s:f}", "path",
+                                  ica_listing_text(snapshot->images->items[doubt->image].path),
+                                  "label", ica_listing_text(labels->names[doubt->label]), "likely",
+                                  ica_listing_text(labels->names[doubt->likely]), "certainty",
+                                  doubt->certainty));
+    }
+    return json_pack("{s:I, s:o, s:o}", "labels", (json_int_t)labels->n_names, "agreement",
+                     labels->n_names ? ica_json_agreement(&labels->agreement) : json_null(),
+                     "images", rows);
 }
 
 enum ica_status ica_collections_labels_verb(const struct ica_collection_command *command,
@@ -186,84 +206,15 @@ enum ica_status ica_collections_labels_verb(const struct ica_collection_command 
     ica_buffer_init(&text, MAX_TEXT_BYTES);
     status =
         ica_folder_labels_find(&labels, command->tools.collections, snapshot, grouping, NULL, err);
-    if (!status) {
-        status = append_labels(&text, snapshot, &labels, (size_t)command->settings->limit, err);
+    const struct ica_settings *settings = command->settings;
+    if (!status && ica_listing_is_wanted(settings)) {
+        status = ica_listing_print(settings, labels_json(snapshot, &labels, settings), "images",
+                                   "path,label,likely,certainty", err);
+    } else if (!status) {
+        status = print(&text, append_labels(&text, snapshot, &labels, (size_t)settings->limit, err),
+                       err);
     }
-    status = print(&text, status, err);
     ica_folder_labels_clear(&labels);
-    ica_snapshot_release(snapshot);
-    return status;
-}
-
-/* ---- compare --------------------------------------------------------------------------------- */
-
-static enum ica_status append_match(struct ica_buffer *out, const struct ica_snapshot *snapshot,
-                                    const size_t groupings[2], const struct ica_group_match *match,
-                                    struct ica_error *err)
-{
-    const int64_t ids[2] = {match->before, match->after};
-    enum ica_status status = ica_buffer_printf(out, err, "%7zu  ", match->n_shared);
-    for (size_t i = 0; i < 2 && !status; i++) {
-        const struct ica_decided_group *group =
-            ids[i] < 0 ? NULL : ica_decided_groups_find(&snapshot->groups[groupings[i]], ids[i]);
-        const char *name = group ? ica_collection_group_title(group) : "(none)";
-        status = ica_buffer_append_text(out, i ? "  ->  " : "", err);
-        status = status ? status : ica_console_append(out, name, SIZE_MAX, err);
-        if (!status && group) {
-            status = ica_buffer_printf(out, err, " (%zu)", group->n_members);
-        }
-    }
-    return status ? status : ica_buffer_append_text(out, "\n", err);
-}
-
-static enum ica_status compare(struct ica_buffer *out, const struct ica_snapshot *snapshot,
-                               const size_t groupings[2], struct ica_error *err)
-{
-    const int64_t *before = snapshot->groups[groupings[0]].groups;
-    const int64_t *after = snapshot->groups[groupings[1]].groups;
-    struct ica_agreement agreement = {0};
-    struct ica_regrouped regrouped = {0};
-    enum ica_status status =
-        ica_agreement_find(before, after, snapshot->images->n, &agreement, err);
-    if (!status) {
-        status = ica_regrouped_find(before, after, snapshot->images->n, &regrouped, err);
-    }
-    if (!status) {
-        status = ica_buffer_printf(out, err,
-                                   "Adjusted Rand index %.3f; %zu of %zu images went another way "
-                                   "than their group.\n images  groups\n",
-                                   agreement.rand_index, regrouped.n_moved, snapshot->images->n);
-    }
-    for (size_t i = 0; i < regrouped.n_matches && !status; i++) {
-        status = append_match(out, snapshot, groupings, &regrouped.matches[i], err);
-    }
-    ica_agreement_clear(&agreement);
-    ica_regrouped_clear(&regrouped);
-    return status;
-}
-
-enum ica_status ica_collections_compare_verb(const struct ica_collection_command *command,
-                                             struct ica_error *err)
-{
-    struct ica_snapshot *snapshot;
-    size_t groupings[2];
-    struct ica_buffer text;
-    enum ica_status status = ica_collection_look(command, &snapshot, &groupings[0], err);
-    if (status) {
-        return status;
-    }
-    for (size_t i = 0; i < 2 && !status; i++) {
-        uint64_t id = 0;
-        bool good = ica_text_parse_uint(command->arguments[i + 1], 1, INT64_MAX, &id);
-        groupings[i] = good ? ica_snapshot_find_grouping(snapshot, (int64_t)id) : SIZE_MAX;
-        if (groupings[i] == SIZE_MAX) {
-            status = ica_error_set(err, ICA_ENOTFOUND, "There is no grouping %.40s.",
-                                   command->arguments[i + 1]);
-        }
-    }
-    ica_buffer_init(&text, MAX_TEXT_BYTES);
-    status = status ? status : compare(&text, snapshot, groupings, err);
-    status = print(&text, status, err);
     ica_snapshot_release(snapshot);
     return status;
 }

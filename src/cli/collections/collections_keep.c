@@ -7,9 +7,14 @@
 #include "application/jobs/upkeep.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
+#include "cli/interrupt.h"
+#include "cli/listing.h"
 #include "cli/progress.h"
+#include "cli/skipped.h"
+#include "support/files/walk.h"
 
 #define MAX_TABLE_BYTES ((size_t)16 << 20)
+#define MAX_FOUND_FILES ((size_t)10 * ICA_MAX_IMAGES)
 #define NAME_COLUMNS    28
 #define MB              1e6
 
@@ -20,6 +25,7 @@
 struct listing {
     struct ica_buffer *table;
     struct ica_access_keys keys;
+    json_t *rows;    /* instead of the table */
     bool has_owners; /* without, the table has no column for them */
 };
 
@@ -58,7 +64,7 @@ static enum ica_status append_collection(void *context, const struct ica_collect
         status = append_owner(listing, collection, err);
     }
     if (!status) {
-        const char *folder = *collection->folder ? collection->folder : "(images that were sent)";
+        const char *folder = *collection->folder ? collection->folder : "(uploaded images)";
         status = ica_console_append(table, folder, ICA_MAX_COLLECTION_PATH, err);
     }
     return status ? status : ica_buffer_append_text(table, "\n", err);
@@ -76,16 +82,48 @@ static enum ica_status append_room(struct ica_buffer *table, struct ica_collecti
         status = ica_upkeep_sweep(collections, 0, NULL, &room, err);
     }
     if (!status) {
-        status = ica_buffer_printf(table, err, "%.1f MB are kept", (double)bytes / MB);
+        status = ica_buffer_printf(table, err, "Storage: %.1f MB", (double)bytes / MB);
     }
     if (!status && room.n > 0) {
         status = ica_buffer_printf(table, err, ", and %zu %s: %.1f MB", room.n,
                                    ica_collections_config(collections)->offloads_previews
                                        ? "uploads and previews in the bucket"
-                                       : "images that were sent",
+                                       : "uploaded images",
                                    (double)room.bytes / MB);
     }
     return status ? status : ica_buffer_append_text(table, "\n", err);
+}
+
+static enum ica_status add_row(void *context, const struct ica_collection *collection,
+                               struct ica_error *err)
+{
+    struct listing *listing = context;
+    const char *owner =
+        *collection->owner
+            ? ica_collection_key_name(&listing->keys, collection->owner, collection->owner_name)
+            : NULL;
+    (void)err;
+    ica_listing_add(&listing->rows,
+                    json_pack("{s:s, s:o, s:I, s:o, s:o}", "id", collection->id, "name",
+                              ica_listing_text(collection->name), "images",
+                              (json_int_t)collection->n_images, "owner", ica_listing_text(owner),
+                              "folder",
+                              ica_listing_text(*collection->folder ? collection->folder : NULL)));
+    return ICA_OK;
+}
+
+static enum ica_status print_rows(const struct ica_collection_command *command,
+                                  struct listing *listing, struct ica_error *err)
+{
+    struct ica_collection_client *client = command->tools.client;
+    listing->rows = json_array();
+    enum ica_status status = client->ops->list(client, add_row, listing, err);
+    if (status) {
+        json_decref(listing->rows);
+        return status;
+    }
+    return ica_listing_print_rows(command->settings, listing->rows, "collections",
+                                  "id,name,images,owner,folder", err);
 }
 
 enum ica_status ica_collections_list_verb(const struct ica_collection_command *command,
@@ -98,6 +136,11 @@ enum ica_status ica_collections_list_verb(const struct ica_collection_command *c
     enum ica_status status = client->ops->list(client, note_owner, &listing, err);
     if (!status && listing.has_owners) {
         (void)!ica_collection_load_keys(command, &listing.keys, NULL); /* else ids are shown */
+    }
+    if (!status && ica_listing_is_wanted(command->settings)) {
+        status = print_rows(command, &listing, err);
+        ica_access_keys_clear(&listing.keys);
+        return status;
     }
     if (!status) {
         status = ica_buffer_printf(
@@ -112,8 +155,8 @@ enum ica_status ica_collections_list_verb(const struct ica_collection_command *c
     if (!status && table.size == head) {
         ica_buffer_clear(&table);
         status = ica_buffer_append_text(&table,
-                                        "There are no collections yet. Make one of a folder:\n"
-                                        "  image-cluster-ai collections add DIR\n",
+                                        "There are no collections yet. Create one from a folder:\n "
+                                        " image-cluster-ai collections add DIR\n",
                                         err);
     } else if (!status && !*command->settings->server) { /* whose room is its own affair */
         status = append_room(&table, command->tools.collections, err);
@@ -139,8 +182,8 @@ enum ica_status ica_collection_refresh(const struct ica_collection_command *comm
                                                  &progress.monitor, &n_missing, err);
     ica_progress_erase(&progress);
     if (!status && !settings->quiet && n_missing > 0) {
-        ica_complain("%zu images are gone, nearly all: perhaps a disk is not mounted; they are "
-                     "kept unless --forget-missing is given",
+        ica_complain("nearly all images (%zu) are missing. Is the disk mounted? They stay in the "
+                     "collection unless you use --forget-missing",
                      n_missing);
     }
     return status;
@@ -157,12 +200,17 @@ static enum ica_status refresh_and_print(const struct ica_collection_command *co
 enum ica_status ica_collections_update_verb(const struct ica_collection_command *command,
                                             struct ica_error *err)
 {
-    enum ica_status status = ICA_OK;
+    /* Several documents in a row would not be valid JSON or CSV. */
+    enum ica_status status =
+        command->n_arguments > 1
+            ? ica_format_check(command->settings, "update COLLECTION COLLECTION...", ICA_TABLE_ONLY,
+                               err)
+            : ICA_OK;
     for (size_t i = 0; i < command->n_arguments && !status; i++) {
         char id[ICA_COLLECTION_ID_SIZE];
         status = ica_collection_find(command, command->arguments[i], id, err);
         if (!status) {
-            status = refresh_and_print(command, id, (int64_t)command->settings->grouping_id, err);
+            status = refresh_and_print(command, id, 0, err);
         }
     }
     return status;
@@ -196,7 +244,7 @@ static enum ica_status refuse_taken_name(void *context, const struct ica_collect
         return ICA_OK;
     }
     return ica_error_set(err, ICA_EINVALID,
-                         "There is a collection \"%.100s\" already: choose another --name. If its "
+                         "Collection \"%.100s\" already exists: choose another --name. If its "
                          "folder has moved, run `image-cluster-ai collections relocate %s DIR`.",
                          wanted->name, collection->id);
 }
@@ -211,6 +259,27 @@ enum ica_status ica_collections_relocate_verb(const struct ica_collection_comman
                                                       command->arguments[1], err);
     }
     return status ? status : refresh_and_print(command, id, 0, err);
+}
+
+/* A collection keeps no record of videos and other unsupported files, so they are counted here. */
+static void report_skipped(const struct ica_settings *settings, char *folder)
+{
+    const struct ica_walk_options options = {
+        .recursive = true,
+        .max_files = MAX_FOUND_FILES,
+        .excluded = &settings->excluded,
+        .monitor = &ica_interrupt_monitor,
+    };
+    struct ica_found_list found = {0};
+    struct ica_format_counts counts = {0};
+    if (!ica_walk(&options, &folder, 1, &found, NULL)) {
+        for (size_t i = 0; i < found.n_items; i++) {
+            const struct ica_format *format = ica_format_by_suffix(found.items[i].path);
+            ica_format_count(&counts, format && format->use != ICA_FORMAT_READ ? format : NULL);
+        }
+        ica_skipped_tell(&counts);
+    }
+    ica_found_list_clear(&found);
 }
 
 enum ica_status ica_collections_add_verb(const struct ica_collection_command *command,
@@ -230,8 +299,12 @@ enum ica_status ica_collections_add_verb(const struct ica_collection_command *co
     if (!status) {
         status = client->ops->create(client, name, command->arguments[0], options, id, err);
     }
+    status = status ? status : refresh_and_print(command, id, 0, err);
+    if (!status && found && !*settings->server && !settings->quiet) {
+        report_skipped(settings, found);
+    }
     free(found);
-    return status ? status : refresh_and_print(command, id, 0, err);
+    return status;
 }
 
 /* Events stay events unless another strategy is named: `--granularity 0.25` asks for their days. */

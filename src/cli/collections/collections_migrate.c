@@ -4,6 +4,7 @@
 #include "cli/console.h"
 #include "cli/models/byte_progress.h"
 #include "cli/progress.h"
+#include "cli/store_location.h"
 
 static const char *plural(size_t n)
 {
@@ -36,8 +37,10 @@ enum ica_status ica_collections_migrate_verb(const struct ica_collection_command
         .monitor = &progress.monitor,
     };
     struct ica_migration_summary summary = {0};
-    enum ica_status status =
-        command->program->migrate_collections(settings, &request, &summary, err);
+    enum ica_status status = ica_store_location_check(request.from.collections, "Source", err);
+    status = status ? status : ica_store_location_check(request.to.collections, "Target", err);
+    status =
+        status ? status : command->program->migrate_collections(settings, &request, &summary, err);
     ica_progress_erase(&progress);
     if (summary.is_complete && !settings->quiet) {
         print_summary(&summary);

@@ -96,11 +96,10 @@ enum ica_status ica_collections_outliers_verb(const struct ica_collection_comman
 {
     struct ica_snapshot *snapshot = NULL;
     size_t grouping;
-    unsigned flags;
     enum ica_status status =
         *command->settings->flag
             ? ica_error_set(err, ICA_EINVALID, "--flag is for `collections issues`.")
-            : ica_quality_list_check(command->settings, &flags, err);
+            : ICA_OK;
     status = status ? status : ica_collection_look(command, &snapshot, &grouping, err);
     if (status) {
         return status;

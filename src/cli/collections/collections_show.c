@@ -13,6 +13,7 @@
 #include "cli/console.h"
 #include "cli/folders.h"
 #include "cli/interrupt.h"
+#include "cli/listing.h"
 
 #define MAX_TABLE_BYTES  ((size_t)64 << 20)
 #define MIN_NAME_COLUMNS 36
@@ -102,9 +103,9 @@ static enum ica_status append_tally(struct ica_buffer *out, const struct ica_sna
         }
     }
     size_t n = snapshot->images->n - n_unreadable;
-    enum ica_status status =
-        ica_buffer_printf(out, err, "%zu image%s in %zu group%s, %zu in none", n, n == 1 ? "" : "s",
-                          groups->n_groups, groups->n_groups == 1 ? "" : "s", n - n_grouped);
+    enum ica_status status = ica_buffer_printf(
+        out, err, "%zu image%s in %zu group%s, %zu ungrouped", n, n == 1 ? "" : "s",
+        groups->n_groups, groups->n_groups == 1 ? "" : "s", n - n_grouped);
     if (!status && n_unreadable > 0) {
         status = ica_buffer_printf(out, err, "; %zu file%s cannot be read", n_unreadable,
                                    n_unreadable == 1 ? "" : "s");
@@ -155,10 +156,37 @@ static bool is_as_before(const struct ica_snapshot *before, size_t grouping,
            strcmp(ica_snapshot_group_name(&groups->items[g]), ica_snapshot_group_name(group)) == 0;
 }
 
-enum ica_status ica_collection_print_groups(const struct ica_snapshot *snapshot, size_t grouping,
+static json_t *group_rows(const struct ica_snapshot *snapshot, size_t grouping,
+                          const struct ica_snapshot *before)
+{
+    const struct ica_decided_groups *groups = &snapshot->groups[grouping];
+    json_t *rows = json_array();
+    for (size_t g = 0; g < groups->n_groups; g++) {
+        const struct ica_decided_group *group = &groups->items[g];
+        if (!before || !is_as_before(before, grouping, group)) {
+            ica_listing_add(&rows,
+                            json_pack("{s:I, s:o, s:I, s:b, s:b}", "group", (json_int_t)group->id,
+                                      "name", ica_listing_text(ica_snapshot_group_name(group)),
+                                      "images", (json_int_t)group->n_members, "pinned",
+                                      group->is_pinned, "hidden", group->is_hidden));
+        }
+    }
+    return rows;
+}
+
+enum ica_status ica_collection_print_groups(const struct ica_settings *settings,
+                                            const struct ica_snapshot *snapshot, size_t grouping,
                                             const struct ica_snapshot *before,
                                             struct ica_error *err)
 {
+    if (ica_listing_is_wanted(settings)) {
+        json_t *document =
+            json_pack("{s:s, s:I, s:o}", "collection", snapshot->collection.id, "grouping",
+                      (json_int_t)snapshot->groupings->items[grouping].id, "groups",
+                      group_rows(snapshot, grouping, before));
+        return ica_listing_print(settings, document, "groups", "group,name,images,pinned,hidden",
+                                 err);
+    }
     const struct ica_decided_groups *groups = &snapshot->groups[grouping];
     const struct ica_console console = ica_console_of(stdout);
     const size_t name_columns = name_columns_of(groups);
@@ -190,9 +218,20 @@ enum ica_status ica_collection_print_now(const struct ica_collection_command *co
     if (status) {
         return status;
     }
+    const struct ica_settings *settings = command->settings;
     size_t found = ica_snapshot_find_grouping(snapshot, grouping);
-    status = ica_collection_print_groups(snapshot, found == SIZE_MAX ? 0 : found, NULL, err);
-    complain(snapshot, command->settings);
+    if (found == SIZE_MAX ||
+        (grouping == 0 &&
+         ica_collection_find_grouping(snapshot, settings->grouping_name, &found, NULL))) {
+        found = 0;
+    }
+    status = ica_collection_print_groups(settings, snapshot, found, NULL, err);
+    if (!status && snapshot->groupings->n > 1 && !settings->quiet) {
+        const struct ica_grouping *shown = &snapshot->groupings->items[found];
+        ica_complain("this is grouping %lld, \"%s\"; `collections groupings` lists all %zu",
+                     (long long)shown->id, shown->name, snapshot->groupings->n);
+    }
+    complain(snapshot, settings);
     ica_snapshot_release(snapshot);
     return status;
 }
@@ -360,7 +399,7 @@ enum ica_status ica_collections_show_verb(const struct ica_collection_command *c
     if (status) {
         return status;
     }
-    status = is_table ? ica_collection_print_groups(snapshot, grouping, NULL, err)
+    status = is_table ? ica_collection_print_groups(settings, snapshot, grouping, NULL, err)
                       : write_result(command, snapshot, grouping, err);
     complain(snapshot, settings);
     if (!status && is_table) {

@@ -218,10 +218,10 @@ static enum ica_status export_all(struct writing *writing, const char *const gro
     if (ica_interrupted()) {
         return ica_error_set(err, ICA_ECANCELLED, "The export was cancelled.");
     }
-    return writing->n_failed
-               ? ica_error_set(err, writing->first_failure, "%zu photo%s got no sidecar.",
-                               writing->n_failed, writing->n_failed == 1 ? "" : "s")
-               : ICA_OK;
+    return writing->n_failed ? ica_error_set(err, writing->first_failure,
+                                             "Could not write a sidecar for %zu photo%s.",
+                                             writing->n_failed, writing->n_failed == 1 ? "" : "s")
+                             : ICA_OK;
 }
 
 enum ica_status ica_collections_sidecars_verb(const struct ica_collection_command *command,
@@ -244,10 +244,11 @@ enum ica_status ica_collections_sidecars_verb(const struct ica_collection_comman
     };
     const char **groups = name_groups(snapshot, grouping, &scratch);
     if (ica_path_is_within(writing.target.path, folder)) {
-        status = ica_error_set(err, ICA_EINVALID,
-                               "%.200s belongs to the collection, which is only read: name another "
-                               "folder, and copy the sidecars to the photos yourself.",
-                               writing.target.path);
+        status =
+            ica_error_set(err, ICA_EINVALID,
+                          "%.200s is in the collection's folder, which is treated as read-only. "
+                          "Choose another folder, then copy the sidecars next to the photos.",
+                          writing.target.path);
     }
     status = status ? status : find_companions(&writing, &scratch, err);
     status = status ? status : export_all(&writing, groups, err);

@@ -69,9 +69,9 @@ static bool undo(struct returning *returning, const struct ica_move *move)
     char *away = path_below(returning->source, move->to);
     char *home = path_below(returning->collection->folder, move->from);
     enum ica_status status =
-        away && home
-            ? put_back(returning, move, away, home, &failure)
-            : ica_error_set(&failure, ICA_EINVALID, "Its path in the journal leaves the folder.");
+        away && home ? put_back(returning, move, away, home, &failure)
+                     : ica_error_set(&failure, ICA_EINVALID,
+                                     "Its path in the journal points outside the folder.");
     if (status) {
         ica_move_tally_fail(&returning->tally, move->to, &failure);
     }

@@ -229,7 +229,8 @@ enum ica_status ica_copies_check_move(const struct ica_collection_command *comma
     return *snapshot->collection.folder
                ? ica_collection_check_target(command, snapshot, target, err)
                : ica_error_set(err, ICA_EINVALID,
-                               "The images were sent and lie in no folder: none can be moved.");
+                               "This collection has uploaded images and no folder, so there are no "
+                               "files to move.");
 }
 
 enum ica_status ica_copies_move_out(const struct ica_collection_command *command,

@@ -5,7 +5,7 @@
 void ica_move_tally_fail(struct ica_move_tally *tally, const char *path,
                          const struct ica_error *failure)
 {
-    ica_complain("%s is not moved: %s", path, failure->text);
+    ica_complain("%s was not moved: %s", path, failure->text);
     if (tally->n_failed++ == 0) {
         tally->failure = failure->status;
     }

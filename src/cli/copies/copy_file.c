@@ -113,10 +113,11 @@ static enum ica_status link_to(const char *path, int folder, const char *name,
     if (!target) {
         status = ica_error_set_errno(err, errno);
     } else if (symlinkat(target, folder, name)) {
-        status = errno == EPERM ? ica_error_set(err, ICA_EDENIED,
-                                                "The file system there has no symbolic links: copy "
-                                                "with --copy-to.")
-                                : ica_error_set_errno(err, errno);
+        status = errno == EPERM
+                     ? ica_error_set(
+                           err, ICA_EDENIED,
+                           "The target file system does not support symbolic links. Use --copy-to.")
+                     : ica_error_set_errno(err, errno);
     }
     free(target);
     return status;

@@ -62,13 +62,12 @@ enum ica_status ica_copy_report_tell(const struct ica_copy_report *report, const
                                      bool quiet, struct ica_error *err)
 {
     if (report->n_of_before > 0 && !quiet) {
-        ica_complain("%zu of %zu files were in %.300s already", report->n_of_before,
+        ica_complain("%zu of %zu files were already in %.300s", report->n_of_before,
                      report->n_files, target);
     }
     if (report->n_renamed > 0 && !quiet) {
-        ica_complain("%zu %s another name in %.300s, one that every system takes and no other file "
-                     "has:",
-                     report->n_renamed, report->n_renamed == 1 ? "file has" : "files have", target);
+        ica_complain("%zu %s renamed in %.300s to keep names portable and unique:",
+                     report->n_renamed, report->n_renamed == 1 ? "file was" : "files were", target);
         tell_lines(&report->renamed, report->n_renamed);
     }
     if (report->n_failed == 0) {
@@ -79,6 +78,6 @@ enum ica_status ica_copy_report_tell(const struct ica_copy_report *report, const
                      target);
         tell_lines(&report->failed, report->n_failed);
     }
-    return ica_error_set(err, report->failure.status,
-                         "%s The same command goes on with what is missing.", report->failure.text);
+    return ica_error_set(err, report->failure.status, "%s Run the same command again to resume.",
+                         report->failure.text);
 }

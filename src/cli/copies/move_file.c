@@ -56,7 +56,7 @@ enum ica_status ica_move_file(const char *from, const char *to, struct ica_error
     enum ica_status status = ICA_OK;
     if (renameat2(AT_FDCWD, from, AT_FDCWD, to, RENAME_NOREPLACE)) {
         if (errno == EEXIST) {
-            status = ica_error_set(err, ICA_EINVALID, "%.300s is there already.", to);
+            status = ica_error_set(err, ICA_EINVALID, "%.300s already exists.", to);
         } else if (errno == EXDEV || errno == EINVAL || errno == ENOSYS) {
             if (slash) {
                 *slash = 0;

@@ -117,7 +117,7 @@ enum ica_status ica_move_journal_add(struct ica_move_journal *journal,
         status = ica_error_set_errno(err, errno);
     }
     ica_buffer_clear(&lines);
-    return status ? ica_error_prefix(err, status, "The journal of moves: ") : ICA_OK;
+    return status ? ica_error_prefix(err, status, "Move journal: ") : ICA_OK;
 }
 
 enum ica_status ica_move_journal_replace(const char *folder, const struct ica_move moves[],
@@ -138,7 +138,7 @@ enum ica_status ica_move_journal_replace(const char *folder, const struct ica_mo
     }
     ica_buffer_clear(&text);
     free(path);
-    return status ? ica_error_prefix(err, status, "The journal of moves: ") : ICA_OK;
+    return status ? ica_error_prefix(err, status, "Move journal: ") : ICA_OK;
 }
 
 /* ---- Opening ---- */
@@ -186,7 +186,7 @@ enum ica_status ica_move_journal_open(struct ica_move_journal *journal, const ch
     }
     enum ica_status status = open_file(journal, path, creates, err);
     if (status) {
-        (void)ica_error_prefix(err, status, "The journal of moves, %.300s: ", path);
+        (void)ica_error_prefix(err, status, "Move journal %.300s: ", path);
     }
     free(path);
     return status;

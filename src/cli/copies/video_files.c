@@ -157,7 +157,7 @@ void ica_video_files_report(const struct ica_video_files *videos, const char *ot
                      n_matched == 1 ? "video went with its event"
                                     : "videos went with their events");
     }
-    const char *subject = n == 1 ? "video fits" : "videos fit";
+    const char *subject = n == 1 ? "video matches" : "videos match";
     const char *verb = n == 1 ? "is" : "are";
     if (n > 0 && others) {
         ica_complain("%zu %s no event and %s in \"%s\":", n, subject, verb, others);

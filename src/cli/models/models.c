@@ -5,6 +5,7 @@
 
 #include "cli/commands.h"
 #include "cli/console.h"
+#include "cli/listing.h"
 #include "cli/models/models_verbs.h"
 
 enum verb { LIST, SHOW, ADD, PULL, VERIFY, REMOVE, DEFAULT, DEVICES, N_VERBS };
@@ -15,15 +16,16 @@ static const struct {
     size_t min_arguments;
     size_t max_arguments;
     bool needs_engine;
+    const char *formats;
 } verbs[N_VERBS] = {
-    [LIST] = {"list", "", 0, 0, false},
-    [SHOW] = {"show", " NAME", 1, 1, false},
-    [ADD] = {"add", " FILE.onnx|FOLDER", 1, 1, true},
-    [PULL] = {"pull", " NAME|OWNER/NAME", 1, 1, true},
-    [VERIFY] = {"verify", " [NAME]", 0, 1, true},
-    [REMOVE] = {"remove", " NAME", 1, 1, false},
-    [DEFAULT] = {"default", " [NAME]", 0, 1, false},
-    [DEVICES] = {"devices", "", 0, 0, true},
+    [LIST] = {"list", "", 0, 0, false, ICA_LISTING_FORMATS},
+    [SHOW] = {"show", " NAME", 1, 1, false, ICA_TABLE_OR_JSON},
+    [ADD] = {"add", " FILE.onnx|FOLDER", 1, 1, true, ICA_TABLE_ONLY},
+    [PULL] = {"pull", " NAME|OWNER/NAME", 1, 1, true, ICA_TABLE_ONLY},
+    [VERIFY] = {"verify", " [NAME]", 0, 1, true, ICA_TABLE_ONLY},
+    [REMOVE] = {"remove", " NAME", 1, 1, false, ICA_TABLE_ONLY},
+    [DEFAULT] = {"default", " [NAME]", 0, 1, false, ICA_TABLE_ONLY},
+    [DEVICES] = {"devices", "", 0, 0, true, ICA_LISTING_FORMATS},
 };
 
 static enum ica_status find_verb(const struct ica_settings *settings, enum verb *out,
@@ -93,12 +95,9 @@ enum ica_status ica_command_models(struct ica_program *program, const struct ica
 {
     struct ica_models_command command = {.program = program, .settings = settings};
     enum verb verb = LIST;
-    bool is_format = strcmp(settings->format, "table") == 0 || ica_models_want_json(&command);
     enum ica_status status = find_verb(settings, &verb, err);
-    if (!status && !is_format) {
-        status = ica_error_set(err, ICA_EINVALID, "--format must be table or json, not \"%.40s\".",
-                               settings->format);
-    }
+    status =
+        status ? status : ica_format_check(settings, verbs[verb].name, verbs[verb].formats, err);
     if (!status) {
         status =
             program->open_models(program, settings, verbs[verb].needs_engine, &command.models, err);

@@ -56,12 +56,12 @@ static enum ica_status tell_added(const struct ica_model *model,
     }
     enum ica_status status = ica_buffer_printf(
         &text, err,
-        "Added %s: %u x %u pixels (%s%s), %zu numbers from output %s%s%s.\n"
-        "Use it with --model %s, or make it the default: image-cluster-ai models default %s\n",
+        "Added %s: %u x %u pixels (%s%s), %zu dimensions from output %s%s%s.\nUse it with --model "
+        "%s, or make it the default: image-cluster-ai models default %s\n",
         model->name, model->crop.size, model->crop.size, *package->preset ? "preset " : "",
-        *package->preset ? package->preset : "prepared as its manifest says", model->dim,
+        *package->preset ? package->preset : "preprocessing from its manifest", model->dim,
         model->embedding_output, model->n_classes ? ", 1000 classes" : "",
-        package->text_graph[0] ? ", reads words" : "", model->name, model->name);
+        package->text_graph[0] ? ", text encoder" : "", model->name, model->name);
     return ica_models_print(&text, status, err);
 }
 
@@ -199,12 +199,12 @@ static bool trust(void *context, const struct ica_model_file *file)
         return true;
     }
     if (!isatty(STDIN_FILENO) || !isatty(STDERR_FILENO)) {
-        tell("\n", "Nobody is there to ask: compare the hash with the publisher's, then "
+        tell("\n", "Cannot prompt without a terminal. Compare the hash with the publisher's, then "
                    "pull again with --trust.");
         return false;
     }
     char answer[MAX_ANSWER] = "";
-    tell("", "The manifest does not know this hash. Trust it? [y/N] ");
+    tell("", "The manifest has no hash for this file. Trust it? [y/N] ");
     (void)fflush(stderr);
     return fgets(answer, sizeof answer, stdin) && (answer[0] == 'y' || answer[0] == 'Y');
 }

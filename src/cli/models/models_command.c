@@ -35,10 +35,8 @@ enum ica_status ica_models_find(const struct ica_models_command *command, const 
                                 const struct ica_catalogue_entry **out, struct ica_error *err)
 {
     *out = ica_catalogue_find(command->models.catalogue, name);
-    return *out
-               ? ICA_OK
-               : ica_error_set(err, ICA_ENOTFOUND,
-                               "There is no model named \"%.80s\": `image-cluster-ai models` lists "
-                               "them.",
-                               name);
+    return *out ? ICA_OK
+                : ica_error_set(err, ICA_ENOTFOUND,
+                                "Model \"%.80s\" not found. `image-cluster-ai models` lists them.",
+                                name);
 }

@@ -97,7 +97,7 @@ enum ica_status ica_models_append_entry_json(const struct ica_models_command *co
     json_t *root = entry->problem ? json_object() : json_load_file(entry->manifest_path, 0, NULL);
     if (!json_is_object(root) || json_object_set_new(root, "state", make_state(command, entry))) {
         json_decref(root);
-        return ica_error_set(err, ICA_EINVALID, "%.200s cannot be read any more.",
+        return ica_error_set(err, ICA_EINVALID, "%.200s can no longer be read.",
                              entry->manifest_path);
     }
     return ica_json_text_append(root, out, err);

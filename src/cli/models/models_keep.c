@@ -35,7 +35,7 @@ static enum ica_status append_result(struct verifying *verifying,
     struct ica_buffer *text = &verifying->text;
     bool is_left_out = state == ICA_FILE_MISSING && file->is_optional;
     enum ica_status status = ica_buffer_printf(text, err, "%-30s %-14s ", entry->model.name,
-                                               is_left_out ? "not there" : words[state]);
+                                               is_left_out ? "missing" : words[state]);
     if (!status) {
         status = ica_console_append(text, file->name, SIZE_MAX, err);
     }
@@ -117,7 +117,7 @@ static enum ica_status adopt(struct verifying *verifying, const struct ica_catal
     }
     return status ? status
                   : ica_buffer_printf(&verifying->text, err,
-                                      "%-30s was made of the files in its folder; it works.\n",
+                                      "%-30s was built from the files in its folder; it works.\n",
                                       entry->model.name);
 }
 
@@ -158,11 +158,10 @@ enum ica_status ica_models_verify(struct ica_models_command *command, const char
     ica_byte_progress_erase(&verifying.progress);
     status = ica_models_print(&verifying.text, status, err);
     if (!status && verifying.n_wrong > 0) {
-        status =
-            ica_error_set(err, ICA_EMODEL,
-                          "%zu of the files are not what their manifests say: remove the model "
-                          "and bring it again.",
-                          verifying.n_wrong);
+        status = ica_error_set(
+            err, ICA_EMODEL,
+            "Verification failed for %zu of the files. Remove the model and install it again.",
+            verifying.n_wrong);
     }
     return status;
 }
@@ -188,11 +187,10 @@ enum ica_status ica_models_remove(struct ica_models_command *command, const char
     bool is_in_store =
         entry && strncmp(entry->folder, store->folder, length) == 0 && entry->folder[length] == '/';
     if (entry && entry->installed && !is_in_store) {
-        return ica_error_set(
-            err, ICA_EINVALID,
-            "The model %s came with the program (%.200s): only models of the store "
-            "%.150s are removed.",
-            name, entry->folder, store->folder);
+        return ica_error_set(err, ICA_EINVALID,
+                             "The model %s is bundled with the program (%.200s). Only models in "
+                             "the store %.150s can be removed.",
+                             name, entry->folder, store->folder);
     }
     if (is_default && !command->settings->force) {
         return ica_error_set(err, ICA_EINVALID,

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* `models list`: which there are, in a table or as JSON. */
+/* `models list`: which there are, as a table, JSON or CSV. */
 #include <stdio.h>
 #include <string.h>
 
 #include "cli/console.h"
+#include "cli/listing.h"
 #include "cli/models/byte_progress.h"
 #include "cli/models/models_json.h"
 #include "cli/models/models_verbs.h"
@@ -95,7 +96,7 @@ static enum ica_status append_choices(const struct ica_model_catalogue *catalogu
         if (!entry->package.choice[0] || entry->package.is_untested || entry->problem) {
             continue;
         }
-        status = is_first ? ica_buffer_append_text(out, "\nWhich to take:\n", err) : ICA_OK;
+        status = is_first ? ica_buffer_append_text(out, "\nRecommended:\n", err) : ICA_OK;
         status = status ? status : append_choice(entry, out, err);
         is_first = false;
     }
@@ -122,8 +123,38 @@ static enum ica_status append_table(const struct ica_models_command *command,
     return status ? status : append_choices(catalogue, out, err);
 }
 
+static json_t *model_rows(const struct ica_models_command *command)
+{
+    const struct ica_model_catalogue *catalogue = command->models.catalogue;
+    json_t *rows = json_array();
+    for (size_t i = 0; i < catalogue->n_entries; i++) {
+        const struct ica_catalogue_entry *entry = &catalogue->entries[i];
+        const struct ica_model *model = &entry->model;
+        ica_listing_add(
+            &rows,
+            json_pack("{s:s, s:s, s:b, s:b, s:i, s:I, s:b, s:b, s:I, s:s}",                       //
+                      "name", model->name,                                                        //
+                      "version", model->version,                                                  //
+                      "default", strcmp(model->name, command->default_name) == 0,                 //
+                      "installed", entry->installed,                                              //
+                      "pixels", (int)model->crop.size,                                            //
+                      "dimension", (json_int_t)model->dim,                                        //
+                      "text", entry->package.tokenizer[0] != 0 && !ica_model_is_captioner(model), //
+                      "captioner", ica_model_is_captioner(model),                                 //
+                      "size_bytes", (json_int_t)ica_model_package_bytes(&entry->package),         //
+                      "licence", model->licence));
+    }
+    return rows;
+}
+
 enum ica_status ica_models_list(struct ica_models_command *command, struct ica_error *err)
 {
+    if (strcmp(command->settings->format, "csv") == 0) {
+        return ica_listing_print_rows(
+            command->settings, model_rows(command), "models",
+            "name,version,default,installed,pixels,dimension,text,captioner,size_bytes,licence",
+            err);
+    }
     struct ica_buffer text;
     ica_buffer_init(&text, ICA_MAX_MODELS_TEXT);
     enum ica_status status = ica_models_want_json(command)

@@ -38,7 +38,7 @@ static enum ica_status append_identity(const struct ica_catalogue_entry *entry,
         {"untested:", entry->package.is_untested ? ICA_UNTESTED_TEXT : ""},
         {"outdated:", entry->is_outdated ? "`models verify` rebuilds it with faster graphs" : ""},
         {"problem:", entry->problem ? entry->problem : ""},
-        {"lies in:", entry->folder},
+        {"folder:", entry->folder},
         {"manifest:", entry->manifest_path},
         {"preset:", entry->package.preset},
     };
@@ -47,10 +47,10 @@ static enum ica_status append_identity(const struct ica_catalogue_entry *entry,
         status = append_line(out, lines[i].label, lines[i].text, err);
     }
     if (!status && entry->package.is_unverified) {
-        status = append_line(out, "unverified:",
-                             "nobody has confirmed what its files are; what comes is shown and has "
-                             "to be trusted",
-                             err);
+        status = append_line(
+            out, "unverified:",
+            "its files have no known hashes; `models pull` shows them and asks for confirmation",
+            err);
     }
     return status;
 }
@@ -68,12 +68,13 @@ static void describe_pixels(const struct ica_model *model, char *text, size_t si
         break;
     case ICA_RESIZE_PAD:
         (void)snprintf(way, sizeof way,
-                       "longer side resized to %u (%s), the rest filled with colour %u, %u, %u",
-                       crop->size, filter, crop->padding[0], crop->padding[1], crop->padding[2]);
+                       "longer side resized to %u (%s), padded with colour %u, %u, %u", crop->size,
+                       filter, crop->padding[0], crop->padding[1], crop->padding[2]);
         break;
     case ICA_RESIZE_CROP:
     default:
-        (void)snprintf(way, sizeof way, "shorter side resized to %u (%s%s), centre cut to %u x %u",
+        (void)snprintf(way, sizeof way,
+                       "shorter side resized to %u (%s%s), centre-cropped to %u x %u",
                        crop->short_side, filter,
                        crop->rounding != ICA_ROUND_NEAREST ? ", longer side rounded down" : "",
                        crop->size, crop->size);
@@ -84,7 +85,7 @@ static void describe_pixels(const struct ica_model *model, char *text, size_t si
     char numbers[160] = "the graph normalises the samples itself";
     if (model->input.is_float) {
         (void)snprintf(numbers, sizeof numbers,
-                       "samples less %.6g, %.6g, %.6g times %.6g, %.6g, %.6g (red, green, blue)",
+                       "samples minus %.6g, %.6g, %.6g, times %.6g, %.6g, %.6g (red, green, blue)",
                        (double)mean[0], (double)mean[1], (double)mean[2], (double)scale[0],
                        (double)scale[1], (double)scale[2]);
     }
@@ -98,7 +99,7 @@ static enum ica_status append_tensors(const struct ica_catalogue_entry *entry,
     char text[512];
     if (!model->input.name[0]) {
         (void)snprintf(text, sizeof text,
-                       "%u pixels, %zu numbers; tensors are found when it is pulled",
+                       "%u pixels, %zu dimensions; tensors are detected when it is pulled",
                        model->crop.size, model->dim);
         return append_line(out, "pictures:", entry->problem ? "" : text, err);
     }
@@ -117,7 +118,8 @@ static enum ica_status append_tensors(const struct ica_catalogue_entry *entry,
         return append_line(out, "captions:", text, err);
     }
     if (!status) {
-        (void)snprintf(text, sizeof text, "%s, %zu numbers%s", model->embedding_output, model->dim,
+        (void)snprintf(text, sizeof text, "%s, %zu dimensions%s", model->embedding_output,
+                       model->dim,
                        model->pooling == ICA_POOLING_FIRST  ? " (the first token's)"
                        : model->pooling == ICA_POOLING_MEAN ? " (the mean of all tokens)"
                                                             : "");

@@ -8,6 +8,7 @@
 #include "cli/commands.h"
 #include "cli/console.h"
 #include "cli/interrupt.h"
+#include "cli/listing.h"
 #include "cli/search/index_folders.h"
 #include "cli/search/search_model.h"
 
@@ -43,18 +44,48 @@ static enum ica_status append_generation(void *context, const char *folder,
     }
     free(shown);
     return status ? status
-                  : ica_buffer_append_text(
-                        &table->text, generation->is_current ? "\n" : " (not complete)\n", err);
+                  : ica_buffer_append_text(&table->text,
+                                           generation->is_current ? "\n" : " (incomplete)\n", err);
 }
 
-static enum ica_status list(struct ica_image_index *index, struct ica_error *err)
+static enum ica_status add_row(void *rows, const char *folder,
+                               const struct ica_index_generation *generation, struct ica_error *err)
 {
+    const struct ica_model *model = &generation->model;
+    (void)err;
+    ica_listing_add(rows, json_pack("{s:o, s:s, s:s, s:I, s:I, s:b}", "folder",
+                                    ica_listing_text(folder), "model", model->name, "version",
+                                    model->version, "images", (json_int_t)generation->n_images,
+                                    "failed", (json_int_t)generation->n_failed, "complete",
+                                    generation->is_current));
+    return ICA_OK;
+}
+
+static enum ica_status print_rows(struct ica_image_index *index,
+                                  const struct ica_settings *settings, struct ica_error *err)
+{
+    json_t *rows = json_array();
+    enum ica_status status = ica_image_index_list(index, NULL, add_row, &rows, err);
+    if (status) {
+        json_decref(rows);
+        return status;
+    }
+    return ica_listing_print_rows(settings, rows, "folders",
+                                  "folder,model,version,images,failed,complete", err);
+}
+
+static enum ica_status list(struct ica_image_index *index, const struct ica_settings *settings,
+                            struct ica_error *err)
+{
+    if (ica_listing_is_wanted(settings)) {
+        return print_rows(index, settings, err);
+    }
     size_t columns = ica_console_of(stdout).columns;
     struct table table = {.columns = columns > COLUMNS_BEFORE ? columns - COLUMNS_BEFORE : 1};
     ica_buffer_init(&table.text, MAX_TABLE_BYTES);
     enum ica_status status =
         ica_buffer_printf(&table.text, err, "%-*s %8s %6s %9s  %s\n", MODEL_COLUMNS, "model",
-                          "images", "bad", "vectors", "folder");
+                          "images", "failed", "size", "folder");
     size_t head = table.text.size;
     if (!status) {
         status = ica_image_index_list(index, NULL, append_generation, &table, err);
@@ -62,8 +93,8 @@ static enum ica_status list(struct ica_image_index *index, struct ica_error *err
     if (!status && table.text.size == head) {
         ica_buffer_clear(&table.text);
         status = ica_buffer_append_text(&table.text,
-                                        "Nothing is indexed yet: the first search of a folder does "
-                                        "it, or\n  image-cluster-ai index update DIR\n",
+                                        "Nothing is indexed yet. Search a folder to index it, or "
+                                        "run:\n  image-cluster-ai index update DIR\n",
                                         err);
     }
     if (!status) {
@@ -125,8 +156,8 @@ static enum ica_status remove_folder(const struct ica_settings *settings,
     return status || n_removed > 0
                ? status
                : ica_error_set(err, ICA_ENOTFOUND,
-                               "%.300s is not in the index%s%.100s: `image-cluster-ai index list` "
-                               "lists what is.",
+                               "%.300s is not in the index%s%.100s. `image-cluster-ai index list` "
+                               "shows the indexed folders.",
                                given, model ? " with model " : "", model ? model : "");
 }
 
@@ -151,11 +182,13 @@ enum ica_status ica_command_index(struct ica_program *program, const struct ica_
     if (!is_list && !is_update && !is_remove) {
         return ica_error_set(err, ICA_EINVALID, "index takes list, update DIR... or remove DIR...");
     }
-    enum ica_status status = program->open_index(program, settings, &index, err);
+    enum ica_status status =
+        ica_format_check(settings, verb, is_list ? ICA_LISTING_FORMATS : ICA_TABLE_ONLY, err);
+    status = status ? status : program->open_index(program, settings, &index, err);
     if (status) {
         return status;
     }
-    return is_list     ? list(index, err)
+    return is_list     ? list(index, settings, err)
            : is_update ? update(program, settings, index, err)
                        : remove_all(settings, index, err);
 }

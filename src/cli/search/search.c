@@ -27,23 +27,22 @@ static enum ica_status read_arguments(struct job *job, struct ica_error *err)
     const struct ica_settings *settings = job->settings;
     size_t n_words = *settings->image ? 0 : 1;
     if (settings->n_paths <= n_words) {
-        return ica_error_set(err, ICA_EINVALID,
-                             n_words ? "search takes words and the folders to search: search \"red "
-                                       "shoes\" photos/"
-                                     : "search --image takes the folders to search: search --image "
-                                       "mug.jpg photos/");
+        return ica_error_set(
+            err, ICA_EINVALID,
+            n_words ? "search takes a text and the folders to search: search \"red shoes\" photos/"
+                    : "search --image takes the folders to search: search --image "
+                      "mug.jpg photos/");
     }
     job->words = n_words ? settings->paths[0] : NULL;
     enum ica_status status =
         ica_index_folders_open(&job->folders, job->program, settings, settings->paths + n_words,
                                settings->n_paths - n_words, err);
     bool may_be_words = status == ICA_ENOTFOUND && n_words && settings->n_paths > 2;
-    return may_be_words
-               ? ica_error_set(err, status,
-                               "There is no folder %.200s: several words to look for are put in "
-                               "quotes, as in search \"red shoes\" photos/",
-                               settings->paths[job->folders.n + 1])
-               : status;
+    return may_be_words ? ica_error_set(err, status,
+                                        "Folder %.200s not found. To search for several words, put "
+                                        "them in quotes: search \"red shoes\" photos/",
+                                        settings->paths[job->folders.n + 1])
+                        : status;
 }
 
 static enum ica_status open_engine(struct job *job, struct ica_error *err)
@@ -131,9 +130,9 @@ static enum ica_status ask(struct job *job, struct ica_error *err)
     enum ica_status status = (job->words ? ask_by_text : ask_by_image)(job, &options, err);
     return status || job->found.hits.n_searched > 0
                ? status
-               : ica_error_set(err, ICA_EINVALID, "There is no image in %.200s.%s",
+               : ica_error_set(err, ICA_EINVALID, "No images found in %.200s.%s",
                                job->folders.items[0]->given,
-                               n_folders > 0 ? " Use --recursive to descend into folders." : "");
+                               n_folders > 0 ? " Use --recursive to include subfolders." : "");
 }
 
 static enum ica_status write_hits(struct job *job, struct ica_search_output *output,

@@ -12,11 +12,13 @@
 #include "base/text.h"
 #include "cli/console.h"
 #include "cli/folders.h"
+#include "cli/listing.h"
 #include "cli/output_file.h"
 #include "support/files/path.h"
 
 #define TABLE            "table"
 #define PATHS            "paths"
+#define CSV              "csv"
 #define GALLERY          "html"
 #define MAX_REPORT_BYTES ((size_t)8 << 30)
 #define PICTURE_SIDE     320
@@ -40,17 +42,17 @@ static enum ica_status check_format(const struct ica_search_output *output,
     const char *name = output->settings->format;
     bool is_paths = strcmp(name, PATHS) == 0;
     if (output->settings->ends_in_0 && !is_paths) {
-        return ica_error_set(err, ICA_EINVALID, "--null goes with --format paths only.");
+        return ica_error_set(err, ICA_EINVALID, "--null requires --format paths.");
     }
-    if (output->report || is_paths || strcmp(name, TABLE) == 0) {
+    if (output->report || is_paths || strcmp(name, TABLE) == 0 || strcmp(name, CSV) == 0) {
         return ICA_OK;
     }
     enum ica_status status = ica_error_set(err, ICA_EINVALID, ".");
     for (size_t i = 0; reports[i]; i++) {
         (void)ica_error_prefix(err, status, ", %s", reports[i]->name);
     }
-    return ica_error_prefix(err, status, "--format: \"%.80s\" is not one of " TABLE ", " PATHS,
-                            name);
+    return ica_error_prefix(err, status,
+                            "--format: \"%.80s\" is not one of " TABLE ", " PATHS ", " CSV, name);
 }
 
 /* The file source: hits are read where they are. */
@@ -175,9 +177,24 @@ static enum ica_status append_paths(const struct ica_search_output *output, stru
     return status;
 }
 
+static json_t *result_rows(const struct ica_search_answer *answer)
+{
+    json_t *rows = json_array();
+    for (size_t i = 0; i < answer->n_results; i++) {
+        const struct ica_search_result *result = &answer->results[i];
+        ica_listing_add(&rows, json_pack("{s:s, s:f, s:s?}", "image_id", result->image_id, "score",
+                                         result->score, "path_bytes", result->path_bytes));
+    }
+    return rows;
+}
+
 static enum ica_status print(const struct ica_search_output *output,
                              const struct ica_search_answer *answer, struct ica_error *err)
 {
+    if (strcmp(output->settings->format, CSV) == 0) {
+        return ica_listing_print_rows(output->settings, result_rows(answer), "results",
+                                      "image_id,score,path_bytes", err);
+    }
     struct ica_buffer text;
     ica_buffer_init(&text, MAX_REPORT_BYTES);
     bool is_paths = strcmp(output->settings->format, PATHS) == 0;

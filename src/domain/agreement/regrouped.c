@@ -68,36 +68,81 @@ static enum ica_status match(const struct numbered *before, const struct numbere
     return status;
 }
 
+/* Where the images of a group went. */
+struct fate {
+    bool is_continued;
+    size_t n_images;
+    int64_t target; /* the group that has most of them, if one has more than half */
+    size_t lead;    /* of `target` in the vote */
+    size_t n_in_target;
+};
+
+/* Boyer-Moore majority vote: one pass finds the only candidate, another counts its images. */
+static void find_targets(const struct numbered *before, const struct numbered *after, size_t n,
+                         struct fate *fates)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (before->groups[i] >= 0) {
+            struct fate *fate = &fates[before->groups[i]];
+            fate->target = fate->lead == 0 ? after->groups[i] : fate->target;
+            fate->lead = fate->target == after->groups[i] ? fate->lead + 1 : fate->lead - 1;
+            fate->n_images++;
+        }
+    }
+    for (size_t i = 0; i < n; i++) {
+        if (before->groups[i] >= 0) {
+            struct fate *fate = &fates[before->groups[i]];
+            fate->n_in_target += fate->target == after->groups[i];
+        }
+    }
+}
+
+static bool is_merged(const struct fate *fate)
+{
+    return !fate->is_continued && fate->target >= 0 && 2 * fate->n_in_target > fate->n_images;
+}
+
 static void list_matches(struct ica_regrouped *regrouped, const struct numbered *before,
-                         const struct numbered *after, const int64_t *ids, bool *continued)
+                         const struct numbered *after, const int64_t *ids, struct fate *fates)
 {
     for (size_t a = 0; a < after->n_groups; a++) {
         bool has_match = ids[a] < (int64_t)before->n_groups;
         regrouped->matches[regrouped->n_matches++] = (struct ica_group_match){
             .before = has_match ? before->numbers[ids[a]] : ICA_NO_CLUSTER,
             .after = after->numbers[a],
+            .merged_into = ICA_NO_CLUSTER,
         };
         if (has_match) {
-            continued[ids[a]] = true;
+            fates[ids[a]].is_continued = true;
         }
     }
     for (size_t b = 0; b < before->n_groups; b++) {
-        if (!continued[b]) {
-            regrouped->matches[regrouped->n_matches++] =
-                (struct ica_group_match){.before = before->numbers[b], .after = ICA_NO_CLUSTER};
+        if (!fates[b].is_continued) {
+            bool merged = is_merged(&fates[b]);
+            regrouped->matches[regrouped->n_matches++] = (struct ica_group_match){
+                .before = before->numbers[b],
+                .after = ICA_NO_CLUSTER,
+                .merged_into = merged ? after->numbers[fates[b].target] : ICA_NO_CLUSTER,
+                .n_merged = merged ? fates[b].n_in_target : 0,
+            };
         }
     }
 }
 
 static void list_moved(struct ica_regrouped *regrouped, const struct numbered *before,
-                       const struct numbered *after, const int64_t *ids, size_t n)
+                       const struct numbered *after, const int64_t *ids, const struct fate *fates,
+                       size_t n)
 {
     for (size_t i = 0; i < n; i++) {
         int64_t group = after->groups[i];
-        if (group >= 0 && ids[group] == before->groups[i]) {
+        int64_t old = before->groups[i];
+        if (group >= 0 && ids[group] == old) {
             regrouped->matches[group].n_shared++;
-        } else if (group >= 0 || before->groups[i] >= 0) {
+        } else if (group >= 0 || old >= 0) {
             regrouped->moved[regrouped->n_moved++] = i;
+        }
+        if (old >= 0 && is_merged(&fates[old]) && fates[old].target == group) {
+            regrouped->merged[regrouped->n_merged++] = i;
         }
     }
 }
@@ -109,25 +154,28 @@ enum ica_status ica_regrouped_find(const int64_t *before, const int64_t *after, 
     struct numbered new = {0};
     bool numbered = number_groups(&old, before, n) && number_groups(&new, after, n);
     int64_t *ids = ica_array_new(new.n_groups, sizeof *ids);
-    bool *continued = ica_array_new(old.n_groups, sizeof *continued);
+    struct fate *fates = ica_array_new(old.n_groups, sizeof *fates);
     *regrouped = (struct ica_regrouped){
         .matches = ica_array_new(old.n_groups + new.n_groups, sizeof *regrouped->matches),
         .moved = ica_array_new(n, sizeof *regrouped->moved),
+        .merged = ica_array_new(n, sizeof *regrouped->merged),
     };
     enum ica_status status = ICA_OK;
-    if (!numbered || !ids || !continued || !regrouped->matches || !regrouped->moved) {
+    if (!numbered || !ids || !fates || !regrouped->matches || !regrouped->moved ||
+        !regrouped->merged) {
         status = ica_error_nomem(err, "a comparison of groupings");
     }
     if (!status) {
         status = match(&old, &new, n, ids, err);
     }
     if (!status) {
-        list_matches(regrouped, &old, &new, ids, continued);
-        list_moved(regrouped, &old, &new, ids, n);
+        find_targets(&old, &new, n, fates);
+        list_matches(regrouped, &old, &new, ids, fates);
+        list_moved(regrouped, &old, &new, ids, fates, n);
     } else {
         ica_regrouped_clear(regrouped);
     }
-    free(continued);
+    free(fates);
     free(ids);
     numbered_clear(&new);
     numbered_clear(&old);
@@ -138,5 +186,6 @@ void ica_regrouped_clear(struct ica_regrouped *regrouped)
 {
     free(regrouped->matches);
     free(regrouped->moved);
+    free(regrouped->merged);
     *regrouped = (struct ica_regrouped){0};
 }

@@ -13,6 +13,10 @@ struct ica_group_match {
     int64_t before;
     int64_t after;
     size_t n_shared; /* images in both */
+    /* Of a group that none continues: the one that took more than half of its images, and how many.
+     * Otherwise negative, and 0. */
+    int64_t merged_into;
+    size_t n_merged;
 };
 
 /* Starts all zero. */
@@ -22,6 +26,8 @@ struct ica_regrouped {
         *matches; /* owned: each group once; those after by number, then gone ones */
     size_t n_moved;
     size_t *moved; /* owned, ascending: images that did not go the way of their group */
+    size_t n_merged;
+    size_t *merged; /* owned, ascending: those of `moved` that went along in a merge */
 };
 
 /* Compare the groups that `n` images are in, before and after; a negative number is no group, and

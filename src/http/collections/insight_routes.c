@@ -13,6 +13,7 @@
 #include "http/request/parameters.h"
 #include "http/request/validators.h"
 #include "http/server/client_monitor.h"
+#include "support/json/agreement_json.h"
 
 #define N_ROWS(table) (sizeof(table) / sizeof *(table))
 #define MAX_GROUPING  1000000
@@ -48,13 +49,6 @@ static json_t *label_name(const struct ica_folder_labels *labels, int64_t label)
     return json;
 }
 
-static json_t *agreement_json(const struct ica_agreement *agreement)
-{
-    return json_pack("{s:f, s:f, s:f, s:f}", "rand_index", agreement->rand_index, "precision",
-                     agreement->precision, "recall", agreement->recall, "purity",
-                     agreement->purity);
-}
-
 static json_t *labels_json(const struct ica_snapshot *snapshot,
                            const struct ica_folder_labels *labels, size_t limit)
 {
@@ -76,8 +70,8 @@ static json_t *labels_json(const struct ica_snapshot *snapshot,
                               label_name(labels, doubt->likely), "certainty", doubt->certainty));
     }
     return json_pack("{s:I, s:o, s:o, s:I, s:o}", "labels", (json_int_t)labels->n_names,
-                     "agreement", agreement_json(&labels->agreement), "groups", groups, "doubtful",
-                     (json_int_t)labels->doubts.n, "doubts", doubts);
+                     "agreement", ica_json_agreement(&labels->agreement), "groups", groups,
+                     "doubtful", (json_int_t)labels->doubts.n, "doubts", doubts);
 }
 
 enum MHD_Result ica_http_labels_reply(struct ica_http_request *request)
@@ -123,25 +117,35 @@ static const struct ica_option comparison_options[] = {
 
 #undef INTO
 
+static json_t *image_numbers_json(const struct ica_snapshot *snapshot, const size_t images[],
+                                  size_t n)
+{
+    json_t *numbers = json_array();
+    for (size_t i = 0; i < n; i++) {
+        numbers = ica_http_json_append(numbers, json_integer(snapshot->images->numbers[images[i]]));
+    }
+    return numbers;
+}
+
 static json_t *comparison_json(const struct ica_snapshot *snapshot,
                                const struct ica_agreement *agreement,
                                const struct ica_regrouped *regrouped)
 {
     json_t *matches = json_array();
-    json_t *moved = json_array();
     for (size_t i = 0; i < regrouped->n_matches; i++) {
         const struct ica_group_match *match = &regrouped->matches[i];
-        matches = ica_http_json_append(matches, json_pack("{s:o, s:o, s:I}", "before",
-                                                          ica_http_group_id(match->before), "after",
-                                                          ica_http_group_id(match->after), "images",
-                                                          (json_int_t)match->n_shared));
+        matches = ica_http_json_append(
+            matches, json_pack("{s:o, s:o, s:I, s:o, s:I}",                          //
+                               "before", ica_http_group_id(match->before),           //
+                               "after", ica_http_group_id(match->after),             //
+                               "images", (json_int_t)match->n_shared,                //
+                               "merged_into", ica_http_group_id(match->merged_into), //
+                               "merged_images", (json_int_t)match->n_merged));
     }
-    for (size_t i = 0; i < regrouped->n_moved; i++) {
-        moved = ica_http_json_append(moved,
-                                     json_integer(snapshot->images->numbers[regrouped->moved[i]]));
-    }
-    return json_pack("{s:o, s:o, s:o}", "agreement", agreement_json(agreement), "groups", matches,
-                     "moved", moved);
+    return json_pack("{s:o, s:o, s:o, s:o}", "agreement", ica_json_agreement(agreement), "groups",
+                     matches, "moved",
+                     image_numbers_json(snapshot, regrouped->moved, regrouped->n_moved), "merged",
+                     image_numbers_json(snapshot, regrouped->merged, regrouped->n_merged));
 }
 
 enum MHD_Result ica_http_comparison_reply(struct ica_http_request *request)

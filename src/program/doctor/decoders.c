@@ -33,14 +33,14 @@ static void check_helpers(struct ica_checkup *checkup)
         const char *name;
         const char *reads;
         const char *package;
-    } helpers[] = {{"develop-raw", "Raw photos without a large JPEG in them", "libraw-dev"},
+    } helpers[] = {{"develop-raw", "Raw photos without a large embedded JPEG", "libraw-dev"},
                    {"decode-jxl", "JPEG XL images", "libjxl-dev"},
                    {"draw-svg", "SVG drawings", "librsvg2-dev"}};
     for (size_t i = 0; i < sizeof helpers / sizeof *helpers; i++) {
         if (!ica_helper_exists(helpers[i].name)) {
             ica_checkup_add(checkup, "formats", ICA_CHECK_NOTE,
-                            "%s cannot be read, as the program %s is missing: install %s and build "
-                            "again, or install all that was built.",
+                            "%s cannot be read because the helper %s is missing. Install %s and "
+                            "rebuild, or reinstall the whole package.",
                             helpers[i].reads, helpers[i].name, helpers[i].package);
         }
     }
@@ -97,14 +97,14 @@ static void check_sandbox(const struct ica_settings *settings, struct ica_checku
     bool is_needed = settings->sandbox == ICA_SANDBOX_ON;
     enum ica_check_state state = is_needed ? ICA_CHECK_PROBLEM : ICA_CHECK_NOTE;
     if (try_sandbox(&closed, &err)) {
-        ica_checkup_add(checkup, "sandbox", state, "No image can be decoded in one: %s", err.text);
+        ica_checkup_add(checkup, "sandbox", state, "Decoding in the sandbox failed: %s", err.text);
     } else if (!closed) {
         ica_checkup_add(checkup, "sandbox", state,
-                        "Decoders could reach files and the network, as the kernel or the "
-                        "container forbids filters of system calls: allow seccomp.");
+                        "Decoders can access files and the network because the kernel or container "
+                        "forbids system call filters: allow seccomp.");
     } else {
         ica_checkup_add(checkup, "sandbox", ICA_CHECK_OK,
-                        "has decoded a picture without files and network");
+                        "decoded a test image without file or network access");
     }
 }
 

@@ -13,12 +13,12 @@ static void check_processors(struct ica_checkup *checkup)
 #ifdef __x86_64__
     if (!__builtin_cpu_supports("avx2")) {
         ica_checkup_add(checkup, "processors", ICA_CHECK_NOTE,
-                        "They have no AVX2, without which looking at an image takes several times "
-                        "as long: choose another machine, or a virtual one that passes it on.");
+                        "The CPU has no AVX2, so embedding is several times slower. Use another "
+                        "machine, or enable AVX2 in the virtual machine.");
         return;
     }
 #endif
-    ica_checkup_add(checkup, "processors", ICA_CHECK_OK, "%zu can be used",
+    ica_checkup_add(checkup, "processors", ICA_CHECK_OK, "%zu available",
                     ica_thread_executor_default_workers());
 }
 

@@ -34,8 +34,8 @@ static void check_default(struct program *program, const struct ica_settings *se
         ica_checkup_add(checkup, "model", ICA_CHECK_PROBLEM, "%s", err.text);
     } else {
         const struct ica_model *model = &program->embedder->model;
-        ica_checkup_add(checkup, "model", ICA_CHECK_OK, "%s@%s has looked at a picture",
-                        model->name, model->version);
+        ica_checkup_add(checkup, "model", ICA_CHECK_OK, "%s@%s embedded a test image", model->name,
+                        model->version);
     }
 }
 

@@ -23,7 +23,7 @@ static void check_port(const struct ica_settings *settings, uint64_t port, const
         (void)close(listener);
         ica_checkup_add(checkup, "port", ICA_CHECK_OK, "%u is free", number);
     } else if (status == ICA_EBUSY && !ica_health_ask(settings, port, url, NULL)) {
-        ica_checkup_add(checkup, "port", ICA_CHECK_OK, "%u has a server that is well",
+        ica_checkup_add(checkup, "port", ICA_CHECK_OK, "%u is used by a healthy server",
                         (unsigned)port);
     } else {
         ica_checkup_add(checkup, "port", ICA_CHECK_PROBLEM, "%s", err.text);
@@ -45,14 +45,14 @@ static void check_keys(struct program *program, const struct ica_settings *setti
     }
     if (store->ops->load(store, &keys, &err)) {
         ica_checkup_add(checkup, "keys", ICA_CHECK_PROBLEM,
-                        "%.400s The server does not start before that is mended.", err.text);
+                        "%.400s The server will not start until this is fixed.", err.text);
     } else if (keys.n == 0 && !ica_is_loopback(settings->listen)) {
         ica_checkup_add(checkup, "keys", ICA_CHECK_NOTE,
-                        "There are none: whoever reaches %.60s may group images, but see no "
-                        "collections. `image-cluster-ai keys create NAME` makes one.",
+                        "No API keys: anyone who can reach %.60s can group images, but cannot see "
+                        "collections. Create one with `image-cluster-ai keys create NAME`.",
                         settings->listen);
     } else if (keys.n == 0) {
-        ica_checkup_add(checkup, "keys", ICA_CHECK_OK, "none, and this machine needs none");
+        ica_checkup_add(checkup, "keys", ICA_CHECK_OK, "none; local access needs none");
     } else {
         ica_checkup_add(checkup, "keys", ICA_CHECK_OK, "%zu", keys.n);
     }
@@ -65,8 +65,8 @@ static void check_authorities(struct ica_checkup *checkup)
     const char *file = ica_curl_authorities();
     if (file && access(file, R_OK)) {
         ica_checkup_add(checkup, "certificates", ICA_CHECK_PROBLEM,
-                        "%.250s cannot be read, so that no model can be pulled: correct "
-                        "CURL_CA_BUNDLE or SSL_CERT_FILE.",
+                        "%.250s cannot be read, so models cannot be pulled. Check CURL_CA_BUNDLE "
+                        "or SSL_CERT_FILE.",
                         file);
     }
 }

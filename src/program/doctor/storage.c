@@ -44,18 +44,18 @@ static void check_place(const char *part, const char *path, const char *option,
     (void)snprintf(folder, sizeof folder, "%s", path);
     find_folder(folder);
     if (access(folder, W_OK | X_OK) || statvfs(folder, &disk)) {
-        ica_checkup_add(checkup, part, ICA_CHECK_PROBLEM,
-                        "Nothing can be written to %.250s: let this user do it, or name another "
-                        "place with %s.",
-                        folder, option);
+        ica_checkup_add(
+            checkup, part, ICA_CHECK_PROBLEM,
+            "%.250s is not writable. Fix its permissions, or choose another location with %s.",
+            folder, option);
         return;
     }
     double free_gb = (double)disk.f_bavail * (double)disk.f_frsize / GB;
     if (free_gb < LITTLE_GB) {
-        ica_checkup_add(checkup, part, ICA_CHECK_NOTE,
-                        "Only %.1f GB are free at %.250s: free some, or name another place with "
-                        "%s.",
-                        free_gb, path, option);
+        ica_checkup_add(
+            checkup, part, ICA_CHECK_NOTE,
+            "Only %.1f GB are free at %.250s. Free up space, or choose another location with %s.",
+            free_gb, path, option);
     } else {
         ica_checkup_add(checkup, part, ICA_CHECK_OK, "%.300s, %.0f GB free", path, free_gb);
     }
@@ -76,7 +76,7 @@ static void check_index(const struct ica_settings *settings, struct ica_checkup 
     if (ica_sqlite_check_index(path, &err)) {
         ica_checkup_add(checkup, "index", ICA_CHECK_PROBLEM, "%s", err.text);
     } else {
-        ica_checkup_add(checkup, "index", ICA_CHECK_OK, "%.300s is whole", path);
+        ica_checkup_add(checkup, "index", ICA_CHECK_OK, "%.300s is intact", path);
     }
 }
 
@@ -110,7 +110,7 @@ static void check_collections(const struct ica_settings *settings, struct ica_ch
     enum ica_status status = ica_sqlite_check_store(&store, &err);
     if (!status) {
         ica_checkup_add(checkup, "collections", ICA_CHECK_OK,
-                        "%.300s/" ICA_STORE_DATABASE " is whole", folder);
+                        "%.300s/" ICA_STORE_DATABASE " is intact", folder);
         ica_check_blobs_of_folder(folder, settings->blobs, checkup);
     } else if (status != ICA_ENOTFOUND) {
         ica_checkup_add(checkup, "collections", ICA_CHECK_PROBLEM, "%s", err.text);
@@ -125,9 +125,9 @@ static void check_cache(const struct ica_settings *settings, struct ica_checkup 
     if (*path) {
         check_place("cache", path, "--cache-dir", checkup);
     } else {
-        ica_checkup_add(checkup, "cache", ICA_CHECK_NOTE,
-                        "There is no folder to write it to, so that starting takes longer: name "
-                        "one with --cache-dir.");
+        ica_checkup_add(
+            checkup, "cache", ICA_CHECK_NOTE,
+            "There is no writable cache folder, so start-up is slower. Set one with --cache-dir.");
     }
 }
 
@@ -147,8 +147,8 @@ void ica_check_storage(const struct ica_settings *settings, struct ica_checkup *
     struct ica_error err = {0};
     if (ica_path_model_store(store, settings->models_dir, &err)) {
         ica_checkup_add(checkup, "user", ICA_CHECK_NOTE,
-                        "This user has no home: without HOME or XDG_DATA_HOME nothing is kept but "
-                        "where options say.");
+                        "This user has no home directory. Set HOME or XDG_DATA_HOME, or give each "
+                        "storage location as an option.");
     } else {
         check_place("models", store, "--models-dir", checkup);
     }

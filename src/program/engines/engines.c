@@ -77,8 +77,8 @@ static enum ica_status refuse(const struct registry *registry, const char *wante
         (void)snprintf(names + used, sizeof names - used, "%s%s", i ? ", " : "",
                        registry->devices[i].name);
     }
-    return ica_error_set(err, ICA_EINVALID, "There is no device \"%.40s\" here; there is: %s.",
-                         wanted, names);
+    return ica_error_set(err, ICA_EINVALID, "Device \"%.40s\" not found. Available: %s.", wanted,
+                         names);
 }
 
 static enum ica_status devices(struct ica_inference *self, struct ica_device list[],

@@ -16,7 +16,7 @@
 static const char header[] = "path,cluster,description,probability,outlier_score,nearest_cluster,"
                              "margin,noise,format,width,height,taken_at,error,"
                              "duplicate_set,model,weights_sha256,tags,path_bytes,"
-                             "town,region,country,country_code," ICA_QUALITY_COLUMNS "\r\n";
+                             "town,region,country,country_code," ICA_QUALITY_COLUMNS;
 
 /* Whose vectors the row rests on. */
 static enum ica_status append_model(const struct ica_model *model, struct ica_buffer *out,
@@ -93,11 +93,16 @@ static enum ica_status append_facts(const struct ica_membership *membership,
     return status;
 }
 
-static enum ica_status end_line(const struct ica_quality *quality, struct ica_buffer *out,
-                                struct ica_error *err)
+/* A collection has one more column. `group_id` is NULL for other results, negative for no group. */
+static enum ica_status end_line(const struct ica_quality *quality, const int64_t *group_id,
+                                struct ica_buffer *out, struct ica_error *err)
 {
     enum ica_status status = ica_buffer_append_text(out, ",", err);
     status = status ? status : ica_quality_append_csv(out, quality, err);
+    if (!status && group_id) {
+        status = *group_id < 0 ? ica_buffer_append_text(out, ",", err)
+                               : ica_buffer_printf(out, err, ",%lld", (long long)*group_id);
+    }
     return status ? status : ica_buffer_append_text(out, "\r\n", err);
 }
 
@@ -124,11 +129,12 @@ static enum ica_status append_image(const struct ica_result *result, size_t i,
     const struct ica_result_image *image = &result->images[i];
     status = status ? status : append_path_bytes(image->id, image->path_bytes, out, err);
     status = status ? status : append_place(&image->info.facts, result->language, out, err);
-    return status ? status : end_line(&image->quality, out, err);
+    const int64_t *group_id = result->group_ids ? &result->group_ids[membership->cluster] : NULL;
+    return status ? status : end_line(&image->quality, group_id, out, err);
 }
 
 static enum ica_status append_error(const struct ica_result_error *error,
-                                    const struct ica_model *model, struct ica_buffer *out,
+                                    const struct ica_result *result, struct ica_buffer *out,
                                     struct ica_error *err)
 {
     enum ica_status status = ica_csv_append_field(out, error->id, err);
@@ -142,11 +148,13 @@ static enum ica_status append_error(const struct ica_result_error *error,
         status = ica_buffer_append_text(out, ",", err);
     }
     if (!status) {
-        status = append_model(model, out, err);
+        status = append_model(&result->model, out, err);
     }
     status = status ? status : append_path_bytes(error->id, error->path_bytes, out, err);
     status = status ? status : ica_buffer_append_text(out, ",,,,", err);
-    return status ? status : end_line(&(struct ica_quality){0}, out, err);
+    const int64_t none = -1;
+    return status ? status
+                  : end_line(&(struct ica_quality){0}, result->group_ids ? &none : NULL, out, err);
 }
 
 static enum ica_status write_csv(const struct ica_result *result,
@@ -154,12 +162,13 @@ static enum ica_status write_csv(const struct ica_result *result,
                                  struct ica_error *err)
 {
     (void)options;
-    enum ica_status status = ica_buffer_append_text(out, header, err);
+    enum ica_status status =
+        ica_buffer_printf(out, err, "%s%s\r\n", header, result->group_ids ? ",group_id" : "");
     for (size_t i = 0; i < result->n_images && !status; i++) {
         status = append_image(result, i, out, err);
     }
     for (size_t e = 0; e < result->n_errors && !status; e++) {
-        status = append_error(&result->errors[e], &result->model, out, err);
+        status = append_error(&result->errors[e], result, out, err);
     }
     return status;
 }

@@ -94,7 +94,7 @@ static void group_name(struct page *page, size_t c)
         return;
     }
     ica_page_html(&page->base, "Group ");
-    ica_page_number(&page->base, c);
+    ica_page_number(&page->base, ica_result_group_number(page->result, c));
 }
 
 static void evidence(struct page *page, const struct ica_description *description)

@@ -114,6 +114,16 @@ static json_t *with_dates(json_t *json, const struct ica_result *result,
     return with_member(json, "last_taken_at", *last ? json_string(last) : json_null());
 }
 
+/* In a collection, add the id of the group that is cluster `c`. */
+static json_t *with_group(json_t *json, const struct ica_result *result, size_t c)
+{
+    if (!result->group_ids) {
+        return json;
+    }
+    int64_t id = result->group_ids[c];
+    return with_member(json, "group_id", id < 0 ? json_null() : json_integer(id));
+}
+
 json_t *ica_json_cluster(const struct ica_result *result, size_t c, bool name_is_text)
 {
     const struct ica_cluster *cluster = &result->clustering.clusters[c];
@@ -134,6 +144,7 @@ json_t *ica_json_cluster(const struct ica_result *result, size_t c, bool name_is
         "unclustered", cluster->unclustered,                                                     //
         "score", ica_json_real(description->score),                                              //
         "evidence", evidence_list(description));
+    json = with_group(json, result, c);
     return ica_clustering_has_events(&result->clustering) ? with_dates(json, result, cluster)
                                                           : json;
 }
@@ -219,6 +230,7 @@ json_t *ica_json_image(const struct ica_result *result, size_t i, bool thumbnail
                   "height", (json_int_t)image->info.height,                                  //
                   "taken_at", taken_at(&image->info),                                        //
                   "duplicate_set", duplicate_set(membership), "sha256", image->sha256);
+    json = with_group(json, result, (size_t)membership->cluster);
     json = with_member(json, "tags", tags_of(result, i));
     json = with_member(json, "quality", ica_json_quality(&image->quality));
     json = with_facts(json, image, result->language);

@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* --format for the commands that list things. Each lays out its own table; JSON and CSV are both
+ * written from one document. */
+#ifndef ICA_CLI_LISTING_H
+#define ICA_CLI_LISTING_H
+
+#include <jansson.h>
+
+#include "cli/settings.h"
+
+#define ICA_TABLE_ONLY      "table"
+#define ICA_TABLE_OR_JSON   "table, json"
+#define ICA_LISTING_FORMATS "table, json, csv"
+
+/* ICA_EINVALID if the flag --format names none of `formats`, which are those of the command's
+ * `verb` (or ""). A format from the environment or a config file may be meant for other commands,
+ * and always passes. */
+enum ica_status ica_format_check(const struct ica_settings *settings, const char *verb,
+                                 const char *formats, struct ica_error *err) ICA_MUST_CHECK;
+
+/* Whether the format is JSON or CSV. */
+bool ica_listing_is_wanted(const struct ica_settings *settings);
+
+/* A JSON string of any bytes, such as a path; null for NULL. */
+json_t *ica_listing_text(const char *bytes);
+
+/* Append `row` to the array `*rows`, which takes it over. If either is NULL or memory is short,
+ * both are released and `*rows` becomes NULL: only ica_listing_print() needs to be checked. */
+void ica_listing_add(json_t **rows, json_t *row);
+
+/* Print `document` as JSON, or the objects of its array `member` as CSV, and release it. `columns`
+ * is the CSV header, such as "path,score", and names the members to print; an array of texts is
+ * joined by spaces. ICA_ENOMEM, also if `document` is NULL; ICA_EIO. */
+enum ica_status ica_listing_print(const struct ica_settings *settings, json_t *document,
+                                  const char *member, const char *columns,
+                                  struct ica_error *err) ICA_MUST_CHECK;
+
+/* The same for a document that has only `rows`, which is released. */
+enum ica_status ica_listing_print_rows(const struct ica_settings *settings, json_t *rows,
+                                       const char *member, const char *columns,
+                                       struct ica_error *err) ICA_MUST_CHECK;
+
+#endif

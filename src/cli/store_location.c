@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "cli/store_location.h"
+
+#include <stdbool.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#define SPACE " \t\r\n"
+
+/* The length of the keyword if `text` begins with "keyword =", else 0. */
+static size_t keyword_length(const char *text)
+{
+    size_t length = strspn(text, "abcdefghijklmnopqrstuvwxyz_");
+    return text[length + strspn(text + length, SPACE)] == '=' ? length : 0;
+}
+
+static bool is_libpq_keyword(const char *word, size_t length)
+{
+    static const char *const keywords[] = {"host",    "hostaddr",   "port",     "dbname",
+                                           "user",    "password",   "passfile", "service",
+                                           "sslmode", "sslpassword"};
+    for (size_t i = 0; i < sizeof keywords / sizeof *keywords; i++) {
+        if (strlen(keywords[i]) == length && strncmp(keywords[i], word, length) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* It may begin with a rare keyword, but has a common one somewhere. "year=2025" is a folder. */
+static bool is_connection_string(const char *text)
+{
+    text += strspn(text, SPACE);
+    if (keyword_length(text) == 0) {
+        return false;
+    }
+    while (*text && !is_libpq_keyword(text, keyword_length(text))) {
+        text += strcspn(text, SPACE);
+        text += strspn(text, SPACE);
+    }
+    return *text != '\0';
+}
+
+enum ica_status ica_store_location_check(const char *location, const char *origin,
+                                         struct ica_error *err)
+{
+    struct stat facts;
+    if (!is_connection_string(location) ||
+        (stat(location, &facts) == 0 && S_ISDIR(facts.st_mode))) {
+        return ICA_OK;
+    }
+    return ica_error_set(err, ICA_EINVALID,
+                         "%s: key=value connection strings are not supported. Use "
+                         "postgres://USER@HOST/DATABASE, or put ./ before the name of a folder.",
+                         origin);
+}
