@@ -930,7 +930,7 @@ export interface components {
             }[];
             /**
              * @description Only where something is wrong with a file that was read all the same.
-             * @example The end of the file is missing; what is there was read.
+             * @example The file is truncated; the readable part was used.
              */
             note?: string;
             /** @description Only if asked for: an upright JPEG of at most 320 pixels a side as a `data:` URL. */

@@ -86,7 +86,8 @@ enum ica_status ica_base64_read(struct ica_buffer *out, const char *text, size_t
         }
         status = ica_buffer_append(out, block, used, err);
     }
-    return is_good ? status : ica_error_set(err, ICA_EINVALID, "This is no padded base64.");
+    return is_good ? status
+                   : ica_error_set(err, ICA_EINVALID, "Invalid base64, or missing padding.");
 }
 
 enum ica_status ica_base64_append_url(struct ica_buffer *out, const char *media_type,

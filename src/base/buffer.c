@@ -31,7 +31,7 @@ void ica_buffer_move(struct ica_buffer *to, struct ica_buffer *from)
 static enum ica_status reserve(struct ica_buffer *buffer, size_t extra, struct ica_error *err)
 {
     if (buffer->size > buffer->max_bytes || extra > buffer->max_bytes - buffer->size) {
-        return ica_error_set(err, ICA_ETOOLARGE, "More than the limit of %zu bytes.",
+        return ica_error_set(err, ICA_ETOOLARGE, "The data exceeds the limit of %zu bytes.",
                              buffer->max_bytes);
     }
     size_t needed = buffer->size + extra + 1;
@@ -82,7 +82,7 @@ enum ica_status ica_buffer_printf(struct ica_buffer *buffer, struct ica_error *e
     int length = vsnprintf(NULL, 0, format, args);
     va_end(args);
     enum ica_status status = length < 0
-                                 ? ica_error_set(err, ICA_EINVALID, "A text cannot be formatted.")
+                                 ? ica_error_set(err, ICA_EINVALID, "Cannot format a string.")
                                  : reserve(buffer, (size_t)length, err);
     if (!status) {
         (void)vsnprintf((char *)buffer->data + buffer->size, (size_t)length + 1, format, again);

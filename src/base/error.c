@@ -52,8 +52,8 @@ enum ica_status ica_error_newer_format(struct ica_error *err, const char *path, 
                                        int known)
 {
     return ica_error_set(err, ICA_EUNAVAILABLE,
-                         "%.200s was written by a newer version of this program (format %lld, this "
-                         "one knows %d): update the program.",
+                         "%.200s was written by a newer version of this program (format %lld; this "
+                         "version supports up to %d): update the program.",
                          path, format, known);
 }
 

@@ -57,7 +57,8 @@ static enum ica_status open_regular(const char *path, int *fd, uint64_t *size,
     struct stat facts;
     if (stat(path, &facts) == 0 && ica_is_locked_file(&facts)) {
         *fd = -1;
-        return ica_error_set(err, ICA_EINVALID, "It is a database that this program has open.");
+        return ica_error_set(err, ICA_EINVALID,
+                             "The file is a database that this program has open.");
     }
     *fd = open(path, O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK);
     if (*fd < 0) {
@@ -67,7 +68,7 @@ static enum ica_status open_regular(const char *path, int *fd, uint64_t *size,
         return ica_error_set_errno(err, errno);
     }
     if (!S_ISREG(facts.st_mode)) {
-        return ica_error_set(err, ICA_EINVALID, "It is not a regular file.");
+        return ica_error_set(err, ICA_EINVALID, "Not a regular file.");
     }
     *size = (uint64_t)facts.st_size;
     return ICA_OK;

@@ -95,7 +95,7 @@ enum ica_status ica_helper_start(const char *name, int input, int output, pid_t 
     char path[PATH_MAX];
     if (!find(name, path)) {
         return ica_error_set(err, ICA_EUNAVAILABLE,
-                             "This installation lacks %s, a helper that it needs for this.", name);
+                             "The helper program %s is missing from this installation.", name);
     }
     int failed = spawn(path, input, output, pid);
     return failed ? ica_error_set_errno(err, failed) : ICA_OK;
@@ -129,8 +129,7 @@ enum ica_status ica_helper_explain_signal(int end, struct ica_error *err)
 {
     return WTERMSIG(end) == SIGXCPU || WTERMSIG(end) == SIGKILL
                ? ica_error_set(err, ICA_ETOOLARGE, "Reading the file took too long.")
-               : ica_error_set(err, ICA_ECORRUPT,
-                               "The file is damaged, or would take too much memory.");
+               : ica_error_set(err, ICA_ECORRUPT, "The file is damaged or needs too much memory.");
 }
 
 /* What the end of the helper means. When it fails, its output is a sentence. */

@@ -209,9 +209,9 @@ void ica_option_expectation(const struct ica_option *option, char *text, size_t 
         [ICA_OPTION_NUMBER] = "a whole number from %s",
         [ICA_OPTION_SIZE] = "a size from %s, such as 500K, 32M or 2G",
         [ICA_OPTION_REAL] = "a number from %s",
-        [ICA_OPTION_TEXT] = "a text%s",
+        [ICA_OPTION_TEXT] = "a string%s",
         [ICA_OPTION_CHOICE] = "one of %s",
-        [ICA_OPTION_PATTERNS] = "one of " ICA_TEXT_OF(ICA_MAX_PATH_PATTERNS) " patterns at most%s",
+        [ICA_OPTION_PATTERNS] = "one of at most " ICA_TEXT_OF(ICA_MAX_PATH_PATTERNS) " patterns%s",
     };
     enum ica_option_type type = option->choices ? ICA_OPTION_CHOICE : option->type;
     char range[MAX_RANGE];

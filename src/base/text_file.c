@@ -83,10 +83,10 @@ enum ica_status ica_text_decode(struct ica_buffer *text, struct ica_error *err)
     for (size_t i = begin; i < text->size && !status; i++) {
         uint8_t byte = text->data[i];
         if (byte == 0) {
-            status = ica_error_set(err, ICA_EINVALID,
-                                   "Line %zu has a character that no text has: save the file as "
-                                   "plain text in UTF-8.",
-                                   line);
+            status = ica_error_set(
+                err, ICA_EINVALID,
+                "Line %zu contains an invalid character: save the file as plain text in UTF-8.",
+                line);
         } else if (byte != '\n' || before != '\r') { /* else it has ended the line already */
             text->data[kept++] = byte == '\r' ? '\n' : byte;
             line += byte == '\r' || byte == '\n';

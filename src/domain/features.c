@@ -11,7 +11,8 @@ static enum ica_status check_finite(const float *values, size_t n_rows, size_t n
         for (size_t k = 0; k < n_columns; k++) {
             if (!isfinite(values[i * n_columns + k])) {
                 return ica_error_set(err, ICA_EINVALID,
-                                     "Number %zu of image %zu's vector is not finite.", k, i);
+                                     "Value %zu of image %zu's embedding is NaN or infinite.", k,
+                                     i);
             }
         }
     }

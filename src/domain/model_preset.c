@@ -165,8 +165,8 @@ enum ica_status ica_model_preset_apply(const struct ica_model_preset *preset, si
 {
     if (size < ICA_MIN_MODEL_SIDE || size > ICA_MAX_MODEL_SIDE) {
         return ica_error_set(err, ICA_EINVALID,
-                             "The model's input has a side of %zu pixels; %d to %d are possible.",
-                             size, ICA_MIN_MODEL_SIDE, ICA_MAX_MODEL_SIDE);
+                             "The model's input is %zu pixels per side; expected %d to %d.", size,
+                             ICA_MIN_MODEL_SIDE, ICA_MAX_MODEL_SIDE);
     }
     const struct ica_crop *crop = &preset->crop;
     model->crop = *crop;

@@ -80,12 +80,12 @@ static const char *const phrases[N_PHRASES][ICA_LANGUAGE_COUNT] = {
     [MANY_IMAGES] = IN("{n} images", "{n} imagens", "{n} imágenes"),
     [ONE_GROUP] = IN("{n} group", "{n} grupo", "{n} grupo"),
     [MANY_GROUPS] = IN("{n} groups", "{n} grupos", "{n} grupos"),
-    [ONE_ALONE] = IN("{n} image alone", "{n} imagem avulsa", "{n} imagen suelta"),
-    [MANY_ALONE] = IN("{n} images alone", "{n} imagens avulsas", "{n} imágenes sueltas"),
+    [ONE_ALONE] = IN("{n} ungrouped image", "{n} imagem sem grupo", "{n} imagen sin grupo"),
+    [MANY_ALONE] = IN("{n} ungrouped images", "{n} imagens sem grupo", "{n} imágenes sin grupo"),
     [ONE_NEIGHBOUR] = IN("{n} neighbour", "{n} vizinho", "{n} vecino"),
     [MANY_NEIGHBOURS] = IN("{n} neighbours", "{n} vizinhos", "{n} vecinos"),
-    [ONE_ASKED] = IN("{n} group asked for", "{n} grupo pedido", "{n} grupo pedido"),
-    [MANY_ASKED] = IN("{n} groups asked for", "{n} grupos pedidos", "{n} grupos pedidos"),
+    [ONE_ASKED] = IN("{n} group requested", "{n} grupo pedido", "{n} grupo pedido"),
+    [MANY_ASKED] = IN("{n} groups requested", "{n} grupos pedidos", "{n} grupos pedidos"),
     [ONE_GIVEN_UP] =
         IN(" {n} was not compared with all others.", " {n} não foi comparada com todas as outras.",
            " {n} no se comparó con todas las demás."),
@@ -105,59 +105,57 @@ static const char *const phrases[N_PHRASES][ICA_LANGUAGE_COUNT] = {
                         " O relógio errado de uma câmera foi compensado em {n} imagens.",
                         " Se compensó el reloj desajustado de una cámara en {n} imágenes."),
 
-    [SINGLE] = IN("A single image is a group of its own.", "Uma única imagem é um grupo por si só.",
-                  "Una sola imagen es un grupo por sí misma."),
-    [NOTHING] = IN("None of the {images} clearly belongs together with another.",
-                   "Nenhuma das {images} combina claramente com outra.",
-                   "Ninguna de las {images} va claramente con otra."),
-    [ALL_ALIKE] = IN("All {images} make one group: on average, two of them are {own} likely to "
-                     "belong together, and no division would be clearer.",
-                     "As {images} formam um só grupo: em média, duas delas têm {own} de chance de "
-                     "combinar, e nenhuma divisão seria mais clara.",
+    [SINGLE] = IN("There is only one image, so it forms its own group.",
+                  "Há apenas uma imagem, que forma o seu próprio grupo.",
+                  "Solo hay una imagen, que forma su propio grupo."),
+    [NOTHING] = IN("None of the {images} is similar enough to another to form a group.",
+                   "Nenhuma das {images} é parecida o suficiente com outra para formar um grupo.",
+                   "Ninguna de las {images} se parece lo suficiente a otra para formar un grupo."),
+    [ALL_ALIKE] = IN("All {images} form one group: on average, two of them match with a "
+                     "probability of {own}, and no split would be clearer.",
+                     "As {images} formam um só grupo: em média, duas delas têm {own} de "
+                     "correspondência, e nenhuma divisão seria mais clara.",
                      "Las {images} forman un solo grupo: en promedio, dos de ellas tienen un {own} "
-                     "de probabilidad de ir juntas, y ninguna división sería más clara."),
+                     "de coincidencia, y ninguna división sería más clara."),
     [ALL_DIVIDED] =
-        IN("All {images} fell into {groups}, the clearest division found: on average, an image is "
-           "{own} likely to belong with the rest of its group, and {next} with the closest images "
-           "outside it.",
+        IN("All {images} fell into {groups}, the clearest split found: on average, an image's "
+           "match is {own} with its own group and {next} with the closest images outside it.",
            "As {images} formam {groups}, a divisão mais clara encontrada: em média, uma imagem tem "
-           "{own} de chance de combinar com o seu grupo e {next} com as mais parecidas de fora.",
+           "{own} de correspondência com o seu grupo e {next} com as mais parecidas fora dele.",
            "Las {images} forman {groups}, la división más clara encontrada: en promedio, una "
-           "imagen tiene un {own} de probabilidad de ir con su grupo y un {next} con las más "
-           "parecidas de fuera."),
-    [SOME_DIVIDED] =
-        IN("{grouped} of {images} fell into {groups}, the clearest division found: on average, an "
-           "image is {own} likely to belong with the rest of its group, and {next} with the "
-           "closest images outside it.",
-           "{grouped} das {images} formam {groups}, a divisão mais clara encontrada: em média, uma "
-           "imagem tem {own} de chance de combinar com o seu grupo e {next} com as mais parecidas "
-           "de fora.",
-           "{grouped} de las {images} forman {groups}, la división más clara encontrada: en "
-           "promedio, una imagen tiene un {own} de probabilidad de ir con su grupo y un {next} con "
-           "las más parecidas de fuera."),
+           "imagen tiene un {own} de coincidencia con su grupo y un {next} con las más parecidas "
+           "fuera de él."),
+    [SOME_DIVIDED] = IN(
+        "{grouped} of {images} fell into {groups}, the clearest split found: on average, an "
+        "image's match is {own} with its own group and {next} with the closest images outside it.",
+        "{grouped} das {images} formam {groups}, a divisão mais clara encontrada: em média, uma "
+        "imagem tem {own} de correspondência com o seu grupo e {next} com as mais parecidas fora "
+        "dele.",
+        "{grouped} de las {images} forman {groups}, la división más clara encontrada: en promedio, "
+        "una imagen tiene un {own} de coincidencia con su grupo y un {next} con las más parecidas "
+        "fuera de él."),
 
-    [HDBSCAN] = IN("HDBSCAN as asked ({selection}, groups of {min_size} or more, density of "
-                   "{neighbours}): of {images}, {grouped} fell into {groups} and {none} into none.",
-                   "HDBSCAN, como pedido ({selection}, grupos de {min_size} ou mais, densidade de "
-                   "{neighbours}): {found} a partir de {images}.",
-                   "HDBSCAN, como se pidió ({selection}, grupos de {min_size} o más, densidad de "
-                   "{neighbours}): {found} a partir de {images}."),
+    [HDBSCAN] =
+        IN("HDBSCAN ({selection}, groups of {min_size} or more, density from {neighbours}): of "
+           "{images}, {grouped} fell into {groups}, leaving {none} ungrouped.",
+           "HDBSCAN ({selection}, grupos de {min_size} ou mais, densidade de {neighbours}): "
+           "{found} a partir de {images}.",
+           "HDBSCAN ({selection}, grupos de {min_size} o más, densidad de {neighbours}): {found} a "
+           "partir de {images}."),
     [MOST_NEIGHBOURS] = IN(" About {recall} of the nearest neighbours were found.",
                            " Foram encontrados cerca de {recall} dos vizinhos mais próximos.",
                            " Se encontró cerca del {recall} de los vecinos más cercanos."),
     [FEW_NEIGHBOURS] =
-        IN(" About {recall} of the nearest neighbours were found, so that groups may be broken; an "
-           "exact search takes longer.",
+        IN(" About {recall} of the nearest neighbours were found, so some groups may be split; an "
+           "exact search avoids this but takes longer.",
            " Foram encontrados cerca de {recall} dos vizinhos mais próximos, por isso pode haver "
-           "grupos partidos; uma busca exata demora mais.",
+           "grupos divididos; uma busca exata evita isso, mas demora mais.",
            " Se encontró cerca del {recall} de los vecinos más cercanos, así que puede haber "
-           "grupos partidos; una búsqueda exacta tarda más."),
+           "grupos divididos; una búsqueda exacta lo evita, pero tarda más."),
     [AGGLOMERATIVE] =
-        IN("Agglomerative clustering as asked ({linkage}, {because}): of {images} came {found}.",
-           "Agrupamento aglomerativo, como pedido ({linkage}, {because}): {found} a partir de "
-           "{images}.",
-           "Agrupamiento aglomerativo, como se pidió ({linkage}, {because}): {found} a partir de "
-           "{images}."),
+        IN("Agglomerative clustering ({linkage}, {because}): {found} from {images}.",
+           "Agrupamento aglomerativo ({linkage}, {because}): {found} a partir de {images}.",
+           "Agrupamiento aglomerativo ({linkage}, {because}): {found} a partir de {images}."),
     [AVERAGE] = IN("average linkage", "distância média", "distancia media"),
     [COMPLETE] = IN("complete linkage", "maior distância", "distancia máxima"),
     [WARD] = IN("Ward's method", "método de Ward", "método de Ward"),
@@ -167,17 +165,14 @@ static const char *const phrases[N_PHRASES][ICA_LANGUAGE_COUNT] = {
            "corte con la mejor silueta media, {n}"),
     [NO_CUT] = IN("no cut has a silhouette above 0", "nenhum corte tem uma silhueta acima de 0",
                   "ningún corte tiene una silueta mayor que 0"),
-    [KMEANS] = IN("Spherical k-means as asked ({because}, seed {seed}): of {images} came {found}.",
-                  "K-means esférico, como pedido ({because}, semente {seed}): {found} a partir de "
-                  "{images}.",
-                  "K-means esférico, como se pidió ({because}, semilla {seed}): {found} a partir "
-                  "de {images}."),
-    [BEST_NUMBER] = IN("the number with the best mean silhouette, {n}",
-                       "o número com a melhor silhueta média, {n}",
-                       "el número con la mejor silueta media, {n}"),
-    [NO_NUMBER] =
-        IN("as no number has a silhouette above 0", "nenhum número tem uma silhueta acima de 0",
-           "ningún número tiene una silueta mayor que 0"),
+    [KMEANS] = IN("Spherical k-means ({because}, seed {seed}): {found} from {images}.",
+                  "K-means esférico ({because}, semente {seed}): {found} a partir de {images}.",
+                  "K-means esférico ({because}, semilla {seed}): {found} a partir de {images}."),
+    [BEST_NUMBER] = IN("k chosen by the best mean silhouette, {n}",
+                       "k escolhido pela melhor silhueta média, {n}",
+                       "k elegido por la mejor silueta media, {n}"),
+    [NO_NUMBER] = IN("no k has a silhouette above 0", "nenhum k tem uma silhueta acima de 0",
+                     "ningún k tiene una silueta mayor que 0"),
     [EVENTS] = IN("{events} found in {images} by time, place and content; everyday snapshots are "
                   "grouped by month or week.",
                   "{events} em {images}, por data, local e conteúdo; as fotos do dia a dia são "
@@ -293,7 +288,7 @@ static void set_percent(struct writer *writer, const char *name, int decimals, d
     set_phrase(writer, name, PERCENT);
 }
 
-/* "12 groups and 5 images alone" */
+/* "12 groups and 5 ungrouped images" */
 static void set_tally(struct writer *writer, const char *name, const struct ica_tally *tally)
 {
     set_count(writer, "groups", ONE_GROUP, tally->n_clusters);

@@ -88,14 +88,14 @@ static void jxl_choose_colours(JxlDecoder *decoder, const JxlBasicInfo *basics,
 
 static _Noreturn void fail(void)
 {
-    ica_helper_fail(ICA_ECORRUPT, "The JPEG XL data is damaged or ends early.");
+    ica_helper_fail(ICA_ECORRUPT, "The JPEG XL data is damaged or truncated.");
 }
 
 static void *get_memory(size_t count, size_t size)
 {
     void *memory = calloc(count, size);
     if (!memory) {
-        ica_helper_fail(ICA_ETOOLARGE, "The JPEG XL picture takes too much memory.");
+        ica_helper_fail(ICA_ETOOLARGE, "The JPEG XL image needs too much memory.");
     }
     return memory;
 }
@@ -106,7 +106,7 @@ static JxlDecoder *open_decoder(const struct ica_helper_input *input, int events
     JxlDecoder *decoder = JxlDecoderCreate(NULL);
     if (!decoder || JxlDecoderSubscribeEvents(decoder, events) != JXL_DEC_SUCCESS ||
         JxlDecoderSetInput(decoder, input->bytes, input->size) != JXL_DEC_SUCCESS) {
-        ica_helper_fail(ICA_ENOMEM, "There is no memory for a JPEG XL picture.");
+        ica_helper_fail(ICA_ENOMEM, "Not enough memory for a JPEG XL image.");
     }
     return decoder;
 }

@@ -64,12 +64,11 @@ int main(void)
     struct ica_helper_input input = ica_helper_begin(MAX_SECONDS, ICA_SANDBOX_NO_FILES);
     libraw_data_t *photo = libraw_init(LIBRAW_OPTIONS_NONE);
     if (!photo) {
-        ica_helper_fail(ICA_ENOMEM, "There is no memory for a raw photo.");
+        ica_helper_fail(ICA_ENOMEM, "Not enough memory for a RAW photo.");
     }
     int failed = open_photo(photo, &input);
     if (failed) {
-        ica_helper_fail(ICA_EUNAVAILABLE, "This kind of raw photo cannot be read here: %s.",
-                        libraw_strerror(failed));
+        ica_helper_fail(ICA_EUNAVAILABLE, "Unsupported RAW format: %s.", libraw_strerror(failed));
     }
     libraw_processed_image_t *preview = take_preview(photo);
     if (suffices(preview)) {
@@ -80,8 +79,7 @@ int main(void)
         give(preview);
     }
     if (failed || (failed = libraw_dcraw_ppm_tiff_writer(photo, "-"))) {
-        ica_helper_fail(ICA_ECORRUPT, "The raw photo cannot be developed: %s.",
-                        libraw_strerror(failed));
+        ica_helper_fail(ICA_ECORRUPT, "Cannot decode the RAW photo: %s.", libraw_strerror(failed));
     }
     ica_helper_end();
 }

@@ -58,7 +58,7 @@ int main(void)
         ica_helper_fail(ICA_ECORRUPT, "The SVG is damaged: %s", error->message);
     }
     if (!measure(drawing, &width, &height, &error)) {
-        ica_helper_fail(ICA_ECORRUPT, "The SVG cannot be drawn: %s",
+        ica_helper_fail(ICA_ECORRUPT, "Cannot render the SVG: %s",
                         error ? error->message : "it is empty.");
     }
     double scale = fmin(SHORT_SIDE / fmin(width, height), MAX_SIDE / fmax(width, height));
@@ -68,10 +68,10 @@ int main(void)
         cairo_image_surface_create(CAIRO_FORMAT_ARGB32, (int)page.width, (int)page.height);
     cairo_t *canvas = cairo_create(surface);
     if (!rsvg_handle_render_document(drawing, canvas, &page, &error)) {
-        ica_helper_fail(ICA_ECORRUPT, "The SVG cannot be drawn: %s", error->message);
+        ica_helper_fail(ICA_ECORRUPT, "Cannot render the SVG: %s", error->message);
     }
     if (cairo_surface_write_to_png_stream(surface, write_png, stdout)) {
-        ica_helper_fail(ICA_ENOMEM, "There is no memory for an SVG.");
+        ica_helper_fail(ICA_ENOMEM, "Not enough memory for an SVG.");
     }
     ica_helper_end();
 }

@@ -85,14 +85,14 @@ static inline enum ica_status ica_captioner_caption(struct ica_captioner *self, 
 {
     if (n == 0 || n > self->max_pictures || n_beams == 0 || n_beams > ICA_MAX_BEAMS) {
         return ica_error_set(err, ICA_EINVALID,
-                             "The captioning model takes 1 to %zu pictures and 1 to %d beams.",
+                             "The captioning model takes 1 to %zu images and 1 to %d beams.",
                              self->max_pictures, ICA_MAX_BEAMS);
     }
     for (size_t i = 0; i < n; i++) {
         if (pictures[i].width != self->crop.size || pictures[i].height != self->crop.size ||
             pictures[i].layout != ICA_PIXELS_RGB) {
             return ica_error_set(err, ICA_EINVALID,
-                                 "The captioning model takes RGB pictures of %u x %u.",
+                                 "The captioning model takes RGB images of %u x %u.",
                                  self->crop.size, self->crop.size);
         }
     }

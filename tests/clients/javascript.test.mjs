@@ -70,7 +70,7 @@ test("what goes wrong is an error with the server's sentence", async () => {
   const pictures = samples(1).map(picture);
   await assert.rejects(client.cluster(pictures, { clusters: "many" }), (error) => {
     assert.ok(error instanceof ImageClusterError);
-    assert.match(error.message, /"clusters" is "many", which is not a whole number/);
+    assert.match(error.message, /"clusters" has the invalid value "many": expected a whole number/);
     return error.field === "clusters" && error.status === 422;
   });
   await assert.rejects(new Client(server.api).collections(), { status: 401 });

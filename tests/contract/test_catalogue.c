@@ -390,8 +390,9 @@ static void test_formats(void **state)
     ica_manifest_catalogue_close(catalogue);
     assert_int_equal(open_one(GOOD_HEAD GOOD_SIZES "\"format\":2," GOOD_FILES, &catalogue, &err),
                      ICA_EUNAVAILABLE);
-    assert_non_null(strstr(err.text, "m.json was written by a newer version of this program "
-                                     "(format 2, this one knows 1): update the program."));
+    assert_non_null(strstr(err.text,
+                           "m.json was written by a newer version of this program (format 2; this "
+                           "version supports up to 1): update the program."));
     assert_int_equal(
         open_one(GOOD_HEAD GOOD_SIZES "\"format\":\"2\"," GOOD_FILES, &catalogue, &err),
         ICA_EINVALID);

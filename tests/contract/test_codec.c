@@ -367,7 +367,7 @@ static void test_names_what_it_cannot_read(void **state)
 {
     (void)state;
     static const char *const cases[][3] = {{"half-floats.tiff", "tiff", "TIFF"},
-                                           {"layers-only.psd", "psd", "layers only"}};
+                                           {"layers-only.psd", "psd", "no composite image"}};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct test_file file = test_file_read(cases[i][0]);
         struct ica_image_info info;

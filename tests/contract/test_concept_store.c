@@ -142,7 +142,8 @@ static void test_files_of_newer_programs(void **state)
     write_file(fixture, "{\"format\":\"image-cluster-ai own concepts 3\",\"concepts\":{}}");
     assert_int_equal(ica_concept_store_load(fixture->store, &loaded, &err), ICA_EUNAVAILABLE);
     assert_non_null(strstr(err.text, fixture->path));
-    assert_non_null(strstr(err.text, "newer version of this program (format 3, this one knows 2)"));
+    assert_non_null(strstr(
+        err.text, "newer version of this program (format 3; this version supports up to 2)"));
 }
 
 static void test_no_place_to_keep(void **state)

@@ -237,7 +237,7 @@ static void test_another_picture_is_noticed(void **state)
     }
     ica_proof_make(vector, DIM, model->proof);
     assert_int_equal(look(fixture, vector), ICA_EMODEL);
-    assert_non_null(strstr(fixture->err.text, "known picture"));
+    assert_non_null(strstr(fixture->err.text, "Self-test failed"));
 }
 
 /* The manifests of this program's own models hold the numbers; these are right. */

@@ -603,8 +603,9 @@ static void test_refuses_what_is_no_image(void **state)
 {
     static const char text[] = "Dear Sir or Madam, please find attached the photo you asked for.";
     check_refused(*state, (const uint8_t *)"", 0, ICA_EFORMAT, "empty");
-    check_refused(*state, (const uint8_t *)text, sizeof text - 1, ICA_EFORMAT, "not an image");
-    check_refused(*state, (const uint8_t *)"\xff\xd8\xff", 3, ICA_ECORRUPT, "ends early");
+    check_refused(*state, (const uint8_t *)text, sizeof text - 1, ICA_EFORMAT,
+                  "not in a recognised image format");
+    check_refused(*state, (const uint8_t *)"\xff\xd8\xff", 3, ICA_ECORRUPT, "truncated");
 }
 
 /* The upper half is there at least. */
@@ -648,12 +649,12 @@ static void test_reads_files_without_their_end(void **state)
 
 static void test_refuses_what_is_less_than_half(void **state)
 {
-    check_file_refused(*state, "colour.jpg", 100, ICA_ECORRUPT, "JPEG data ends early");
-    check_file_refused(*state, "progressive.jpg", 200, ICA_ECORRUPT, "JPEG data ends early");
-    check_file_refused(*state, "colour.png", 80, ICA_ECORRUPT, "PNG data ends early");
-    check_file_refused(*state, "lossless.webp", 30, ICA_ECORRUPT, "WebP data ends early");
-    check_file_refused(*state, "colour.gif", 160, ICA_ECORRUPT, "GIF data ends early");
-    check_file_refused(*state, "top-down.bmp", 3100, ICA_ECORRUPT, "BMP data ends early");
+    check_file_refused(*state, "colour.jpg", 100, ICA_ECORRUPT, "JPEG file is truncated");
+    check_file_refused(*state, "progressive.jpg", 200, ICA_ECORRUPT, "JPEG file is truncated");
+    check_file_refused(*state, "colour.png", 80, ICA_ECORRUPT, "PNG file is truncated");
+    check_file_refused(*state, "lossless.webp", 30, ICA_ECORRUPT, "WebP file is truncated");
+    check_file_refused(*state, "colour.gif", 160, ICA_ECORRUPT, "GIF file is truncated");
+    check_file_refused(*state, "top-down.bmp", 3100, ICA_ECORRUPT, "BMP file is truncated");
     check_file_refused(*state, "colour.tiff", 1000, ICA_ECORRUPT, "TIFF");
     check_file_refused(*state, "colour.avif", 60, ICA_ECORRUPT, "AVIF");
 }
@@ -701,7 +702,7 @@ static void test_exact_pixels_obey_the_limit(void **state)
     ica_decoded_clear(&decoded);
     request.exact = true;
     assert_int_equal(ica_decoder_decode(small.decoder, &request, &decoded, &err), ICA_ETOOLARGE);
-    assert_non_null(strstr(err.text, "bytes of memory; the limit is 1000. With fast"));
+    assert_non_null(strstr(err.text, "bytes of memory; the limit is 1000. Decoding in fast"));
     ica_decoded_clear(&decoded);
     close_decoder(&small);
     free(file.bytes);

@@ -199,7 +199,7 @@ static void test_redirections(void **state)
     assert_whole(it);
     file = make_file(it, "round");
     assert_int_equal(fetch(it, &file, NULL), ICA_EUNAVAILABLE);
-    assert_non_null(strstr(it->err.text, "without end"));
+    assert_non_null(strstr(it->err.text, "too many redirects"));
     file = make_file(it, "away");
     assert_int_equal(fetch(it, &file, NULL), ICA_EUNAVAILABLE);
     assert_non_null(strstr(it->err.text, "HTTPS"));
@@ -322,8 +322,13 @@ static void test_answers_that_are_no_file(void **state)
         const char *path;
         const char *said;
     } cases[] = {
-        {"401", "account"}, {"401", "no such file"}, {"403", "licence"}, {"404", "no such file"},
-        {"429", "later"},   {"500", "trouble"},      {"503", "trouble"},
+        {"401", "requires a login"},
+        {"401", "no longer exists"},
+        {"403", "licence"},
+        {"404", "no longer exists"},
+        {"429", "later"},
+        {"500", "server error"},
+        {"503", "server error"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct ica_model_file file = make_file(it, cases[i].path);

@@ -21,9 +21,9 @@
 
 #define PICTURE  "a picture"
 #define MAX_URLS 12
-#define HOST     "No images may be fetched from the host "
+#define HOST     "Fetching images from the host "
 #define SCHEMES                                                                                    \
-    "Images are fetched from addresses that begin with http:// or https:// and hold no user "      \
+    "An image URL must start with http:// or https:// and have no user "                           \
     "name.\n"
 
 static atomic_uint n_lookups;
@@ -169,7 +169,7 @@ static void assert_inner(struct fixture *it, const char *const hosts[])
         char place[64];
         (void)snprintf(place, sizeof place, "%s/", hosts[i]);
         assert_int_equal(fetch(it, "*", false, (const char *[]){place, NULL}), ICA_OK);
-        if (strcmp(it->found, "/ Its server has no public address.\n") != 0) {
+        if (strcmp(it->found, "/ The host does not resolve to a public address.\n") != 0) {
             fail_msg("%s: %s", hosts[i], it->found);
         }
     }
@@ -223,13 +223,11 @@ static void test_images_come_in_order(void **state)
                                   "pictures.test/large",   "pictures.test/gone",
                                   "pictures.test/picture", NULL};
     assert_int_equal(fetch(it, "*", true, places), ICA_OK);
-    assert_string_equal(it->found, "/silent It did not come within 1 s.\n"
-                                   "/picture " PICTURE "\n"
-                                   "/moved " PICTURE "\n"
-                                   "/round It is sent on more than 5 times.\n"
-                                   "/large It is larger than 32 bytes.\n"
-                                   "/gone Its server answers with status 404.\n"
-                                   "/picture " PICTURE "\n");
+    assert_string_equal(
+        it->found,
+        "/silent The download timed out after 1 s.\n/picture " PICTURE "\n/moved " PICTURE
+        "\n/round Too many redirects: the limit is 5.\n/large The download is larger than 32 "
+        "bytes.\n/gone The host returned status 404.\n/picture " PICTURE "\n");
 }
 
 /* Where an allowed server leads to is checked like what the user asks for. */
@@ -245,11 +243,10 @@ static void test_redirects_are_checked_again(void **state)
                                   NULL};
     char expected[1024];
     (void)snprintf(expected, sizeof expected,
-                   "/more.test " PICTURE "\n"
-                   "/inner.test Its server has no public address.\n"
-                   "/0 " HOST "0.0.0.0 at port %u.\n"
-                   "/other.example " HOST "other.example at port %u.\n"
-                   "/me@a.test " SCHEMES "/file " SCHEMES,
+                   "/more.test " PICTURE
+                   "\n/inner.test The host does not resolve to a public address.\n/0 " HOST
+                   "0.0.0.0 on port %u is not allowed.\n/other.example " HOST
+                   "other.example on port %u is not allowed.\n/me@a.test " SCHEMES "/file " SCHEMES,
                    it->port, it->port);
     assert_int_equal(fetch(it, "*.test", true, places), ICA_OK);
     assert_string_equal(it->found, expected);
@@ -279,11 +276,11 @@ static void test_other_addresses_are_refused(void **state)
         "http://",
     };
     assert_int_equal(fetch_urls(it, "pictures.test", urls, sizeof urls / sizeof *urls), ICA_OK);
-    assert_string_equal(it->found, "/a " SCHEMES "/a " SCHEMES "/b " SCHEMES "/c " HOST
-                                   "pictures.test at port 99.\n"
-                                   "/d " HOST "pictures.test.other.test at port 80.\n"
-                                   "/e " HOST "127.0.0.1 at port 80.\n"
-                                   "/f " SCHEMES "/ This is no address.\n");
+    assert_string_equal(it->found,
+                        "/a " SCHEMES "/a " SCHEMES "/b " SCHEMES "/c " HOST
+                        "pictures.test on port 99 is not allowed.\n/d " HOST
+                        "pictures.test.other.test on port 80 is not allowed.\n/e " HOST
+                        "127.0.0.1 on port 80 is not allowed.\n/f " SCHEMES "/ Invalid URL.\n");
     assert_int_equal(atomic_load(&n_lookups), 0);
 }
 

@@ -152,7 +152,7 @@ static void test_graphs_that_are_none_of_pictures(void **state)
     reset(state);
     output(good);
     pixels(8, 3, 224, 224);
-    assert_refused("fixed number");
+    assert_refused("fixed batch size");
     reset(state);
     output(good);
     pixels(1, 3, 224, 112);
@@ -164,7 +164,7 @@ static void test_graphs_that_are_none_of_pictures(void **state)
     reset(state);
     output(good);
     pixels(1, 1, 224, 224);
-    assert_refused("no picture");
+    assert_refused("no image input");
     reset(state);
     output(good);
     input(value("x", ICA_ELEMENT_OTHER, 4, 1, 3, 224, 224));
@@ -172,7 +172,7 @@ static void test_graphs_that_are_none_of_pictures(void **state)
     reset(state);
     output(good);
     input(value("", ICA_ELEMENT_F32, 4, 1, 3, 224, 224));
-    assert_refused("no name");
+    assert_refused("must have names");
 }
 
 static void test_outputs_that_are_no_vectors(void **state)
@@ -185,11 +185,11 @@ static void test_outputs_that_are_no_vectors(void **state)
     reset(state);
     pixels(ANY, 3, 224, 224);
     output(value("y", ICA_ELEMENT_F32, 2, ANY, ANY, 0, 0));
-    assert_refused("does not say how many");
+    assert_refused("embedding size is dynamic");
     reset(state);
     pixels(ANY, 3, 224, 224);
     output(value("y", ICA_ELEMENT_F32, 2, ANY, 70000, 0, 0));
-    assert_refused("too many");
+    assert_refused("too large");
 }
 
 /* Many long names are listed as far as there is room. */
@@ -200,7 +200,7 @@ static void test_long_lists_are_cut(void **state)
         input(value("a_rather_long_name_of_an_input_that_goes_on_and_on", ICA_ELEMENT_I64, 2, ANY,
                     ANY, 0, 0));
     }
-    assert_refused("no picture");
+    assert_refused("no image input");
 }
 
 static enum ica_status find_text(const char *preset)

@@ -97,12 +97,12 @@ static void test_says_what_is_wrong(void **state)
         {"", "Expected a table"},
         {"// exported\n[{\"path\": \"a.jpg\", \"label\": \"x\"}]", "Line 1: invalid JSON"},
         {"one column\na.jpg\n", "Expected a table"},
-        {"path,width\na.jpg,12\n", "None of its columns"},
-        {"{\"dogs\":[]}", "no clusters, annotations or labels"},
+        {"path,width\na.jpg,12\n", "None of the columns"},
+        {"{\"dogs\":[]}", "No clusters, annotations or labels"},
         {"{\"id\":\"a.jpg\",\"cluster\":2}\n{\"id\":\n", "Line 2"},
         {"{\n\"labels\": {\n\"a\": 1,}}", "Line 3: invalid JSON"},
         {"{\"classes\":[\"cats\"],\"labels\":{\"a\":1}}", "there are 1 classes"},
-        {"path,label\na.jpg,\"dogs\nb.jpg,cats\n", "quote is not closed"},
+        {"path,label\na.jpg,\"dogs\nb.jpg,cats\n", "Unclosed quote"},
     };
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
         struct ica_buffer out;

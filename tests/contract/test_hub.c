@@ -197,11 +197,11 @@ static void test_refusals_are_explained(void **state)
     assert_int_equal(describe(it, "private"), ICA_EDENIED);
     assert_non_null(strstr(it->err.text, "set HF_TOKEN"));
     assert_int_equal(fetch(it, "missing", ""), ICA_EUNAVAILABLE);
-    assert_non_null(strstr(it->err.text, "no such file, revision or repository"));
+    assert_non_null(strstr(it->err.text, "file, revision or repository not found"));
     assert_int_equal(setenv("HF_TOKEN", TOKEN, 1), 0);
     assert_int_equal(describe(it, "gated"), ICA_EDENIED);
     assert_int_equal(fetch(it, "gated", ""), ICA_EUNAVAILABLE);
-    assert_non_null(strstr(it->err.text, "your token gives no access"));
+    assert_non_null(strstr(it->err.text, "your token has no access"));
     assert_null(strstr(it->err.text, TOKEN));
 }
 

@@ -52,7 +52,7 @@ static enum ica_status list_files(struct ica_image_folder *self, const struct ic
     struct memory_folder *folder = (struct memory_folder *)self;
     while (folder->is_endless) {
         if (!ica_monitor_step(monitor, ICA_STAGE_FINDING, 0, 0)) {
-            return ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+            return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
         }
     }
     out->items = calloc(folder->n_files + 1, sizeof *out->items);

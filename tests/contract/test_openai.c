@@ -623,7 +623,7 @@ static void test_pictures_that_are_gone(void **state)
     fixture->clusters[0].n_representatives = 1;
     describe(fixture, 2);
     assert_string_equal(fixture->out[0].note,
-                        "No picture of it could be read again: The file is gone.");
+                        "Cannot reload any image of this group: The file is gone.");
     assert_described(fixture, 1);
 }
 
@@ -637,7 +637,7 @@ static void test_no_pictures_at_all(void **state)
     assert_int_equal(
         ica_describer_describe(fixture->describer, &request, NULL, fixture->out, &fixture->err),
         ICA_EUNAVAILABLE);
-    assert_non_null(strstr(fixture->err.text, "not kept"));
+    assert_non_null(strstr(fixture->err.text, "not available"));
     assert_int_equal(count(fixture), 0);
 }
 
@@ -717,7 +717,7 @@ static void test_nothing_but_thoughts(void **state)
     fixture->body = "{\"choices\":[{\"finish_reason\":\"stop\",\"message\":{\"content\":\"\","
                     "\"reasoning\":\"The capital is Canberra.\"}}]}";
     describe(fixture, 1);
-    assert_note(fixture, 0, "ran out of room");
+    assert_note(fixture, 0, "reached the token limit");
     assert_int_equal(count(fixture), 3);
 }
 
@@ -767,21 +767,20 @@ static void test_answers_without_use(void **state)
 {
     struct fixture *fixture = *state;
     static const char *const cases[][3] = {
-        {JSON_TYPE, "{\"choices\":[{\"message\":", "text that is not JSON"},
-        {JSON_TYPE, "", "not JSON"},
-        {JSON_TYPE, "\xFF\xFE", "not JSON"},
-        {"text/html; charset=utf-8", "<html>Login</html>", "with text/html that is not JSON"},
-        {JSON_TYPE, "[]", "without a description"},
-        {JSON_TYPE, "{}", "without a description"},
-        {JSON_TYPE, "{\"choices\":{}}", "without a description"},
-        {JSON_TYPE, "{\"choices\":[]}", "without a description"},
-        {JSON_TYPE, "{\"choices\":[{\"message\":{\"content\":null}}]}", "without a description"},
-        {JSON_TYPE, "{\"choices\":[{\"message\":{\"content\":7}}]}", "without a description"},
-        {JSON_TYPE, "{\"choices\":[{\"message\":{\"content\":\" \\n\"}}]}",
-         "without a description"},
-        {JSON_TYPE, "{\"choices\":[{\"message\":{\"content\":[\"a\",{}]}}]}",
-         "without a description"},
-        {JSON_TYPE, "{\"error\":\"no such image\"}", "without a description: no such image."},
+        {JSON_TYPE, "{\"choices\":[{\"message\":", "text that is not valid JSON"},
+        {JSON_TYPE, "", "not valid JSON"},
+        {JSON_TYPE, "\xFF\xFE", "not valid JSON"},
+        {"text/html; charset=utf-8", "<html>Login</html>",
+         "returned text/html that is not valid JSON"},
+        {JSON_TYPE, "[]", "no description"},
+        {JSON_TYPE, "{}", "no description"},
+        {JSON_TYPE, "{\"choices\":{}}", "no description"},
+        {JSON_TYPE, "{\"choices\":[]}", "no description"},
+        {JSON_TYPE, "{\"choices\":[{\"message\":{\"content\":null}}]}", "no description"},
+        {JSON_TYPE, "{\"choices\":[{\"message\":{\"content\":7}}]}", "no description"},
+        {JSON_TYPE, "{\"choices\":[{\"message\":{\"content\":\" \\n\"}}]}", "no description"},
+        {JSON_TYPE, "{\"choices\":[{\"message\":{\"content\":[\"a\",{}]}}]}", "no description"},
+        {JSON_TYPE, "{\"error\":\"no such image\"}", "no description: no such image."},
         {JSON_TYPE, "{\"choices\":[{\"message\":{\"content\":null,\"refusal\":\"No.\"}}]}",
          "declined"},
     };
@@ -806,14 +805,14 @@ static void test_errors_with_status_200(void **state)
         const char *words;
     } cases[] = {
         {"{\"error\":{\"code\":502,\"message\":\"Provider returned error\"}}", 4,
-         "answered 502 (bad gateway) four times: Provider returned error."},
+         "returned 502 (bad gateway) four times: Provider returned error."},
         {"{\"choices\":[{\"finish_reason\":\"error\",\"error\":{\"code\":429,\"message\":"
          "\"Slower\"},"
          "\"message\":{\"content\":\"A red\"}}]}",
-         4, "answered 429 (too many requests) four times: Slower."},
-        {"{\"error\":{\"code\":403,\"message\":\"Flagged\"}}", 1, "answered 403 (forbidden)."},
+         4, "returned 429 (too many requests) four times: Slower."},
+        {"{\"error\":{\"code\":403,\"message\":\"Flagged\"}}", 1, "returned 403 (forbidden)."},
         {"{\"error\":{\"code\":\"x\",\"message\":\"It broke\"},\"choices\":[]}", 1,
-         "answered without a description: It broke."},
+         "returned no description: It broke."},
     };
     fixture->mode = MODE_BODY;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
@@ -835,7 +834,7 @@ static void test_a_used_up_quota_ends_the_asking(void **state)
                     "\"insufficient_quota\",\"param\":null,\"code\":\"credit_balance_exhausted\"}}";
     fixture->config.n_parallel = 1;
     describe(fixture, MAX_CLUSTERS);
-    assert_note(fixture, 0, "answered 429 (too many requests): You exceeded your current quota.");
+    assert_note(fixture, 0, "returned 429 (too many requests): You exceeded your current quota.");
     assert_note(fixture, MAX_CLUSTERS - 1, "You exceeded your current quota.");
     assert_int_equal(count(fixture), 1);
 }
@@ -898,8 +897,8 @@ static void test_a_wait_without_measure(void **state)
     double before_s = now_s();
     describe(fixture, MAX_CLUSTERS);
     assert_true(now_s() - before_s < 10);
-    assert_note(fixture, 0, "asks for a wait of 3600 seconds");
-    assert_note(fixture, MAX_CLUSTERS - 1, "asks for a wait of 3600 seconds");
+    assert_note(fixture, 0, "Retry-After of 3600 seconds");
+    assert_note(fixture, MAX_CLUSTERS - 1, "Retry-After of 3600 seconds");
     assert_true(count(fixture) <= 4);
 }
 
@@ -911,15 +910,15 @@ static void test_statuses(void **state)
         size_t n_requests; /* for one cluster */
         const char *words;
     } cases[] = {
-        {500, 4, "answered 500 (internal error) four times: out of luck."},
-        {429, 4, "answered 429 (too many requests) four times: out of luck."},
+        {500, 4, "returned 500 (internal error) four times: out of luck."},
+        {429, 4, "returned 429 (too many requests) four times: out of luck."},
         {502, 4, "502"},
         {408, 4, "408"},
-        {400, 1, "answered 400 (bad request): out of luck."},
-        {404, 1, "answered 404 (not found): out of luck."},
+        {400, 1, "returned 400 (bad request): out of luck."},
+        {404, 1, "returned 404 (not found): out of luck."},
         {422, 1, "422"},
-        {418, 1, "answered 418: out of luck."},
-        {201, 1, "answered 201"},
+        {418, 1, "returned 418: out of luck."},
+        {201, 1, "returned 201"},
     };
     fixture->mode = MODE_BODY;
     fixture->body = "{\"error\":{\"message\":\"out of luck.\",\"type\":\"x\"}}";
@@ -940,10 +939,10 @@ static void test_what_servers_tell(void **state)
         {"{\"error\":\"no model 'x'\"}", "(not found): no model 'x'."},
         {"{\"message\":\"no route\"}", "(not found): no route."},
         {"{\"detail\":\"Not Found\"}", "(not found): Not Found."},
-        {"{\"detail\":[{\"msg\":\"x\"}]}", "answered 404 (not found)."},
-        {"<html>", "answered 404 (not found)."},
-        {"{\"error\":\"the key " KEY " is wrong\"}", "answered 404 (not found)."},
-        {"{\"error\":\"" FILLER " the key " KEY "\"}", "answered 404 (not found)."},
+        {"{\"detail\":[{\"msg\":\"x\"}]}", "returned 404 (not found)."},
+        {"<html>", "returned 404 (not found)."},
+        {"{\"error\":\"the key " KEY " is wrong\"}", "returned 404 (not found)."},
+        {"{\"error\":\"" FILLER " the key " KEY "\"}", "returned 404 (not found)."},
     };
     fixture->mode = MODE_BODY;
     fixture->status = 404;
@@ -969,12 +968,12 @@ static void check_refusal(struct fixture *fixture, int status, const char *words
 
 static void test_a_wrong_key_ends_the_asking(void **state)
 {
-    check_refusal(*state, 401, "answered 401 (unauthorized).");
+    check_refusal(*state, 401, "returned 401 (unauthorized).");
 }
 
 static void test_a_forbidden_model_ends_the_asking(void **state)
 {
-    check_refusal(*state, 403, "answered 403 (forbidden).");
+    check_refusal(*state, 403, "returned 403 (forbidden).");
 }
 
 static void test_closing_in_the_middle(void **state)
@@ -982,7 +981,7 @@ static void test_closing_in_the_middle(void **state)
     struct fixture *fixture = *state;
     fixture->mode = MODE_CUT;
     describe(fixture, 1);
-    assert_note(fixture, 0, "before its answer was complete four times");
+    assert_note(fixture, 0, "before the response was complete four times");
     assert_int_equal(count(fixture), 4);
 }
 
@@ -991,7 +990,7 @@ static void test_an_endless_answer(void **state)
     struct fixture *fixture = *state;
     fixture->mode = MODE_ENDLESS;
     describe(fixture, 1);
-    assert_note(fixture, 0, "more than 1 MiB");
+    assert_note(fixture, 0, "larger than the limit of 1 MiB");
     assert_int_equal(count(fixture), 1);
 }
 
@@ -1002,7 +1001,7 @@ static void test_a_slow_server(void **state)
     fixture->config.timeout_ms = 400;
     fixture->config.n_retries = 1;
     describe(fixture, 1);
-    assert_note(fixture, 0, "did not answer within 1 second.");
+    assert_note(fixture, 0, "did not respond within 1 second.");
     assert_int_equal(count(fixture), 1); /* it had the time of both attempts */
 }
 
@@ -1015,7 +1014,8 @@ static void test_nobody_there(void **state)
     test_http_server_close(gone);
     snprintf(fixture->url, sizeof fixture->url, "http://127.0.0.1:%u", port);
     describe(fixture, MAX_CLUSTERS);
-    snprintf(words, sizeof words, "at 127.0.0.1:%u could not be connected to four times.", port);
+    snprintf(words, sizeof words, "at 127.0.0.1:%u did not accept the connection four times.",
+             port);
     assert_non_null(strstr(fixture->out[0].note, words));
     assert_non_null(strstr(fixture->out[MAX_CLUSTERS - 1].note, words));
 }
@@ -1031,7 +1031,7 @@ static void test_redirects_are_not_followed(void **state)
     fixture->status = 307;
     fixture->headers = location;
     describe(fixture, 1);
-    assert_note(fixture, 0, "answered 307 (redirect)");
+    assert_note(fixture, 0, "returned 307 (redirect)");
     assert_int_equal(count(fixture), 1);
     assert_int_equal(test_http_server_count(other), 0);
     test_http_server_close(other);
@@ -1048,7 +1048,7 @@ static void test_budget(void **state)
     }
     for (size_t c = 3; c < 5; c++) {
         assert_string_equal(fixture->out[c].note,
-                            "The budget of 3 requests to the captioning server was used up.");
+                            "The limit of 3 requests to the captioning server was reached.");
     }
     assert_int_equal(count(fixture), 3);
 }
@@ -1061,8 +1061,8 @@ static void test_budget_counts_retries(void **state)
     fixture->config.budget = 2;
     fixture->config.n_parallel = 1;
     describe(fixture, 2);
-    assert_non_null(strstr(fixture->out[0].note, "budget of 2 requests"));
-    assert_non_null(strstr(fixture->out[1].note, "budget of 2 requests"));
+    assert_non_null(strstr(fixture->out[0].note, "limit of 2 requests"));
+    assert_non_null(strstr(fixture->out[1].note, "limit of 2 requests"));
     assert_int_equal(count(fixture), 2);
 }
 

@@ -70,12 +70,12 @@ static void test_what_is_wrong_is_named(void **state)
         const char *text;
         const char *reason;
     } cases[] = {
-        {"row\t0\t1\tAQL/\n", "which model"},
-        {"model\teye\tabc\t0\n", "which model"},
+        {"row\t0\t1\tAQL/\n", "model name is missing"},
+        {"model\teye\tabc\t0\n", "model name is missing"},
         {"model\teye\tabc\t3\n", "0 rows"},
         {"model\teye\tabc\t3\nrow\tx\t1\tAQL/\n", "line 2: the bias or the scale"},
-        {"model\teye\tabc\t3\nrow\t0\t1\tAQI=\n", "has not 3 weights"},
-        {"model\teye\tabc\t3\nrow\t0\t1\t!!!!\n", "has not 3 weights"},
+        {"model\teye\tabc\t3\nrow\t0\t1\tAQI=\n", "must have 3 base64-encoded weights"},
+        {"model\teye\tabc\t3\nrow\t0\t1\t!!!!\n", "must have 3 base64-encoded weights"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct ica_weight_rows rows = {0};

@@ -128,9 +128,9 @@ static void test_what_is_wrong_is_named(void **state)
         const char *rows;
         const char *text;
     } cases[] = {
-        {"colour\tbeige\tbeige\n", "no such word"},
-        {"word\tbut\tbut\n", "no such word"},
-        {"order\tadjectives\tbeside\n", "no such word"},
+        {"colour\tbeige\tbeige\n", "not in the vocabulary"},
+        {"word\tbut\tbut\n", "not in the vocabulary"},
+        {"order\tadjectives\tbeside\n", "not in the vocabulary"},
         {"name\tdog\tx\tdog\tdogs\n", "gender"},
         {"name\tdog\t\tdog\tdogs\n", "gender"},
         {"name\tdog\tn\tdog\n", "missing or too long"},
@@ -163,7 +163,7 @@ static void test_a_missing_word_is_named(void **state)
     assert_int_equal(
         ica_wording_table_read(&wording, &translations, "/tmp", path + strlen("/tmp/"), &err),
         ICA_EMODEL);
-    assert_non_null(strstr(err.text, "lacks the word \"with\""));
+    assert_non_null(strstr(err.text, "is missing the word \"with\""));
     ica_translations_clear(&translations);
     (void)unlink(path);
 }

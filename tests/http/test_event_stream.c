@@ -39,7 +39,7 @@ static enum ica_status describe(struct ica_describer *self,
     const struct timespec pause = {.tv_nsec = 1000000};
     do {
         if (!ica_monitor_step(monitor, "describing", 0, n)) {
-            return ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+            return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
         }
         (void)nanosleep(&pause, NULL);
     } while (describer_waits);

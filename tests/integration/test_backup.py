@@ -77,7 +77,7 @@ class Backups(BackupTest):
 
     def test_a_missing_store_is_an_error_and_is_not_created(self):
         self.fails(NOT_FOUND, "There is no store", "backup", self.backup, store=self.folder / "typo")
-        self.fails(NOT_FOUND, "There is no backup", "restore", self.folder / "typo")
+        self.fails(NOT_FOUND, "No backup found", "restore", self.folder / "typo")
         self.assertFalse((self.folder / "typo").exists() or self.backup.exists())
 
     def test_only_an_unused_backup_is_replaced(self):
@@ -86,7 +86,7 @@ class Backups(BackupTest):
         self.fails(INVALID, "--force", "backup", self.backup)
         self.command("backup", self.backup, "--force")
         self.assertEqual(self.contents(self.backup), ["Later", "Shop"])
-        self.fails(INVALID, "move it away", "backup", self.backup, "--force")
+        self.fails(INVALID, "move the file away", "backup", self.backup, "--force")
         self.fails(INVALID, "the store itself", "backup", self.store, "--force")
 
     def test_lost_uploads_are_named(self):

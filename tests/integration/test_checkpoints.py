@@ -206,7 +206,7 @@ class FromFolder(Case):
             (vision(num_hidden_layers=3), MODEL, "encoder.layers.2.layer_norm1", "is missing"),
             (vision(num_hidden_layers=10 ** 9), INVALID, "num_hidden_layers", "1 to 128"),
             (vision(num_attention_heads=5), MODEL, "multiple of"),
-            (vision(patch_size=64), MODEL, "whole patch"),
+            (vision(patch_size=64), MODEL, "one patch"),
             (vision(hidden_act="mish"), INVALID, "hidden_act", "gelu"),
             (processor(size={"height": 48, "width": 48}), MODEL, "48 pixels", "takes 32"),
             (processor(size={"height": 32, "width": 48}), INVALID, "preprocessor_config.json", "square"),

@@ -187,7 +187,7 @@ class CliTest(unittest.TestCase):
         texts = [c["description"] for c in document["clusters"]]
         self.assertEqual(len(set(texts)), len(texts))
         self.assertLessEqual({c["description_note"] for c in document["clusters"]},
-                             {None, "The caption names what the pictures do not seem to show."})
+                             {None, "The caption does not seem to match the images."})
         again, _ = self.cluster("photos", *blip, "--threads", "1")
         self.assertEqual([c["description"] for c in again["clusters"]], texts)
         joined, _ = self.cluster("photos", *blip, "--strategy", "poc")
@@ -280,7 +280,7 @@ class CliTest(unittest.TestCase):
         # What is named itself is answered for itself, but told of with the others.
         document, messages = self.cluster("photos/IMG_1.MOV", *document["clusters"][0]["image_ids"], *SMALL_MODEL)
         self.assertEqual([(e["file"], e["reason"]) for e in document["errors"]],
-                         [("photos/IMG_1.MOV", "MOV files cannot be read.")])
+                         [("photos/IMG_1.MOV", "MOV files are not supported.")])
         self.assertNotIn("skipped", document)
         self.assertIn("1 file skipped: 1 MOV\n", messages)
         self.assertNotIn("could not be read", messages)
@@ -480,7 +480,7 @@ class CliTest(unittest.TestCase):
         self.assert_fails(TOO_LARGE, "limit", "cluster", "photos", "--max-file-size", "1K")
         self.assert_fails(TOO_LARGE, "limit", "cluster", "photos", "--max-pixels", "1000")
         shutil.copy(IMAGES / "60000x60000.png", self.folder / "huge.png")
-        self.assert_fails(TOO_LARGE, "With fast instead of exact pixels", "cluster", "huge.png",
+        self.assert_fails(TOO_LARGE, "fast mode instead of exact mode", "cluster", "huge.png",
                           "--pixels", "exact", "--max-pixels", "4000000000")
         self.assert_fails(NOT_FOUND, "no/where", "cluster", "no/where")
         self.assert_fails(NOT_FOUND, "no.ini", "cluster", "photos", "--config", "no.ini")

@@ -202,7 +202,7 @@ class Disks(FaultTest):
         subprocess.run(["mount", "-o", "remount,ro", disk], check=True)
         self.assertIn("Anna's birthday", self.command("show", "photos"))
         self.assertEqual(len(self.command("search", "photos", "red-0.png").splitlines()), 4)
-        self.assertIn("written", self.run_command("redo", "photos").stderr)
+        self.assertIn("read-only", self.run_command("redo", "photos").stderr)
         with self.serve(*NEVER) as server:
             collection = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
             self.assertEqual(server.groups(collection)["Sea"], ("blue-0.png", "blue-1.png"))
@@ -239,7 +239,7 @@ class Disks(FaultTest):
                 self.assertEqual(answer.status, 403, answer.body)
                 self.assertIn("written", answer.json["detail"])
             time.sleep(1.5)
-            self.assertLess(server.read_log().count("not written"), 4, server.read_log())
+            self.assertLess(server.read_log().count("is read-only"), 4, server.read_log())
         self.assertIn("Shop", self.command())
 
 

@@ -59,7 +59,7 @@ class CollectionLists(CollectionTest):
         self.assertRegex(self.command("import", "photos", listed), r" 2  7 ")
 
     def test_import_refused(self):
-        for text, words in (("a.jpg,dogs\n", "None of its 1 images"), ("{}", "no clusters"),
+        for text, words in (("a.jpg,dogs\n", "None of its 1 images"), ("{}", "No clusters"),
                             ("dogs", "Expected a table"), ("path,label\nred-0.png,\n", "has a label")):
             with self.subTest(text):
                 done = self.run_command("import", "photos", self.write_list("bad.csv", text))

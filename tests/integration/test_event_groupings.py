@@ -47,7 +47,7 @@ class EventGroupings(CollectionTest):
         self.assertEqual([(c["size"], c["first_taken_at"], c["last_taken_at"], c["unclustered"]) for c in clusters],
                          [(3, "2024-09-20T09:00:00", "2024-09-20T10:20:00", False),
                           (8, "2025-07-12T10:00:00", "2025-07-13T12:00:00", False), (1, None, None, True)])
-        self.assertIn("--noise makes no difference to the strategy events", done.stderr)
+        self.assertIn("--noise has no effect with the strategy events", done.stderr)
 
     def test_new_photos_extend_events_and_decisions_hold(self):
         with self.serve() as server:

@@ -183,7 +183,7 @@ class BadInput(TestCase):
         answer = default.cluster([RED, ("cut.jpg", photo[:len(photo) * 9 // 10])])
         red, cut = self.assert_clustered(answer, ["red.png", "cut.jpg"])["images"]
         self.assertNotIn("note", red)
-        self.assertIn("end of the file is missing", cut["note"])
+        self.assertIn("file is truncated", cut["note"])
 
     def test_extreme_shapes_are_images(self):
         for width, height in ((1, 1), (1, 20000), (20000, 1)):

@@ -73,7 +73,7 @@ class LibraryTest(unittest.TestCase):
             self.assertEqual({r["image_id"][:8] for r in document["results"]}, {"deep/mug"})
             self.assertEqual(self.names(server, image_id="candle-1.jpg", threshold="0.99"),
                              ["candle-1.jpg"])
-            self.assertIn("no image nobody.jpg", self.search(server, 404, image_id="nobody.jpg")["detail"])
+            self.assertIn("Image nobody.jpg not found", self.search(server, 404, image_id="nobody.jpg")["detail"])
             for field, parameters in (("image_id", {}), ("limit", {"image_id": "a", "limit": "0"}),
                                       ("threshold", {"image_id": "a", "threshold": "2"}),
                                       ("text", {"text": ""}), ("colour", {"colour": "red"}),
@@ -110,7 +110,7 @@ class LibraryTest(unittest.TestCase):
             self.assertEqual(document["query"], {"text": "a mug", "image": None})
             self.assertEqual((len(document["results"]), document["searched"]), (3, 10))
             self.assertEqual(self.search(server, text="a mug", limit=3), document)
-            self.assertIn("no words", self.search(server, 400, text=" ")["detail"])
+            self.assertIn("query is empty", self.search(server, 400, text=" ")["detail"])
         # Another model: until its vectors are complete, the words of the old one are answered.
         self.many_photos(200)
         with self.serve(*store, model=("--model", MODEL)) as server:

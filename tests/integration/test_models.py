@@ -224,14 +224,14 @@ class ModelsTest(unittest.TestCase):
         lonely = self.folder / "lonely.onnx"
         shutil.copy(GRAPHS / "external.onnx", lonely)
         for code, said, path in (
-                (MODEL, "cut off", cut), (MODEL, "no ONNX", text), (MODEL, "no ONNX", empty),
+                (MODEL, "truncated", cut), (MODEL, "Not an ONNX", text), (MODEL, "Not an ONNX", empty),
                 (NOT_FOUND, "external.onnx_data", lonely),
                 (NOT_FOUND, "nowhere.onnx", self.folder / "nowhere.onnx"),
-                (MODEL, "takes no picture", GRAPHS / "no-image.onnx"),
+                (MODEL, "no image input", GRAPHS / "no-image.onnx"),
                 (MODEL, "image_embeds [?, 3, 32, 32]", GRAPHS / "wrong-rank.onnx"),
-                (MODEL, "fixed number", GRAPHS / "four-at-once.onnx"),
-                (MODEL, "finite", GRAPHS / "infinite.onnx"),
-                (MODEL, "the same numbers", GRAPHS / "constant.onnx"),
+                (MODEL, "fixed batch size", GRAPHS / "four-at-once.onnx"),
+                (MODEL, "NaN or infinity", GRAPHS / "infinite.onnx"),
+                (MODEL, "the same embedding", GRAPHS / "constant.onnx"),
                 (INVALID, "../outside.bin", GRAPHS / "outside.onnx"),
                 (INVALID, "/outside.bin", GRAPHS / "absolute.onnx")):
             with self.subTest(path.name):
@@ -240,8 +240,8 @@ class ModelsTest(unittest.TestCase):
         self.assertEqual(sorted(os.listdir(self.store)), [".lock"])
         self.bad(INVALID, "dinov2-poc", "add", GRAPHS / "open-sides.onnx")
         self.bad(INVALID, "dinov2-poc", "add", GRAPHS / "open-sides.onnx", "--preset", "nothing")
-        self.bad(MODEL, "named", "add", GRAPHS / "clip-vision.onnx", "--output", "nothing")
-        self.bad(INVALID, "no name", "add", GRAPHS / "clip-vision.onnx", "--name", "../mine")
+        self.bad(MODEL, "specified output", "add", GRAPHS / "clip-vision.onnx", "--output", "nothing")
+        self.bad(INVALID, "Invalid model name", "add", GRAPHS / "clip-vision.onnx", "--name", "../mine")
 
     def test_damage_is_noticed(self):
         """Bytes that change in the middle of a file, whose size stays."""
@@ -425,9 +425,9 @@ class ModelsTest(unittest.TestCase):
     def test_what_differs_is_refused(self):
         self.offer()
         self.server.files["/clip-vision.onnx"] = (GRAPHS / "tokens.onnx").read_bytes()
-        self.bad(MODEL, "another file", "pull", "offered")
+        self.bad(MODEL, "the manifest expects", "pull", "offered")
         self.offer(dimension=9)
-        self.bad(MODEL, "the manifest says 9", "pull", "offered")
+        self.bad(MODEL, "the manifest expects 9", "pull", "offered")
         self.good("remove", "offered")  # what was kept of it
         self.offer(known=False)
         said = self.bad(4, "--max-model-size", "pull", "offered", "--max-model-size", "100")
@@ -443,7 +443,7 @@ class ModelsTest(unittest.TestCase):
         placed.mkdir()
         self.bad(NOT_FOUND, "clip-vision.onnx", "verify", "offered")
         (placed / "clip-vision.onnx").write_bytes(content + b"x")
-        self.bad(MODEL, "not the file", "verify", "offered")
+        self.bad(MODEL, "does not match the manifest", "verify", "offered")
         (placed / "clip-vision.onnx").write_bytes(content)
         self.assertIn("it works", self.good("verify", "offered"))
         self.assertEqual(self.listed()["offered"]["state"]["installed"], "yes")
@@ -462,7 +462,7 @@ class ModelsTest(unittest.TestCase):
         self.server.socket = context.wrap_socket(self.server.socket, server_side=True)
         path = self.data / "models" / "offered.json"
         path.write_text(path.read_text().replace("http://", "https://"))
-        said = self.bad(MODEL, "prove who it is", "pull", "offered")
+        said = self.bad(MODEL, "TLS verification failed", "pull", "offered")
         self.assertIn("SSL_CERT_FILE", said)
         done = self.models("pull", "offered", CURL_CA_BUNDLE="",
                            SSL_CERT_FILE=os.fspath(certificate))

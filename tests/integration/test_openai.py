@@ -182,7 +182,7 @@ class OpenaiTest(unittest.TestCase):
             clusters, errors = self.clusters("--openai-url", captions.url)
         notes = [c["description_note"] for c in clusters if c["description_note"]]
         self.assertEqual(notes, [f"The captioning server at 127.0.0.1:{captions.server_port} "
-                                 "answered without a description."])
+                                 "returned no description."])
         self.assertIn(notes[0], errors)
         self.assertEqual(len({c["description"] for c in clusters}), len(clusters))
 
@@ -192,7 +192,7 @@ class OpenaiTest(unittest.TestCase):
         with stand_in(reply=reply) as captions:
             clusters, errors = self.clusters("--openai-url", captions.url)
         for cluster in clusters:
-            self.assertIn("answered 401 (unauthorized).", cluster["description_note"])
+            self.assertIn("returned 401 (unauthorized).", cluster["description_note"])
         self.assertIn("401", errors)
 
     def test_busy_then_well(self):
@@ -241,7 +241,7 @@ class OpenaiTest(unittest.TestCase):
             url = captions.url
         clusters, _ = self.clusters("--openai-url", url, "--openai-retries", "0")
         for cluster in clusters:
-            self.assertIn("could not be connected to", cluster["description_note"])
+            self.assertIn("did not accept the connection", cluster["description_note"])
 
     @unittest.skipUnless(shutil.which("openssl"), "there is no openssl to make a certificate")
     def test_certificates_are_verified(self):
@@ -268,7 +268,7 @@ class OpenaiTest(unittest.TestCase):
         self.assertEqual(len(captions.requests), 1)
         notes = [c["description_note"] for c in clusters]
         self.assertEqual(notes.count(None), 1)
-        self.assertIn("The budget of 1 request to the captioning server was used up.", notes)
+        self.assertIn("The limit of 1 request to the captioning server was reached.", notes)
 
     def test_interrupt(self):
         """The program ends while its request is unanswered, and long before that would time out."""
@@ -304,7 +304,7 @@ class OpenaiTest(unittest.TestCase):
         url = ("--openai-url", "http://localhost:1/v1")
         cases = [
             ((), INVALID, "--openai-url, such as http://localhost:8080/v1"),
-            (("--openai-url", "localhost:8080"), INVALID, "begins with http:// or https://"),
+            (("--openai-url", "localhost:8080"), INVALID, "start with http:// or https://"),
             (("--openai-url", f"http://me:{KEY}@host/v1"), INVALID, "no user name"),
             ((*url, "--openai-key-file", self.folder / "none"), NOT_FOUND, "--openai-key-file"),
             ((*url, "--openai-key-file", self.folder), INVALID, "regular file"),

@@ -78,7 +78,7 @@ class LlamaTest(unittest.TestCase):
     def test_wrong_key(self):
         with LlamaServer(self.folder.name) as server:
             for cluster in self.clusters(server, key="not-" + KEY):
-                self.assertIn("answered 401 (unauthorized).", cluster["description_note"])
+                self.assertIn("returned 401 (unauthorized).", cluster["description_note"])
                 self.assertTrue(cluster["description"])
 
     def test_model_without_eyes(self):

@@ -209,7 +209,7 @@ class SearchTest(unittest.TestCase):
         for command in (("index", "update"), ("search", "--image", SAMPLES / "mug-1.jpg")):
             done = self.run_program(*command, "photos")
             self.assertEqual(done.returncode, OK, done.stderr)
-            self.assertIn(b"10 of the 10 files that were in photos are gone", done.stderr)
+            self.assertIn(b"10 of the 10 files in photos are missing", done.stderr)
             self.assertIn(b"--forget-missing", done.stderr)
         self.assertEqual(self.rows(), rows)
         # Another version of the model would begin with nothing.
@@ -276,7 +276,7 @@ class SearchTest(unittest.TestCase):
         shutil.copy(SAMPLES / "clock-1.jpg", self.photos)
         done = run(*query, index)
         self.assertEqual((done.returncode, done.stdout), (OK, document))
-        self.assertEqual(done.stderr.count(b"can be read, but not written"), 1, done.stderr)
+        self.assertEqual(done.stderr.count(b"is read-only"), 1, done.stderr)
         self.assertEqual(run("index", "update", "photos", "--index", index).returncode, NOT_FOUND)
 
     def test_index_command(self):
@@ -479,7 +479,7 @@ class SearchTest(unittest.TestCase):
         self.fails(INVALID, "search --image takes the folders", "search", "-i", "a.jpg")
         self.fails(NOT_FOUND, "put them in quotes", "search", "red", "shoes", "photos")
         self.fails(NOT_FOUND, "Folder gone: ", "search", "red shoes", "gone")
-        self.fails(INVALID, "is no folder", "search", "mug", "photos/mug-1.jpg")
+        self.fails(INVALID, "is not a folder", "search", "mug", "photos/mug-1.jpg")
         self.fails(NOT_FOUND, "--image gone.jpg: ", "search", "-i", "gone.jpg", "photos")
         self.fails(NO_IMAGE, "test_search.py: ", "search", "-i", __file__, "photos")
         self.fails(INVALID, "not found. `image-cluster-ai models`", "search", "-i", SAMPLES / "mug-1.jpg", "photos",
@@ -511,7 +511,7 @@ class SearchTest(unittest.TestCase):
         self.assertEqual(self.search("a mug", "photos", "--no-update"), document)
         self.assertNotEqual([r["score"] for r in self.search("candles", "photos")["results"]],
                             scores)
-        self.fails(INVALID, "no words", "search", " ", "photos")
+        self.fails(INVALID, "query is empty", "search", " ", "photos")
 
     def test_letters_as_the_family_wants_them(self):
         """SigLIP 2 was trained on lower case, and its tokenizer's file does not say so; neither do
@@ -556,7 +556,7 @@ class SearchTest(unittest.TestCase):
     def test_index_that_cannot_be_used(self):
         query = ("search", "-i", SAMPLES / "mug-1.jpg", "photos", "--index", "my.db")
         (self.folder / "my.db").write_bytes(b"This is no database at all, but a text of some length.")
-        self.fails(NO_IMAGE, "my.db is damaged or is no index", *query)
+        self.fails(NO_IMAGE, "my.db is damaged or is not a valid index", *query)
         (self.folder / "my.db").unlink()
         self.works(*query)
         database = sqlite3.connect(self.folder / "my.db")

@@ -75,7 +75,7 @@ class SetUp(Case):
 
     def test_a_silent_hub_is_given_up(self) -> None:
         self.hub.answers.clear()
-        self.assertRegex(self.set_up(), r"silent for too long[^$]*Continuing without SigLIP")
+        self.assertRegex(self.set_up(), r"timed out[^$]*Continuing without SigLIP")
         self.assertEqual(self.hub.n_requests, 1)
 
     def test_a_checkpoint_that_was_fetched_before_the_build_is_not_downloaded_again(self) -> None:

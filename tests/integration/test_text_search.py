@@ -234,7 +234,7 @@ class Reranking(TextSearch):
     def test_other_weights_do_not_make_the_cascade_the_default(self):
         done = self.run_program("cluster", "-f", "json", *SAMPLES.glob("mug-*.jpg"))
         self.assertEqual(json.loads(done.stdout)["describer"], "concepts")
-        self.assertNotIn("other weights", done.stdout + done.stderr)
+        self.assertNotIn("do not match the vocabulary", done.stdout + done.stderr)
 
     def test_nothing_is_pending_in_a_library_that_does_not_embed(self):
         with self.serve("--no-background-embedding") as server:

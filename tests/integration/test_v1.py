@@ -413,7 +413,7 @@ class Pixels(api.TestCase):
         with Server("--pixels", "exact", "--max-pixels", "4000000000") as server:
             huge = ("huge.png", api.png(60000, 60000, rows=1))
             self.assert_problem(cluster([file(*huge)], server), 413,
-                                "With fast instead of exact pixels")
+                                "fast mode instead of exact mode")
             self.assertEqual(cluster([file(*RED)], server).status, 200)
             self.assertEqual(server.stop(), 0)
 

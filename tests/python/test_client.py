@@ -85,7 +85,7 @@ class Served(unittest.TestCase):
         with self.assertRaisesRegex(ica.InvalidInputError, '"clusters" is "many"'):
             self.ica.cluster(SAMPLES[:2], clusters="many")
         for images in ([b"no image"], [SAMPLES[0], b"no image"]):
-            with self.assertRaisesRegex(ica.Error, "not an image") as caught:
+            with self.assertRaisesRegex(ica.Error, "not in a recognised image format") as caught:
                 self.ica.embed(images)
             self.assertEqual(caught.exception.code, 3)
         with self.assertRaisesRegex(ica.Error, "asks for a key"):

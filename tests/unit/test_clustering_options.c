@@ -45,7 +45,7 @@ static void test_what_is_unused(void **state)
     assert_int_equal(ica_unused_options(&options, given, unused), 1);
     assert_string_equal(unused[0].option->name, "min-cluster-size");
     assert_string_equal(unused[0].reason,
-                        "makes no difference to the strategy auto; it is for hdbscan.");
+                        "has no effect with the strategy auto; it applies to hdbscan.");
 
     options.n_clusters = 3;
     options.distance_threshold = 0.5;
@@ -58,7 +58,7 @@ static void test_what_is_unused(void **state)
     options.strategy = ICA_STRATEGY_AGGLOMERATIVE;
     assert_int_equal(ica_unused_options(&options, given, unused), 2);
     assert_string_equal(unused[1].option->name, "distance-threshold");
-    assert_non_null(strstr(unused[1].reason, "beside a number of groups"));
+    assert_non_null(strstr(unused[1].reason, "when the number of groups is set"));
 }
 
 /* As many groups as were asked for, images that are alone among them; the same image twice is

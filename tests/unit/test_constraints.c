@@ -59,17 +59,17 @@ static void test_contradictions(void **state)
 {
     (void)state;
     refuse((struct ica_link[]){MUST(0, 3)}, 1, 0,
-           "Images 0 and 3 must be in one cluster, but belong to clusters 5 and 9.");
+           "Images 0 and 3 must be in the same cluster, but belong to clusters 5 and 9.");
     refuse((struct ica_link[]){MUST(0, 2), MUST(4, 3), MUST(2, 4)}, 3, 2,
-           "Images 2 and 4 must be in one cluster, but belong to clusters 5 and 9.");
+           "Images 2 and 4 must be in the same cluster, but belong to clusters 5 and 9.");
     refuse((struct ica_link[]){APART(2, 3), APART(0, 1)}, 2, 1,
-           "Images 0 and 1 must not be in one cluster, but both belong to cluster 5.");
+           "Images 0 and 1 must be in different clusters, but both belong to cluster 5.");
     refuse((struct ica_link[]){APART(2, 4), MUST(2, 4)}, 2, 0,
-           "Images 2 and 4 must not be in one cluster, but by other decisions they must.");
+           "Images 2 and 4 must be in different clusters, but other constraints link them.");
     refuse((struct ica_link[]){APART(4, 4)}, 1, 0, "Image 4 cannot be kept apart from itself.");
     refuse((struct ica_link[]){MUST(1, 5)}, 1, 0, "images 1 and 5, but there are only 5 images");
     refuse((struct ica_link[]){MUST(SIZE_MAX, 1)}, 1, 0, "there are only 5 images");
-    refuse((struct ica_link[]){{ICA_LINK_UNSET, 1, 2}}, 1, 0, "is not known");
+    refuse((struct ica_link[]){{ICA_LINK_UNSET, 1, 2}}, 1, 0, "Unknown type of constraint");
 }
 
 static void test_no_rows(void **state)

@@ -239,7 +239,7 @@ static void test_contradictions_and_bad_input(void **state)
     set.embeddings[25 * DIM + 3] = NAN;
     assert_int_equal(ica_growth_run(&set.input, ICA_WORK_ALONE, &result, NULL, &error),
                      ICA_EINVALID);
-    assert_non_null(strstr(error.text, "Number 3 of image 25"));
+    assert_non_null(strstr(error.text, "Value 3 of image 25"));
     set.embeddings[25 * DIM + 3] = 0;
     set.input.n_known = 33;
     assert_int_equal(ica_growth_run(&set.input, ICA_WORK_ALONE, &result, NULL, &error),

@@ -263,7 +263,7 @@ static void test_refusals(void **state)
     other.dim = DIM / 2;
     assert_int_equal(ica_map_place(&f.images, points, &other, ICA_WORK_ALONE, places, &error),
                      ICA_EINVALID);
-    assert_non_null(strstr(error.text, "vectors of 16 numbers, but the new ones have 8"));
+    assert_non_null(strstr(error.text, "embeddings have 16 dimensions, but the new ones have 8"));
     points[3].y = NAN;
     assert_int_equal(ica_map_place(&f.images, points, &f.images, ICA_WORK_ALONE, places, &error),
                      ICA_EINVALID);
@@ -274,7 +274,7 @@ static void test_refusals(void **state)
         const struct ica_monitor monitor = {.step = test_count_down, .context = &countdown};
         const struct ica_work work = {.monitor = &monitor};
         assert_int_equal(ica_map_lay_out(&f.images, work, places, &error), ICA_ECANCELLED);
-        assert_string_equal(error.text, "The map was cancelled.");
+        assert_string_equal(error.text, "Computing the similarity map was cancelled.");
         countdown.left = 0;
         assert_int_equal(ica_map_place(&f.images, points, &f.images, work, places, &error),
                          ICA_ECANCELLED);

@@ -36,42 +36,42 @@ static void test_auto(void **state)
     static const struct example examples[] = {
         {AUTO,
          {.n = 1, .findings = {.found = {1, 0}, .certainty = {.own = 1}}},
-         {"A single image is a group of its own.", "Uma única imagem é um grupo por si só.",
-          "Una sola imagen es un grupo por sí misma."}},
+         {"There is only one image, so it forms its own group.",
+          "Há apenas uma imagem, que forma o seu próprio grupo.",
+          "Solo hay una imagen, que forma su propio grupo."}},
         {AUTO,
          {.n = 5, .findings = {.found = {0, 5}}},
-         {"None of the 5 images clearly belongs together with another.",
-          "Nenhuma das 5 imagens combina claramente com outra.",
-          "Ninguna de las 5 imágenes va claramente con otra."}},
+         {"None of the 5 images is similar enough to another to form a group.",
+          "Nenhuma das 5 imagens é parecida o suficiente com outra para formar um grupo.",
+          "Ninguna de las 5 imágenes se parece lo suficiente a otra para formar un grupo."}},
         {AUTO,
          {.n = 5, .findings = {.found = {1, 0}, .certainty = {0.874, 0, 0}}},
-         {"All 5 images make one group: on average, two of them are 87 % likely to belong "
-          "together, and no division would be clearer.",
-          "As 5 imagens formam um só grupo: em média, duas delas têm 87% de chance de combinar, e "
+         {"All 5 images form one group: on average, two of them match with a probability of 87 %, "
+          "and no split would be clearer.",
+          "As 5 imagens formam um só grupo: em média, duas delas têm 87% de correspondência, e "
           "nenhuma divisão seria mais clara.",
-          "Las 5 imágenes forman un solo grupo: en promedio, dos de ellas tienen un 87" NBSP "% de "
-          "probabilidad de ir juntas, y ninguna división sería más clara."}},
+          "Las 5 imágenes forman un solo grupo: en promedio, dos de ellas tienen un 87" NBSP
+          "% de coincidencia, y ninguna división sería más clara."}},
         {AUTO,
          {.n = 30, .findings = {.found = {6, 0}, .certainty = {0.96, 0.04, 0}}},
-         {"All 30 images fell into 6 groups, the clearest division found: on average, an image is "
-          "96 % likely to belong with the rest of its group, and 4 % with the closest images "
-          "outside it.",
+         {"All 30 images fell into 6 groups, the clearest split found: on average, an image's "
+          "match is 96 % with its own group and 4 % with the closest images outside it.",
           "As 30 imagens formam 6 grupos, a divisão mais clara encontrada: em média, uma imagem "
-          "tem 96% de chance de combinar com o seu grupo e 4% com as mais parecidas de fora.",
+          "tem 96% de correspondência com o seu grupo e 4% com as mais parecidas fora dele.",
           "Las 30 imágenes forman 6 grupos, la división más clara encontrada: en promedio, una "
-          "imagen tiene un 96" NBSP "% de probabilidad de ir con su grupo y un 4" NBSP "% con las "
-          "más parecidas de fuera."}},
+          "imagen tiene un 96" NBSP "% de coincidencia con su grupo y un 4" NBSP
+          "% con las más parecidas fuera de él."}},
         {AUTO,
          {.n = 3, .findings = {.found = {1, 1}, .certainty = {0.74, 0.01, 1}}},
-         {"2 of 3 images fell into 1 group, the clearest division found: on average, an image is "
-          "74 % likely to belong with the rest of its group, and 1 % with the closest images "
-          "outside it. 1 was not compared with all others.",
+         {"2 of 3 images fell into 1 group, the clearest split found: on average, an image's match "
+          "is 74 % with its own group and 1 % with the closest images outside it. 1 was not "
+          "compared with all others.",
           "2 das 3 imagens formam 1 grupo, a divisão mais clara encontrada: em média, uma imagem "
-          "tem 74% de chance de combinar com o seu grupo e 1% com as mais parecidas de fora. 1 não "
+          "tem 74% de correspondência com o seu grupo e 1% com as mais parecidas fora dele. 1 não "
           "foi comparada com todas as outras.",
           "2 de las 3 imágenes forman 1 grupo, la división más clara encontrada: en promedio, una "
-          "imagen tiene un 74" NBSP "% de probabilidad de ir con su grupo y un 1" NBSP "% con las "
-          "más parecidas de fuera. 1 no se comparó con todas las demás."}},
+          "imagen tiene un 74" NBSP "% de coincidencia con su grupo y un 1" NBSP
+          "% con las más parecidas fuera de él. 1 no se comparó con todas las demás."}},
     };
     check(examples, sizeof examples / sizeof *examples);
 }
@@ -82,27 +82,27 @@ static void test_hdbscan(void **state)
     static const struct example examples[] = {
         {{.strategy = ICA_STRATEGY_POC, .min_cluster_size = 7},
          {.n = 1, .findings = {.found = {0, 1}}},
-         {"HDBSCAN as asked (leaf, groups of 2 or more, density of 1 neighbour): of 1 image, 0 "
-          "fell into 0 groups and 1 into none.",
-          "HDBSCAN, como pedido (leaf, grupos de 2 ou mais, densidade de 1 vizinho): 1 imagem "
-          "avulsa a partir de 1 imagem.",
-          "HDBSCAN, como se pidió (leaf, grupos de 2 o más, densidad de 1 vecino): 1 imagen suelta "
-          "a partir de 1 imagen."}},
+         {"HDBSCAN (leaf, groups of 2 or more, density from 1 neighbour): of 1 image, 0 fell into "
+          "0 groups, leaving 1 ungrouped.",
+          "HDBSCAN (leaf, grupos de 2 ou mais, densidade de 1 vizinho): 1 imagem sem grupo a "
+          "partir de 1 imagem.",
+          "HDBSCAN (leaf, grupos de 2 o más, densidad de 1 vecino): 1 imagen sin grupo a partir de "
+          "1 imagen."}},
         {{.strategy = ICA_STRATEGY_HDBSCAN, .min_cluster_size = 5, .selection = ICA_SELECTION_EOM},
          {.n = 30,
           .findings = {.found = {1, 2}, .before = {1, 2}, .after = {2, 0}},
           .neighbours = {.approximate = true, .recall = 0.9874}},
-         {"HDBSCAN as asked (eom, groups of 5 or more, density of 5 neighbours): of 30 images, 28 "
-          "fell into 1 group and 2 into none. About 98.7 % of the nearest neighbours were found; "
-          "made coarser on request: 2 groups instead of 1 group and 2 images alone.",
-          "HDBSCAN, como pedido (eom, grupos de 5 ou mais, densidade de 5 vizinhos): 1 grupo e 2 "
-          "imagens avulsas a partir de 30 imagens. Foram encontrados cerca de 98,7% dos vizinhos "
-          "mais próximos; menos dividido, como pedido: 2 grupos em vez de 1 grupo e 2 imagens "
-          "avulsas.",
-          "HDBSCAN, como se pidió (eom, grupos de 5 o más, densidad de 5 vecinos): 1 grupo y 2 "
-          "imágenes sueltas a partir de 30 imágenes. Se encontró cerca del 98,7" NBSP "% de los "
-          "vecinos más cercanos; menos dividido, como se pidió: 2 grupos en vez de 1 grupo y 2 "
-          "imágenes sueltas."}},
+         {"HDBSCAN (eom, groups of 5 or more, density from 5 neighbours): of 30 images, 28 fell "
+          "into 1 group, leaving 2 ungrouped. About 98.7 % of the nearest neighbours were found; "
+          "made coarser on request: 2 groups instead of 1 group and 2 ungrouped images.",
+          "HDBSCAN (eom, grupos de 5 ou mais, densidade de 5 vizinhos): 1 grupo e 2 imagens sem "
+          "grupo a partir de 30 imagens. Foram encontrados cerca de 98,7% dos vizinhos mais "
+          "próximos; menos dividido, como pedido: 2 grupos em vez de 1 grupo e 2 imagens sem "
+          "grupo.",
+          "HDBSCAN (eom, grupos de 5 o más, densidad de 5 vecinos): 1 grupo y 2 imágenes sin grupo "
+          "a partir de 30 imágenes. Se encontró cerca del 98,7" NBSP
+          "% de los vecinos más cercanos; menos dividido, como se pidió: 2 grupos en vez de 1 "
+          "grupo y 2 imágenes sin grupo."}},
     };
     check(examples, sizeof examples / sizeof *examples);
 }
@@ -113,71 +113,67 @@ static void test_a_number_of_groups(void **state)
     static const struct example examples[] = {
         {{.strategy = ICA_STRATEGY_AGGLOMERATIVE, .linkage = ICA_LINKAGE_WARD, .n_clusters = 1},
          {.n = 6, .findings = {.found = {1, 0}, .before = {1, 0}, .after = {1, 1}}},
-         {"Agglomerative clustering as asked (Ward's method, 1 group asked for): of 6 images came "
-          "1 "
-          "group; made finer on request: 1 group and 1 image alone instead of 1 group.",
-          "Agrupamento aglomerativo, como pedido (método de Ward, 1 grupo pedido): 1 grupo a "
-          "partir de 6 imagens; mais dividido, como pedido: 1 grupo e 1 imagem avulsa em vez de 1 "
-          "grupo.",
-          "Agrupamiento aglomerativo, como se pidió (método de Ward, 1 grupo pedido): 1 grupo a "
-          "partir de 6 imágenes; más dividido, como se pidió: 1 grupo y 1 imagen suelta en vez de "
-          "1 "
+         {"Agglomerative clustering (Ward's method, 1 group requested): 1 group from 6 images; "
+          "made finer on request: 1 group and 1 ungrouped image instead of 1 group.",
+          "Agrupamento aglomerativo (método de Ward, 1 grupo pedido): 1 grupo a partir de 6 "
+          "imagens; mais dividido, como pedido: 1 grupo e 1 imagem sem grupo em vez de 1 grupo.",
+          "Agrupamiento aglomerativo (método de Ward, 1 grupo pedido): 1 grupo a partir de 6 "
+          "imágenes; más dividido, como se pidió: 1 grupo y 1 imagen sin grupo en vez de 1 "
           "grupo."}},
         {{.strategy = ICA_STRATEGY_AGGLOMERATIVE,
           .linkage = ICA_LINKAGE_COMPLETE,
           .distance_threshold = 0.5},
          {.n = 6, .findings = {.found = {2, 0}}},
-         {"Agglomerative clustering as asked (complete linkage, distance threshold 0.5): of 6 "
-          "images came 2 groups.",
-          "Agrupamento aglomerativo, como pedido (maior distância, distância de até 0,5): 2 grupos "
-          "a partir de 6 imagens.",
-          "Agrupamiento aglomerativo, como se pidió (distancia máxima, distancia de hasta 0,5): 2 "
-          "grupos a partir de 6 imágenes."}},
+         {"Agglomerative clustering (complete linkage, distance threshold 0.5): 2 groups from 6 "
+          "images.",
+          "Agrupamento aglomerativo (maior distância, distância de até 0,5): 2 grupos a partir de "
+          "6 imagens.",
+          "Agrupamiento aglomerativo (distancia máxima, distancia de hasta 0,5): 2 grupos a partir "
+          "de 6 imágenes."}},
         {{.strategy = ICA_STRATEGY_AGGLOMERATIVE,
           .linkage = ICA_LINKAGE_AVERAGE,
           .distance_threshold = -1},
          {.n = 6, .findings = {.found = {2, 0}, .silhouette = 0.527}},
-         {"Agglomerative clustering as asked (average linkage, cut at the best mean silhouette, "
-          "0.53): of 6 images came 2 groups.",
-          "Agrupamento aglomerativo, como pedido (distância média, corte com a melhor silhueta "
-          "média, 0,53): 2 grupos a partir de 6 imagens.",
-          "Agrupamiento aglomerativo, como se pidió (distancia media, corte con la mejor silueta "
-          "media, 0,53): 2 grupos a partir de 6 imágenes."}},
+         {"Agglomerative clustering (average linkage, cut at the best mean silhouette, 0.53): 2 "
+          "groups from 6 images.",
+          "Agrupamento aglomerativo (distância média, corte com a melhor silhueta média, 0,53): 2 "
+          "grupos a partir de 6 imagens.",
+          "Agrupamiento aglomerativo (distancia media, corte con la mejor silueta media, 0,53): 2 "
+          "grupos a partir de 6 imágenes."}},
         {{.strategy = ICA_STRATEGY_AGGLOMERATIVE,
           .linkage = ICA_LINKAGE_AVERAGE,
           .distance_threshold = -1},
          {.n = 2, .findings = {.found = {1, 0}}},
-         {"Agglomerative clustering as asked (average linkage, no cut has a silhouette above 0): "
-          "of "
-          "2 images came 1 group.",
-          "Agrupamento aglomerativo, como pedido (distância média, nenhum corte tem uma silhueta "
-          "acima de 0): 1 grupo a partir de 2 imagens.",
-          "Agrupamiento aglomerativo, como se pidió (distancia media, ningún corte tiene una "
-          "silueta mayor que 0): 1 grupo a partir de 2 imágenes."}},
+         {"Agglomerative clustering (average linkage, no cut has a silhouette above 0): 1 group "
+          "from 2 images.",
+          "Agrupamento aglomerativo (distância média, nenhum corte tem uma silhueta acima de 0): 1 "
+          "grupo a partir de 2 imagens.",
+          "Agrupamiento aglomerativo (distancia media, ningún corte tiene una silueta mayor que "
+          "0): 1 grupo a partir de 2 imágenes."}},
         {{.strategy = ICA_STRATEGY_KMEANS, .n_clusters = 3, .seed = 4294967295},
          {.n = 6, .findings = {.found = {2, 1}}},
-         {"Spherical k-means as asked (3 groups asked for, seed 4294967295): of 6 images came 2 "
-          "groups and 1 image alone.",
-          "K-means esférico, como pedido (3 grupos pedidos, semente 4294967295): 2 grupos e 1 "
-          "imagem avulsa a partir de 6 imagens.",
-          "K-means esférico, como se pidió (3 grupos pedidos, semilla 4294967295): 2 grupos y 1 "
-          "imagen suelta a partir de 6 imágenes."}},
+         {"Spherical k-means (3 groups requested, seed 4294967295): 2 groups and 1 ungrouped image "
+          "from 6 images.",
+          "K-means esférico (3 grupos pedidos, semente 4294967295): 2 grupos e 1 imagem sem grupo "
+          "a partir de 6 imagens.",
+          "K-means esférico (3 grupos pedidos, semilla 4294967295): 2 grupos y 1 imagen sin grupo "
+          "a partir de 6 imágenes."}},
         {{.strategy = ICA_STRATEGY_KMEANS},
          {.n = 6, .findings = {.found = {2, 0}, .silhouette = 0.5}},
-         {"Spherical k-means as asked (the number with the best mean silhouette, 0.50, seed 0): of "
-          "6 images came 2 groups.",
-          "K-means esférico, como pedido (o número com a melhor silhueta média, 0,50, semente 0): "
-          "2 grupos a partir de 6 imagens.",
-          "K-means esférico, como se pidió (el número con la mejor silueta media, 0,50, semilla "
-          "0): 2 grupos a partir de 6 imágenes."}},
+         {"Spherical k-means (k chosen by the best mean silhouette, 0.50, seed 0): 2 groups from 6 "
+          "images.",
+          "K-means esférico (k escolhido pela melhor silhueta média, 0,50, semente 0): 2 grupos a "
+          "partir de 6 imagens.",
+          "K-means esférico (k elegido por la mejor silueta media, 0,50, semilla 0): 2 grupos a "
+          "partir de 6 imágenes."}},
         {{.strategy = ICA_STRATEGY_KMEANS},
          {.n = 2, .findings = {.found = {0, 2}}},
-         {"Spherical k-means as asked (as no number has a silhouette above 0, seed 0): of 2 images "
-          "came 2 images alone.",
-          "K-means esférico, como pedido (nenhum número tem uma silhueta acima de 0, semente 0): 2 "
-          "imagens avulsas a partir de 2 imagens.",
-          "K-means esférico, como se pidió (ningún número tiene una silueta mayor que 0, semilla "
-          "0): 2 imágenes sueltas a partir de 2 imágenes."}},
+         {"Spherical k-means (no k has a silhouette above 0, seed 0): 2 ungrouped images from 2 "
+          "images.",
+          "K-means esférico (nenhum k tem uma silhueta acima de 0, semente 0): 2 imagens sem grupo "
+          "a partir de 2 imagens.",
+          "K-means esférico (ningún k tiene una silueta mayor que 0, semilla 0): 2 imágenes sin "
+          "grupo a partir de 2 imágenes."}},
     };
     check(examples, sizeof examples / sizeof *examples);
 }

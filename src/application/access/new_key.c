@@ -34,7 +34,7 @@ enum ica_status ica_access_new_key(struct ica_key_store *store, const struct ica
     struct ica_access_key key = *wanted;
     if (!is_clean(key.name)) {
         return ica_error_set(err, ICA_EINVALID,
-                             "A key's name has 1 to %d bytes without control characters.",
+                             "An API key's name must have 1 to %d bytes and no control characters.",
                              ICA_MAX_ACCESS_KEY_NAME - 1);
     }
     ica_random_id(key.id);

@@ -22,7 +22,7 @@ static enum ica_status resolve(const struct ica_collection *collection,
     }
     if (grant->role != ICA_ROLE_OWNER && strcmp(key.id, collection->owner) == 0) {
         return ica_error_set(err, ICA_EINVALID,
-                             "%s owns this collection: transfer it to another key first.",
+                             "%s owns this collection: transfer it to another API key first.",
                              key.name);
     }
     memcpy(grant->key, key.id, sizeof grant->key);
@@ -38,7 +38,7 @@ enum ica_status ica_access_share(struct ica_collection_store *store, const char 
     struct ica_grant grant = {.role = role};
     const struct ica_collection_change change = {.grant = &grant};
     if (strlen(key) >= sizeof grant.name) {
-        return ica_error_set(err, ICA_ENOTFOUND, "There is no key %.80s.", key);
+        return ica_error_set(err, ICA_ENOTFOUND, "API key %.80s not found.", key);
     }
     (void)snprintf(grant.name, sizeof grant.name, "%s", key);
     enum ica_status status = ica_collection_read(store, id, &collection, err);

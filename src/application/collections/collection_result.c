@@ -354,9 +354,8 @@ static enum ica_status make(struct ica_collection_result *out, struct ica_collec
     struct ica_grouping_options options;
     enum ica_status status = ica_grouping_settings_read(settings, &config->grouping, &options, err);
     if (!status && run->n == 0) {
-        return ica_error_set(
-            err, ICA_ENOTFOUND,
-            "The collection has no images that were looked at and are not hidden.");
+        return ica_error_set(err, ICA_ENOTFOUND,
+                             "The collection has no embedded images that are not hidden.");
     }
     if (!status && !wish->finds_duplicates) {
         options.clustering.duplicate_threshold = 0;

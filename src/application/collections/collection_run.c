@@ -27,7 +27,7 @@ static enum ica_status add(void *context, int64_t number, const struct ica_image
                                                 SIZE_MAX, sizeof *run->images)) {
         free(features.numbers);
         free(features.notes);
-        return ica_error_nomem(err, "what was seen in images");
+        return ica_error_nomem(err, "the image features");
     }
     memcpy(features.numbers, seen->numbers, seen->n_numbers * sizeof *seen->numbers);
     run->images[run->n++] = image;

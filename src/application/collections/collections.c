@@ -85,7 +85,7 @@ enum ica_status ica_collection_name_check(const char *name, struct ica_error *er
 {
     size_t size = strlen(name);
     if (size == 0 || size >= ICA_MAX_COLLECTION_NAME || !ica_text_is_utf8(name, size)) {
-        return ica_error_set(err, ICA_EINVALID, "A name has 1 to %d bytes of UTF-8.",
+        return ica_error_set(err, ICA_EINVALID, "A name must have 1 to %d bytes of UTF-8.",
                              ICA_MAX_COLLECTION_NAME - 1);
     }
     return ICA_OK;

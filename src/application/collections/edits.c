@@ -33,7 +33,7 @@ static enum ica_status add_members(const struct edit_maker *maker,
                   : ica_lookup_members(queries, maker->grouping, group, SIZE_MAX, out, err);
     return status || out->n > n_before
                ? status
-               : ica_error_set(err, ICA_ENOTFOUND, "There is no group %lld.", (long long)group);
+               : ica_error_set(err, ICA_ENOTFOUND, "Group %lld not found.", (long long)group);
 }
 
 static enum ica_status add_named_images(struct edit_maker *maker,
@@ -47,7 +47,7 @@ static enum ica_status add_named_images(struct edit_maker *maker,
         edit->n_images ? ica_lookup_images(queries, &query, &maker->images, err) : ICA_OK;
     for (size_t i = 0; i < edit->n_images && !status; i++) {
         if (ica_number_find(maker->images.items, maker->images.n, edit->images[i]) == SIZE_MAX) {
-            status = ica_error_set(err, ICA_ENOTFOUND, "There is no image %lld.",
+            status = ica_error_set(err, ICA_ENOTFOUND, "Image %lld not found.",
                                    (long long)edit->images[i]);
         }
     }
@@ -91,7 +91,7 @@ static enum ica_status sort_replacements(struct edit_maker *maker, struct ica_er
     const struct ica_edit *edit = maker->edit;
     const struct ica_number_list *images = &maker->images;
     if (images->n != edit->n_images || edit->n_groups > 0) {
-        return ica_error_set(err, ICA_EINVALID, "A cull names each image once, and no groups.");
+        return ica_error_set(err, ICA_EINVALID, "A cull must list each image once, and no groups.");
     }
     maker->decision.instead = maker->instead = ica_array_new(images->n, sizeof *maker->instead);
     if (!maker->instead) {
@@ -135,14 +135,14 @@ static enum ica_status check_edit(const struct edit_maker *maker, struct ica_err
     const struct ica_edit *edit = maker->edit;
     size_t size = edit->text ? strlen(edit->text) : 0;
     if (maker->images.n < images_needed(edit->kind)) {
-        return ica_error_set(err, ICA_EINVALID, "The decision lacks images.");
+        return ica_error_set(err, ICA_EINVALID, "The decision lists too few images.");
     }
     if (edit->kind == ICA_DECISION_LABEL && size && strcmp(edit->text, "right") != 0 &&
         strcmp(edit->text, "wrong") != 0) {
-        return ica_error_set(err, ICA_EINVALID, "A label is \"right\" or \"wrong\".");
+        return ica_error_set(err, ICA_EINVALID, "A label must be \"right\" or \"wrong\".");
     }
     if (size > ICA_MAX_DECISION_TEXT || (size && !ica_text_is_utf8(edit->text, size))) {
-        return ica_error_set(err, ICA_EINVALID, "A text has up to %d bytes of UTF-8.",
+        return ica_error_set(err, ICA_EINVALID, "The text must be UTF-8 of at most %d bytes.",
                              ICA_MAX_DECISION_TEXT);
     }
     return ICA_OK;
@@ -161,7 +161,7 @@ static enum ica_status make_decision(struct ica_change_maker *base,
     status = status ? status : queries->ops->history(queries, &history, err);
     if (status || !grouping.id) {
         return status ? status
-                      : ica_error_set(err, ICA_ENOTFOUND, "There is no grouping %lld.",
+                      : ica_error_set(err, ICA_ENOTFOUND, "Grouping %lld not found.",
                                       (long long)edit->grouping);
     }
     maker->grouping = grouping.id;

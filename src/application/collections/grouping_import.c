@@ -56,9 +56,10 @@ enum ica_status ica_grouping_import_put(struct ica_grouping_import *self, int64_
                                         const char *group, const char *name, struct ica_error *err)
 {
     size_t index = ica_snapshot_find_image(self->snapshot, image);
-    return index == SIZE_MAX ? ica_error_set(err, ICA_ENOTFOUND,
-                                             "The collection has no image %lld.", (long long)image)
-                             : put(self, index, group, name, err);
+    return index == SIZE_MAX
+               ? ica_error_set(err, ICA_ENOTFOUND, "Image %lld not found in the collection.",
+                               (long long)image)
+               : put(self, index, group, name, err);
 }
 
 enum ica_status ica_grouping_import_folders(struct ica_grouping_import *self, struct ica_error *err)
@@ -130,7 +131,7 @@ enum ica_status ica_grouping_import_save(struct ica_grouping_import *self,
         .id = n_groupings > 0 ? snapshot->groupings->items[n_groupings - 1].id + 1 : 1,
         .name = name,
         .settings = "",
-        .reason = "These groups were brought along."};
+        .reason = "These groups were imported."};
     size_t *order = ica_array_new(n, sizeof *order);
     struct ica_assignment *assignments = ica_array_new(n, sizeof *assignments);
     struct ica_group_text *texts = ica_array_new(n, sizeof *texts);

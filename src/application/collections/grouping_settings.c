@@ -30,15 +30,15 @@ static enum ica_status set(const char *name, const char *value, struct ica_group
     }
     const struct ica_option *option = find(name);
     if (!option) {
-        return ica_error_set(err, ICA_EINVALID, "There is no option \"%.40s\" for groupings.",
-                             name);
+        return ica_error_set(err, ICA_EINVALID, "Unknown grouping option \"%.40s\".", name);
     }
     if (ica_option_parse(option, value, (char *)out + option->offset)) {
         return ICA_OK;
     }
     ica_option_expectation(option, expected, sizeof expected);
-    return ica_error_set(err, ICA_EINVALID, "The option \"%s\" is \"%.40s\", which is not %s.",
-                         name, value, expected);
+    return ica_error_set(err, ICA_EINVALID,
+                         "The option \"%s\" has the invalid value \"%.40s\": expected %s.", name,
+                         value, expected);
 }
 
 enum ica_status ica_grouping_settings_read(const char *settings,
@@ -49,7 +49,8 @@ enum ica_status ica_grouping_settings_read(const char *settings,
     enum ica_status status = ICA_OK;
     *out = *defaults;
     if (strlen(settings) >= sizeof text) {
-        return ica_error_set(err, ICA_EINVALID, "A grouping's options have up to %d bytes.",
+        return ica_error_set(err, ICA_EINVALID,
+                             "The grouping's options exceed the limit of %d bytes.",
                              ICA_MAX_GROUPING_SETTINGS);
     }
     (void)snprintf(text, sizeof text, "%s", settings);

@@ -40,8 +40,7 @@ static enum ica_status make_grouping(struct ica_change_maker *base,
     struct ica_found_grouping found;
     enum ica_status status = ica_lookup_grouping(queries, maker->id, &found, err);
     if (!status && maker->id && !found.id) {
-        return ica_error_set(err, ICA_ENOTFOUND, "There is no grouping %lld.",
-                             (long long)maker->id);
+        return ica_error_set(err, ICA_ENOTFOUND, "Grouping %lld not found.", (long long)maker->id);
     }
     maker->grouping =
         (struct ica_grouping){.id = maker->id ? maker->id : found.last_id + 1,
@@ -88,11 +87,11 @@ static enum ica_status make_removal(struct ica_change_maker *base,
         return status;
     }
     if (!found.id || removal->grouping == 0) {
-        return ica_error_set(err, ICA_ENOTFOUND, "There is no grouping %lld.",
+        return ica_error_set(err, ICA_ENOTFOUND, "Grouping %lld not found.",
                              (long long)removal->grouping);
     }
     if (found.n_groupings == 1) {
-        return ica_error_set(err, ICA_EINVALID, "A collection keeps one grouping at least.");
+        return ica_error_set(err, ICA_EINVALID, "Cannot delete a collection's only grouping.");
     }
     change->removed_grouping = removal->grouping;
     return ICA_OK;

@@ -109,7 +109,7 @@ static enum ica_status outliers(struct ica_collection_client *self, const char *
     if (!status) {
         query.grouping = ica_snapshot_find_grouping(snapshot, request->grouping);
         status = query.grouping == SIZE_MAX
-                     ? ica_error_set(err, ICA_ENOTFOUND, "The collection has no such grouping.")
+                     ? ica_error_set(err, ICA_ENOTFOUND, "Grouping not found in this collection.")
                      : ica_outliers_find(collections_of(self), snapshot, &query, found, n, err);
     }
     for (size_t i = 0; i < *n && !status; i++) {

@@ -118,9 +118,10 @@ static enum ica_status make_entries(struct ica_change_maker *base,
     const struct ica_collection *collection = &queries->reader.collection;
     enum ica_status status = ICA_OK;
     if (*collection->folder) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "This collection is the folder %.200s: put the images there.",
-                             collection->folder);
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "This collection mirrors the folder %.200s: copy the images there instead.",
+            collection->folder);
     }
     sending->entries = ica_array_new(sending->n, sizeof *sending->entries);
     sending->texts = ica_array_new(MAX_TEXTS * sending->n, sizeof *sending->texts);
@@ -136,7 +137,7 @@ static enum ica_status make_entries(struct ica_change_maker *base,
     }
     size_t n_new = (size_t)(change->next_image - collection->next_image);
     return !status && collection->n_images + n_new > ICA_MAX_COLLECTION_IMAGES
-               ? ica_error_set(err, ICA_EINVALID, "A collection has up to %d images.",
+               ? ica_error_set(err, ICA_EINVALID, "A collection can have at most %d images.",
                                ICA_MAX_COLLECTION_IMAGES)
                : status;
 }

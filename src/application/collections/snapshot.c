@@ -255,7 +255,7 @@ enum ica_status ica_collection_read(struct ica_collection_store *store, const ch
     enum ica_status status = store->ops->list(store, id, take_collection, out, err);
     return status || *out->id
                ? status
-               : ica_error_set(err, ICA_ENOTFOUND, "There is no collection %.16s.", id);
+               : ica_error_set(err, ICA_ENOTFOUND, "Collection %.16s not found.", id);
 }
 
 static enum ica_status add_decision(void *context, const struct ica_decision *decision,

@@ -232,7 +232,7 @@ static enum ica_status caption_batch(struct work *work, size_t begin, size_t *en
         seen[n] = &work->looks[i];
         status = ica_monitor_step(&monitor, ICA_STAGE_DESCRIBING, 0, 1)
                      ? fetch(work, seen[n], &pictures[n], err)
-                     : ica_error_set(err, ICA_ECANCELLED, "The description was cancelled.");
+                     : ica_error_set(err, ICA_ECANCELLED, "Captioning was cancelled.");
         n += pictures[n].samples != NULL;
     }
     *end = i;
@@ -285,7 +285,7 @@ static void tell(const struct work *work, size_t cluster, struct ica_description
     if (n == 0) {
         const char *why = silent && silent->note[0]
                               ? silent->note
-                              : "The captioning model has no words for the pictures.";
+                              : "The captioning model returned no caption for the images.";
         (void)snprintf(out->note, sizeof out->note, "%s", why);
     } else if (work->request->joined_captions) {
         ica_captions_join(texts, n, out->text, sizeof out->text);
@@ -310,10 +310,10 @@ static enum ica_status describe(struct ica_describer *self,
         .monitor = monitor,
     };
     if (!request->pictures) {
-        return ica_error_set(err, ICA_EUNAVAILABLE,
-                             "The pictures cannot be looked at a second time here, which \"%s\" "
-                             "would have to.",
-                             self->ops->name);
+        return ica_error_set(
+            err, ICA_EUNAVAILABLE,
+            "The describer \"%s\" needs the image files, which are not available here.",
+            self->ops->name);
     }
     size_t n_clusters = request->clustering->n_clusters;
     enum ica_status status = work_init(&work, err);
@@ -324,7 +324,7 @@ static enum ica_status describe(struct ica_describer *self,
         tell(&work, c, &out[c]);
     }
     if (!status && !ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, n_clusters, n_clusters)) {
-        status = ica_error_set(err, ICA_ECANCELLED, "The description was cancelled.");
+        status = ica_error_set(err, ICA_ECANCELLED, "Captioning was cancelled.");
     }
     work_clear(&work);
     return status;
@@ -353,7 +353,7 @@ enum ica_status ica_caption_describer_open(struct ica_describer **out,
         options->pictures_per_cluster > ICA_MAX_CAPTIONED_PICTURES || options->n_beams == 0 ||
         options->n_beams > ICA_MAX_BEAMS) {
         return ica_error_set(err, ICA_EINVALID,
-                             "A describer looks at 1 to %d pictures with 1 to %d beams.",
+                             "A describer takes 1 to %d images and 1 to %d beams.",
                              ICA_MAX_CAPTIONED_PICTURES, ICA_MAX_BEAMS);
     }
     struct caption_describer *describer = calloc(1, sizeof *describer);

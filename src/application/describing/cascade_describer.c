@@ -136,7 +136,7 @@ static enum ica_status embed_samples(struct naming *naming, struct ica_descripti
             }
             size_t done = first + (is_last ? n : n / 2);
             if (!status && !ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, done, total)) {
-                status = ica_error_set(err, ICA_ECANCELLED, "The description was cancelled.");
+                status = ica_error_set(err, ICA_ECANCELLED, "Captioning was cancelled.");
             }
         }
     }
@@ -181,7 +181,7 @@ static enum ica_status describe(struct ica_describer *self,
     }
     if (!ica_vocabulary_fits(vocabulary, siglip)) {
         return ica_error_set(err, ICA_EMODEL,
-                             "The installed %s has other weights than the vocabulary was made for.",
+                             "The weights of the installed %s do not match the vocabulary.",
                              siglip->name);
     }
     status = ica_describer_describe(cascade->config.concepts, request, NULL, out, err);

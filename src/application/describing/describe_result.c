@@ -372,7 +372,7 @@ enum ica_status ica_describe_result(const struct ica_describe_means *means,
     struct share share = {.whole = monitor,
                           .total = is_slow ? clustering->n_clusters : count_clusters(clustering)};
     if (!ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, 0, share.total)) {
-        return ica_error_set(err, ICA_ECANCELLED, "The description was cancelled.");
+        return ica_error_set(err, ICA_ECANCELLED, "Captioning was cancelled.");
     }
     if (!means->describer) {
         return ICA_OK;

@@ -87,10 +87,11 @@ static enum ica_status encode_missing(const struct ica_text_rows *request, size_
         if (!request->found[i]) {
             status = ica_monitor_step(monitor, ICA_STAGE_PHRASES, n_encoded++, n_missing)
                          ? ica_text_embedder_embed(text, 1, &request->texts[i], row, err)
-                         : ica_error_set(err, ICA_ECANCELLED, "The description was cancelled.");
+                         : ica_error_set(err, ICA_ECANCELLED, "Captioning was cancelled.");
         }
         if (!status && !ica_unit_length(row, request->dim, row)) {
-            status = ica_error_set(err, ICA_EMODEL, "The text tower gives zeros for \"%s\".",
+            status = ica_error_set(err, ICA_EMODEL,
+                                   "The text encoder returned an all-zero embedding for \"%s\".",
                                    request->texts[i]);
         }
     }
@@ -125,7 +126,7 @@ static enum ica_status compute(const struct ica_phrase_vectors *vectors,
     *n_encoded =
         n - (vectors->cache ? ica_vector_cache_find_precomputed(vectors->cache, &request) : 0);
     if (*n_encoded > 0) {
-        ica_log(ICA_LOG_INFO, "words", "%s reads %zu phrases", text->model.name, *n_encoded);
+        ica_log(ICA_LOG_INFO, "words", "%s: embedding %zu phrases", text->model.name, *n_encoded);
     }
     enum ica_status status = encode_missing(&request, *n_encoded, text, monitor, err);
     ica_scratch_clear(&scratch);
@@ -149,7 +150,7 @@ static enum ica_status load_or_compute(struct ica_phrase_vectors *vectors,
     struct ica_error failure = {0};
     if (!status && n_encoded > 0 && vectors->cache &&
         ica_vector_cache_save(vectors->cache, key, n, dim, rows, &failure)) {
-        ica_log(ICA_LOG_WARNING, "words", "the vectors of phrases are not kept: %s", failure.text);
+        ica_log(ICA_LOG_WARNING, "words", "cannot cache the phrase embeddings: %s", failure.text);
     }
     return status;
 }

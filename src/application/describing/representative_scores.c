@@ -103,7 +103,7 @@ enum ica_status ica_representative_scores_init(struct ica_representative_scores 
         status = look_at(scores, request, classifier, &clustering->clusters[c], vector, err);
         if (!status &&
             !ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, 0, clustering->n_clusters)) {
-            status = ica_error_set(err, ICA_ECANCELLED, "The description was cancelled.");
+            status = ica_error_set(err, ICA_ECANCELLED, "Captioning was cancelled.");
         }
     }
     free(vector);

@@ -185,7 +185,7 @@ static enum ica_status name_clusters(const struct word_evidence *evidence,
     for (size_t c = 0; c < n; c++) {
         name_cluster(evidence, phrases, &evidence->clusters[c], &out[c]);
         if (!ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, c + 1, n)) {
-            return ica_error_set(err, ICA_ECANCELLED, "The description was cancelled.");
+            return ica_error_set(err, ICA_ECANCELLED, "Captioning was cancelled.");
         }
     }
     return ica_texts_number(out, n, err);
@@ -226,7 +226,7 @@ static enum ica_status describe(struct ica_describer *self,
     const float *vectors = NULL;
     struct ica_text_embedder *text = ica_model_set_text(describer->config.models, request->model);
     if (!text) {
-        return ica_error_set(err, ICA_EUNAVAILABLE, "Model %s reads no words.",
+        return ica_error_set(err, ICA_EUNAVAILABLE, "Model %s has no text encoder.",
                              request->model->name);
     }
     if (has_vocabulary(describer, request->model)) {

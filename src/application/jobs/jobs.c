@@ -134,10 +134,11 @@ static enum ica_status update_under_lease(struct work *work, struct ica_collecti
 static void note_summary(struct ica_job *job, const struct ica_collection_summary *summary)
 {
     if (summary->n_missing > 0) {
-        (void)snprintf(job->message, sizeof job->message,
-                       "%zu images are not in the folder any more, nearly all: perhaps a disk is "
-                       "not mounted. They are kept until an update is told to forget them.",
-                       summary->n_missing);
+        (void)snprintf(
+            job->message, sizeof job->message,
+            "%zu images, nearly all, are missing from the folder: check that the disk is mounted. "
+            "They stay in the collection until you update it with --forget-missing.",
+            summary->n_missing);
     } else if (summary->n_failed > 0) {
         (void)snprintf(job->message, sizeof job->message, "%zu images cannot be read. %.460s",
                        summary->n_failed, summary->failure);
@@ -193,7 +194,7 @@ static enum ica_status watch(const struct ica_jobs_config *config, struct ica_jo
         config->store->ops->list(config->store, NULL, job->id, take_job, job, err);
     return status || ica_monitor_step(monitor, stage, job->done, job->total)
                ? status
-               : ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+               : ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
 }
 
 static void release_dead(struct ica_job_store *store);
@@ -475,7 +476,7 @@ enum ica_status ica_jobs_find(struct ica_jobs *jobs, const char *id, struct ica_
     *out = (struct ica_job){0};
     enum ica_status status = store->ops->list(store, NULL, id, take_job, out, err);
     if (status || !*out->id) {
-        return status ? status : ica_error_set(err, ICA_ENOTFOUND, "There is no job %.16s.", id);
+        return status ? status : ica_error_set(err, ICA_ENOTFOUND, "Job %.16s not found.", id);
     }
     (void)pthread_mutex_lock(&jobs->mutex);
     if (strcmp(jobs->work.job.id, id) == 0 && out->state == ICA_JOB_RUNNING) {

@@ -109,7 +109,7 @@ static enum ica_status update_totals(struct sharing *sharing, struct ica_error *
     return status || ica_monitor_step(intake->monitor, ICA_STAGE_EMBEDDING,
                                       intake->done + sharing->totals.n_done, intake->total)
                ? status
-               : ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+               : ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
 }
 
 static enum ica_status finish_batches(struct sharing *sharing, size_t n_tasks,
@@ -262,7 +262,7 @@ bool ica_shared_batches_help(struct ica_batch_worker *worker, const atomic_bool 
         status = run_under_lease(worker, &batch, stop, &error);
     }
     if (status && status != ICA_ECANCELLED) {
-        ica_log(ICA_LOG_WARNING, "jobs", "a batch is left to other processes: %s", error.text);
+        ica_log(ICA_LOG_WARNING, "jobs", "leaving a batch to other processes: %s", error.text);
     }
     if (status && status != ICA_ECANCELLED && status != ICA_EBUSY) { /* an outage passes */
         memcpy(worker->failed_job, batch.job, sizeof batch.job);

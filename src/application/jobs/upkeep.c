@@ -27,7 +27,7 @@ static enum ica_status sweep_file(void *context, const char *sha256, uint64_t si
     struct ica_blob_store *blobs = sweep->config->blobs;
     bool used = true;
     if (sweep->is_over && atomic_load(sweep->is_over)) {
-        return ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+        return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
     }
     enum ica_status status = store->ops->uses(store, sha256, &used, err);
     if (!status && !used && put_s <= sweep->until_s) {

@@ -38,14 +38,14 @@ static enum ica_status read_manifest(const struct ica_model_tools *tools,
 {
     if (*request->preset || *request->text_graph || *request->tokenizer || *request->output) {
         return ica_error_set(err, ICA_EINVALID,
-                             "A folder has a manifest that says all about its model: --preset, "
-                             "--text, --tokenizer and --output are for a graph alone.");
+                             "--preset, --text, --tokenizer and --output apply to a graph file, "
+                             "not to a folder with a manifest.");
     }
     enum ica_status status = tools->read_folder(request->graph, model, package, err);
     if (!status && !model->input.name[0]) {
         return ica_error_set(err, ICA_EINVALID,
-                             "The manifest in %.200s does not say what its graph takes: add the "
-                             "graph itself.",
+                             "The manifest in %.200s does not describe the model's input: add the "
+                             "graph file instead.",
                              request->graph);
     }
     return status ? status : change_identity(request, model, package, err);
@@ -64,10 +64,10 @@ static enum ica_status put_file(const struct ica_model_tools *tools, struct ica_
     if (status == ICA_ENOTFOUND && file->is_optional) {
         status = ICA_OK;
     } else if (!status && !ica_model_file_is_as_promised(&promised, file)) {
-        status = ica_error_set(err, ICA_EINVALID,
-                               "%.200s is damaged or another file: its SHA-256 is not the one in "
-                               "the manifest beside it.",
-                               path);
+        status = ica_error_set(
+            err, ICA_EINVALID,
+            "%.200s is damaged or is the wrong file: its SHA-256 does not match the manifest.",
+            path);
     }
     free(path);
     return status;

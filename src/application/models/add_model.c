@@ -39,7 +39,8 @@ static enum ica_status choose_preset(const struct ica_add_request *request,
     if (*request->preset) {
         *out = ica_model_preset_find(request->preset);
         return *out ? ICA_OK
-                    : ica_error_set(err, ICA_EINVALID, "There is no preset \"%.80s\"; they are %s.",
+                    : ica_error_set(err, ICA_EINVALID,
+                                    "Unknown preset \"%.80s\"; expected one of %s.",
                                     request->preset, listed);
     }
     *out = ica_model_preset_guess(file_name(request->graph));
@@ -47,8 +48,8 @@ static enum ica_status choose_preset(const struct ica_add_request *request,
     *out = *out ? *out : ica_model_preset_guess(request->graph);
     return *out ? ICA_OK
                 : ica_error_set(err, ICA_EINVALID,
-                                "The name %.100s does not tell how its pictures are prepared: say "
-                                "so with --preset, one of %s.",
+                                "Cannot infer the preprocessing from the name %.100s: set --preset "
+                                "to one of %s.",
                                 file_name(request->graph), listed);
 }
 
@@ -158,7 +159,7 @@ static enum ica_status put_file(const struct adding *adding, const char *path, b
         return ICA_OK;
     }
     if (package->n_files == ICA_MAX_MODEL_FILES) {
-        return ica_error_set(adding->err, ICA_ETOOLARGE, "A model has at most %d files.",
+        return ica_error_set(adding->err, ICA_ETOOLARGE, "A model can have at most %d files.",
                              ICA_MAX_MODEL_FILES);
     }
     struct ica_model_file *file = &package->files[package->n_files];
@@ -219,8 +220,9 @@ static enum ica_status check_request(const struct ica_model_tools *tools,
 {
     struct ica_graph_files files;
     if (!*request->text_graph != !*request->tokenizer) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "A text tower needs both --text FILE.onnx and --tokenizer FILE.json.");
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "A text encoder needs both --text FILE.onnx and --tokenizer FILE.json.");
     }
     return ica_graph_files_list(tools->graphs, request->graph, &files, err);
 }

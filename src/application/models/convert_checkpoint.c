@@ -12,13 +12,13 @@ struct ica_checkpoint_files ica_checkpoint_files(struct ica_checkpoint_kind kind
     return (struct ica_checkpoint_files){
         .n = kind.needs_tokenizer ? 5 : 4,
         .files = {
-            {ICA_CHECKPOINT_CONFIG, "It describes the model."},
+            {ICA_CHECKPOINT_CONFIG, "This file defines the model's architecture."},
             {ICA_CHECKPOINT_PREPROCESSOR, NULL},
             {ICA_CHECKPOINT_PROCESSOR, NULL},
             {ICA_CHECKPOINT_WEIGHTS,
              "PyTorch .bin files and sharded weights are not supported: save the model as one file "
              "with save_pretrained(folder, max_shard_size=\"100GB\")."},
-            {ICA_CHECKPOINT_TOKENIZER, "Copy the one of the model that it was fine-tuned from."},
+            {ICA_CHECKPOINT_TOKENIZER, "Copy it from the model that this one was fine-tuned from."},
         }};
 }
 

@@ -52,7 +52,7 @@ enum ica_status ica_embed_picture(struct ica_embedder *embedder, const struct ic
         ica_embedder_embed(embedder, n, squares, vectors, n_classes ? logits : NULL, err);
     if (!status && !all_finite(vectors, n * (dim + n_classes))) {
         status =
-            ica_error_set(err, ICA_EMODEL, "The model gives no finite numbers for this image.");
+            ica_error_set(err, ICA_EMODEL, "The model returned NaN or infinity for this image.");
     }
     for (uint32_t i = 0; i < n && n_classes && !status; i++) {
         ica_probabilities_from_logits(logits + i * n_classes, n_classes);

@@ -105,7 +105,7 @@ static enum ica_status find_side(const struct ica_graph_value *input, enum ica_i
     }
     int64_t known = height == ICA_DYNAMIC ? width : height;
     if (!is_open_or(width, known) || known > ICA_MAX_MODEL_SIDE || known < ICA_MIN_MODEL_SIDE) {
-        return refuse("The graph takes pictures of a size that is no square of 8 to 2048 pixels.",
+        return refuse("The graph's image input must be a square of 8 to 2048 pixels.",
                       "image input", input, 1, err);
     }
     *side = (size_t)known;
@@ -118,8 +118,8 @@ static enum ica_status copy_name(const struct ica_graph_value *value, char name[
     int length = snprintf(name, size, "%s", value->name);
     if (length <= 0 || (size_t)length >= size) {
         return ica_error_set(err, ICA_EMODEL,
-                             "An input or output that the model needs has no name of 1 to %zu "
-                             "bytes: export the graph again with names.",
+                             "The model's inputs and outputs must have names of 1 to %zu bytes: "
+                             "export the graph again with names.",
                              size - 1);
     }
     return ICA_OK;
@@ -129,20 +129,18 @@ static enum ica_status check_input(const struct ica_graph_info *info,
                                    const struct ica_graph_value *input, struct ica_error *err)
 {
     if (info->n_inputs != 1) {
-        return refuse(
-            "The graph wants more than a picture: bring the image tower as a graph of its "
-            "own (exporters call it vision_model.onnx). If the graph reads words too, name it with "
-            "--text as well, and its --tokenizer.",
-            "inputs", info->inputs, info->n_inputs, err);
+        return refuse("The graph has inputs other than the image: export the image encoder as a "
+                      "separate graph (usually vision_model.onnx). If the graph also encodes text, "
+                      "pass it as --text too, with its --tokenizer.",
+                      "inputs", info->inputs, info->n_inputs, err);
     }
     if (!is_open_or(input->shape[0], 1)) {
-        return refuse("The graph takes a fixed number of pictures at once: export it for one, or "
-                      "with an open batch.",
-                      "image input", input, 1, err);
+        return refuse(
+            "The graph has a fixed batch size: export it with a batch size of 1 or a dynamic one.",
+            "image input", input, 1, err);
     }
     if (input->element != ICA_ELEMENT_F32 && input->element != ICA_ELEMENT_U8) {
-        return refuse("The graph takes pixels of a type other than f32 and u8: export it with f32 "
-                      "inputs.",
+        return refuse("The graph's pixel type is neither f32 nor u8: export it with f32 inputs.",
                       "image input", input, 1, err);
     }
     return ICA_OK;
@@ -156,7 +154,7 @@ static enum ica_status find_input(const struct ica_graph_info *info,
     const struct ica_graph_value *input = find_picture(info, &layout);
     size_t side = 0;
     if (!input) {
-        return refuse("The graph takes no picture: no input has four sides, one of them 3.",
+        return refuse("The graph has no image input: expected four dimensions, one of size 3.",
                       "inputs", info->inputs, info->n_inputs, err);
     }
     enum ica_status status = check_input(info, input, err);
@@ -230,8 +228,7 @@ static enum ica_status take_dim(const struct ica_graph_value *output, struct ica
         return ICA_OK;
     }
     if (dim < 1 || dim > ICA_MAX_DIM) {
-        return refuse("The graph does not say how many numbers it makes of a picture, or too many "
-                      "(1 to 65536 are possible).",
+        return refuse("The graph's embedding size is dynamic or too large: expected 1 to 65536.",
                       "output", output, 1, err);
     }
     model->dim = (size_t)dim;
@@ -251,10 +248,11 @@ static enum ica_status find_embedding(const struct ica_graph_info *info, struct 
         output = output ? output : find_rank(info, 2, ANY_DIMENSION, true);
     }
     if (!output || (output->rank != 2 && output->rank != 3) || output->element != ICA_ELEMENT_F32) {
-        return refuse(*wanted ? "The output that is named is no f32 output [n, dim] or [n, tokens, "
-                                "dim] of the graph."
-                              : "The graph has no f32 output [n, dim] or [n, tokens, dim].",
-                      "outputs", info->outputs, info->n_outputs, err);
+        return refuse(
+            *wanted
+                ? "The specified output is not an f32 output of shape [n, dim] or [n, tokens, dim]."
+                : "The graph has no f32 output [n, dim] or [n, tokens, dim].",
+            "outputs", info->outputs, info->n_outputs, err);
     }
     model->pooling = output->rank == 3 ? ICA_POOLING_FIRST : ICA_POOLING_NONE;
     enum ica_status status = take_dim(output, model, err);
@@ -302,8 +300,8 @@ enum ica_status ica_graph_find_towers(const struct ica_graph_info *info, const c
     *text = find_output(info, text_outputs);
     return *image && *text && *image != *text && strcmp(*image, *text) != 0
                ? ICA_OK
-               : refuse("The graph is given for pictures and for words, but does not have an "
-                        "output for each, such as image_embeds and text_embeds.",
+               : refuse("The graph is used for both images and text, but does not have an output "
+                        "for each, such as image_embeds and text_embeds.",
                         "outputs", info->outputs, info->n_outputs, err);
 }
 
@@ -340,8 +338,7 @@ static enum ica_status find_context(const struct ica_graph_value *ids, size_t us
     int64_t context = ids->shape[1] == ICA_DYNAMIC ? (int64_t)usual : ids->shape[1];
     if (context < 2 || context > ICA_MAX_CONTEXT) {
         return refuse(
-            "The text tower reads a number of tokens that is not known, or out of bounds (2 to "
-            "512).",
+            "The text encoder's context length is unknown or out of range (2 to 512 tokens).",
             "input", ids, 1, err);
     }
     tower->context = (size_t)context;
@@ -356,16 +353,15 @@ enum ica_status ica_graph_find_text(const struct ica_graph_info *info,
     const struct ica_graph_value *ids;
     const struct ica_graph_value *mask;
     if (!find_ids(info, &ids, &mask)) {
-        return refuse("The text tower takes something else than token ids and perhaps a mask, "
-                      "one text at a time.",
+        return refuse("Unsupported text encoder inputs: expected token ids and an optional "
+                      "attention mask, for one text at a time.",
                       "inputs", info->inputs, info->n_inputs, err);
     }
     const struct ica_graph_value *output = find_vector(info, text_outputs, model->dim);
     if (!output) {
-        return refuse(
-            "The text tower has no f32 output of as many numbers as the image tower: they "
-            "belong to different models.",
-            "outputs", info->outputs, info->n_outputs, err);
+        return refuse("The text encoder has no f32 output of the image encoder's embedding size: "
+                      "they belong to different models.",
+                      "outputs", info->outputs, info->n_outputs, err);
     }
     tower->is_32_bit = ids->element == ICA_ELEMENT_I32;
     ica_model_preset_apply_text(preset, tower);

@@ -34,8 +34,7 @@ enum ica_status ica_model_copy_text(const char *option, const char *text, char *
     }
     return is_clean ? ICA_OK
                     : ica_error_set(err, ICA_EINVALID,
-                                    "%s must be a text of at most %zu bytes without control "
-                                    "characters.",
+                                    "%s must have at most %zu bytes and no control characters.",
                                     option, size - 1);
 }
 
@@ -49,8 +48,8 @@ static enum ica_status check_files(const struct installation *installation, cons
     for (size_t i = 0; i < files->n_names && !status; i++) {
         if (!ica_model_package_find(installation->package, files->names[i])) {
             status = ica_error_set(installation->err, ICA_EINVALID,
-                                   "%.200s needs %.100s, which is none of the model's files.", path,
-                                   files->names[i]);
+                                   "%.200s needs %.100s, which is not among the model's files.",
+                                   path, files->names[i]);
         }
     }
     return status;
@@ -86,11 +85,10 @@ static enum ica_status find_image(const struct installation *installation,
         status = ica_graph_find_image(info, installation->preset, model, installation->err);
     }
     if (!status && promised > 0 && model->dim != promised) {
-        status =
-            ica_error_set(installation->err, ICA_EMODEL,
-                          "The graph makes %zu numbers of a picture, but the manifest says %zu: "
-                          "it is another model.",
-                          model->dim, promised);
+        status = ica_error_set(installation->err, ICA_EMODEL,
+                               "The graph's embeddings have %zu dimensions, but the manifest "
+                               "expects %zu: it is a different model.",
+                               model->dim, promised);
     }
     if (!status && model->n_classes > 0) {
         (void)snprintf(installation->package->class_set, sizeof installation->package->class_set,

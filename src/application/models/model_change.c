@@ -111,7 +111,7 @@ enum ica_status ica_model_change_open(struct ica_model_change **out,
 {
     *out = calloc(1, sizeof **out);
     if (!*out) {
-        return ica_error_nomem(err, "the change of models");
+        return ica_error_nomem(err, "switching models");
     }
     (*out)->config = *config;
     (void)pthread_mutex_init(&(*out)->mutex, NULL);
@@ -147,14 +147,16 @@ enum ica_status ica_model_change_begin(struct ica_model_change *change, const ch
 {
     const struct ica_catalogue_entry *entry = ica_catalogue_find(change->config.catalogue, name);
     if (!entry || !ica_model_change_offers(entry)) {
-        return ica_error_set(err, ICA_ENOTFOUND, "The server cannot take up a model \"%.80s\".",
+        return ica_error_set(err, ICA_ENOTFOUND, "The server cannot switch to the model \"%.80s\".",
                              name);
     }
     (void)pthread_mutex_lock(&change->mutex);
     bool is_busy = change->state.stage == ICA_MODEL_CHANGE_COMING ||
                    change->state.stage == ICA_MODEL_CHANGE_READY;
     enum ica_status status =
-        is_busy ? ica_error_set(err, ICA_EBUSY, "The model %s is on its way.", change->state.name)
+        is_busy ? ica_error_set(err, ICA_EBUSY,
+                                "The model %s is still being installed or loaded: try again later.",
+                                change->state.name)
                 : start(change, entry, only_installs, err);
     (void)pthread_mutex_unlock(&change->mutex);
     return status;

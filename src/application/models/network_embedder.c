@@ -174,9 +174,10 @@ static enum ica_status count_tokens(struct network_embedder *embedder,
                                  sides, err);
     scratch_clear(&scratch);
     if (!status && (rank != 3 || sides[0] != 1 || sides[1] == 0 || sides[2] != model->dim)) {
-        status = ica_error_set(err, ICA_EMODEL,
-                               "The model's output \"%s\" is no list of vectors of %zu numbers.",
-                               model->embedding_output, model->dim);
+        status = ica_error_set(
+            err, ICA_EMODEL,
+            "The model's output \"%s\" is not a batch of embeddings with %zu dimensions.",
+            model->embedding_output, model->dim);
     }
     embedder->n_tokens = sides[1];
     return status;
@@ -188,15 +189,15 @@ static enum ica_status check_row(const struct ica_model *model, const float *row
     for (size_t i = 0; i < model->dim + model->n_classes; i++) {
         if (!isfinite(row[i])) {
             return ica_error_set(err, ICA_EMODEL,
-                                 "The model gives no finite numbers for a picture.");
+                                 "The model returned NaN or infinity for an image.");
         }
     }
     return !model->has_proof || ica_proof_holds(model->proof, row, model->dim)
                ? ICA_OK
                : ica_error_set(err, ICA_EMODEL,
-                               "It sees something else in a known picture than it did when it was "
-                               "brought: its manifest has been changed, or --device does not "
-                               "compute it rightly.");
+                               "Self-test failed: the embedding of the test image differs from the "
+                               "one recorded at installation. The manifest was changed, or "
+                               "--device computes incorrect results.");
 }
 
 static enum ica_status self_test(struct network_embedder *embedder, struct ica_error *err)

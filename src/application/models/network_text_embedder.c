@@ -113,8 +113,7 @@ static enum ica_status self_test(struct network_text_embedder *embedder, struct 
         vector ? embed_one(embedder, "photo", vector, err) : ica_error_nomem(err, "the model");
     for (size_t i = 0; i < dim && !status; i++) {
         if (!isfinite(vector[i])) {
-            status = ica_error_set(err, ICA_EMODEL,
-                                   "The text tower gives no finite numbers for a word.");
+            status = ica_error_set(err, ICA_EMODEL, "The text encoder returned NaN or infinity.");
         }
     }
     free(vector);
@@ -125,10 +124,7 @@ static enum ica_status check(const struct ica_model *model, struct ica_error *er
 {
     bool is_whole = *model->text.input && *model->text.output && model->text.context >= 2 &&
                     model->text.context <= ICA_MAX_CONTEXT;
-    return is_whole ? ICA_OK
-                    : ica_error_set(err, ICA_EINVALID,
-                                    "The model reads no words: it has no text "
-                                    "tower.");
+    return is_whole ? ICA_OK : ica_error_set(err, ICA_EINVALID, "The model has no text encoder.");
 }
 
 enum ica_status

@@ -15,12 +15,11 @@ static enum ica_status find_preset(const struct ica_catalogue_entry *entry,
     *out = ica_model_preset_find(entry->package.preset);
     bool is_needed =
         entry->package.graph[0] ? !entry->model.input.name[0] : entry->package.preset[0];
-    return *out || !is_needed
-               ? ICA_OK
-               : ica_error_set(err, ICA_EINVALID,
-                               "%.200s: \"preset\" must be one of those that `image-cluster-ai "
-                               "models --help` lists.",
-                               entry->manifest_path);
+    return *out || !is_needed ? ICA_OK
+                              : ica_error_set(err, ICA_EINVALID,
+                                              "%.200s: \"preset\" must be one of the presets "
+                                              "listed by `image-cluster-ai models --help`.",
+                                              entry->manifest_path);
 }
 
 /* ---- Pulling ----------------------------------------------------------------------------------
@@ -33,21 +32,21 @@ static enum ica_status check_entry(const struct ica_catalogue_entry *entry, stru
         return ica_error_set(err, ICA_EINVALID, "%s", entry->problem);
     }
     if (entry->installed) {
-        return ica_error_set(err, ICA_EINVALID, "The model %s is there already, in %.300s.", name,
-                             entry->folder);
+        return ica_error_set(err, ICA_EINVALID, "The model %s is already installed in %.300s.",
+                             name, entry->folder);
     }
     if (entry->package.needs_convert) {
         return ica_error_set(err, ICA_EINVALID,
-                             "The model %s is made from the %.100s and has to be converted: in the "
-                             "program's sources, run tools/setup.sh models %s",
+                             "The model %s must be converted from the %.100s: in the source "
+                             "folder, run tools/setup.sh models %s",
                              name, entry->package.source, name);
     }
     return ica_model_package_is_pullable(&entry->package)
                ? ICA_OK
-               : ica_error_set(err, ICA_EINVALID,
-                               "The manifest of %s does not say where its files are to be had: put "
-                               "them into %.200s.",
-                               name, entry->folder);
+               : ica_error_set(
+                     err, ICA_EINVALID,
+                     "The manifest of %s has no download URLs: put the model's files in %.200s.",
+                     name, entry->folder);
 }
 
 /* One file, unless an earlier pull has brought it whole. */
@@ -76,11 +75,11 @@ static enum ica_status bring_file(const struct ica_model_tools *tools,
     }
     free(path);
     if (!status && !promised.sha256[0] && !request->trust(request->context, file)) {
-        status =
-            ica_error_set(err, ICA_ECANCELLED,
-                          "%s is not trusted: the manifest does not know its SHA-256. It is kept; "
-                          "pull again and trust it, or `image-cluster-ai models remove %s`.",
-                          file->name, request->entry->model.name);
+        status = ica_error_set(
+            err, ICA_ECANCELLED,
+            "%s is not trusted: the manifest has no SHA-256 for it. The download is kept; pull "
+            "again and trust it, or run `image-cluster-ai models remove %s`.",
+            file->name, request->entry->model.name);
     }
     return status;
 }
@@ -141,10 +140,10 @@ static enum ica_status read_placed(const struct ica_model_tools *tools,
              : ica_error_nomem(err, "a path");
     free(path);
     if (!status && !ica_model_file_is_as_promised(&promised, file)) {
-        status = ica_error_set(err, ICA_EMODEL,
-                               "%s has %llu bytes and the SHA-256 %s: it is not the file that the "
-                               "manifest means.",
-                               file->name, (unsigned long long)file->size_bytes, file->sha256);
+        status =
+            ica_error_set(err, ICA_EMODEL,
+                          "%s does not match the manifest: it has %llu bytes and the SHA-256 %s.",
+                          file->name, (unsigned long long)file->size_bytes, file->sha256);
     }
     return status;
 }

@@ -153,8 +153,8 @@ enum ica_status ica_residents_acquire(struct ica_residents *residents,
     enum ica_status status = ICA_OK;
     if (max_bytes && resident->bytes > max_bytes) {
         return ica_error_set(err, ICA_ETOOLARGE,
-                             "Model %s needs about %llu MiB, more than all models may take (%llu "
-                             "MiB): raise --model-memory.",
+                             "Model %s needs about %llu MiB, more than the limit for all models "
+                             "(%llu MiB): raise --model-memory.",
                              resident->name, (unsigned long long)(resident->bytes >> 20),
                              (unsigned long long)(max_bytes >> 20));
     }

@@ -19,16 +19,15 @@ static enum ica_status check_rows(const float *rows, size_t dim, const char *wha
 {
     for (size_t i = 0; i < 2 * dim; i++) {
         if (!isfinite(rows[i])) {
-            return ica_error_set(err, ICA_EMODEL, "The graph gives no finite numbers for %s.",
+            return ica_error_set(err, ICA_EMODEL, "The graph returned NaN or infinity for %s.",
                                  what);
         }
     }
     if (memcmp(rows, rows + dim, dim * sizeof *rows) == 0) {
-        return ica_error_set(
-            err, ICA_EMODEL,
-            "The graph gives the same numbers for two different %s: it is no model "
-            "of what they show.",
-            what);
+        return ica_error_set(err, ICA_EMODEL,
+                             "The graph returned the same embedding for two different %s: it is "
+                             "not a usable embedding model.",
+                             what);
     }
     return ICA_OK;
 }
@@ -65,13 +64,13 @@ static enum ica_status try_pictures(struct ica_embedder *embedder, float proof[I
             ica_embedder_embed(embedder, 2, pictures, rows, model->n_classes ? logits : NULL, err);
     }
     if (!status) {
-        status = check_rows(rows, model->dim, "pictures", err);
+        status = check_rows(rows, model->dim, "images", err);
     }
     if (!status) {
         ica_proof_make(rows + model->dim, model->dim, proof);
     }
     if (!status && model->n_classes) {
-        status = check_rows(logits, model->n_classes, "pictures", err);
+        status = check_rows(logits, model->n_classes, "images", err);
     }
     ica_pixels_clear(&pictures[0]);
     ica_pixels_clear(&pictures[1]);
@@ -124,7 +123,7 @@ static enum ica_status try_text_tower(struct ica_inference *engine, const struct
     }
     status = try_texts(embedder, err);
     ica_text_embedder_destroy(embedder);
-    return status ? ica_error_prefix(err, status, "The text tower: ") : ICA_OK;
+    return status ? ica_error_prefix(err, status, "Text encoder: ") : ICA_OK;
 }
 
 enum ica_status ica_model_smoke_test(struct ica_inference *engine, struct ica_model *model,

@@ -29,13 +29,14 @@ static enum ica_status check_names(const char *whole, const struct ica_graph_cut
 {
     if (ica_model_package_find(package, cuts[0].name) ||
         ica_model_package_find(package, cuts[1].name)) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "%s is cut into %s and %s: the model's files must have other names.",
-                             whole, cuts[0].name, cuts[1].name);
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "%s is split into %s and %s: the model's other files must have different names.", whole,
+            cuts[0].name, cuts[1].name);
     }
     return package->n_files < ICA_MAX_MODEL_FILES
                ? ICA_OK
-               : ica_error_set(err, ICA_ETOOLARGE, "A model has at most %d files.",
+               : ica_error_set(err, ICA_ETOOLARGE, "A model can have at most %d files.",
                                ICA_MAX_MODEL_FILES);
 }
 

@@ -95,7 +95,7 @@ enum ica_status ica_run_set_embedder(struct ica_run *run, struct ica_embedder *e
 static enum ica_status cancel(struct ica_run *run, struct ica_error *err)
 {
     atomic_store(&run->context.cancelled, true);
-    return ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+    return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
 }
 
 /* Tell the monitor how many files are embedded. */

@@ -150,7 +150,7 @@ enum ica_status ica_copies_confirm(struct ica_result *result, const struct ica_e
         ica_parallel_run(parallel, count, run_check, &batch);
         done += count;
         if (!ica_monitor_step(monitor, ICA_STAGE_CLUSTERING, done, n)) {
-            status = ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+            status = ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
         }
     }
     if (!status && n > 0) {

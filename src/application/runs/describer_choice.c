@@ -55,11 +55,11 @@ enum ica_status ica_engine_find_describer(const struct ica_engine *engine,
             ICA_SIGLIP_MODEL);
     }
     if (!*out) {
-        return ica_error_set(err, ICA_EINVALID, "There is no describer named \"%s\".", name);
+        return ica_error_set(err, ICA_EINVALID, "Unknown describer \"%s\".", name);
     }
     if ((*out)->ops->reads_words && !reads_words) {
         return ica_error_set(err, ICA_EINVALID,
-                             "The describer %s needs a model with a text tower, and %s has none.",
+                             "The describer %s needs a model with a text encoder, and %s has none.",
                              name, model->name);
     }
     return ICA_OK;

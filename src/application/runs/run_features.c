@@ -163,7 +163,7 @@ enum ica_status ica_run_features_add_captures(struct ica_run_features *features,
 {
     features->captures = ica_array_new(result->n_images, sizeof *features->captures);
     if (!features->captures) {
-        return ica_error_nomem(err, "dates and positions");
+        return ica_error_nomem(err, "dates and locations");
     }
     for (size_t i = 0; i < result->n_images; i++) {
         features->captures[i] = ica_capture_of(&result->images[i].info);

@@ -99,7 +99,7 @@ static enum ica_status list_selected(const struct selection *selection, size_t l
         hits->items[hits->n_items] = (struct ica_search_hit){photo->folder, path, 1};
         has_memory = path != NULL;
     }
-    return has_memory ? ICA_OK : ica_error_nomem(err, "the images that were found");
+    return has_memory ? ICA_OK : ica_error_nomem(err, "the search results");
 }
 
 static enum ica_status rank_selected(const struct selection *selection,

@@ -52,7 +52,7 @@ enum ica_status ica_search_hits_offer(struct ica_search_hits *hits, size_t limit
     if (!kept.path || !ica_array_reserve((void **)&hits->items, &hits->capacity, hits->n_items + 1,
                                          ICA_MAX_SEARCH_HITS + 1, sizeof *hits->items)) {
         free(kept.path);
-        return ica_error_nomem(err, "the images that were found");
+        return ica_error_nomem(err, "the search results");
     }
     if (hits->n_items >= limit) {
         free(hits->items[0].path); /* the worst hit, which is replaced */
@@ -80,7 +80,8 @@ enum ica_status ica_search_cosine(const float *vector, size_t dim,
     /* A damaged vector is none of length one, which shows where it matters. */
     return fabs(cosine) <= 1 + ROUNDING
                ? ICA_OK
-               : ica_error_set(err, ICA_ECORRUPT, "The vector of %.200s is damaged.", file->path);
+               : ica_error_set(err, ICA_ECORRUPT, "The embedding of %.200s is damaged.",
+                               file->path);
 }
 
 static enum ica_status collect(void *context, const struct ica_index_file *file,
@@ -120,7 +121,7 @@ enum ica_status ica_search_folder(const struct ica_search_query *query,
         .hits = hits,
     };
     if (options->limit == 0 || options->limit > ICA_MAX_SEARCH_HITS) {
-        return ica_error_set(err, ICA_EINVALID, "A search gives 1 to %d images.",
+        return ica_error_set(err, ICA_EINVALID, "The number of search results must be 1 to %d.",
                              ICA_MAX_SEARCH_HITS);
     }
     enum ica_status status = ica_index_require_current(index, folder, &query->model, &current, err);

@@ -109,7 +109,7 @@ static enum ica_status add_image(struct chunk *chunk, const struct ica_chunk_fil
     float *unit = chunk->vectors + chunk->n_entries * chunk->dim;
     char *notes = features->notes ? ica_text_copy(features->notes) : NULL;
     if (features->notes && !notes) {
-        return ica_error_nomem(err, "a part of the index");
+        return ica_error_nomem(err, "a batch of images");
     }
     ica_unit_length(features->numbers, chunk->dim, unit);
     add_entry(chunk, file->file, NULL, unit);
@@ -154,7 +154,7 @@ static enum ica_status embed(struct chunk *chunk, const struct ica_chunk_file fi
             batch.items[batch.n_items++] =
                 (struct ica_batch_item){.file = files[i].file, .tag = (void *)&files[i]};
         } else if (!ica_monitor_step(batch.monitor, ICA_STAGE_EMBEDDING, ++batch.done, total)) {
-            return ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+            return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
         }
     }
     return ica_batch_embed(&batch, err);
@@ -168,7 +168,7 @@ enum ica_status ica_index_chunk_run(const struct ica_index_update *update, int64
     enum ica_status status = ICA_OK;
     struct chunk *chunk = calloc(1, sizeof *chunk);
     if (!chunk) {
-        return ica_error_nomem(err, "a part of the index");
+        return ica_error_nomem(err, "a batch of images");
     }
     chunk->update = update;
     chunk->summary = summary;
@@ -177,7 +177,7 @@ enum ica_status ica_index_chunk_run(const struct ica_index_update *update, int64
     chunk->vectors = ica_array_new(ICA_BATCH_FILES * chunk->dim, sizeof *chunk->vectors);
     chunk->reasons = ica_array_new(ICA_BATCH_FILES, sizeof *chunk->reasons);
     if (!chunk->vectors || !chunk->reasons) {
-        status = ica_error_nomem(err, "a part of the index");
+        status = ica_error_nomem(err, "a batch of images");
     }
     if (!status) {
         status = embed(chunk, files, n, done, total, err);

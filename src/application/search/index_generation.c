@@ -45,14 +45,14 @@ static enum ica_status check_generation(const struct ica_index_generation *curre
     }
     if (current->id == 0) {
         return ica_error_set(err, ICA_ENOTFOUND,
-                             "Folder %.200s is not indexed with model %s yet: search it without "
-                             "--no-update, which does that first.",
+                             "Folder %.200s is not indexed with model %s yet: search without "
+                             "--no-update to index it first.",
                              folder, model->name);
     }
     return ica_error_set(err, ICA_EINVALID,
-                         "Folder %.200s is indexed with model %s@%s (weights %.12s), the search is "
-                         "with %s@%s (weights %.12s): vectors of different models cannot be "
-                         "compared. Search without --no-update, which embeds it again.",
+                         "Folder %.200s is indexed with model %s@%s (weights %.12s), but the "
+                         "search uses %s@%s (weights %.12s): embeddings of different models cannot "
+                         "be compared. Search without --no-update to re-index it.",
                          folder, current->model.name, current->model.version,
                          current->model.weights_sha256, model->name, model->version,
                          model->weights_sha256);

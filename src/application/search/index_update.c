@@ -47,11 +47,11 @@ static enum ica_status choose_generation(struct work *work, struct ica_error *er
 enum ica_status ica_index_tell_missing(const struct ica_index_summary *summary, const char *folder,
                                        struct ica_error *err)
 {
-    return ica_error_set(err, ICA_ENOTFOUND,
-                         "%zu of the %zu files that were in %.200s are gone: perhaps a disk is not "
-                         "mounted. What is known of them is kept until an update is told to forget "
-                         "what is missing.",
-                         summary->n_missing, summary->n_known, folder);
+    return ica_error_set(
+        err, ICA_ENOTFOUND,
+        "%zu of the %zu files in %.200s are missing: check that the disk is mounted. They stay in "
+        "the index until you update it with --forget-missing.",
+        summary->n_missing, summary->n_known, folder);
 }
 
 static void note_loss(struct work *work, const struct ica_index_changes *changes)
@@ -178,7 +178,8 @@ static enum ica_status verify_vector(void *context, const struct ica_index_file 
     verification->n++;
     return ica_is_unit_length(file->vector, verification->dim)
                ? ICA_OK
-               : ica_error_set(err, ICA_ECORRUPT, "The vector of %.200s is damaged.", file->path);
+               : ica_error_set(err, ICA_ECORRUPT, "The embedding of %.200s is damaged.",
+                               file->path);
 }
 
 /* Have the index find out what of the generation cannot be read. */
@@ -199,8 +200,8 @@ static enum ica_status check_writable(const struct work *work, struct ica_error 
     return !work->update->index->is_read_only || n_changed == 0
                ? ICA_OK
                : ica_error_set(err, ICA_EDENIED,
-                               "The index can be read, but not written: it does not know of %zu "
-                               "changed files in %.200s.",
+                               "The index is read-only: it cannot be updated for %zu changed files "
+                               "in %.200s.",
                                n_changed, work->update->folder->path);
 }
 

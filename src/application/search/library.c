@@ -69,8 +69,9 @@ static enum ica_status update(struct ica_library *library, struct ica_index_upda
     work->tell = tell;
     enum ica_status status = ica_index_update_run(work, summary, err);
     if (!status) {
-        ica_log(ICA_LOG_INFO, AREA, "%zu images kept, %zu embedded, %zu gone, %zu unreadable",
-                summary->n_kept, summary->n_embedded, summary->n_gone, summary->n_failed);
+        ica_log(ICA_LOG_INFO, AREA,
+                "%zu images unchanged, %zu embedded, %zu removed, %zu unreadable", summary->n_kept,
+                summary->n_embedded, summary->n_gone, summary->n_failed);
     }
     return !status && summary->n_missing > 0
                ? ica_index_tell_missing(summary, work->folder->path, err)
@@ -246,8 +247,8 @@ static enum ica_status require_choice(struct choice *choice, struct ica_error *e
     return status || choice->best.id > 0
                ? status
                : ica_error_set(err, ICA_EBUSY,
-                               "The library is being looked at for the first time: try again when "
-                               "GET /v1/library says that it has a model.");
+                               "The library is being indexed for the first time: try again when "
+                               "GET /v1/library reports a model.");
 }
 
 static enum ica_status search_like(struct ica_library *library, const char *path,

@@ -38,7 +38,7 @@ static enum ica_status add_row(void *context, const struct ica_index_file *file,
     const char *notes = file->notes ? file->notes : "";
     size_t notes_size = strlen(notes) + 1;
     if (!ica_is_unit_length(file->vector, dim)) {
-        return ica_error_set(err, ICA_ECORRUPT, "The vector of %.200s is damaged.", file->path);
+        return ica_error_set(err, ICA_ECORRUPT, "The embedding of %.200s is damaged.", file->path);
     }
     struct ica_packed_row *row = malloc(sizeof *row + dim + path_size + notes_size);
     if (!row || !ica_array_reserve((void **)&packed->rows, &packed->capacity, packed->n_rows + 1,

@@ -51,7 +51,7 @@ enum ica_status ica_search_pictures_make(struct ica_buffer jpegs[], size_t n,
     }
     for (; painting.first < n; painting.first += PICTURES_AT_ONCE) {
         if (!ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, painting.first, n)) {
-            return ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+            return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
         }
         ica_parallel_run(&engine->executor->parallel,
                          ica_size_min(PICTURES_AT_ONCE, n - painting.first), paint, &painting);

@@ -12,14 +12,14 @@ static enum ica_status init(struct ica_search_query *out, const struct ica_model
 {
     out->model = *model;
     out->vector = ica_array_new(model->dim, sizeof *out->vector);
-    return out->vector ? ICA_OK : ica_error_nomem(err, "a vector");
+    return out->vector ? ICA_OK : ica_error_nomem(err, "an embedding");
 }
 
 static enum ica_status normalise(struct ica_search_query *query, struct ica_error *err)
 {
     return ica_unit_length(query->vector, query->model.dim, query->vector)
                ? ICA_OK
-               : ica_error_set(err, ICA_EMODEL, "Model %s makes nothing of what is looked for.",
+               : ica_error_set(err, ICA_EMODEL, "Model %s returned no usable query embedding.",
                                query->model.name);
 }
 
@@ -28,7 +28,7 @@ enum ica_status ica_search_query_words(struct ica_search_query *out, struct ica_
 {
     if (words[strspn(words, " \t\r\n")] == 0) {
         return ica_error_set(err, ICA_EINVALID,
-                             "There are no words to look for: say what the images should show.");
+                             "The query is empty: describe what the images should show.");
     }
     enum ica_status status = init(out, &text->model, err);
     if (!status) {
@@ -94,8 +94,7 @@ enum ica_status ica_search_query_stored(struct ica_search_query *out, struct ica
         status = ica_image_index_vectors(index, generation->id, path, take_stored, &stored, err);
     }
     if (!status && !stored.found) {
-        status =
-            ica_error_set(err, ICA_ENOTFOUND, "There is no image %.300s that was searched.", path);
+        status = ica_error_set(err, ICA_ENOTFOUND, "Image %.300s not found in the index.", path);
     }
     return status ? status : normalise(out, err);
 }

@@ -300,10 +300,10 @@ enum ica_status ica_text_query_init(struct ica_text_query *out, const struct ica
     struct making making = {.query = out, .engine = engine};
     if (text[strspn(text, " \t\r\n")] == '\0') {
         return ica_error_set(err, ICA_EINVALID,
-                             "There are no words to look for: say what the images should show.");
+                             "The query is empty: describe what the images should show.");
     }
     if (strlen(text) > ICA_MAX_TOKEN_TEXT) {
-        return ica_error_set(err, ICA_ETOOLARGE, "The text to look for is longer than %zu bytes.",
+        return ica_error_set(err, ICA_ETOOLARGE, "The query is longer than %zu bytes.",
                              (size_t)ICA_MAX_TOKEN_TEXT);
     }
     out->scoring = calloc(1, sizeof *out->scoring);

@@ -51,9 +51,9 @@ enum ica_status ica_access_keys_resolve(const struct ica_access_keys *keys, cons
     return n_found == 1
                ? ICA_OK
                : ica_error_set(err, ICA_ENOTFOUND,
-                               n_found ? "Several keys are called %.80s: give the id of one."
-                                       : "There is no key %.80s: `image-cluster-ai keys list` "
-                                         "lists them.",
+                               n_found
+                                   ? "Several API keys are named %.80s: use the id instead."
+                                   : "API key %.80s not found: see `image-cluster-ai keys list`.",
                                given);
 }
 

@@ -95,7 +95,7 @@ static double log_sum(const float *logits, size_t n)
 
 static enum ica_status not_finite(struct ica_error *err)
 {
-    return ica_error_set(err, ICA_EMODEL, "The captioning model gives no finite numbers.");
+    return ica_error_set(err, ICA_EMODEL, "The captioning model returned NaN or infinity.");
 }
 
 /* The first step, where all captions go on alike: only what the model remembers of it counts. */
@@ -316,13 +316,13 @@ static enum ica_status check(const struct ica_token_model *model,
     if (options->n_beams == 0 || options->n_beams > ICA_MAX_BEAMS || options->max_length < 2 ||
         options->max_length > ICA_MAX_CAPTION_TOKENS) {
         return ica_error_set(err, ICA_EINVALID,
-                             "Captions have 2 to %d tokens, found with 1 to %d beams.",
+                             "Captioning needs 2 to %d tokens and 1 to %d beams.",
                              ICA_MAX_CAPTION_TOKENS, ICA_MAX_BEAMS);
     }
     /* Each row gives n_beams continuations beside the one that ends it. */
     if (model->n_tokens <= options->n_beams || options->begin >= model->n_tokens ||
         options->end >= model->n_tokens || options->first >= model->n_tokens) {
-        return ica_error_set(err, ICA_EINVALID, "A language of %zu tokens is too small.",
+        return ica_error_set(err, ICA_EINVALID, "A vocabulary of %zu tokens is too small.",
                              model->n_tokens);
     }
     return ICA_OK;

@@ -21,7 +21,7 @@ static enum ica_status split(struct ica_token_list *vocabulary, size_t size, str
         if (length == 0 || length > ICA_MAX_PIECE_BYTES || !ica_text_is_utf8(line, length) ||
             (!last && line[length] != '\n')) {
             return ica_error_set(err, ICA_EINVALID,
-                                 "The vocabulary's line %zu of %zu is no piece of text.", i + 1,
+                                 "Line %zu of %zu in the vocabulary is not a valid token.", i + 1,
                                  vocabulary->n);
         }
         line[length] = 0;
@@ -39,8 +39,8 @@ enum ica_status ica_token_list_init(struct ica_token_list *vocabulary, const cha
                                     size_t size, size_t n, struct ica_error *err)
 {
     if (n == 0 || n > ICA_MAX_VOCABULARY || size > n * (ICA_MAX_PIECE_BYTES + 1)) {
-        return ica_error_set(err, ICA_EINVALID, "A vocabulary of %zu bytes has no %zu pieces.",
-                             size, n);
+        return ica_error_set(err, ICA_EINVALID,
+                             "Invalid vocabulary size: %zu bytes for %zu tokens.", size, n);
     }
     *vocabulary = (struct ica_token_list){
         .text = ica_array_new(size + 1, 1),

@@ -50,7 +50,7 @@ struct job {
 static enum ica_status check_features(const struct ica_features *features, struct ica_error *err)
 {
     if (features->n == 0 || features->n > INT32_MAX || features->dim == 0) {
-        return ica_error_set(err, ICA_EINVALID, "There must be 1 to %d images with vectors.",
+        return ica_error_set(err, ICA_EINVALID, "Clustering needs 1 to %d images with embeddings.",
                              INT32_MAX);
     }
     return ica_features_check(features, err);
@@ -122,7 +122,7 @@ static enum ica_status run_events(struct job *job, struct ica_error *err)
     };
     if (!input.captures) {
         return ica_error_set(err, ICA_EINVALID,
-                             "The strategy events needs images: embeddings alone have no dates.");
+                             "The events strategy needs images: embeddings alone have no dates.");
     }
     return ica_events_run(&input, job->work, &job->partition, &job->out->findings, err);
 }

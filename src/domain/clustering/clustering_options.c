@@ -170,12 +170,12 @@ static bool explain_unused(const struct ica_option *option,
     bool is_threshold =
         option->offset == offsetof(struct ica_clustering_options, distance_threshold);
     if (is_taken(option, options->strategy)) {
-        (void)snprintf(reason, size, "makes no difference beside a number of groups.");
+        (void)snprintf(reason, size, "has no effect when the number of groups is set.");
         return is_threshold && options->n_clusters > 0;
     }
     char takers[MAX_STRATEGIES];
     ica_strategies_list(option->strategies, takers, sizeof takers);
-    (void)snprintf(reason, size, "makes no difference to the strategy %s; it is for %s.",
+    (void)snprintf(reason, size, "has no effect with the strategy %s; it applies to %s.",
                    ica_strategy_name(options->strategy), takers);
     return true;
 }

@@ -37,7 +37,8 @@ enum ica_status ica_grants_put(struct ica_grants *grants, const struct ica_grant
         return ICA_OK;
     }
     if (i == ICA_MAX_GRANTS) {
-        return ica_error_set(err, ICA_EINVALID, "A collection can be shared with at most %d keys.",
+        return ica_error_set(err, ICA_EINVALID,
+                             "A collection can be shared with at most %d API keys.",
                              ICA_MAX_GRANTS);
     }
     grants->items[i] = *grant;

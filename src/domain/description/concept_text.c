@@ -22,7 +22,7 @@ static enum ica_status look_at_monitor(const struct ica_monitor *monitor, size_t
     if (done % MONITOR_STEP != 0 || ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, done, total)) {
         return ICA_OK;
     }
-    return ica_error_set(err, ICA_ECANCELLED, "The description was cancelled.");
+    return ica_error_set(err, ICA_ECANCELLED, "Captioning was cancelled.");
 }
 
 static void match_own(const struct ica_own_concepts *own, const struct ica_features *features,
@@ -116,7 +116,8 @@ enum ica_status ica_concept_text_describe(
     const struct ica_taxonomy *taxonomy = &lexicon->taxonomy;
     size_t n = clustering->n_clusters;
     if (features->n_classes > taxonomy->first_phrase) {
-        return ica_error_set(err, ICA_EMODEL, "The model knows %zu classes, the concept tree %zu.",
+        return ica_error_set(err, ICA_EMODEL,
+                             "The model has %zu classes, but the concept tree has %zu.",
                              features->n_classes, taxonomy->first_phrase);
     }
     struct ica_draft *drafts = ica_array_new(n, sizeof *drafts);

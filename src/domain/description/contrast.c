@@ -447,7 +447,7 @@ static enum ica_status take_step(struct contrast *contrast, step_fn *step, struc
             if (n_sets++ % MONITOR_STEP == 0 &&
                 !ica_monitor_step(contrast->monitor, ICA_STAGE_DESCRIBING, contrast->n,
                                   contrast->n)) {
-                return ica_error_set(err, ICA_ECANCELLED, "The description was cancelled.");
+                return ica_error_set(err, ICA_ECANCELLED, "Captioning was cancelled.");
             }
         }
     }

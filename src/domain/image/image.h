@@ -15,7 +15,7 @@
 #define ICA_MAX_SIDE                 UINT32_C(65535)
 
 /* What is said of an image with `incomplete`. */
-#define ICA_INCOMPLETE_NOTE "The end of the file is missing; what is there was read."
+#define ICA_INCOMPLETE_NOTE "The file is truncated; the readable part was used."
 
 #define ICA_ORIENTATION_UPRIGHT 1
 #define ICA_TAKEN_AT_SIZE       20

@@ -99,7 +99,7 @@ enum ica_status ica_miniature_make(struct ica_miniature *miniature, const struct
     miniature->samples = ica_array_new(ica_miniature_size(miniature), 1);
     uint8_t *to = miniature->samples;
     if (!to) {
-        return ica_error_nomem(err, "a small picture");
+        return ica_error_nomem(err, "a thumbnail");
     }
     for (size_t i = 0; i < (size_t)width * (size_t)height; i++) {
         *to++ = (uint8_t)brightness(pixels->samples + 3 * i);

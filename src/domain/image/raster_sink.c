@@ -217,7 +217,7 @@ static void finish(struct ica_raster_sink *sink)
 enum ica_status ica_raster_sink_end(struct ica_raster_sink *sink, struct ica_error *err)
 {
     if (sink->rows_in < sink->height) {
-        return ica_error_set(err, ICA_ECORRUPT, "The picture ends after %u of its %u rows.",
+        return ica_error_set(err, ICA_ECORRUPT, "The image is truncated after %u of its %u rows.",
                              sink->rows_in, sink->height);
     }
     finish(sink);

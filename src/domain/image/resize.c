@@ -98,7 +98,7 @@ enum ica_status ica_crop_check(struct ica_crop crop, struct ica_error *err)
 {
     if (crop.size == 0 || crop.size > crop.short_side || crop.short_side > ICA_MAX_CROP_SIDE ||
         (crop.rule != ICA_RESIZE_CROP && crop.size != crop.short_side)) {
-        return ica_error_set(err, ICA_EINVALID, "A crop of %u of %u pixels is not possible.",
+        return ica_error_set(err, ICA_EINVALID, "Cannot crop %u pixels from a side of %u.",
                              crop.size, crop.short_side);
     }
     return ICA_OK;
@@ -126,7 +126,7 @@ enum ica_status ica_resize_pad(struct ica_pixels *pixels, struct ica_crop crop,
     if (pixels->layout != ICA_PIXELS_RGB || pixels->width > crop.size ||
         pixels->height > crop.size) {
         return ica_error_set(err, ICA_EINVALID,
-                             "Only RGB pixels can be filled up, to a larger size.");
+                             "Only RGB images can be padded, and only to a larger size.");
     }
     struct ica_pixels square = {0};
     enum ica_status status = ica_pixels_init(&square, crop.size, crop.size, ICA_PIXELS_RGB, err);

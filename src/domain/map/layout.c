@@ -94,7 +94,7 @@ static enum ica_status look(struct ica_work work, size_t done, size_t total, str
 {
     return ica_monitor_step(work.monitor, ICA_STAGE_MAPPING, done, total)
                ? ICA_OK
-               : ica_error_set(err, ICA_ECANCELLED, "The map was cancelled.");
+               : ica_error_set(err, ICA_ECANCELLED, "Computing the similarity map was cancelled.");
 }
 
 static enum ica_status run_rounds(struct arrangement *a, struct ica_work work, size_t done,
@@ -145,7 +145,7 @@ enum ica_status ica_layout_run(const struct ica_attraction *attraction, struct i
         }
         status = run_rounds(&a, work, done, total, points, err);
     } else {
-        status = ica_error_nomem(err, "a map");
+        status = ica_error_nomem(err, "a similarity map");
     }
     ica_scratch_clear(&scratch);
     return status;

@@ -58,7 +58,7 @@ static enum ica_status sort_images(struct images *images, const struct ica_featu
         .kinds = ica_array_new(vectors.n, sizeof *images->kinds),
     };
     enum ica_status status =
-        images->order && images->kinds ? ICA_OK : ica_error_nomem(err, "a map");
+        images->order && images->kinds ? ICA_OK : ica_error_nomem(err, "a similarity map");
     if (!status) {
         status = ica_canonical_order(&vectors, images->order, err);
     }
@@ -100,7 +100,9 @@ static enum ica_status find_attraction(const struct ica_cosine_distance *rows, s
         status = ica_attraction_init(attraction, &lists, work.parallel, err);
     }
     ica_neighbour_lists_clear(&lists);
-    return status == ICA_ECANCELLED ? ica_error_set(err, status, "The map was cancelled.") : status;
+    return status == ICA_ECANCELLED
+               ? ica_error_set(err, status, "Computing the similarity map was cancelled.")
+               : status;
 }
 
 /* Move and scale the points so that they fill the square from -size to size one way. */
@@ -151,7 +153,7 @@ enum ica_status ica_map_lay_out(const struct ica_features *images, struct ica_wo
         return status;
     }
     struct ica_point *places = ica_array_new(sorted.n_kinds, sizeof *places);
-    status = places ? ICA_OK : ica_error_nomem(err, "a map");
+    status = places ? ICA_OK : ica_error_nomem(err, "a similarity map");
     if (!status && sorted.n_kinds > 1) {
         status = lay_out(&sorted.rows, work, places, err);
     }

@@ -73,15 +73,16 @@ static enum ica_status check(const struct ica_features *known, const struct ica_
                              const struct ica_features *images, struct ica_error *err)
 {
     if (known->dim != images->dim) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "The map is of vectors of %zu numbers, but the new ones have %zu.",
-                             known->dim, images->dim);
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "The similarity map's embeddings have %zu dimensions, but the new ones have %zu.",
+            known->dim, images->dim);
     }
     for (size_t i = 0; i < known->n; i++) {
         if (!(fabs(known_points[i].x) <= 1 && fabs(known_points[i].y) <= 1)) {
             return ica_error_set(err, ICA_EINVALID,
-                                 "The place of image %zu is not on the map: %g, %g.", i,
-                                 known_points[i].x, known_points[i].y);
+                                 "The position of image %zu is outside the similarity map: %g, %g.",
+                                 i, known_points[i].x, known_points[i].y);
         }
     }
     return ICA_OK;

@@ -43,7 +43,7 @@ enum ica_status ica_folder_entries_read(struct ica_folder_entries *entries, cons
     errno = 0;
     for (struct dirent *entry = readdir(folder); entry && !status; entry = readdir(folder)) {
         if (!ica_monitor_step(monitor, ICA_STAGE_FINDING, n_found, 0)) {
-            status = ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+            status = ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
         } else if (strcmp(entry->d_name, ".") != 0 && strcmp(entry->d_name, "..") != 0) {
             status = append(entries, entry->d_name, err);
         }

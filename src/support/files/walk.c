@@ -118,7 +118,7 @@ static enum ica_status append(struct walk *walk, char *path, bool named, const s
     }
     enum ica_status status = ICA_OK;
     if (list->n_items >= walk->options->max_files) {
-        status = ica_error_set(walk->err, ICA_EINVALID, "There are more than %zu files.",
+        status = ica_error_set(walk->err, ICA_EINVALID, "Too many files: the limit is %zu.",
                                walk->options->max_files);
     } else if (!path || (failure && !found.failure) ||
                !ica_array_reserve((void **)&list->items, &list->capacity, list->n_items + 1,
@@ -244,7 +244,7 @@ static enum ica_status walk_entry(struct walk *walk, const char *path, const cha
     struct stat facts;
     bool is_hidden = name[0] == '.';
     if (!ica_monitor_step(walk->options->monitor, ICA_STAGE_FINDING, walk->list->n_items, 0)) {
-        return ica_error_set(walk->err, ICA_ECANCELLED, "The work was cancelled.");
+        return ica_error_set(walk->err, ICA_ECANCELLED, "The operation was cancelled.");
     }
     if (is_hidden && !ica_is_system_folder(name)) {
         return ICA_OK;

@@ -24,8 +24,8 @@ enum ica_status ica_member_text(const struct ica_json_document *document, const 
     }
     if (!is_clean) {
         char wanted[80];
-        (void)snprintf(wanted, sizeof wanted, "a text of 1 to %zu bytes without control characters",
-                       size - 1);
+        (void)snprintf(wanted, sizeof wanted,
+                       "a string of 1 to %zu bytes without control characters", size - 1);
         return ica_member_wrong(document, member, wanted);
     }
     memcpy(out, text, length + 1);
@@ -130,7 +130,7 @@ enum ica_status ica_member_format(const struct ica_json_document *document, int 
         return ICA_OK;
     }
     return number > newest ? ica_error_newer_format(document->err, document->path, number, newest)
-                           : ica_member_wrong(document, "format", "a whole number from 1 on");
+                           : ica_member_wrong(document, "format", "a whole number of at least 1");
 }
 
 enum ica_status ica_member_bool(const struct ica_json_document *document, const json_t *object,

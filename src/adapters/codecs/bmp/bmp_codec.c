@@ -125,7 +125,7 @@ struct bmp {
     uint8_t palette[MAX_COLOURS][ICA_PIXELS_RGB];
 };
 
-static const char ends_early[] = "The BMP data ends early (truncated file).";
+static const char ends_early[] = "The BMP file is truncated.";
 
 static uint32_t read_le(const uint8_t *bytes, size_t count)
 {
@@ -253,10 +253,10 @@ static enum ica_status parse_header(const uint8_t *bytes, size_t size, struct bm
         colours = read_le(header + 32, 4);
     }
     if (bmp->width == 0 || bmp->width > INT32_MAX || bmp->height == 0) {
-        return ica_error_set(err, ICA_ECORRUPT, "The BMP tells no usable size.");
+        return ica_error_set(err, ICA_ECORRUPT, "The BMP file has invalid dimensions.");
     }
     if (!is_supported(bmp)) {
-        return ica_error_set(err, ICA_EUNAVAILABLE, "This kind of BMP cannot be read here.");
+        return ica_error_set(err, ICA_EUNAVAILABLE, "Unsupported BMP variant.");
     }
     if (bmp->bits <= 8) {
         uint32_t most = 1u << bmp->bits;

@@ -15,7 +15,7 @@
 /* Of larger animations only the first frame is looked at. */
 #define MAX_ANIMATION_PIXELS (UINT64_C(1) << 25)
 
-static const char ends_early[] = "The GIF data ends early (truncated file).";
+static const char ends_early[] = "The GIF file is truncated.";
 static const char is_damaged[] = "The GIF data is damaged.";
 
 struct canvas {
@@ -42,7 +42,7 @@ static enum ica_status open_file(const uint8_t *bytes, size_t size, struct ica_g
     case ICA_GIF_FRAME:
         break;
     case ICA_GIF_END:
-        return ica_error_set(err, ICA_ECORRUPT, "The GIF holds no picture.");
+        return ica_error_set(err, ICA_ECORRUPT, "The GIF file contains no image.");
     case ICA_GIF_CUT:
         return ica_error_set(err, ICA_ECORRUPT, "%s", ends_early);
     default:

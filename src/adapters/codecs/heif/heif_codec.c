@@ -140,7 +140,7 @@ static enum ica_status read_header(const uint8_t *bytes, size_t size, struct ica
     int width = heif_image_handle_get_width(file.image);
     int height = heif_image_handle_get_height(file.image);
     if (width <= 0 || height <= 0) {
-        status = ica_error_set(err, ICA_ECORRUPT, "The HEIC or AVIF picture tells no size.");
+        status = ica_error_set(err, ICA_ECORRUPT, "The HEIC or AVIF image has invalid dimensions.");
         goto out;
     }
     bool avif = is_avif(bytes, size);

@@ -18,16 +18,15 @@ static enum ica_status fail(struct heif_error error, struct ica_error *err)
     case heif_error_Memory_allocation_error:
         return error.subcode == heif_suberror_Security_limit_exceeded
                    ? ica_error_set(err, ICA_ETOOLARGE,
-                                   "The picture exceeds the HEIF library's "
-                                   "own limits.")
-                   : ica_error_nomem(err, "a HEIC or AVIF picture");
+                                   "The image exceeds the HEIF library's limits.")
+                   : ica_error_nomem(err, "a HEIC or AVIF image");
     case heif_error_Unsupported_filetype:
     case heif_error_Unsupported_feature:
         return ica_error_set(err, ICA_EUNAVAILABLE,
-                             "The installed HEIF library cannot decode this picture; its decoder "
-                             "for HEVC (libde265) or AV1 (dav1d, libaom) may be missing.");
+                             "The installed HEIF library cannot decode this image; its decoder for "
+                             "HEVC (libde265) or AV1 (dav1d, libaom) may be missing.");
     default:
-        return ica_error_set(err, ICA_ECORRUPT, "The HEIC or AVIF data is damaged or ends early.");
+        return ica_error_set(err, ICA_ECORRUPT, "The HEIC or AVIF data is damaged or truncated.");
     }
 }
 
@@ -43,7 +42,7 @@ enum ica_status ica_heif_open(const uint8_t *bytes, size_t size, struct ica_heif
 {
     *file = (struct ica_heif_file){.context = heif_context_alloc()};
     if (!file->context) {
-        return ica_error_nomem(err, "a HEIC or AVIF picture");
+        return ica_error_nomem(err, "a HEIC or AVIF image");
     }
     heif_context_set_maximum_image_size_limit(file->context, ICA_MAX_SIDE);
 #if LIBHEIF_HAVE_VERSION(1, 13, 0)
@@ -98,7 +97,7 @@ static enum ica_status put_rows(const struct heif_image *image, bool transparent
     int height = heif_image_get_height(image, heif_channel_interleaved);
     const uint8_t *rows = heif_image_get_plane_readonly(image, heif_channel_interleaved, &stride);
     if (!rows || width <= 0 || height <= 0) {
-        return ica_error_set(err, ICA_ECORRUPT, "The HEIC or AVIF picture has no pixels.");
+        return ica_error_set(err, ICA_ECORRUPT, "The HEIC or AVIF image has no pixels.");
     }
     enum ica_status status =
         ica_raster_sink_begin_rgba(sink, (uint32_t)width, (uint32_t)height, transparent, err);
@@ -121,7 +120,7 @@ enum ica_status ica_heif_decode(const struct heif_image_handle *handle,
     struct heif_image *image = NULL;
     struct heif_decoding_options *options = heif_decoding_options_alloc();
     if (!options) {
-        return ica_error_nomem(err, "a HEIC or AVIF picture");
+        return ica_error_nomem(err, "a HEIC or AVIF image");
     }
     options->convert_hdr_to_8bit = 1;
 #if LIBHEIF_HAVE_VERSION(1, 13, 0)

@@ -47,7 +47,7 @@ static void on_error(j_common_ptr jpeg)
     escape(session, jpeg->err->msg_code == JERR_OUT_OF_MEMORY
                         ? ica_error_nomem(session->err, "a thumbnail")
                         : ica_error_set(session->err, ICA_EINVALID,
-                                        "A picture of %u x %u cannot become a JPEG.",
+                                        "Cannot encode an image of %u x %u pixels as JPEG.",
                                         session->pixels->width, session->pixels->height));
 }
 

@@ -49,7 +49,7 @@ struct session {
     bool missing_data; /* entropy-coded data ended before its scan did */
 };
 
-static const char ends_early[] = "The JPEG data ends early (truncated file).";
+static const char ends_early[] = "The JPEG file is truncated.";
 
 /* Leave the library with `status`; the message is already in the session's error. */
 static _Noreturn void escape(struct session *session, enum ica_status status)
@@ -82,8 +82,7 @@ static void on_error(j_common_ptr jpeg)
     case JERR_ARITH_NOTIMPL:
     case JERR_CONVERSION_NOTIMPL:
         escape(session, ica_error_set(session->err, ICA_EUNAVAILABLE,
-                                      "This kind of JPEG (lossless, 12-bit or rarer) cannot be "
-                                      "read here."));
+                                      "Unsupported JPEG variant, such as lossless or 12-bit."));
     default:
         escape(session,
                ica_error_set(session->err, ICA_ECORRUPT, "%s",

@@ -82,22 +82,21 @@ static enum ica_status jpeg2000_check(const opj_image_t *image, struct ica_error
     for (size_t i = 0; i < image->numcomps && i < MAX_PLANES; i++) {
         const opj_image_comp_t *plane = &image->comps[i];
         if (plane->w == 0 || plane->h == 0 || plane->prec == 0) {
-            return ica_error_set(err, ICA_ECORRUPT, "The JPEG 2000 picture is empty.");
+            return ica_error_set(err, ICA_ECORRUPT, "The JPEG 2000 image is empty.");
         }
         if (plane->prec > MAX_DEPTH) {
             return ica_error_set(err, ICA_EUNAVAILABLE,
-                                 "JPEG 2000 pictures with %u bits cannot be read here.",
+                                 "JPEG 2000 images with %u bits per sample are not supported.",
                                  plane->prec);
         }
     }
     /* How the library marks it. */
     if (image->icc_profile_buf && image->icc_profile_len == 0) {
         return ica_error_set(err, ICA_EUNAVAILABLE,
-                             "JPEG 2000 pictures in Lab colours cannot be read here.");
+                             "JPEG 2000 images in the Lab colour space are not supported.");
     }
-    return image->numcomps > 0
-               ? ICA_OK
-               : ica_error_set(err, ICA_ECORRUPT, "The JPEG 2000 picture is empty.");
+    return image->numcomps > 0 ? ICA_OK
+                               : ica_error_set(err, ICA_ECORRUPT, "The JPEG 2000 image is empty.");
 }
 
 /* A row of one plane as bytes, each `stride` after the one before. */
@@ -157,7 +156,8 @@ static enum ica_status jpeg2000_put_rows(const opj_image_t *image, struct ica_ra
     struct planes planes = choose_planes(image);
     for (size_t i = 0; i < planes.n; i++) {
         if (!planes.plane[i]->data) {
-            return ica_error_set(err, ICA_ECORRUPT, "The JPEG 2000 picture lacks a plane.");
+            return ica_error_set(err, ICA_ECORRUPT,
+                                 "The JPEG 2000 image is missing a colour channel.");
         }
     }
     uint32_t width = planes.plane[0]->w;
@@ -254,7 +254,7 @@ static enum ica_status decode(const uint8_t *bytes, size_t size, const struct ic
     uint32_t factor = ica_shrink_factor(info->width, info->height, sink->wanted_short_side);
     if (!opj_set_decoded_resolution_factor(file.codec, ica_halvings(factor, info->halvings)) ||
         !opj_decode(file.codec, file.stream, file.image)) {
-        status = ica_error_set(err, ICA_ECORRUPT, "The JPEG 2000 data is damaged or ends early.");
+        status = ica_error_set(err, ICA_ECORRUPT, "The JPEG 2000 data is damaged or truncated.");
         goto out;
     }
     status = jpeg2000_put_rows(file.image, sink, err);

@@ -90,13 +90,13 @@ enum ica_status ica_jpeg2000_open(struct ica_jpeg2000_file *file, const uint8_t 
     file->codec =
         opj_create_decompress(ica_jpeg2000_is_boxed(bytes, size) ? OPJ_CODEC_JP2 : OPJ_CODEC_J2K);
     if (!file->stream || !file->codec || !opj_setup_decoder(file->codec, &parameters)) {
-        return ica_error_nomem(err, "a JPEG 2000 picture");
+        return ica_error_nomem(err, "a JPEG 2000 image");
     }
     (void)opj_set_warning_handler(file->codec, note, NULL);
     (void)opj_set_error_handler(file->codec, note, NULL);
     return opj_read_header(file->stream, file->codec, &file->image)
                ? ICA_OK
-               : ica_error_set(err, ICA_ECORRUPT, "The JPEG 2000 data is damaged or ends early.");
+               : ica_error_set(err, ICA_ECORRUPT, "The JPEG 2000 data is damaged or truncated.");
 }
 
 void ica_jpeg2000_close(struct ica_jpeg2000_file *file)

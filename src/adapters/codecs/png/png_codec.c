@@ -103,15 +103,16 @@ static enum ica_status fail(int code, struct ica_error *err)
 {
     ica_log(ICA_LOG_DEBUG, "png", "%s", spng_strerror(code));
     if (is_end(code)) {
-        return ica_error_set(err, ICA_ECORRUPT, "The PNG data ends early (truncated file).");
+        return ica_error_set(err, ICA_ECORRUPT, "The PNG file is truncated.");
     }
     switch (code) {
     case SPNG_EMEM:
         return ica_error_nomem(err, "a PNG");
     case SPNG_ECHUNK_LIMITS:
-        return ica_error_set(err, ICA_ETOOLARGE,
-                             "The PNG holds more texts and profiles than the limit of %u bytes.",
-                             MAX_CHUNK_BYTES);
+        return ica_error_set(
+            err, ICA_ETOOLARGE,
+            "The PNG's text and colour profile chunks exceed the limit of %u bytes.",
+            MAX_CHUNK_BYTES);
     default:
         return ica_error_set(err, ICA_ECORRUPT, "The PNG data is damaged.");
     }

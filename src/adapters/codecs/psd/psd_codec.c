@@ -35,7 +35,7 @@ enum compression {
 
 static enum ica_status ends_early(struct ica_error *err)
 {
-    return ica_error_set(err, ICA_ECORRUPT, "The Photoshop file's picture ends early.");
+    return ica_error_set(err, ICA_ECORRUPT, "The Photoshop file's image data is truncated.");
 }
 
 static size_t length_bytes(const struct ica_psd *psd)
@@ -86,8 +86,7 @@ static enum ica_status psd_rows_init(struct psd_rows *rows, const struct ica_psd
     ica_psd_curve_init(&rows->curve);
     if (psd->compression > PACK_BITS) {
         return ica_error_set(err, ICA_EUNAVAILABLE,
-                             "The merged picture of this Photoshop file is packed in an unusual "
-                             "way (%u), which cannot be read here.",
+                             "The Photoshop file uses an unsupported compression method (%u).",
                              psd->compression);
     }
     if (!find_channels(rows)) {
@@ -169,7 +168,7 @@ static enum ica_status psd_rows_next(struct psd_rows *rows, uint8_t *to, struct 
     for (uint32_t c = 0; c < rows->n; c++) {
         const uint8_t *row = read_channel(rows, c);
         if (!row) {
-            return ica_error_set(err, ICA_ECORRUPT, "The Photoshop file's picture is damaged.");
+            return ica_error_set(err, ICA_ECORRUPT, "The Photoshop file's image data is damaged.");
         }
         for (uint32_t x = 0; x < rows->psd->width; x++) {
             to[(size_t)x * rows->n + c] = read_sample(rows, row, x);
@@ -183,16 +182,15 @@ static enum ica_status psd_rows_next(struct psd_rows *rows, uint8_t *to, struct 
 static enum ica_status check(const struct ica_psd *psd, struct ica_error *err)
 {
     if (psd->unmerged) {
-        return ica_error_set(
-            err, ICA_EUNAVAILABLE,
-            "The file has layers only: Photoshop adds the picture if it saves with "
-            "maximum compatibility.");
+        return ica_error_set(err, ICA_EUNAVAILABLE,
+                             "The file has layers but no composite image: save it in Photoshop "
+                             "with Maximize Compatibility.");
     }
     if (psd->depth != 1 && psd->depth != 8 && psd->depth != 16 && psd->depth != 32) {
         return ica_error_set(err, ICA_ECORRUPT, "The Photoshop file's header is damaged.");
     }
     if (psd->mode == ICA_PSD_INDEXED && psd->palette.size < 3 * ICA_PSD_PALETTE_COLOURS) {
-        return ica_error_set(err, ICA_ECORRUPT, "The Photoshop file lacks its palette.");
+        return ica_error_set(err, ICA_ECORRUPT, "The Photoshop file's palette is missing.");
     }
     return ICA_OK;
 }

@@ -150,12 +150,13 @@ enum ica_status ica_psd_open(struct ica_psd *psd, const uint8_t *bytes, size_t s
     struct ica_psd_part compression;
     struct ica_psd_part identifiers = {0};
     if (!take(&rest, HEADER_BYTES, &header)) {
-        return ica_error_set(err, ICA_ECORRUPT, "The Photoshop file ends early.");
+        return ica_error_set(err, ICA_ECORRUPT, "The Photoshop file is truncated.");
     }
     read_header(psd, header.bytes);
     if (!take_section(&rest, 4, &psd->palette) || !take_section(&rest, 4, &resources) ||
         !take_section(&rest, psd->large ? 8 : 4, &layers) || !take(&rest, 2, &compression)) {
-        return ica_error_set(err, ICA_ECORRUPT, "The Photoshop file ends before its picture.");
+        return ica_error_set(err, ICA_ECORRUPT,
+                             "The Photoshop file is truncated before its image data.");
     }
     read_resources(psd, resources, &identifiers);
     psd->compression = (uint32_t)ica_psd_number(compression.bytes, 2);

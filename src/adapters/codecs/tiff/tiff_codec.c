@@ -65,12 +65,12 @@ static enum ica_status read_header(const uint8_t *bytes, size_t size, struct ica
     (void)TIFFGetField(tiff, TIFFTAG_IMAGEWIDTH, &width);
     (void)TIFFGetField(tiff, TIFFTAG_IMAGELENGTH, &height);
     if (width == 0 || height == 0) {
-        status = ica_error_set(err, ICA_ECORRUPT, "The TIFF tells no size.");
+        status = ica_error_set(err, ICA_ECORRUPT, "The TIFF file has invalid dimensions.");
         goto out;
     }
     if (ica_tiff_kind(tiff) == ICA_TIFF_LIGHT && !TIFFRGBAImageOK(tiff, message)) {
         ica_log(ICA_LOG_DEBUG, "tiff", "%s", message);
-        status = ica_error_set(err, ICA_EUNAVAILABLE, "This kind of TIFF cannot be read here.");
+        status = ica_error_set(err, ICA_EUNAVAILABLE, "Unsupported TIFF variant.");
         goto out;
     }
     ica_exif_read(bytes, size, info);
@@ -104,7 +104,7 @@ static void find_xmp(const uint8_t *bytes, size_t size, struct ica_buffer *packe
 
 static enum ica_status fail_pixels(struct ica_error *err)
 {
-    return ica_error_set(err, ICA_ECORRUPT, "The TIFF's pixels are damaged or end early.");
+    return ica_error_set(err, ICA_ECORRUPT, "The TIFF's pixel data is damaged or truncated.");
 }
 
 /* Bands in turn, from the top and as stored: no flipping by the library. */

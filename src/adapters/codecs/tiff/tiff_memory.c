@@ -111,7 +111,7 @@ TIFF *ica_tiff_open(struct ica_tiff_source *source, struct ica_error *err)
         tiff = NULL;
     }
     if (!tiff) {
-        (void)ica_error_set(err, ICA_ECORRUPT, "The TIFF data is damaged or ends early.");
+        (void)ica_error_set(err, ICA_ECORRUPT, "The TIFF data is damaged or truncated.");
     }
     return tiff;
 }

@@ -250,7 +250,7 @@ static enum ica_status put_rows(const struct samples *samples, enum ica_tiff_kin
             return ica_raster_sink_end_early(sink)
                        ? ICA_OK
                        : ica_error_set(err, ICA_ECORRUPT,
-                                       "The TIFF's pixels are damaged or end early.");
+                                       "The TIFF's pixel data is damaged or truncated.");
         }
         for (uint32_t y = 0; y < rows; y++) {
             const uint8_t *from = samples->band + y * band_row_bytes(samples);
@@ -272,7 +272,7 @@ enum ica_status ica_tiff_samples_decode(TIFF *tiff, enum ica_tiff_kind kind,
     struct samples samples = describe(tiff);
     uint64_t block = samples.tiled ? TIFFTileSize64(tiff) : TIFFStripSize64(tiff);
     if (block == 0 || block != samples.block_height * block_row_bytes(&samples)) {
-        return ica_error_set(err, ICA_ECORRUPT, "The TIFF's pixels are damaged.");
+        return ica_error_set(err, ICA_ECORRUPT, "The TIFF's pixel data is damaged.");
     }
     samples.block = ica_array_new(samples.block_height, block_row_bytes(&samples));
     samples.band = ica_array_new(samples.block_height, band_row_bytes(&samples));

@@ -19,7 +19,7 @@
 #define DECODE_BYTES_PER_PIXEL 8u
 
 static const char damaged[] = "The WebP data is damaged.";
-static const char ends_early[] = "The WebP data ends early (truncated file).";
+static const char ends_early[] = "The WebP file is truncated.";
 
 static bool sniff(const uint8_t *bytes, size_t size)
 {
@@ -115,7 +115,7 @@ static enum ica_status translate(VP8StatusCode code, struct ica_error *err)
     case VP8_STATUS_OUT_OF_MEMORY:
         return ica_error_nomem(err, "a WebP");
     case VP8_STATUS_UNSUPPORTED_FEATURE:
-        return ica_error_set(err, ICA_EUNAVAILABLE, "This kind of WebP cannot be read here.");
+        return ica_error_set(err, ICA_EUNAVAILABLE, "Unsupported WebP variant.");
     case VP8_STATUS_SUSPENDED:
     case VP8_STATUS_NOT_ENOUGH_DATA:
         return ica_error_set(err, ICA_ECORRUPT, "%s", ends_early);
@@ -151,7 +151,8 @@ static enum ica_status decode_frame(const struct file *file, uint32_t width, uin
     const WebPIterator *frame = &file->frame;
     WebPDecoderConfig config;
     if (!WebPInitDecoderConfig(&config)) {
-        return ica_error_set(err, ICA_EUNAVAILABLE, "The WebP library has another version.");
+        return ica_error_set(err, ICA_EUNAVAILABLE,
+                             "The installed WebP library has an incompatible version.");
     }
     size_t stride = (size_t)width * RGBA_BYTES;
     size_t begin = (size_t)frame->y_offset * stride + (size_t)frame->x_offset * RGBA_BYTES;

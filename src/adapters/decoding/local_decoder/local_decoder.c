@@ -26,7 +26,7 @@
 #define DETAIL 2
 #define WHOLE  UINT32_MAX /* a shorter side that no picture has: nothing is shrunk */
 
-#define FAST_TAKES_LESS " With fast instead of exact pixels it may take less."
+#define FAST_TAKES_LESS " Decoding in fast mode instead of exact mode may need less."
 
 struct local_decoder {
     struct ica_decoder base;
@@ -93,7 +93,7 @@ static enum ica_status check_limits(const struct ica_decode_limits *limits,
 {
     if (info->width > ICA_MAX_SIDE || info->height > ICA_MAX_SIDE) {
         return ica_error_set(err, ICA_ETOOLARGE,
-                             "The image is %u x %u pixels; the limit is %u pixels a side.",
+                             "The image is %u x %u pixels; the limit is %u pixels per side.",
                              info->width, info->height, ICA_MAX_SIDE);
     }
     uint64_t pixels = (uint64_t)info->width * info->height;
@@ -351,7 +351,7 @@ static enum ica_status decode_inner(struct local_decoder *decoder, const struct 
         outer.format = codec->name;
         status = inner_codec && inner_codec->decode
                      ? decode_picture(decoder, inner_codec, &inner_request, &outer, out, err)
-                     : ica_error_set(err, ICA_ECORRUPT, "The picture in the file is damaged.");
+                     : ica_error_set(err, ICA_ECORRUPT, "The embedded image is damaged.");
     }
     read_xmp(codec, request->bytes, request->size_bytes, out);
     if (outer.width) {
@@ -367,13 +367,14 @@ static enum ica_status fail_unknown(const struct ica_decode_request *request, st
 {
     const struct ica_format *format = ica_format_unread("", request->bytes, request->size_bytes);
     if (!format) {
-        return ica_error_set(err, ICA_EFORMAT, "The content is not an image of a known format.");
+        return ica_error_set(err, ICA_EFORMAT, "The file is not in a recognised image format.");
     }
-    return ica_error_set(err, ICA_EFORMAT,
-                         format->use == ICA_FORMAT_NOT_BUILT
-                             ? "%s is not in this build: its library was missing."
-                             : "%s files cannot be read.",
-                         format->title);
+    return ica_error_set(
+        err, ICA_EFORMAT,
+        format->use == ICA_FORMAT_NOT_BUILT
+            ? "%s is not supported by this build: its library was missing at compile time."
+            : "%s files are not supported.",
+        format->title);
 }
 
 static enum ica_status decode(struct ica_decoder *self, const struct ica_decode_request *request,
@@ -381,7 +382,7 @@ static enum ica_status decode(struct ica_decoder *self, const struct ica_decode_
 {
     struct local_decoder *decoder = (struct local_decoder *)self;
     if (ica_crop_check(request->crop, NULL) || request->thumbnail_side > ICA_MAX_THUMBNAIL_SIDE) {
-        return ica_error_set(err, ICA_EINVALID, "The wanted picture is empty or too large.");
+        return ica_error_set(err, ICA_EINVALID, "The requested image size is zero or too large.");
     }
     if (request->size_bytes == 0) {
         return ica_error_set(err, ICA_EFORMAT, "The file is empty.");

@@ -104,7 +104,8 @@ enum ica_status ica_decoded_flatten(const struct ica_decoded *decoded, struct ic
         put_pixels(&room, &decoded->thumbnail, &flat->thumbnail) &&
         put(&room, miniature->samples, miniature->samples ? ica_miniature_size(miniature) : 0) &&
         put(&room, decoded->notes, flat->notes_bytes);
-    return fits ? ICA_OK : ica_error_set(err, ICA_ETOOLARGE, "The wanted pictures are too large.");
+    return fits ? ICA_OK
+                : ica_error_set(err, ICA_ETOOLARGE, "The requested image sizes are too large.");
 }
 
 /* All of it goes the way that a file's facts take. */
@@ -132,7 +133,8 @@ static void take_info(const struct ica_flat_decoded *flat, struct ica_image_info
 
 static enum ica_status fail_forged(struct ica_error *err)
 {
-    return ica_error_set(err, ICA_ECORRUPT, "The file is damaged: its decoder went astray.");
+    return ica_error_set(err, ICA_ECORRUPT,
+                         "The file is damaged: the decoder returned invalid data.");
 }
 
 static enum ica_status take_pixels(struct ica_decode_room *room, struct ica_side_lengths sides,
@@ -174,7 +176,7 @@ static enum ica_status take_miniature(struct ica_decode_room *room,
     }
     miniature->samples = ica_array_new(size, 1);
     if (!miniature->samples) {
-        return ica_error_nomem(err, "a small picture");
+        return ica_error_nomem(err, "a thumbnail");
     }
     memcpy(miniature->samples, samples, size);
     memcpy(miniature->colours, flat->colours, sizeof flat->colours);
@@ -203,7 +205,7 @@ static enum ica_status take_notes(struct ica_decode_room *room, uint64_t size, c
     }
     char *text = ica_array_new((size_t)size + 1, 1);
     if (!text) {
-        return ica_error_nomem(err, "a photo's notes");
+        return ica_error_nomem(err, "a photo's metadata");
     }
     memcpy(text, bytes, (size_t)size);
     if (!are_notes(text, (size_t)size)) {

@@ -116,7 +116,8 @@ static enum ica_status lose(struct ica_decode_worker *worker, struct ica_error *
     static atomic_long told;
     int end = bury(worker);
     if (ica_log_is_due(&told)) {
-        ica_log(ICA_LOG_WARNING, "decode", "an image ended its decoder (%s %d); a new one follows",
+        ica_log(ICA_LOG_WARNING, "decode",
+                "the decoder exited while reading an image (%s %d); restarting it",
                 WIFSIGNALED(end) ? "signal" : "status",
                 WIFSIGNALED(end) ? WTERMSIG(end) : WEXITSTATUS(end));
     }
@@ -130,7 +131,7 @@ enum ica_status ica_decode_worker_greet(struct ica_decode_worker *worker, bool *
     struct ica_worker_message message;
     if (!ica_message_receive(worker->socket, &message, sizeof message)) {
         (void)bury(worker);
-        return ica_error_set(err, ICA_ENOMEM, "The decoders' process does not start.");
+        return ica_error_set(err, ICA_ENOMEM, "Cannot start the decoder process.");
     }
     *closed = message.status == ICA_OK;
     return ICA_OK;

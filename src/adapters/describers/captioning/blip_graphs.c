@@ -135,7 +135,7 @@ enum ica_status ica_blip_graphs_look(struct ica_blip_graphs *graphs, size_t n,
         sight->cross = ica_array_new(count, sizeof *sight->cross);
     }
     enum ica_status status = sight->cross ? compute(graphs, pictures, monitor, sight, err)
-                                          : ica_error_nomem(err, "what the pictures show");
+                                          : ica_error_nomem(err, "the image features");
     if (status) {
         ica_blip_sight_clear(sight);
     }

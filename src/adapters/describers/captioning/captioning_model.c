@@ -51,7 +51,7 @@ enum ica_status ica_captioning_encode_picture(const struct ica_captioner_config 
     size_t side = picture->width;
     float *values = ica_array_new(side * side * ICA_PIXELS_RGB, sizeof *values);
     if (!values) {
-        return ica_error_nomem(err, "a picture");
+        return ica_error_nomem(err, "an image");
     }
     struct ica_tensor pixels = {
         input->name, ICA_ELEMENT_F32, 4, {1, side, side, ICA_PIXELS_RGB}, values};
@@ -93,5 +93,5 @@ enum ica_status ica_captioning_report(const struct ica_monitor *monitor, size_t 
 {
     return ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, n_done, n)
                ? ICA_OK
-               : ica_error_set(err, ICA_ECANCELLED, "The description was cancelled.");
+               : ica_error_set(err, ICA_ECANCELLED, "Captioning was cancelled.");
 }

@@ -37,7 +37,7 @@ static enum ica_status acquire(struct network_captioner *captioner, size_t n,
         const struct timespec until = ica_deadline_after(POLL_MS);
         (void)pthread_cond_timedwait(&captioner->available, &captioner->mutex, &until);
         if (captioner->busy && !ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, 0, n)) {
-            status = ica_error_set(err, ICA_ECANCELLED, "The description was cancelled.");
+            status = ica_error_set(err, ICA_ECANCELLED, "Captioning was cancelled.");
         }
     }
     captioner->busy |= !status;
@@ -147,13 +147,13 @@ enum ica_status ica_network_captioner_open(struct ica_captioner **out,
     *out = NULL;
     if (config->n_threads == 0 || config->max_pictures == 0 ||
         config->max_pictures > ICA_MAX_CAPTIONER_PICTURES) {
-        return ica_error_set(err, ICA_EINVALID, "A captioning model takes 1 to %d pictures.",
+        return ica_error_set(err, ICA_EINVALID, "A captioning model takes 1 to %d images.",
                              ICA_MAX_CAPTIONER_PICTURES);
     }
     if (!architecture) {
         return ica_error_set(err, ICA_EINVALID,
-                             "%s is no captioning model that is known here: its architecture is "
-                             "\"%s\" with \"input_type\" %s.",
+                             "%s is not a supported captioning model: its architecture is \"%s\" "
+                             "with \"input_type\" %s.",
                              model->name, model->caption.architecture,
                              model->input.is_float ? "f32" : "u8");
     }

@@ -18,10 +18,11 @@ static enum ica_status add_row(const struct ica_table *table, struct ica_phrases
         return ICA_OK;
     }
     if (!ica_text_parse_uint(table->fields[1], phrases->n, phrases->n, &class_index)) {
-        return ica_table_wrong(table, "the class index is not the next one", err);
+        return ica_table_wrong(table, "the class index is out of sequence", err);
     }
     enum ica_status status = ica_phrases_add(phrases, lemmas, strcspn(lemmas, "|"), err);
-    return status == ICA_EINVALID ? ica_table_wrong(table, "the name is no phrase", err) : status;
+    return status == ICA_EINVALID ? ica_table_wrong(table, "the name is not a valid phrase", err)
+                                  : status;
 }
 
 static enum ica_status add_table(struct ica_phrases *phrases, const char *data_dir,

@@ -20,7 +20,7 @@ static enum ica_status parse_wordnet_row(const struct ica_table *table, void *ro
     bool is_class = strcmp(table->fields[1], "-1") != 0;
     if (is_class &&
         !ica_text_parse_uint(table->fields[1], 0, ICA_MAX_TAXONOMY_CLASSES - 1, &class_index)) {
-        return ica_table_wrong(table, "the class index is no number", err);
+        return ica_table_wrong(table, "the class index is not a number", err);
     }
     *(struct ica_wordnet_row *)row = (struct ica_wordnet_row){
         .id = table->fields[0],
@@ -63,7 +63,7 @@ static enum ica_status parse_name_row(const struct ica_table *table, void *row,
         }
     }
     if (name->level == ICA_CONCEPT_UNSET || (flag && !name->colour && !name->setting)) {
-        return ica_table_wrong(table, "the level is unknown", err);
+        return ica_table_wrong(table, "unknown level", err);
     }
     return ICA_OK;
 }

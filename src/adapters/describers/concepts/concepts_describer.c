@@ -93,7 +93,7 @@ static enum ica_status check(struct ica_describer *self, const struct ica_descri
                           out[c].text);
         if (is_captioned && !out[c].text[0]) {
             (void)snprintf(out[c].note, sizeof out[c].note,
-                           "The caption names what the pictures do not seem to show.");
+                           "The caption does not seem to match the images.");
         }
     }
     return status;

@@ -26,7 +26,7 @@ static enum ica_status read_file(struct ica_buffer *buffer, const char *path, st
     }
     if (strlen((const char *)buffer->data) != buffer->size ||
         !ica_text_is_utf8((const char *)buffer->data, buffer->size)) {
-        return ica_error_set(err, ICA_EMODEL, "The table %s is not text.", path);
+        return ica_error_set(err, ICA_EMODEL, "The table %s is not a text file.", path);
     }
     return ICA_OK;
 }

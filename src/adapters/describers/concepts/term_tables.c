@@ -87,7 +87,7 @@ static enum ica_status read_function_words(struct reader *reader, struct ica_err
             return ica_term_index_add(reader->index, reader->table.fields[2], meaning, err);
         }
     }
-    return ica_table_wrong(&reader->table, "text search has no such kind of word", err);
+    return ica_table_wrong(&reader->table, "unknown type of search term", err);
 }
 
 /* "orange" is a name and a modifier; its synonyms follow the row that they belong to. */

@@ -76,7 +76,7 @@ static enum ica_status parse_modifier(const struct ica_table *table, void *out,
             return set_english(table, table->fields[1], row, err);
         }
     }
-    return ica_table_wrong(table, "the kind is unknown", err);
+    return ica_table_wrong(table, "unknown kind", err);
 }
 
 static enum ica_status append_rows(const char *data_dir, const char *file,
@@ -101,7 +101,7 @@ static enum ica_status read_bias(struct ica_table *table, struct ica_vocabulary_
     enum ica_status status = ica_table_next(table, &more, err);
     if (!status && (!more || strcmp(table->fields[0], entry->english) != 0 ||
                     !ica_text_parse_double(table->fields[1], -1, 1, &bias))) {
-        status = ica_table_wrong(table, "this is not the bias of the vocabulary's next entry", err);
+        status = ica_table_wrong(table, "expected the bias of the next vocabulary entry", err);
     }
     entry->bias = (float)bias;
     return status;

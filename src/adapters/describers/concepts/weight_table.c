@@ -32,7 +32,7 @@ static enum ica_status read_model(struct ica_weight_rows *rows, struct ica_table
         !copy(rows->model_name, sizeof rows->model_name, table->fields[1]) ||
         !copy(rows->weights_sha256, sizeof rows->weights_sha256, table->fields[2]) ||
         !ica_text_parse_uint(table->fields[3], 1, ICA_MAX_DIM, &dim)) {
-        return ica_table_wrong(table, "it does not say which model the rows are for", err);
+        return ica_table_wrong(table, "the model name is missing", err);
     }
     rows->dim = (size_t)dim;
     return ICA_OK;
@@ -53,7 +53,7 @@ static enum ica_status parse_row(const struct ica_table *table, void *out, struc
     row->weights = table->fields[3];
     if (!ica_text_parse_double(table->fields[1], -MAX_NUMBER, MAX_NUMBER, &row->bias) ||
         !ica_text_parse_double(table->fields[2], 0, MAX_NUMBER, &row->scale)) {
-        return ica_table_wrong(table, "the bias or the scale is no number", err);
+        return ica_table_wrong(table, "the bias or the scale is not a number", err);
     }
     return ICA_OK;
 }
@@ -69,8 +69,9 @@ static enum ica_status unpack(struct ica_weight_rows *rows, size_t i, const stru
         return status;
     }
     if (status || bytes->size != rows->dim) {
-        return ica_error_set(err, ICA_EMODEL, "The row \"%.60s\" has not %zu weights in base64.",
-                             row->name, rows->dim);
+        return ica_error_set(err, ICA_EMODEL,
+                             "The row \"%.60s\" must have %zu base64-encoded weights.", row->name,
+                             rows->dim);
     }
     for (size_t k = 0; k < rows->dim; k++) {
         weights[k] = (float)row->scale * (float)(int8_t)bytes->data[k];
@@ -85,7 +86,7 @@ static enum ica_status unpack_all(struct ica_weight_rows *rows, const struct wei
 {
     struct ica_buffer bytes;
     if (n == 0 || n > ICA_MAX_WEIGHT_ROWS) {
-        return ica_error_set(err, ICA_EMODEL, "There are %zu rows; 1 to %d may be.", n,
+        return ica_error_set(err, ICA_EMODEL, "The table has %zu rows; expected 1 to %d.", n,
                              ICA_MAX_WEIGHT_ROWS);
     }
     rows->names = ica_array_new(n, sizeof *rows->names);

@@ -139,7 +139,7 @@ static enum ica_status read_row(const struct ica_table *table, struct ica_wordin
         wording->adjectives_before = before;
         return ICA_OK;
     }
-    return ica_table_wrong(table, "there is no such word to be translated", err);
+    return ica_table_wrong(table, "the word to translate is not in the vocabulary", err);
 }
 
 static enum ica_status check_filled(const bool filled[N_PLACES], const char *path,
@@ -147,8 +147,8 @@ static enum ica_status check_filled(const bool filled[N_PLACES], const char *pat
 {
     for (size_t i = 0; i < N_PLACES; i++) {
         if (!filled[i] && !places[i].optional) {
-            return ica_error_set(err, ICA_EMODEL, "%s lacks the %s \"%s\".", path, places[i].kind,
-                                 places[i].english);
+            return ica_error_set(err, ICA_EMODEL, "%s is missing the %s \"%s\".", path,
+                                 places[i].kind, places[i].english);
         }
     }
     return ICA_OK;
@@ -171,7 +171,7 @@ static enum ica_status sort_translations(struct ica_translations *translations, 
     qsort(translations->items, translations->n, sizeof *translations->items, compare);
     for (size_t i = 1; i < translations->n; i++) {
         if (compare(&translations->items[i - 1], &translations->items[i]) == 0) {
-            return ica_error_set(err, ICA_EMODEL, "%s has the name \"%s\" twice.", path,
+            return ica_error_set(err, ICA_EMODEL, "%s has a duplicate name: \"%s\".", path,
                                  translations->items[i].english);
         }
     }

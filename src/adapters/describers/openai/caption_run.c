@@ -80,7 +80,7 @@ static enum ica_status check(const struct run *run, struct ica_error *err)
     size_t total = run->request->clustering->n_clusters;
     return ica_monitor_step(run->monitor, ICA_STAGE_DESCRIBING, run->n_done, total)
                ? ICA_OK
-               : ica_error_set(err, ICA_ECANCELLED, "The description was cancelled.");
+               : ica_error_set(err, ICA_ECANCELLED, "Captioning was cancelled.");
 }
 
 static void set_note(char note[ICA_MAX_NOTE], const char *text)
@@ -108,7 +108,7 @@ static void stop(struct run *run, const char *note)
     size_t n = run->request->clustering->n_clusters;
     set_note(run->stop_note, note);
     run->stopped = true;
-    ica_log(ICA_LOG_INFO, "openai", "%s No more clusters are asked about.", run->stop_note);
+    ica_log(ICA_LOG_INFO, "openai", "%s Skipping the remaining groups.", run->stop_note);
     for (; run->n_begun < n; run->n_begun++) {
         set_note(run->out[run->n_begun].note, note);
         run->n_done++;
@@ -243,7 +243,7 @@ static enum ica_status prepare(struct run *run, struct slot *slot, struct ica_er
         slot->state = SLOT_WAITING;
     } else if (!status) {
         char note[ICA_MAX_ERROR_TEXT + 80];
-        (void)snprintf(note, sizeof note, "No picture of it could be read again: %s",
+        (void)snprintf(note, sizeof note, "Cannot reload any image of this group: %s",
                        pictures.failure.text);
         end_with_note(run, slot, note);
     }
@@ -275,8 +275,7 @@ static void postpone(struct run *run, struct slot *slot, size_t step)
     double retry_after_s = slot->call.retry_after_s;
     double wait_s = ica_retry_delay_s(run->settings->config.first_wait_ms / 1e3, step,
                                       slot->cluster, retry_after_s);
-    ica_log(ICA_LOG_INFO, "openai", "Cluster %zu is asked about again in %.1f s.", slot->cluster,
-            wait_s);
+    ica_log(ICA_LOG_INFO, "openai", "Retrying group %zu in %.1f s.", slot->cluster, wait_s);
     slot->state = SLOT_WAITING;
     slot->not_before_s = now_s(run) + wait_s;
     double all_s = now_s(run) + retry_after_s;
@@ -318,7 +317,7 @@ static void fail(struct run *run, struct slot *slot, struct ica_caption_failure 
         .timeout_s = ((is_loading ? patience_ms(run) : slot->call.timeout_ms) + 999) / 1000,
     };
     ica_caption_failure_say(&failure, &circumstances, &slot->call, answer, note);
-    ica_log(ICA_LOG_INFO, "openai", "cluster %zu: %s", slot->cluster, note);
+    ica_log(ICA_LOG_INFO, "openai", "group %zu: %s", slot->cluster, note);
     if (failure.may_heal && !failure.lasts && slot->n_attempts <= config->n_retries &&
         !run->stopped) {
         postpone(run, slot, slot->n_attempts);
@@ -343,7 +342,7 @@ static enum ica_status take_answer(struct run *run, struct slot *slot, struct ic
 {
     struct ica_chat_answer answer = {0};
     if (slot->call.outcome == ICA_HTTP_NO_MEMORY) {
-        return ica_error_nomem(err, "an answer");
+        return ica_error_nomem(err, "a response");
     }
     if (slot->call.outcome == ICA_HTTP_ANSWERED) {
         ica_chat_answer_read(&slot->call.answer, &answer);
@@ -372,7 +371,7 @@ static enum ica_status ask(struct run *run, struct slot *slot, struct ica_error 
     if (run->n_requests >= run->settings->config.budget) {
         char note[ICA_MAX_NOTE];
         (void)snprintf(note, sizeof note,
-                       "The budget of %zu request%s to the captioning server was used up.",
+                       "The limit of %zu request%s to the captioning server was reached.",
                        run->n_requests, run->n_requests == 1 ? "" : "s");
         stop(run, note);
         return ICA_OK;

@@ -156,7 +156,7 @@ static void say_status(long status, const struct ica_caption_circumstances *circ
                        const char *times, const char *told, char text[MAX_SENTENCE])
 {
     const char *name = name_of(status);
-    (void)snprintf(text, MAX_SENTENCE, "The captioning server at %s answered %ld%s%s%s%s%s%s.",
+    (void)snprintf(text, MAX_SENTENCE, "The captioning server at %s returned %ld%s%s%s%s%s%s.",
                    circumstances->host, status, *name ? " (" : "", name, *name ? ")" : "", times,
                    *told ? ": " : "", told);
 }
@@ -187,39 +187,39 @@ void ica_caption_failure_say(const struct ica_caption_failure *failure,
             timeout_s == 1 ? "" : "s");
         break;
     case ICA_CAPTION_REFUSED:
-        SAY("could not be connected to%s.", host, times);
+        SAY("did not accept the connection%s.", host, times);
         break;
     case ICA_CAPTION_TIMED_OUT:
-        SAY("did not answer within %u second%s%s.", host, timeout_s, timeout_s == 1 ? "" : "s",
+        SAY("did not respond within %u second%s%s.", host, timeout_s, timeout_s == 1 ? "" : "s",
             times);
         break;
     case ICA_CAPTION_BROKEN:
-        SAY("ended the connection before its answer was complete%s.", host, times);
+        SAY("closed the connection before the response was complete%s.", host, times);
         break;
     case ICA_CAPTION_UNREACHABLE:
         SAY("could not be reached%s (%s).", host, times, call->reason);
         break;
     case ICA_CAPTION_WAIT:
-        SAY("answered %ld and asks for a wait of %.0f seconds, which is too long.", host,
+        SAY("returned %ld with a Retry-After of %.0f seconds, which is too long.", host,
             failure->status, call->retry_after_s);
         break;
     case ICA_CAPTION_TOO_LARGE:
-        SAY("answered with more than %zu MiB and was cut off.", host,
+        SAY("sent a response larger than the limit of %zu MiB.", host,
             call->answer.max_bytes / BYTES_PER_MIB);
         break;
     case ICA_CAPTION_NOT_JSON:
-        SAY("answered with %s that is not JSON.", host, typed ? call->content_type : "a text");
+        SAY("returned %s that is not valid JSON.", host, typed ? call->content_type : "text");
         break;
     case ICA_CAPTION_NO_TEXT:
-        SAY("answered without a description%s%s.", host, *told ? ": " : "", told);
+        SAY("returned no description%s%s.", host, *told ? ": " : "", told);
         break;
     case ICA_CAPTION_THOUGHT:
-        SAY("ran out of room for its answer before it said anything: a model that thinks less may "
-            "do.",
+        SAY("reached the token limit before producing a description: try a model with less "
+            "reasoning.",
             host);
         break;
     case ICA_CAPTION_DECLINED:
-        SAY("declined to describe the pictures.", host);
+        SAY("declined to describe the images.", host);
         break;
     }
     size_t length = ica_text_cut(text, ICA_MAX_NOTE - 1);

@@ -75,14 +75,14 @@ static enum ica_status split(CURLU *address, const char *base, struct parts *par
     if (!is_url || (strcmp(parts->scheme, "http") != 0 && strcmp(parts->scheme, "https") != 0)) {
         /* Without its text: it may hold a password. */
         return ica_error_set(err, ICA_EINVALID,
-                             "What is given is no address that begins with http:// or https://.");
+                             "Invalid URL: it must start with http:// or https://.");
     }
     for (size_t i = 0; i < sizeof unwanted / sizeof *unwanted && !parts->unwanted; i++) {
         (void)curl_url_get(address, unwanted[i], &parts->unwanted, 0);
     }
     if (parts->unwanted) {
         return ica_error_set(err, ICA_EINVALID,
-                             "The address may hold a host, a port and a path, but no user name, "
+                             "The URL may have a host, a port and a path, but no user name, "
                              "password, query or fragment.");
     }
     (void)curl_url_get(address, CURLUPART_PORT, &parts->port, 0);
@@ -109,7 +109,7 @@ enum ica_status ica_http_endpoint(const char *base, const char *path, struct ica
     struct parts parts = {0};
     CURLU *address = curl_url();
     enum ica_status status =
-        address ? split(address, base, &parts, err) : ica_error_nomem(err, "an address");
+        address ? split(address, base, &parts, err) : ica_error_nomem(err, "a URL");
     if (!status) {
         const char *colon = parts.port ? ":" : "";
         const char *port = parts.port ? parts.port : "";

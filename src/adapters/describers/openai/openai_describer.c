@@ -31,9 +31,9 @@ static enum ica_status describe(struct ica_describer *self,
 {
     const struct openai_describer *describer = (const struct openai_describer *)self;
     if (!request->pictures) {
-        return ica_error_set(err, ICA_EUNAVAILABLE,
-                             "The pictures are not kept here, so that no captioning server can be "
-                             "shown them.");
+        return ica_error_set(
+            err, ICA_EUNAVAILABLE,
+            "The images are not available, so they cannot be sent to a captioning server.");
     }
     return ica_caption_run(&describer->settings, request, monitor, out, err);
 }
@@ -80,7 +80,7 @@ static enum ica_status fill(struct openai_describer *describer,
     if (!status && *config->key && !ica_curl_is_near(ica_buffer_text(&describer->url)) &&
         strncmp(ica_buffer_text(&describer->url), "http:", 5) == 0) {
         ica_log(ICA_LOG_WARNING, "openai",
-                "The key goes to %s without encryption: use https if the server can.",
+                "The API key is sent to %s unencrypted: use https if the server supports it.",
                 settings->host);
     }
     settings->config = *config;

@@ -124,7 +124,7 @@ static void evict_unused(const char *cache_dir)
         if (lock >= 0) {
             if (fstat(lock, &facts) == 0 && facts.st_mtime < time(NULL) - UNUSED_S &&
                 flock(lock, LOCK_EX | LOCK_NB) == 0) {
-                empty(folder, "is removed: it was not used for a month");
+                empty(folder, "was removed: unused for a month");
             }
             (void)close(lock);
         }
@@ -166,7 +166,7 @@ struct ica_graph_cache ica_graph_cache_open(const struct ica_network_config *con
     }
     (void)flock(cache.lock, LOCK_EX);
     if (!is_sealed(&cache)) { /* nobody was quicker */
-        empty(cache.folder, "is not what was kept: it is made anew");
+        empty(cache.folder, "is damaged: rebuilding it");
         evict_unused(config->cache_dir);
     }
     return cache;

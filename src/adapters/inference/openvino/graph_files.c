@@ -53,8 +53,8 @@ static enum ica_status check_file(const struct ica_network_config *config,
     enum ica_status status = ica_hash_cache_get(config->cache_dir, path, found, err);
     if (!status && strcmp(found, file->sha256) != 0) {
         status = ica_error_set(err, ICA_EMODEL,
-                               "%.200s is damaged or another file: its SHA-256 is not the one "
-                               "in the model's manifest. Remove the model and bring it again.",
+                               "%.200s is damaged or is the wrong file: its SHA-256 does not match "
+                               "the model's manifest. Remove the model and install it again.",
                                path);
     }
     free(path);

@@ -99,7 +99,7 @@ enum ica_status ica_openvino_graph_error(const char *path, struct ica_error *err
     }
     int length = detail ? (int)strcspn(detail, "\n") : 0;
     (void)ica_error_set(err, ICA_EMODEL,
-                        "%s is no model that can be read%s%.*s (ONNX and OpenVINO IR are).", path,
+                        "Cannot read the model %s%s%.*s (expected ONNX or OpenVINO IR).", path,
                         length ? ": " : "", length > 160 ? 160 : length, detail ? detail : "");
     ov_free(message);
     return ICA_EMODEL;

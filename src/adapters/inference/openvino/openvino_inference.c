@@ -48,8 +48,8 @@ static enum ica_status devices(struct ica_inference *self, struct ica_device lis
     *n_devices = 0;
     ov_status_e code = ov_core_get_available_devices(engine->core, &found);
     if (code != OK) {
-        (void)ica_openvino_error(err, "looking for devices", code);
-        return ica_error_set(err, ICA_EUNAVAILABLE, "The engine cannot tell its devices.");
+        (void)ica_openvino_error(err, "listing devices", code);
+        return ica_error_set(err, ICA_EUNAVAILABLE, "Cannot list the inference devices.");
     }
     for (size_t i = 0; i < found.size && *n_devices < ICA_MAX_DEVICES; i++) {
         struct ica_device *device = &list[(*n_devices)++];
@@ -79,9 +79,8 @@ static enum ica_status find_device(struct ica_inference *self, const char *name,
             return ICA_OK;
         }
     }
-    return status
-               ? status
-               : ica_error_set(err, ICA_EINVALID, "OpenVINO has no device \"%.40s\" here.", name);
+    return status ? status
+                  : ica_error_set(err, ICA_EINVALID, "OpenVINO device \"%.40s\" not found.", name);
 }
 
 /* ---- Graphs -----------------------------------------------------------------------------------
@@ -91,7 +90,7 @@ static enum ica_status check_file(const char *path, struct ica_error *err)
 {
     return access(path, R_OK) == 0
                ? ICA_OK
-               : ica_error_set(err, ICA_ENOTFOUND, "The model's file %s is missing.", path);
+               : ica_error_set(err, ICA_ENOTFOUND, "The model file %s is missing.", path);
 }
 
 static enum ica_status inspect(struct ica_inference *self, const char *path,
@@ -208,7 +207,8 @@ static enum ica_status load(struct openvino_inference *engine,
     }
     if (!status && strcmp(device, "CPU") == 0 &&
         !ica_openvino_streams_agree(compiled, config->n_streams)) {
-        ica_log(ICA_LOG_INFO, "openvino", "the streams of %s disagree: loading it again",
+        ica_log(ICA_LOG_INFO, "openvino",
+                "the inference streams of %s give different results: reloading it",
                 config->graph_path);
         ov_compiled_model_free(compiled);
     } else if (!status) {

@@ -69,7 +69,7 @@ static enum ica_status begin(struct ica_network *self, size_t n_inputs,
     struct openvino_network *network = (struct openvino_network *)self;
     *out = NULL;
     if (n_inputs != network->n_inputs) { /* one left out would still have another run's memory */
-        return ica_error_set(err, ICA_EMODEL, "The model has %zu inputs, not %zu.",
+        return ica_error_set(err, ICA_EMODEL, "The model has %zu inputs; expected %zu.",
                              network->n_inputs, n_inputs);
     }
     struct ica_network_run *run = take_run(network);

@@ -52,8 +52,8 @@ static enum ica_status mismatch(const struct ica_tensor *tensor, const char *wha
         used += (size_t)snprintf(sides + used, sizeof sides - used, "%s%zu", i ? " x " : "",
                                  tensor->shape[i]);
     }
-    return ica_error_set(err, ICA_EMODEL, "The model has no %s \"%s\" of %s and %s.", what,
-                         tensor->name, elements[find(tensor->element)].name, sides);
+    return ica_error_set(err, ICA_EMODEL, "The model has no %s \"%s\" of type %s and shape %s.",
+                         what, tensor->name, elements[find(tensor->element)].name, sides);
 }
 
 enum ica_status ica_openvino_tensor_bind(ov_infer_request_t *request,
@@ -133,8 +133,9 @@ enum ica_status ica_openvino_tensor_shape(const ov_infer_request_t *request, con
     }
     enum ica_status status = ICA_OK;
     if (shape.rank < 0 || shape.rank > ICA_MAX_TENSOR_RANK) {
-        status = ica_error_set(err, ICA_EMODEL, "The model's output \"%s\" has more than %d sides.",
-                               name, ICA_MAX_TENSOR_RANK);
+        status =
+            ica_error_set(err, ICA_EMODEL, "The model's output \"%s\" has more than %d dimensions.",
+                          name, ICA_MAX_TENSOR_RANK);
     } else {
         *rank = (size_t)shape.rank;
         for (size_t i = 0; i < *rank; i++) {

@@ -241,8 +241,8 @@ enum ica_status ica_group_json_read(struct ica_buffer *text, const struct ica_li
         status = read_record(reading, json, err);
     } else {
         status = ica_error_set(err, ICA_EINVALID,
-                               "It has no clusters, annotations or labels, as this program, COCO "
-                               "and FiftyOne write them.");
+                               "No clusters, annotations or labels found: expected this program's "
+                               "JSON, COCO or FiftyOne format.");
     }
     json_decref(json);
     return status;

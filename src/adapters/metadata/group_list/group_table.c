@@ -95,11 +95,10 @@ static enum ica_status visit_rows(struct table *table, const struct ica_list_rea
             size_t i = table->columns[c];
             values[c] = i < table->n_fields ? without_guard(table->fields[i]) : "";
         }
-        status =
-            table->has_open_quote
-                ? ica_error_set(err, ICA_EINVALID, "A quote is not closed in the row of \"%.80s\".",
-                                table->fields[0])
-                : ica_list_visit(reading, values, err);
+        status = table->has_open_quote
+                     ? ica_error_set(err, ICA_EINVALID, "Unclosed quote in the row for \"%.80s\".",
+                                     table->fields[0])
+                     : ica_list_visit(reading, values, err);
     }
     return status;
 }
@@ -159,16 +158,15 @@ static enum ica_status check_header(const struct line *header,
     bool is_chosen = (reading->path_column && *reading->path_column) ||
                      (reading->label_column && *reading->label_column);
     if (header->rank == 0) {
-        return ica_error_set(
-            err, ICA_EINVALID,
-            "Expected a table with a column of paths and one of groups, separated by "
-            "commas, semicolons, tabs or bars.");
+        return ica_error_set(err, ICA_EINVALID,
+                             "Expected a table with a path column and a group column, separated by "
+                             "commas, semicolons, tabs or pipes.");
     }
     if (header->rank == 3 || (header->rank == 1 && !is_chosen)) {
         return ICA_OK;
     }
     return ica_error_set(err, ICA_EINVALID,
-                         "None of its columns (%.*s) is recognised as the %s: name it with %s.",
+                         "None of the columns (%.*s) is recognised as the %s: specify it with %s.",
                          (int)ica_size_min(strcspn(header->start, "\n"), MAX_SHOWN), header->start,
                          header->rank == 2 ? "label" : "path",
                          header->rank == 2 ? "--label-column" : "--path-column");

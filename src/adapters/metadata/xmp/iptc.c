@@ -171,7 +171,7 @@ static enum ica_status append_property(struct ica_buffer *out, const struct prop
                         : append_item(out, is_single ? " xml:lang=\"x-default\"" : "", value, err);
     }
     if (!status && is_cut) {
-        return ica_error_set(err, ICA_ECORRUPT, "Its IPTC data is damaged.");
+        return ica_error_set(err, ICA_ECORRUPT, "The IPTC data is damaged.");
     }
     return status || n == 0 ? status
                             : ica_buffer_printf(out, err, "\n    </rdf:%s>\n   </%s>",
@@ -203,8 +203,7 @@ enum ica_status ica_iptc_to_xmp(const uint8_t *bytes, size_t size, struct ica_bu
     const struct span file = {bytes, size};
     struct ica_buffer resources;
     if (begins_with(file, "\x89PNG", 4) && memmem(bytes, size, png_profile, sizeof png_profile)) {
-        return ica_error_set(err, ICA_EUNAVAILABLE,
-                             "Its IPTC data cannot be read from a PNG file.");
+        return ica_error_set(err, ICA_EUNAVAILABLE, "IPTC data in PNG files is not supported.");
     }
     ica_buffer_init(&resources, size);
     enum ica_status status =

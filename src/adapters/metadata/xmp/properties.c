@@ -221,7 +221,7 @@ static void on_namespace(void *context, const char *prefix, const char *space)
     if (walk->n_scope == MAX_NAMESPACES ||
         (strcmp(prefix, "rdf") == 0 && strcmp(space, RDF) != 0)) {
         walk->status =
-            ica_error_set(walk->err, ICA_EUNAVAILABLE, "Its XMP has unusual namespaces.");
+            ica_error_set(walk->err, ICA_EUNAVAILABLE, "The XMP data uses unsupported namespaces.");
         return;
     }
     walk->scope[walk->n_scope].prefix = strdup(prefix);

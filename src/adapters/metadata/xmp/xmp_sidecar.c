@@ -106,17 +106,17 @@ static enum ica_status read_lists(struct sidecar *packet, const char *top,
     const struct ica_xmp_visitor visitor = {
         .context = packet, .text = on_text, .element = on_element};
     if (packet->size > ICA_MAX_XMP_BYTES) {
-        return ica_error_set(err, ICA_ETOOLARGE, "Its XMP has %zu bytes; the limit is %zu.",
+        return ica_error_set(err, ICA_ETOOLARGE, "The XMP data has %zu bytes; the limit is %zu.",
                              packet->size, ICA_MAX_XMP_BYTES);
     }
     struct ica_xmp_packet found = ica_xmp_visit(packet->bytes, packet->size, &visitor);
     packet->insert_at = found.insert_at;
     if (!found.is_whole) {
-        return ica_error_set(err, ICA_ECORRUPT, "Its XMP is damaged, or not in UTF-8.");
+        return ica_error_set(err, ICA_ECORRUPT, "The XMP data is damaged or not UTF-8.");
     }
     if (packet->status) {
         return ica_error_set(err, packet->status,
-                             "Its keywords exceed the limit of %d bytes each, or %d in all.",
+                             "The keywords exceed the limit of %d bytes each, or %d in total.",
                              ICA_MAX_XMP_TEXT_BYTES - 1, ICA_MAX_TEXT_SET_BYTES);
     }
     bool is_earlier = !packet->before[ICA_LIST_ADDED].n &&
@@ -128,11 +128,11 @@ static enum ica_status open_sidecar(struct sidecar *sidecar, const char *top, st
 {
     enum ica_status status = read_lists(sidecar, top, sidecar->after, err);
     if (!status && !sidecar->insert_at) {
-        return ica_error_set(err, ICA_ECORRUPT, "Its sidecar is not XMP.");
+        return ica_error_set(err, ICA_ECORRUPT, "The sidecar is not an XMP file.");
     }
     for (size_t i = 0; i < ICA_N_KEYWORD_LISTS && !status; i++) {
         if (sidecar->before[i].n && !sidecar->elements[i].end) {
-            return ica_error_set(err, ICA_EUNAVAILABLE, "Its %s is not a list.",
+            return ica_error_set(err, ICA_EUNAVAILABLE, "The XMP property %s is not a list.",
                                  ica_xmp_name(properties[i]));
         }
     }

@@ -101,8 +101,8 @@ static enum ica_status choose_preprocessing(struct job *job, struct ica_error *e
     }
     if (!status && fixed && model->crop.size != fixed) {
         return ica_error_set(err, ICA_EMODEL,
-                             "The image processor makes images of %u pixels, but the model takes "
-                             "%zu. Use --preset %s to ignore the processor.",
+                             "The image processor outputs images of %u pixels, but the model "
+                             "expects %zu. Use --preset %s to ignore the processor.",
                              model->crop.size, fixed, preset->name);
     }
     return status;

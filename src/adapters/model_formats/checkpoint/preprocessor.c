@@ -22,7 +22,8 @@ static enum ica_status read_channels(const struct ica_json_document *config, con
         const json_t *number = json_array_size(value) == 3 ? json_array_get(value, c) : value;
         out[c] = json_number_value(number);
         if (!json_is_number(number) || out[c] < min || out[c] > MAX_FACTOR) {
-            return ica_member_wrong(config, member, "a number, or three, of a usual size");
+            return ica_member_wrong(config, member,
+                                    "a number or a list of three numbers within the valid range");
         }
     }
     return ICA_OK;

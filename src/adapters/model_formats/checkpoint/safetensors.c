@@ -185,7 +185,7 @@ static enum ica_status check_length(uint64_t length, uint64_t file_bytes, struct
     if (length > file_bytes - LENGTH_BYTES) {
         return ica_error_set(err, ICA_EMODEL,
                              "Not a safetensors file, or truncated: it has %llu bytes, but "
-                             "announces a header of %llu.",
+                             "declares a header of %llu.",
                              (unsigned long long)file_bytes, (unsigned long long)length);
     }
     return length <= ICA_MAX_SAFETENSORS_HEADER

@@ -28,7 +28,8 @@ struct ica_transformer ica_transformer_read(struct ica_checkpoint *checkpoint,
     config.epsilon = ica_config_real(checkpoint, section, epsilon, defaults.epsilon);
     config.activation = (enum ica_activation)ica_config_choice(
         checkpoint, section, "hidden_act", activations, (int)defaults.activation);
-    ica_checkpoint_require(checkpoint, config.epsilon > 0, "the epsilon of norms must be positive");
+    ica_checkpoint_require(checkpoint, config.epsilon > 0,
+                           "the normalisation epsilon must be positive");
     ica_checkpoint_require(checkpoint, config.width % config.n_heads == 0,
                            "\"hidden_size\" must be a multiple of \"num_attention_heads\"");
     return config;
@@ -44,7 +45,8 @@ ica_value ica_patch_embedding(struct ica_graph_builder *graph, const char *name,
                               int64_t side, int64_t patch)
 {
     const struct ica_attribute strides = {"strides", .integers = ICA_SHAPE(patch, patch)};
-    ica_checkpoint_require(graph->checkpoint, patch <= side, "the image must hold a whole patch");
+    ica_checkpoint_require(graph->checkpoint, patch <= side,
+                           "the image must be at least as large as one patch");
     ica_value x =
         ica_graph_input(graph, ICA_IMAGE_INPUT, ICA_ONNX_FLOAT, ICA_SHAPE(1, 3, side, side));
     x = ICA_NODE_WITH(graph, "Conv", strides, x,

@@ -68,13 +68,13 @@ static enum ica_status lock_store(struct file_store *store, struct ica_error *er
     if (fd < 0) {
         enum ica_status status = ica_error_set_errno(err, errno);
         return ica_error_prefix(err, status,
-                                "The model store %.200s cannot be written to: ", store->folder);
+                                "Cannot write to the model store %.200s: ", store->folder);
     }
     if (flock(fd, LOCK_EX | LOCK_NB)) {
         (void)close(fd);
         return ica_error_set(err, ICA_EBUSY,
-                             "Another image-cluster-ai is writing to the model store %.200s: wait "
-                             "until it has ended, then try again.",
+                             "Another image-cluster-ai process is writing to the model store "
+                             "%.200s: try again when it has finished.",
                              store->folder);
     }
     store->lock = fd;
@@ -128,18 +128,18 @@ static enum ica_status check_free(const struct file_store *store, const char *na
                      ? ICA_OK
                      : ica_error_set(err, ICA_ENOTFOUND, "The model %s is not installed.", name);
     } else if (kind == ICA_STAGING_PLACED && !exists(model)) {
-        status = ica_error_set(err, ICA_ENOTFOUND, "There is no folder %.200s.", model);
+        status = ica_error_set(err, ICA_ENOTFOUND, "Folder %.200s not found.", model);
     } else if (exists(manifest)) {
         status = ica_error_set(err, ICA_EINVALID,
-                               "There is a model %s in the store already: give another --name, or "
-                               "remove it first with `image-cluster-ai models remove %s`.",
+                               "Model %s already exists: choose another --name, or remove it first "
+                               "with `image-cluster-ai models remove %s`.",
                                name, name);
     } else if (kind != ICA_STAGING_PLACED && exists(model) && rmdir(model)) {
-        status = ica_error_set(err, ICA_EINVALID,
-                               "There are files in %.200s already: `image-cluster-ai models verify "
-                               "%s` makes a model of them, `image-cluster-ai models remove %s` "
-                               "removes them.",
-                               model, name, name);
+        status = ica_error_set(
+            err, ICA_EINVALID,
+            "%.200s already contains files: install them with `image-cluster-ai models verify %s`, "
+            "or delete them with `image-cluster-ai models remove %s`.",
+            model, name, name);
     }
     free(manifest);
     free(model);
@@ -182,10 +182,10 @@ static enum ica_status begin(struct ica_model_store *self, const char *name,
     struct file_store *store = (struct file_store *)self;
     *out = NULL;
     if (!ica_model_name_is_plain(name)) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "\"%.80s\" is no name for a model: it has 1 to %d letters, digits, "
-                             "'.', '_' and '-'.",
-                             name, ICA_MAX_MODEL_NAME - 1);
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "Invalid model name \"%.80s\": use 1 to %d letters, digits, '.', '_' and '-'.", name,
+            ICA_MAX_MODEL_NAME - 1);
     }
     enum ica_status status = lock_store(store, err);
     if (!status) {
@@ -213,9 +213,8 @@ static enum ica_status put(struct ica_model_store *self, struct ica_staging *sta
     if (!copy) {
         status = ica_error_nomem(err, "a path");
     } else if (exists(copy) || strcmp(file->name, ICA_STORE_MANIFEST) == 0) {
-        status =
-            ica_error_set(err, ICA_EINVALID,
-                          "Two files of the model are called %s: rename one of them.", file->name);
+        status = ica_error_set(err, ICA_EINVALID,
+                               "The model has two files named %s: rename one of them.", file->name);
     } else {
         status = ica_store_copy(path, copy, file, monitor, err);
     }
@@ -341,9 +340,8 @@ static enum ica_status remove_named(struct ica_model_store *self, const char *na
     enum ica_status status = model && pulled ? ICA_OK : ica_error_nomem(err, "a path");
     bool has_model = exists(model);
     if (!status && (!ica_model_name_is_plain(name) || (!has_model && !exists(pulled)))) {
-        status =
-            ica_error_set(err, ICA_ENOTFOUND, "There is no model \"%.80s\" in the store %.200s.",
-                          name, store->folder);
+        status = ica_error_set(err, ICA_ENOTFOUND, "Model \"%.80s\" not found in the store %.200s.",
+                               name, store->folder);
     }
     if (!status) {
         status = lock_store(store, err);
@@ -387,8 +385,8 @@ static enum ica_status load_default(struct ica_model_store *self, char name[ICA_
     if (status || (text.size > 0 && !ica_model_name_is_plain(name))) {
         name[0] = 0;
         status = ica_error_set(err, status ? status : ICA_EINVALID,
-                               "%.200s holds no name of a model: set one with `image-cluster-ai "
-                               "models default NAME`, or remove the file.",
+                               "%.200s does not contain a valid model name: set one with "
+                               "`image-cluster-ai models default NAME`, or remove the file.",
                                path);
     }
     ica_buffer_clear(&text);

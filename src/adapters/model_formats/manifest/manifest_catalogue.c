@@ -48,11 +48,11 @@ static enum ica_status check_file(const char *folder, const struct ica_model_fil
     char *path = ica_file_path(folder, file->name);
     enum ica_status status = path ? ICA_OK : ica_error_nomem(err, "a path");
     if (!status && (stat(path, &info) || !S_ISREG(info.st_mode))) {
-        status = ica_error_set(err, ICA_ENOTFOUND, "The model's file %.300s is missing.", path);
+        status = ica_error_set(err, ICA_ENOTFOUND, "The model file %.300s is missing.", path);
     } else if (!status && file->size_bytes && (uint64_t)info.st_size != file->size_bytes) {
         status = ica_error_set(err, ICA_EINVALID,
-                               "%.300s is damaged or another file: it has %llu bytes, not the %llu "
-                               "of the model's manifest.",
+                               "%.300s is damaged or is the wrong file: it has %llu bytes, but the "
+                               "model's manifest expects %llu.",
                                path, (unsigned long long)info.st_size,
                                (unsigned long long)file->size_bytes);
     }
@@ -162,7 +162,7 @@ static enum ica_status read_own(const struct reading *reading, const char *name,
     }
     if (!status && strcmp(entry->model.name, name) != 0) {
         status =
-            ica_error_set(&failure, ICA_EINVALID, "%.200s: \"name\" must be that of the folder.",
+            ica_error_set(&failure, ICA_EINVALID, "%.200s: \"name\" must match the folder's name.",
                           entry->manifest_path);
     }
     if (status) {
@@ -225,7 +225,7 @@ static enum ica_status read_all_built_in(const struct reading *reading)
     int n_names = scandir(reading->manifests_dir, &names, is_manifest, by_bytes);
     enum ica_status status = ICA_OK;
     if (n_names <= 0) {
-        status = ica_error_set(reading->err, ICA_ENOTFOUND, "There are no model manifests in %s.",
+        status = ica_error_set(reading->err, ICA_ENOTFOUND, "No model manifests found in %s.",
                                reading->manifests_dir);
     }
     for (int i = 0; i < n_names && !status; i++) {
@@ -272,12 +272,12 @@ enum ica_status ica_manifest_read_folder(const char *folder, struct ica_model *m
                                          struct ica_model_package *package, struct ica_error *err)
 {
     char *path = find_manifest(folder);
-    enum ica_status status =
-        path ? ica_manifest_read(path, model, package, err)
-             : ica_error_set(err, ICA_ENOTFOUND,
-                             "There is no " ICA_STORE_MANIFEST " in %.300s, and no config.json of "
-                             "transformers either: add the model's graph, a file.",
-                             folder);
+    enum ica_status status = path ? ica_manifest_read(path, model, package, err)
+                                  : ica_error_set(err, ICA_ENOTFOUND,
+                                                  "Neither " ICA_STORE_MANIFEST
+                                                  " nor a transformers config.json found in "
+                                                  "%.300s: pass the model's graph file instead.",
+                                                  folder);
     free(path);
     return status;
 }

@@ -39,13 +39,12 @@ static enum ica_status read_normalisation(const struct ica_json_document *manife
     if (!status && is_float != by_program) {
         status = ica_member_wrong(
             manifest, "normalisation",
-            "\"graph\" where \"input_type\" is \"u8\", and \"program\" where it is "
-            "\"f32\"");
+            "\"graph\" if \"input_type\" is \"u8\", or \"program\" if it is \"f32\"");
     }
     if (!status && !by_program && (input->layout != ICA_LAYOUT_NHWC || input->is_bgr)) {
         status = ica_member_wrong(
             manifest, "input_layout",
-            "\"NHWC\", and the channel order \"RGB\", where \"input_type\" is \"u8\"");
+            "\"NHWC\", with the channel order \"RGB\", if \"input_type\" is \"u8\"");
     }
     if (!status && by_program) {
         status = read_channels(manifest, "mean", input->mean);

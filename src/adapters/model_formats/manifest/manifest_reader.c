@@ -174,8 +174,7 @@ static enum ica_status read_content(const struct ica_json_document *manifest, co
         status = ica_member_bool(manifest, object, "one_source", &file->has_one_source);
     }
     if (!status && !is_sha256(file->sha256)) {
-        status =
-            ica_member_wrong(manifest, "files[].sha256", "64 hexadecimal digits in lower case");
+        status = ica_member_wrong(manifest, "files[].sha256", "64 lower-case hexadecimal digits");
     }
     return status;
 }
@@ -433,7 +432,7 @@ static enum ica_status read_checkpoint(const struct ica_json_document *manifest,
     uint64_t size = 0;
     enum ica_status status = read_files(manifest, package);
     if (!status && !ica_model_package_is_pullable(package)) {
-        status = ica_member_wrong(manifest, "graph", "there, because not all files have a \"url\"");
+        status = ica_member_wrong(manifest, "graph", "set, because some files have no \"url\"");
     }
     if (ica_model_package_find(package, ICA_CHECKPOINT_TOKENIZER)) {
         (void)snprintf(package->tokenizer, sizeof package->tokenizer, ICA_CHECKPOINT_TOKENIZER);
@@ -465,8 +464,7 @@ static enum ica_status read_whole(const struct ica_json_document *manifest, stru
     }
     bool is_promise = package->preset[0] && !json_object_get(manifest->root, "input");
     if (!status && is_promise && !ica_model_package_is_pullable(package)) {
-        status =
-            ica_member_wrong(manifest, "input", "there, because not all files have an \"url\"");
+        status = ica_member_wrong(manifest, "input", "set, because some files have no \"url\"");
     }
     if (status) {
         return status;
@@ -489,8 +487,8 @@ enum ica_status ica_manifest_read(const char *path, struct ica_model *model,
     json_t *root = json_loadb(ica_buffer_text(&text), text.size, JSON_REJECT_DUPLICATES, &syntax);
     ica_buffer_clear(&text);
     if (!root) {
-        return ica_error_set(err, ICA_EINVALID, "%.200s, line %d: this is no valid JSON (%s).",
-                             path, syntax.line, syntax.text);
+        return ica_error_set(err, ICA_EINVALID, "%.200s, line %d: invalid JSON (%s).", path,
+                             syntax.line, syntax.text);
     }
     const struct ica_json_document manifest = {.path = path, .root = root, .err = err};
     status = ica_manifest_renew_captioner(root) ? ica_error_nomem(err, "a manifest")

@@ -57,8 +57,8 @@ static enum ica_status open_both(struct copying *copying)
     }
     copying->size = (uint64_t)info.st_size;
     if (copying->size > ICA_MAX_MODEL_FILE_BYTES) {
-        return ica_error_set(copying->err, ICA_ETOOLARGE, "%.200s is larger than any model.",
-                             copying->path);
+        return ica_error_set(copying->err, ICA_ETOOLARGE,
+                             "%.200s exceeds the size limit for model files.", copying->path);
     }
     if (copying->copy_path) {
         copying->to = open(copying->copy_path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
@@ -88,7 +88,7 @@ static enum ica_status copy_all(struct copying *copying)
         copying->done += (uint64_t)got;
         if (!ica_monitor_step(copying->monitor, STAGE, (size_t)copying->done,
                               (size_t)copying->size)) {
-            return ica_error_set(copying->err, ICA_ECANCELLED, "It was cancelled.");
+            return ica_error_set(copying->err, ICA_ECANCELLED, "The operation was cancelled.");
         }
     }
 }

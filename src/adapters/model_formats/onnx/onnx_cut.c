@@ -112,7 +112,7 @@ static enum ica_status need_inputs(struct cut *cut, struct ica_onnx_span node, u
     enum ica_status status = ICA_OK;
     struct ica_onnx_field field;
     if (depth > MAX_DEPTH) {
-        return ica_error_set(cut->err, ICA_ETOOLARGE, "The ONNX graph is nested too deep.");
+        return ica_error_set(cut->err, ICA_ETOOLARGE, "The ONNX graph is nested too deeply.");
     }
     while (node.at < node.end && !status) {
         if (!ica_onnx_read_field(&node, &field)) {

@@ -58,19 +58,19 @@ static enum ica_status check_file(const char *graph, const char *name, uint64_t 
         return ica_error_nomem(err, "a path");
     }
     if (stat(path, &info) || !S_ISREG(info.st_mode)) {
-        status = ica_error_set(err, ICA_ENOTFOUND,
-                               "%.150s needs its weights in %.100s, which is not beside it: put it "
-                               "there.",
-                               graph, name);
+        status = ica_error_set(
+            err, ICA_ENOTFOUND,
+            "%.150s needs the weights file %.100s, which is missing: put it in the same folder.",
+            graph, name);
     } else if (!is_inside(graph, path)) {
         status = ica_error_set(err, ICA_EINVALID,
-                               "%.150s needs its weights in %.100s, which is a link that leads out "
-                               "of the folder: put the file itself there.",
+                               "%.150s needs the weights file %.100s, which is a link to outside "
+                               "the folder: replace the link with the file.",
                                graph, name);
     } else if ((uint64_t)info.st_size < min_bytes) {
         status = ica_error_set(err, ICA_EINVALID,
                                "%.150s needs %llu bytes of weights in %.100s, which has only %llu: "
-                               "it is cut off or belongs to another graph.",
+                               "it is truncated or belongs to another graph.",
                                graph, (unsigned long long)min_bytes, name,
                                (unsigned long long)info.st_size);
     }
@@ -84,8 +84,8 @@ static enum ica_status add_file(const char *graph, const char *name, uint64_t mi
     const char *plain = strncmp(name, "./", 2) == 0 ? name + 2 : name;
     if (!ica_model_file_name_is_plain(plain)) {
         return ica_error_set(err, ICA_EINVALID,
-                             "%.150s keeps weights in \"%.150s\": only files beside the graph are "
-                             "read.",
+                             "%.150s refers to weights in \"%.150s\": external data must be in the "
+                             "same folder as the graph.",
                              graph, name);
     }
     enum ica_status status = check_file(graph, plain, min_bytes, err);
@@ -146,10 +146,9 @@ static enum ica_status list(struct ica_graph_reader *self, const char *path,
     if (ends_with(path, ".onnx")) {
         return list_onnx(path, out, err);
     }
-    return ica_error_set(err, ICA_EMODEL,
-                         "%.200s is no graph that the engine reads: its name must end in .onnx or "
-                         ".xml.",
-                         path);
+    return ica_error_set(
+        err, ICA_EMODEL,
+        "%.200s is not a supported model file: its name must end in .onnx or .xml.", path);
 }
 
 static enum ica_status cut(struct ica_graph_reader *self, const char *path,

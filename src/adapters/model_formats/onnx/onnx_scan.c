@@ -85,13 +85,13 @@ struct field {
 static enum ica_status damaged(struct scan *scan)
 {
     if (ferror(scan->file)) {
-        return ica_error_set(scan->err, ICA_EIO, "It cannot be read.");
+        return ica_error_set(scan->err, ICA_EIO, "Cannot read the file.");
     }
     if (!scan->has_graph && !scan->out->ir_version) {
-        return ica_error_set(scan->err, ICA_EMODEL, "This is no ONNX graph.");
+        return ica_error_set(scan->err, ICA_EMODEL, "Not an ONNX graph.");
     }
     return ica_error_set(scan->err, ICA_EMODEL,
-                         "The ONNX graph is damaged or cut off near byte %llu.",
+                         "The ONNX graph is damaged or truncated near byte %llu.",
                          (unsigned long long)scan->position);
 }
 
@@ -221,12 +221,13 @@ static enum ica_status end_entry(struct scan *scan)
         memcpy(notes->location, notes->value, sizeof notes->location);
         if (!notes->value[0]) {
             return ica_error_set(scan->err, ICA_EMODEL,
-                                 "The ONNX graph names a file of weights by what is no name.");
+                                 "The ONNX graph has an invalid external-data path.");
         }
     } else if (number && !ica_text_parse_uint(notes->value, 0, UINT64_MAX >> 2, number)) {
-        return ica_error_set(scan->err, ICA_EMODEL,
-                             "The ONNX graph gives \"%.40s\" as %s of data in another file.",
-                             notes->value, notes->key);
+        return ica_error_set(
+            scan->err, ICA_EMODEL,
+            "The ONNX graph has the invalid value \"%.40s\" as the %s of its external data.",
+            notes->value, notes->key);
     }
     return ICA_OK;
 }
@@ -240,7 +241,7 @@ static enum ica_status end_tensor(struct scan *scan)
     }
     if (!notes->location[0]) {
         return ica_error_set(scan->err, ICA_EMODEL,
-                             "The ONNX graph keeps weights in another file, but does not name it.");
+                             "The ONNX graph uses external data without a path.");
     }
     size_t i = 0;
     while (i < out->n_files && strcmp(out->files[i].location, notes->location) != 0) {
@@ -248,7 +249,7 @@ static enum ica_status end_tensor(struct scan *scan)
     }
     if (i == ICA_MAX_ONNX_FILES) {
         return ica_error_set(scan->err, ICA_ETOOLARGE,
-                             "The ONNX graph keeps its weights in more than %d files.",
+                             "The ONNX graph uses more than %d external-data files.",
                              ICA_MAX_ONNX_FILES);
     }
     if (i == out->n_files) {
@@ -293,7 +294,7 @@ static enum ica_status scan_message(struct scan *scan, enum message message, uin
 {
     enum ica_status status = ICA_OK;
     if (depth > MAX_DEPTH) {
-        return ica_error_set(scan->err, ICA_ETOOLARGE, "The ONNX graph is nested too deep.");
+        return ica_error_set(scan->err, ICA_ETOOLARGE, "The ONNX graph is nested too deeply.");
     }
     begin_message(scan, message);
     while (scan->position < end && !status) {
@@ -328,7 +329,7 @@ enum ica_status ica_onnx_scan(FILE *file, uint64_t size, struct ica_onnx_summary
     enum ica_status status = scan_message(&scan, MODEL, size, 0);
     bool is_model = scan.has_graph && out->ir_version > 0 && out->ir_version <= MAX_IR_VERSION;
     if (!status && !is_model) {
-        return ica_error_set(err, ICA_EMODEL, "This is no ONNX graph.");
+        return ica_error_set(err, ICA_EMODEL, "Not an ONNX graph.");
     }
     return status;
 }

@@ -15,7 +15,7 @@ static enum ica_status add(struct ica_added_tokens *added, const struct ica_json
 {
     size_t n = added->table.n;
     if (size == 0 || ica_token_table_find(&added->table, text, size)) {
-        return ica_member_wrong(reader, "added_tokens", "a list of different tokens");
+        return ica_member_wrong(reader, "added_tokens", "a list of unique tokens");
     }
     enum ica_status status =
         ica_token_table_add(&added->table, text, size, (uint32_t)n, reader->err);
@@ -37,9 +37,10 @@ static enum ica_status check_id(const struct ica_json_document *reader, const ch
     const struct ica_token_entry *entry = ica_token_table_find(known, content, strlen(content));
     return !entry || entry->id == id
                ? ICA_OK
-               : ica_error_set(reader->err, ICA_EINVALID,
-                               "%.200s: the added token \"%.80s\" is %u, but %u in \"vocab\".",
-                               reader->path, content, id, entry->id);
+               : ica_error_set(
+                     reader->err, ICA_EINVALID,
+                     "%.200s: the added token \"%.80s\" has the id %u, but %u in \"vocab\".",
+                     reader->path, content, id, entry->id);
 }
 
 static enum ica_status read_token(struct ica_added_tokens *plain,
@@ -54,7 +55,7 @@ static enum ica_status read_token(struct ica_added_tokens *plain,
     bool is_normalised = false;
     bool is_special = false;
     if (!content || strlen(content) > ICA_MAX_TOKEN_SIZE) {
-        return ica_member_wrong(reader, "content", "a text of at most 512 bytes");
+        return ica_member_wrong(reader, "content", "a string of at most 512 bytes");
     }
     enum ica_status status = ica_token_id(reader, json_object_get(node, "id"), "id", &token.id);
     status = status ? status : check_id(reader, content, token.id, known);

@@ -106,9 +106,10 @@ static enum ica_status read_merges(struct ica_byte_pairs *model,
             continue;
         }
         if (!add_merge(model, merge, rank++)) {
-            return ica_error_set(reader->err, ICA_EINVALID,
-                                 "%.200s: merge %zu must be two tokens that together are a third.",
-                                 reader->path, i + 1);
+            return ica_error_set(
+                reader->err, ICA_EINVALID,
+                "%.200s: merge %zu must be two tokens whose concatenation is also a token.",
+                reader->path, i + 1);
         }
     }
     return ICA_OK;
@@ -121,7 +122,7 @@ static enum ica_status read_vocabulary(struct ica_byte_pairs *model,
                                        const struct ica_json_document *reader, const json_t *object)
 {
     if (!json_is_object(object)) {
-        return ica_member_wrong(reader, "vocab", "an object of tokens and their numbers");
+        return ica_member_wrong(reader, "vocab", "an object that maps tokens to ids");
     }
     bool *is_used = ica_array_new(ICA_MAX_TOKEN_ID + 1, sizeof *is_used);
     if (!is_used) {
@@ -135,9 +136,9 @@ static enum ica_status read_vocabulary(struct ica_byte_pairs *model,
         uint32_t id = 0;
         status = ica_token_id(reader, value, "vocab", &id);
         if (!status && is_used[id]) {
-            status = ica_error_set(reader->err, ICA_EINVALID,
-                                   "%.200s: two tokens in \"vocab\" have the number %u.",
-                                   reader->path, id);
+            status =
+                ica_error_set(reader->err, ICA_EINVALID,
+                              "%.200s: two tokens in \"vocab\" have the id %u.", reader->path, id);
         } else if (!status) {
             is_used[id] = true;
             status = ica_token_vocabulary_refuse(
@@ -184,13 +185,13 @@ static enum ica_status read_affixes(struct ica_byte_pairs *model,
         return ica_member_wrong(reader, "continuing_subword_prefix", "empty");
     }
     if (dropout && !json_is_null(dropout) && json_number_value(dropout) != 0) {
-        return ica_member_wrong(reader, "dropout", "null: ids may not depend on chance");
+        return ica_member_wrong(reader, "dropout", "null: tokenization must be deterministic");
     }
     if (is_empty_text(suffix)) {
         return ICA_OK;
     }
     if (!json_is_string(suffix) || json_string_length(suffix) > ICA_MAX_WORD_SUFFIX) {
-        return ica_member_wrong(reader, "end_of_word_suffix", "a text of at most 32 bytes");
+        return ica_member_wrong(reader, "end_of_word_suffix", "a string of at most 32 bytes");
     }
     memcpy(model->suffix, json_string_value(suffix), json_string_length(suffix) + 1);
     return ICA_OK;

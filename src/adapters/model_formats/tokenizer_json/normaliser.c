@@ -56,13 +56,14 @@ static enum ica_status charsmap_read(struct charsmap *map, const char *base64, s
     ica_buffer_init(&file, ICA_MAX_CHARSMAP_BYTES);
     enum ica_status status = ica_base64_read(&file, base64, size, err);
     if (!status && (file.size < 4 || !split(map, &file))) {
-        status = ica_error_set(err, ICA_EINVALID, "The table of replacements is damaged.");
+        status =
+            ica_error_set(err, ICA_EINVALID, "The tokenizer's normalisation table is damaged.");
     }
     if (!status) {
         map->units = ica_array_new(map->n_units, sizeof *map->units);
         map->texts = malloc(map->texts_size);
         if (!map->units || !map->texts) {
-            status = ica_error_nomem(err, "the table of replacements");
+            status = ica_error_nomem(err, "the normalisation table");
         }
     }
     if (!status) {
@@ -247,7 +248,7 @@ static enum ica_status read_content(struct ica_normaliser_step *step,
 {
     const char *content = json_string_value(json_object_get(node, member));
     if (!content || strlen(content) > 64) {
-        return ica_member_wrong(reader, member, "a text of at most 64 bytes");
+        return ica_member_wrong(reader, member, "a string of at most 64 bytes");
     }
     step->content = ica_text_copy(content);
     return step->content ? ICA_OK : ica_error_nomem(reader->err, "the tokenizer");

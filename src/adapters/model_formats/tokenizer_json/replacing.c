@@ -11,7 +11,7 @@ enum ica_status ica_pattern_read_member(struct ica_pattern *pattern,
         return ica_pattern_read_literal(pattern, json_string_value(literal),
                                         json_string_length(literal))
                    ? ICA_OK
-                   : ica_member_wrong(reader, "pattern", "a text of 1 to 128 characters");
+                   : ica_member_wrong(reader, "pattern", "a string of 1 to 128 characters");
     }
     if (!json_is_string(expression)) {
         return ica_member_wrong(reader, "pattern", "an object with \"String\" or \"Regex\"");
@@ -27,9 +27,9 @@ enum ica_status ica_pattern_check_steps(size_t steps_left, struct ica_error *err
 {
     return steps_left > 0
                ? ICA_OK
-               : ica_error_set(err, ICA_ETOOLARGE,
-                               "A pattern of the tokenizer takes too long for this text; "
-                               "shorten the text.");
+               : ica_error_set(
+                     err, ICA_ETOOLARGE,
+                     "A tokenizer pattern takes too long on this text; shorten the text.");
 }
 
 enum ica_status ica_pattern_replace(const struct ica_pattern *pattern, const char *content,

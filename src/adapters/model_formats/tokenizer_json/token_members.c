@@ -43,7 +43,7 @@ enum ica_status ica_token_id(const struct ica_json_document *reader, const json_
 {
     json_int_t id = json_integer_value(value);
     if (!json_is_integer(value) || id < 0 || id > ICA_MAX_TOKEN_ID) {
-        return ica_member_wrong(reader, member, "a token's number, from 0 to 4194303");
+        return ica_member_wrong(reader, member, "a token id from 0 to 4194303");
     }
     *out = (uint32_t)id;
     return ICA_OK;
@@ -54,7 +54,7 @@ static enum ica_status unfold(const struct ica_json_document *reader, const json
 {
     if (depth > ICA_MAX_TOKENIZER_DEPTH || ++unfolding->n_nodes > 2 * ICA_MAX_TOKENIZER_STEPS) {
         return ica_member_wrong(reader, unfolding->member,
-                                "a sequence of at most 16 steps, at most 8 deep");
+                                "a sequence of at most 16 steps, nested at most 8 deep");
     }
     if (strcmp(ica_token_type(node), "Sequence") != 0) {
         return unfolding->read(reader, node, unfolding->context);

@@ -72,9 +72,10 @@ enum ica_status ica_token_table_add(struct ica_token_table *table, const char *t
                                     uint32_t id, struct ica_error *err)
 {
     if (table->n == ICA_MAX_TOKENS || size > ICA_MAX_TOKEN_SIZE) {
-        return ica_error_set(err, ICA_ETOOLARGE,
-                             "More than %d tokens, or one of more than %d bytes.", ICA_MAX_TOKENS,
-                             ICA_MAX_TOKEN_SIZE);
+        return ica_error_set(
+            err, ICA_ETOOLARGE,
+            "The tokenizer has more than %d tokens, or a token longer than %d bytes.",
+            ICA_MAX_TOKENS, ICA_MAX_TOKEN_SIZE);
     }
     table->text.max_bytes = MAX_TEXT_BYTES;
     if (!grow(table) || !ica_array_reserve((void **)&table->entries, &table->capacity, table->n + 1,
@@ -83,7 +84,7 @@ enum ica_status ica_token_table_add(struct ica_token_table *table, const char *t
     }
     uint32_t *slot = slot_of(table, text, size);
     if (*slot) {
-        return ica_error_set(err, ICA_EINVALID, "The token \"%.80s\" is there twice.", text);
+        return ica_error_set(err, ICA_EINVALID, "Duplicate token \"%.80s\".", text);
     }
     table->entries[table->n] =
         (struct ica_token_entry){.start = table->text.size, .size = (uint32_t)size, .id = id};

@@ -114,7 +114,7 @@ static enum ica_status encode(struct ica_tokenizer *self, const char *text, size
     *n_ids = 0;
     if (size > ICA_MAX_TOKEN_TEXT) {
         return ica_error_set(err, ICA_ETOOLARGE,
-                             "A text for the model may have at most %d bytes; shorten it.",
+                             "The text exceeds the model's limit of %d bytes; shorten it.",
                              ICA_MAX_TOKEN_TEXT);
     }
     max_ids = ica_size_min(max_ids, tokenizer->max_ids);
@@ -166,8 +166,7 @@ static enum ica_status decode(struct ica_tokenizer *self, const uint32_t ids[], 
     text[0] = 0;
     if (tokenizer->is_unigram || !tokenizer->pre_tokenizer.is_of_bytes) {
         return ica_error_set(err, ICA_EUNAVAILABLE,
-                             "The tokenizer cannot turn ids into a text: its pieces are not of "
-                             "bytes.");
+                             "The tokenizer cannot decode ids to text: it is not byte-level.");
     }
     ica_buffer_init(&bytes, n_ids * ICA_MAX_TOKEN_SIZE);
     ica_buffer_init(&valid, ICA_MAX_NORMALISED_BYTES);
@@ -242,7 +241,7 @@ static enum ica_status read_truncation(struct tokenizer *tokenizer,
         return ICA_OK;
     }
     if (!json_is_integer(length) || json_integer_value(length) < ICA_MAX_MARKS) {
-        return ica_member_wrong(reader, "max_length", "a whole number from 2 on");
+        return ica_member_wrong(reader, "max_length", "a whole number of at least 2");
     }
     if (json_integer_value(length) < ICA_MAX_CONTEXT) {
         tokenizer->max_ids = (size_t)json_integer_value(length);
@@ -338,8 +337,8 @@ static enum ica_status read_file(struct tokenizer *tokenizer, const char *path,
     json_t *root = json_loadb(ica_buffer_text(&text), text.size, JSON_REJECT_DUPLICATES, &fault);
     ica_buffer_clear(&text);
     status = root ? read_root(tokenizer, &reader, root, tower)
-                  : ica_error_set(err, ICA_EINVALID, "%.200s, line %d: this is no valid JSON (%s).",
-                                  path, fault.line, fault.text);
+                  : ica_error_set(err, ICA_EINVALID, "%.200s, line %d: invalid JSON (%s).", path,
+                                  fault.line, fault.text);
     json_decref(root);
     return status;
 }

@@ -117,7 +117,7 @@ enum ica_status ica_unicode_normalise(struct ica_buffer *out, enum ica_normal_fo
     utf8proc_ssize_t length = utf8proc_map((const utf8proc_uint8_t *)text, (utf8proc_ssize_t)size,
                                            &found, options[form] | UTF8PROC_STABLE);
     if (length < 0) {
-        return ica_error_nomem(err, "a text in its normal form");
+        return ica_error_nomem(err, "normalised text");
     }
     enum ica_status status = ica_buffer_append(out, found, (size_t)length, err);
     free(found);

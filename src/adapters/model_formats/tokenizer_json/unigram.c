@@ -53,7 +53,7 @@ enum ica_status ica_unigram_read(struct ica_unigram *model, const struct ica_jso
     struct ica_token_vocabulary *vocabulary = &model->vocabulary;
     status = ica_token_id(reader, json_object_get(node, "unk_id"), "unk_id", &vocabulary->unknown);
     if (!status && vocabulary->unknown >= vocabulary->table.n) {
-        status = ica_member_wrong(reader, "unk_id", "the number of a token in \"vocab\"");
+        status = ica_member_wrong(reader, "unk_id", "the id of a token in \"vocab\"");
     }
     vocabulary->has_unknown = true;
     status = status ? status

@@ -37,7 +37,7 @@ bool ica_backoff_wait(struct ica_transfer *transfer, const struct ica_monitor *m
     }
     double wait_s = ica_retry_delay_s(config->first_wait_s, ++transfer->n_retries, (size_t)getpid(),
                                       transfer->retry_after_s);
-    ica_log(ICA_LOG_WARNING, "download", "The server answered %ld; retry %u of %u in %.0f s.",
+    ica_log(ICA_LOG_WARNING, "download", "The server returned %ld; retry %u of %u in %.0f s.",
             transfer->http_status, transfer->n_retries, config->n_retries, wait_s);
     if (sleep_for(wait_s, transfer, monitor)) {
         return true;

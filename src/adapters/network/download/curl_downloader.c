@@ -24,19 +24,16 @@ static enum ica_status check_content(struct ica_part_file *part, struct ica_mode
     bool is_whole = part->size > 0 && (!file->size_bytes || part->size == file->size_bytes);
     if (!is_whole) {
         ica_part_file_discard(part);
-        return ica_error_set(err, ICA_EMODEL,
-                             "%s came with %llu bytes instead of %llu: it is another file than the "
-                             "manifest means.",
-                             file->name, (unsigned long long)part->size,
-                             (unsigned long long)file->size_bytes);
+        return ica_error_set(
+            err, ICA_EMODEL, "The download of %s has %llu bytes, but the manifest expects %llu.",
+            file->name, (unsigned long long)part->size, (unsigned long long)file->size_bytes);
     }
     if (file->sha256[0] && strcmp(file->sha256, sha256) != 0) {
         ica_part_file_discard(part);
-        return ica_error_set(
-            err, ICA_EMODEL,
-            "%s came with the SHA-256 %s instead of %s: it is another file than the "
-            "manifest means, and was removed.",
-            file->name, sha256, file->sha256);
+        return ica_error_set(err, ICA_EMODEL,
+                             "Checksum mismatch: %s has the SHA-256 %s, but the manifest expects "
+                             "%s. The download was removed.",
+                             file->name, sha256, file->sha256);
     }
     file->size_bytes = part->size;
     memcpy(file->sha256, sha256, sizeof file->sha256);

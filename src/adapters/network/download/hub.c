@@ -155,8 +155,8 @@ enum ica_status ica_hub_request_url(const struct ica_hub *hub, const char *url,
     }
     if (hub->bad_setting) {
         return ica_error_set(err, ICA_EINVALID,
-                             "%s is not valid: a token is one word, and an endpoint is an https:// "
-                             "URL without a user name.",
+                             "Invalid %s: a token must not contain spaces, and an endpoint must be "
+                             "an https:// URL without a user name.",
                              hub->bad_setting);
     }
     return ICA_OK;

@@ -19,7 +19,8 @@ static enum ica_status failed(const struct ica_part_file *part, int error_number
                               struct ica_error *err)
 {
     enum ica_status status = ica_error_set_errno(err, error_number);
-    return ica_error_prefix(err, status, "%.200s (%llu bytes, which are kept): ", part->part_path,
+    return ica_error_prefix(err, status,
+                            "%.200s (%llu bytes downloaded and kept): ", part->part_path,
                             (unsigned long long)part->size);
 }
 
@@ -92,11 +93,10 @@ enum ica_status ica_part_file_reserve(const struct ica_part_file *part, uint64_t
     }
     uint64_t free_bytes = (uint64_t)disk.f_bavail * disk.f_frsize;
     if (free_bytes < more || free_bytes - more < SPARE_BYTES) {
-        return ica_error_set(
-            err, ICA_EIO,
-            "The disk of %.200s has %.1f MB left, but %.1f MB are still to come: make "
-            "room, then pull again.",
-            part->path, (double)free_bytes / 1e6, (double)more / 1e6);
+        return ica_error_set(err, ICA_EIO,
+                             "Not enough disk space for %.200s: %.1f MB free, %.1f MB needed. Free "
+                             "some space, then pull again.",
+                             part->path, (double)free_bytes / 1e6, (double)more / 1e6);
     }
     return ICA_OK;
 }

@@ -24,7 +24,7 @@ enum ica_status ica_transfer_check_url(const char *url, struct ica_error *err)
     char *host = NULL;
     char *user = NULL;
     if (!address) {
-        return ica_error_nomem(err, "an address");
+        return ica_error_nomem(err, "a URL");
     }
     bool is_url = ica_text_is_utf8(url, strlen(url)) &&
                   !curl_url_set(address, CURLUPART_URL, url, 0) &&
@@ -38,10 +38,10 @@ enum ica_status ica_transfer_check_url(const char *url, struct ica_error *err)
     curl_free(user);
     curl_url_cleanup(address);
     if (!is_safe || has_user) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "%.200s is no address to pull from: it must begin with https:// and "
-                             "hold no user name.",
-                             has_user ? "What the manifest gives" : url);
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "Cannot download from %.200s: the URL must start with https:// and have no user name.",
+            has_user ? "the manifest's URL" : url);
     }
     return ICA_OK;
 }
@@ -100,14 +100,14 @@ static enum ica_status refuse_size(struct ica_transfer *transfer, uint64_t size)
         return ICA_OK;
     }
     ica_part_file_discard(transfer->part);
-    return is_promised
-               ? ica_error_set(&transfer->failure, ICA_EMODEL,
-                               "%s should have %llu bytes, but the server has more: it is another "
-                               "file than the manifest means.",
-                               file->name, (unsigned long long)limit)
-               : ica_error_set(&transfer->failure, ICA_ETOOLARGE,
-                               "%s is larger than %llu bytes: allow more with --max-model-size.",
-                               file->name, (unsigned long long)limit);
+    return is_promised ? ica_error_set(&transfer->failure, ICA_EMODEL,
+                                       "The manifest expects %s to have %llu bytes, but the file "
+                                       "on the server is larger.",
+                                       file->name, (unsigned long long)limit)
+                       : ica_error_set(
+                             &transfer->failure, ICA_ETOOLARGE,
+                             "%s is larger than %llu bytes: raise the limit with --max-model-size.",
+                             file->name, (unsigned long long)limit);
 }
 
 /* The first bytes are here, and so are the headers: does the answer go on where the part ends? */
@@ -165,9 +165,10 @@ static int report(void *context, curl_off_t total, curl_off_t now, curl_off_t up
                          (size_t)whole)) {
         return 0;
     }
-    (void)ica_error_set(&transfer->failure, ICA_ECANCELLED,
-                        "It was cancelled; what came of %s is kept: pull again to go on.",
-                        transfer->file->name);
+    (void)ica_error_set(
+        &transfer->failure, ICA_ECANCELLED,
+        "The download of %s was cancelled; the partial file is kept: pull again to resume.",
+        transfer->file->name);
     return 1;
 }
 
@@ -277,12 +278,12 @@ static CURLcode set_range(struct ica_transfer *transfer)
 static const char *explain_hub_answer(const struct ica_hub *hub, long code)
 {
     if (code == 404) {
-        return "there is no such file, revision or repository";
+        return "file, revision or repository not found";
     }
     if (code != 401 && code != 403) {
         return NULL;
     }
-    return hub->token[0] ? "the repository is gated or private and your token gives no access: "
+    return hub->token[0] ? "the repository is gated or private and your token has no access: "
                            "accept the model's licence on its page, and check HF_TOKEN"
                          : "the repository is gated or private, or does not exist: check its name, "
                            "or accept the model's licence on its page and set HF_TOKEN";
@@ -295,15 +296,13 @@ static enum ica_status explain_answer(const struct ica_transfer *transfer, long 
     const char *on_hub =
         ica_hub_is_endpoint_url(hub, transfer->url) ? explain_hub_answer(hub, code) : NULL;
     const char *meaning =
-        code == 401   ? "there is no such file any more, or it wants an account: look with a "
-                        "browser"
-        : code == 403 ? "it wants an account or an agreement to a licence: fetch the file "
-                        "with a browser"
-        : code == 404 || code == 410 ? "there is no such file any more"
-        : code == 429                ? "it wants fewer requests: try again later"
-        : code >= 500                ? "it has trouble: try again later"
-                                     : "it does not give the file";
-    return ica_error_set(err, ICA_EUNAVAILABLE, "The server answers %ld to %.200s: %s.", code,
+        code == 401   ? "the file no longer exists or requires a login: check the URL in a browser"
+        : code == 403 ? "the file requires a login or accepting a licence: download it in a browser"
+        : code == 404 || code == 410 ? "the file no longer exists"
+        : code == 429                ? "too many requests: try again later"
+        : code >= 500                ? "server error: try again later"
+                                     : "unexpected response";
+    return ica_error_set(err, ICA_EUNAVAILABLE, "The server returned %ld for %.200s: %s.", code,
                          transfer->url, on_hub ? on_hub : meaning);
 }
 
@@ -312,25 +311,23 @@ static const char *explain_code(CURLcode code)
     switch (code) {
     case CURLE_COULDNT_RESOLVE_HOST:
     case CURLE_COULDNT_RESOLVE_PROXY:
-        return "the name of the server is not found, as it is where there is no network";
+        return "cannot resolve the host name; check your network connection";
     case CURLE_COULDNT_CONNECT:
-        return "nobody answers there; behind a proxy, name that in HTTPS_PROXY";
+        return "cannot connect; if you are behind a proxy, set HTTPS_PROXY";
     case CURLE_OPERATION_TIMEDOUT:
-        return "the server is silent for too long";
+        return "the connection timed out";
     case CURLE_PEER_FAILED_VERIFICATION:
     case CURLE_SSL_CONNECT_ERROR:
     case CURLE_SSL_CACERT_BADFILE:
-        return "the server cannot prove who it is; where a proxy has a certificate of its own, "
-               "name "
-               "that in SSL_CERT_FILE";
+        return "TLS verification failed; if a proxy uses its own certificate, set SSL_CERT_FILE";
     case CURLE_TOO_MANY_REDIRECTS:
-        return "the server sends from one address to the next without end";
+        return "too many redirects";
     case CURLE_UNSUPPORTED_PROTOCOL:
-        return "the server sends to an address that is not HTTPS";
+        return "the server redirects to a URL that is not HTTPS";
     case CURLE_PARTIAL_FILE:
     case CURLE_RECV_ERROR:
     case CURLE_GOT_NOTHING:
-        return "the connection broke off; what came is kept: pull again to go on";
+        return "the connection was interrupted; the partial file is kept: pull again to resume";
     default:
         return NULL;
     }

@@ -66,7 +66,7 @@ static void stop_if_late(struct run *run, struct slot *slot)
     uint32_t timeout_s = run->fetcher->config.timeout_s;
     if (slot->is_running && run->clock_s - slot->began_s > timeout_s) {
         stop(run, slot);
-        ica_error_set(&slot->transfer.failure, ICA_EINVALID, "It did not come within %u s.",
+        ica_error_set(&slot->transfer.failure, ICA_EINVALID, "The download timed out after %u s.",
                       timeout_s);
     }
 }
@@ -149,7 +149,7 @@ static enum ica_status fetch_all(struct run *run, struct ica_error *err)
     enum ica_status status = ICA_OK;
     while (!status && run->n_taken < run->fetch->n_urls) {
         if (!may_go_on(run)) {
-            return ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+            return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
         }
         status = begin_next(run, err);
         if (!status) {

@@ -56,13 +56,13 @@ enum ica_status ica_host_list_read(struct ica_host_list *list, const char *text,
     for (size_t size; *(text += strspn(text, SEPARATORS)); text += size) {
         size = strcspn(text, SEPARATORS);
         if (list->n == ICA_MAX_HOST_RULES) {
-            return ica_error_set(err, ICA_EINVALID, "There are more than %d hosts.",
+            return ica_error_set(err, ICA_EINVALID, "Too many hosts: the limit is %d.",
                                  ICA_MAX_HOST_RULES);
         }
         if (!read_rule(&list->rules[list->n++], text, size)) {
             return ica_error_set(err, ICA_EINVALID,
-                                 "\"%.*s\" is no host: write images.example.com, *.example.com, "
-                                 "192.168.1.5:9000 or *.",
+                                 "Invalid host \"%.*s\": expected a value such as "
+                                 "images.example.com, *.example.com, 192.168.1.5:9000 or *.",
                                  (int)ica_text_cut(text, size < 80 ? size : 80), text);
         }
     }

@@ -29,7 +29,8 @@ static void check_host(struct ica_image_transfer *transfer, char *host, const ch
     strip_brackets(host);
     if (!ica_host_list_has(transfer->hosts, host, (uint16_t)strtoul(port, NULL, 10))) {
         ica_error_set(&transfer->failure, ICA_EINVALID,
-                      "No images may be fetched from the host %.200s at port %s.", host, port);
+                      "Fetching images from the host %.200s on port %s is not allowed.", host,
+                      port);
     }
 }
 
@@ -49,8 +50,7 @@ static void check_address(struct ica_image_transfer *transfer)
         check_host(transfer, host, port);
     } else {
         ica_error_set(&transfer->failure, ICA_EINVALID,
-                      "Images are fetched from addresses that begin with http:// or https:// and "
-                      "hold no user name.");
+                      "An image URL must start with http:// or https:// and have no user name.");
     }
     curl_free(scheme);
     curl_free(host);
@@ -62,7 +62,7 @@ static void set_address(struct ica_image_transfer *transfer, const char *url)
 {
     transfer->was_refused = false;
     if (curl_url_set(transfer->address, CURLUPART_URL, url, 0)) {
-        ica_error_set(&transfer->failure, ICA_EINVALID, "This is no address.");
+        ica_error_set(&transfer->failure, ICA_EINVALID, "Invalid URL.");
         return;
     }
     check_address(transfer);
@@ -155,19 +155,19 @@ void ica_image_transfer_end(struct ica_image_transfer *transfer)
 static const char *explain(const struct ica_image_transfer *transfer, CURLcode outcome)
 {
     if (transfer->was_refused) {
-        return "Its server has no public address.";
+        return "The host does not resolve to a public address.";
     }
     switch (outcome) {
     case CURLE_COULDNT_RESOLVE_HOST:
-        return "The name of its server is not found.";
+        return "Cannot resolve the host name.";
     case CURLE_COULDNT_CONNECT:
-        return "Its server does not answer.";
+        return "Cannot connect to the host.";
     case CURLE_PEER_FAILED_VERIFICATION:
     case CURLE_SSL_CONNECT_ERROR:
     case CURLE_SSL_CACERT_BADFILE:
-        return "Its server cannot prove who it is.";
+        return "TLS verification failed.";
     default:
-        return "The connection to its server broke off.";
+        return "The connection was interrupted.";
     }
 }
 
@@ -176,7 +176,7 @@ static bool send_on(struct ica_image_transfer *transfer, const char *url)
 {
     ica_buffer_clear(&transfer->content);
     if (++transfer->n_redirects > MAX_REDIRECTS) {
-        ica_error_set(&transfer->failure, ICA_EINVALID, "It is sent on more than %d times.",
+        ica_error_set(&transfer->failure, ICA_EINVALID, "Too many redirects: the limit is %d.",
                       MAX_REDIRECTS);
         return false;
     }
@@ -194,15 +194,14 @@ bool ica_image_transfer_is_sent_on(struct ica_image_transfer *transfer, CURLcode
         return false;
     }
     if (outcome == CURLE_FILESIZE_EXCEEDED) {
-        ica_error_set(&transfer->failure, ICA_ETOOLARGE, "It is larger than %zu bytes.",
+        ica_error_set(&transfer->failure, ICA_ETOOLARGE, "The download is larger than %zu bytes.",
                       transfer->content.max_bytes);
     } else if (outcome) {
         ica_error_set(&transfer->failure, ICA_EINVALID, "%s", explain(transfer, outcome));
     } else if (next) {
         return send_on(transfer, next);
     } else if (status != 200) {
-        ica_error_set(&transfer->failure, ICA_EINVALID, "Its server answers with status %ld.",
-                      status);
+        ica_error_set(&transfer->failure, ICA_EINVALID, "The host returned status %ld.", status);
     }
     return false;
 }

@@ -150,7 +150,7 @@ static void send_spans(struct otlp_tracer *self, struct ica_buffer *spans, uint3
                         ? CURLE_OUT_OF_MEMORY
                         : post_with_retries(self, &body, timeout_ms);
     if (code && ica_log_is_due(&told)) {
-        ica_log(ICA_LOG_WARNING, AREA, "spans are lost, the collector does not take them: %s",
+        ica_log(ICA_LOG_WARNING, AREA, "dropping spans: cannot send them to the collector: %s",
                 curl_easy_strerror(code));
     }
     ica_buffer_clear(&body);
@@ -243,7 +243,7 @@ enum ica_status ica_otlp_tracer_open(struct ica_tracer **out, const struct ica_o
     if (!self->has_thread) {
         destroy(&self->base);
         return ica_error_set(err, ICA_EINVALID,
-                             "Traces cannot be sent: headers and attributes must be pairs, "
+                             "Cannot send traces: headers and attributes must have the form "
                              "\"name=value,name=value\".");
     }
     *out = &self->base;

@@ -91,11 +91,12 @@ static enum ica_status refuse(const struct ica_api_client *client, long http,
 {
     json_t *problem = json_loadb(ica_buffer_text(answer), answer->size, 0, NULL);
     const char *detail = json_string_value(json_object_get(problem, "detail"));
-    enum ica_status status = detail ? ica_error_set(err, status_of(http), "%s", detail)
-                                    : ica_error_set(err, status_of(http),
-                                                    "%.200s answers with status %ld: it may be no "
-                                                    "server of this program.",
-                                                    client->url, http);
+    enum ica_status status =
+        detail ? ica_error_set(err, status_of(http), "%s", detail)
+               : ica_error_set(
+                     err, status_of(http),
+                     "%.200s returned status %ld: check that it is an Image Cluster AI server.",
+                     client->url, http);
     json_decref(problem);
     return status;
 }
@@ -123,7 +124,7 @@ static enum ica_status perform(struct ica_api_client *client, const struct ica_a
     free(body);
     curl_slist_free_all(headers);
     if (code != CURLE_OK) {
-        return ica_error_set(err, ICA_EBUSY, "%.200s does not answer: %s.", client->url,
+        return ica_error_set(err, ICA_EBUSY, "Cannot reach %.200s: %s.", client->url,
                              curl_easy_strerror(code));
     }
     return http >= HTTP_BAD_REQUEST ? refuse(client, http, answer, err) : ICA_OK;
@@ -139,7 +140,7 @@ enum ica_status ica_api_client_ask(struct ica_api_client *client,
     if (!status && json) {
         *json = json_loadb(ica_buffer_text(&answer), answer.size, 0, NULL);
         status = *json ? ICA_OK
-                       : ica_error_set(err, ICA_EIO, "%.200s answers with no JSON.", client->url);
+                       : ica_error_set(err, ICA_EIO, "%.200s returned invalid JSON.", client->url);
     }
     ica_buffer_clear(&answer);
     return status;
@@ -160,7 +161,8 @@ enum ica_status ica_api_client_open(struct ica_api_client **out, const char *url
     *out = NULL;
     if (strncmp(url, "http://", 7) != 0 && strncmp(url, "https://", 8) != 0) {
         return ica_error_set(err, ICA_EINVALID,
-                             "The server is %.200s: give an address such as http://nas:8001.", url);
+                             "Invalid server URL %.200s: expected a URL such as http://nas:8001.",
+                             url);
     }
     struct ica_api_client *client = calloc(1, sizeof *client);
     bool has_key = true;

@@ -127,7 +127,7 @@ static enum ica_status poll_job(struct ica_collection_client *self, json_t **job
                           *ica_remote_text(*job, "stage") ? ICA_STAGE_EMBEDDING : ICA_STAGE_FINDING,
                           (size_t)json_integer_value(json_object_get(*job, "done")),
                           (size_t)json_integer_value(json_object_get(*job, "total")))) {
-        return ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+        return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
     }
     (void)snprintf(path, sizeof path, "/v1/jobs/%s", ica_remote_text(*job, "id"));
     json_decref(*job);

@@ -15,7 +15,8 @@ enum ica_status ica_remote_rotate_key(struct ica_api_client *client, const char 
     (void)snprintf(secret, size, "%s", ica_remote_text(answer, "secret"));
     json_decref(request.body);
     json_decref(answer);
-    return status || *secret ? status
-                             : ica_error_set(err, ICA_EIO, "%.200s answers without a secret.",
-                                             ica_api_client_url(client));
+    return status || *secret
+               ? status
+               : ica_error_set(err, ICA_EIO, "%.200s returned no secret for the API key.",
+                               ica_api_client_url(client));
 }

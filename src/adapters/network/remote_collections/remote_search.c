@@ -59,7 +59,7 @@ enum ica_status ica_remote_search(struct ica_api_client *api, const char *id,
         status = ica_remote_ask(api, "GET", ica_buffer_text(&path), NULL, 0, &answer, err);
     }
     if (!status && !read_hits(answer, hits)) {
-        status = ica_error_nomem(err, "the images that were found");
+        status = ica_error_nomem(err, "the search results");
     }
     json_decref(answer);
     ica_buffer_clear(&path);

@@ -138,9 +138,8 @@ static void unclustered(struct page *page)
     if (page->n_alone == 0) {
         return;
     }
-    ica_page_html(
-        &page->base,
-        "<section class=\"wide\" id=\"none\"><div class=\"title\"><h2>In no group</h2><p>");
+    ica_page_html(&page->base,
+                  "<section class=\"wide\" id=\"none\"><div class=\"title\"><h2>Ungrouped</h2><p>");
     count(page, page->n_alone, " image", " images");
     ica_page_html(&page->base, " unlike the others</p></div><div class=\"all\">\n");
     for (size_t c = page->n_groups; c < page->result->clustering.n_clusters; c++) {

@@ -211,7 +211,7 @@ static json_t *key_of(const struct writer *writer, const json_t *stems, size_t i
                            : NULL;
     if (warns && !absolute && *name != '/') {
         ica_log(ICA_LOG_WARNING, "fiftyone",
-                "%s shares its stem with another file: FiftyOne finds it only by an absolute path",
+                "%s has the same stem as another file: FiftyOne needs an absolute path to find it",
                 name);
     }
     return absolute ? absolute : json_string(name);

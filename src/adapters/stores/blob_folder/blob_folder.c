@@ -98,7 +98,7 @@ static enum ica_status put(struct ica_blob_store *self, const void *bytes, size_
     int fd = lock_folder(path, folder);
     if (fd < 0) {
         return errno == ENOENT
-                   ? ica_error_set(err, ICA_EDENIED, "The folder %.200s cannot be made.", folder)
+                   ? ica_error_set(err, ICA_EDENIED, "Cannot create the folder %.200s.", folder)
                    : say(err, errno, folder);
     }
     /* Its time says that somebody needs it. */
@@ -245,7 +245,7 @@ enum ica_status ica_blob_folder_open(struct ica_blob_store **out, const char *pa
     }
     struct blob_folder *folder = calloc(1, sizeof *folder);
     if (!folder) {
-        return ica_error_nomem(err, "the store of files");
+        return ica_error_nomem(err, "the blob store");
     }
     folder->base.ops = &ops;
     (void)snprintf(folder->path, sizeof folder->path, "%s", path);

@@ -102,7 +102,8 @@ static enum ica_status read_list(const struct concept_file *file, const json_t *
         return ica_error_newer_format(err, file->path, (long long)format, FORMAT);
     }
     if (format == 0 || !json_is_array(list)) {
-        return ica_error_set(err, ICA_ECORRUPT, "%.200s is no file of own concepts.", file->path);
+        return ica_error_set(err, ICA_ECORRUPT, "%.200s is not a custom concepts file.",
+                             file->path);
     }
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < json_array_size(list) && !status; i++) {
@@ -129,7 +130,8 @@ static enum ica_status load(struct ica_concept_store *self, struct ica_own_conce
         ica_buffer_clear(&text);
         return status == ICA_ENOTFOUND
                    ? ICA_OK
-                   : ica_error_prefix(err, status, "The own concepts in %.200s: ", file->path);
+                   : ica_error_prefix(err, status,
+                                      "Cannot read the custom concepts in %.200s: ", file->path);
     }
     json_error_t fault;
     json_t *root = json_loadb(ica_buffer_text(&text), text.size, JSON_REJECT_DUPLICATES, &fault);
@@ -181,13 +183,13 @@ static enum ica_status save(struct ica_concept_store *self, const struct ica_own
         complete ? json_dumps(root, JSON_COMPACT | JSON_REAL_PRECISION(FLOAT_DIGITS)) : NULL;
     json_decref(root);
     if (!text) {
-        return ica_error_nomem(err, "the own concepts");
+        return ica_error_nomem(err, "the custom concepts");
     }
     ica_file_make_folders(file->path);
     enum ica_status status = ica_file_replace(file->path, text, strlen(text), err);
     free(text);
     return status ? ica_error_prefix(err, status,
-                                     "The own concepts cannot be kept in %.200s: ", file->path)
+                                     "Cannot save the custom concepts to %.200s: ", file->path)
                   : ICA_OK;
 }
 
@@ -209,7 +211,7 @@ enum ica_status ica_concept_file_open(struct ica_concept_store **out, const char
     if (!file || !copy) {
         free(file);
         free(copy);
-        return ica_error_nomem(err, "the store of concepts");
+        return ica_error_nomem(err, "the concept store");
     }
     *file = (struct concept_file){.base = {.ops = &ops}, .path = copy};
     *out = &file->base;

@@ -101,7 +101,7 @@ enum ica_status ica_description_memory_open(struct ica_description_cache **out, 
     if (!memory || !entries || pthread_mutex_init(&memory->mutex, NULL)) {
         free(memory);
         free(entries);
-        return ica_error_nomem(err, "the cache of descriptions");
+        return ica_error_nomem(err, "the description cache");
     }
     memory->base.ops = &ops;
     memory->entries = entries;

@@ -74,7 +74,7 @@ static void make_private(const char *path)
     give_to(path, rightful_owner(path));
     if (chmod(path, info.st_mode & S_IRWXU) && info.st_mode & S_IRWXO) {
         ica_log(ICA_LOG_WARNING, "keys",
-                "%.200s is open to other users, and its mode cannot be changed", path);
+                "%.200s is accessible to other users, and its permissions cannot be changed", path);
     }
 }
 
@@ -122,7 +122,7 @@ static enum ica_status read_keys(const struct ica_json_document *document,
         struct ica_access_key key = {0};
         status = read_key(document, json_array_get(list, i), &key);
         if (!status && !ica_access_keys_add(out, &key)) {
-            status = ica_error_nomem(document->err, "the keys");
+            status = ica_error_nomem(document->err, "the API keys");
         }
     }
     return status;
@@ -191,7 +191,7 @@ static enum ica_status save(const struct key_file *file, const struct ica_access
     char *text = complete ? json_dumps(root, JSON_INDENT(2)) : NULL;
     json_decref(root);
     if (!text) {
-        return ica_error_nomem(err, "the keys");
+        return ica_error_nomem(err, "the API keys");
     }
     uid_t owner = rightful_owner(file->path);
     enum ica_status status = ica_file_replace_private(file->path, text, strlen(text), err);
@@ -199,8 +199,9 @@ static enum ica_status save(const struct key_file *file, const struct ica_access
         give_to(file->path, owner);
     }
     free(text);
-    return status ? ica_error_prefix(err, status, "The keys cannot be kept in %.200s: ", file->path)
-                  : ICA_OK;
+    return status
+               ? ica_error_prefix(err, status, "Cannot save the API keys to %.200s: ", file->path)
+               : ICA_OK;
 }
 
 /* Keep other processes from changing the keys until the descriptor is closed. */
@@ -212,7 +213,7 @@ static enum ica_status lock(const struct key_file *file, int *fd, struct ica_err
     free(folder);
     if (*fd < 0) {
         enum ica_status status = ica_error_set_errno(err, errno);
-        return ica_error_prefix(err, status, "The keys cannot be kept in %.200s: ", file->path);
+        return ica_error_prefix(err, status, "Cannot save the API keys to %.200s: ", file->path);
     }
     (void)flock(*fd, LOCK_EX); /* what some file systems do not know */
     return ICA_OK;
@@ -230,12 +231,13 @@ static enum ica_status apply(struct ica_access_keys *keys, struct edit edit, str
     if (edit.added) {
         return ica_access_keys_add(keys, edit.added)
                    ? ICA_OK
-                   : ica_error_set(err, ICA_EFULL, "There can be no more than %d keys: revoke one.",
+                   : ica_error_set(err, ICA_EFULL,
+                                   "The limit of %d API keys is reached: revoke one.",
                                    ICA_MAX_ACCESS_KEYS);
     }
     struct ica_access_key *key = ica_access_keys_find_id(keys, edit.id);
     if (!key) {
-        return ica_error_set(err, ICA_ENOTFOUND, "There is no key %.40s.", edit.id);
+        return ica_error_set(err, ICA_ENOTFOUND, "API key %.40s not found.", edit.id);
     }
     if (edit.sha256) {
         (void)snprintf(key->sha256, sizeof key->sha256, "%s", edit.sha256);
@@ -307,7 +309,7 @@ enum ica_status ica_key_file_open(struct ica_key_store **out, const char *path,
     if (!file || !copy) {
         free(file);
         free(copy);
-        return ica_error_nomem(err, "the store of keys");
+        return ica_error_nomem(err, "the API key store");
     }
     *file = (struct key_file){.base = {.ops = &ops, .path = copy}, .path = copy};
     *out = &file->base;

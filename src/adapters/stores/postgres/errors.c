@@ -16,7 +16,7 @@ static const struct error_kind {
     {"40001", ICA_EBUSY, ICA_SQL_FAILURE_TRANSIENT, "is busy"},
     {"40P01", ICA_EBUSY, ICA_SQL_FAILURE_TRANSIENT, "is busy"},
     {"42501", ICA_EDENIED, ICA_SQL_FAILURE_OTHER, "needs more privileges for this user"},
-    {"42P01", ICA_EIO, ICA_SQL_FAILURE_NO_TABLE, "lacks a table"},
+    {"42P01", ICA_EIO, ICA_SQL_FAILURE_NO_TABLE, "is missing a table"},
     {"42P07", ICA_ECORRUPT, ICA_SQL_FAILURE_OTHER,
      "has tables of another program, so use an empty database or schema"},
     {"53100", ICA_EFULL, ICA_SQL_FAILURE_OTHER, "is out of disk space"},

@@ -37,10 +37,10 @@ static enum ica_status read_key(void *keys, struct ica_statement *row, struct ic
         !ica_column_text(row, 1, key.name, sizeof key.name) ||
         !ica_column_text(row, 2, key.sha256, sizeof key.sha256)) {
         return ica_error_set(err, ICA_EINVALID,
-                             "The key %.40s in the table access_keys is invalid.",
+                             "The API key %.40s in the table access_keys is invalid.",
                              ica_row_text(row, 0));
     }
-    return ica_access_keys_add(keys, &key) ? ICA_OK : ica_error_nomem(err, "the keys");
+    return ica_access_keys_add(keys, &key) ? ICA_OK : ica_error_nomem(err, "the API keys");
 }
 
 static enum ica_status load(struct ica_key_store *self, struct ica_access_keys *out,
@@ -96,7 +96,7 @@ static enum ica_status add_within(const struct ica_database *database, void *con
     ica_statement_free(statement);
     return status || ica_database_changes(database) > 0
                ? status
-               : ica_error_set(err, ICA_EFULL, "There can be no more than %d keys: revoke one.",
+               : ica_error_set(err, ICA_EFULL, "The limit of %d API keys is reached: revoke one.",
                                ICA_MAX_ACCESS_KEYS);
 }
 
@@ -127,7 +127,7 @@ static enum ica_status edit_within(const struct ica_database *database, void *co
     ica_statement_free(statement);
     return status || ica_database_changes(database) > 0
                ? status
-               : ica_error_set(err, ICA_ENOTFOUND, "There is no key %.40s.", edit->id);
+               : ica_error_set(err, ICA_ENOTFOUND, "API key %.40s not found.", edit->id);
 }
 
 static enum ica_status remove_key(struct ica_key_store *self, const char *id, struct ica_error *err)
@@ -166,7 +166,7 @@ enum ica_status ica_postgres_key_store_open(struct ica_key_store **out, struct i
     struct key_store *store = malloc(sizeof *store);
     *out = NULL;
     if (!store) {
-        return ica_error_nomem(err, "the keys");
+        return ica_error_nomem(err, "the API keys");
     }
     *store =
         (struct key_store){.base = {.ops = &ops, .path = pool->path}, .pool = ica_pool_keep(pool)};

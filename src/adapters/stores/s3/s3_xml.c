@@ -101,8 +101,9 @@ enum ica_status ica_s3_parse_page(const struct ica_buffer *xml, ica_visit_s3_obj
     (void)snprintf(next, ICA_S3_TOKEN_SIZE, "%s", page.is_truncated ? page.next : "");
     return page.status || is_valid
                ? page.status
-               : ica_error_set(err, ICA_EIO,
-                               "The server's answer is not an S3 listing: check AWS_ENDPOINT_URL.");
+               : ica_error_set(
+                     err, ICA_EIO,
+                     "The server's response is not an S3 listing: check AWS_ENDPOINT_URL.");
 }
 
 static void end_failure_element(void *context, const char *name, const char *text)

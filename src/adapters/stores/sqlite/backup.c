@@ -46,9 +46,9 @@ static enum ica_status open_source(struct copy *copy, const struct ica_sqlite_st
 {
     enum ica_status status = ica_store_folder_open(&copy->from, path, ICA_STORE_INSPECT, err);
     if (!status && !ica_store_folder_has(&copy->from, ICA_STORE_DATABASE)) {
-        status = ica_error_set(err, ICA_ENOTFOUND,
-                               "There is no %s in %.200s: " ICA_STORE_DATABASE " is missing.", what,
-                               path);
+        status =
+            ica_error_set(err, ICA_ENOTFOUND,
+                          "No %s found in %.200s: " ICA_STORE_DATABASE " is missing.", what, path);
     }
     return status ? status : store->open_files(&copy->from_files, copy->from.files, err);
 }
@@ -67,11 +67,12 @@ static enum ica_status check_different(const struct ica_store_folder *one, const
     struct stat b;
     bool is_same = fstat(one->fd, &a) == 0 && stat(other, &b) == 0 && a.st_dev == b.st_dev &&
                    a.st_ino == b.st_ino;
-    return is_same ? ica_error_set(err, ICA_EINVALID,
-                                   "%.200s is the store itself, which has a " ICA_STORE_DATABASE
-                                   " already.",
-                                   other)
-                   : ICA_OK;
+    return is_same
+               ? ica_error_set(err, ICA_EINVALID,
+                               "%.200s is the store itself, which already has a " ICA_STORE_DATABASE
+                               ".",
+                               other)
+               : ICA_OK;
 }
 
 /* ---- Uploads ---- */
@@ -103,8 +104,9 @@ static enum ica_status copy_upload(struct copy *copy, struct ica_statement *row,
                    strspn(sha256, "0123456789abcdef") == sizeof sha256 - 1;
     enum ica_status status = is_hash ? read_upload(copy, sha256, &content, &failure) : ICA_ECORRUPT;
     if (status == ICA_ENOTFOUND || status == ICA_ECORRUPT || status == ICA_EIO) {
-        ica_log(ICA_LOG_WARNING, "collections", "\"%s\" of collection \"%s\" is lost: %s",
-                ica_column_string(row, 2), ica_column_string(row, 1), failure.text);
+        ica_log(ICA_LOG_WARNING, "collections",
+                "\"%s\" in collection \"%s\" is missing or damaged: %s", ica_column_string(row, 2),
+                ica_column_string(row, 1), failure.text);
         copy->summary->n_missing++;
         status = ICA_OK;
     } else if (status) {
@@ -140,7 +142,7 @@ static enum ica_status copy_uploads(struct copy *copy, const struct ica_database
         status = status || !row ? status : copy_upload(copy, statement, err);
         if (!status && !ica_monitor_step(copy->monitor, STAGE, copy->summary->n_files, 0)) {
             status =
-                ica_error_set(err, ICA_ECANCELLED, "Cancelled; run the command again to go on.");
+                ica_error_set(err, ICA_ECANCELLED, "Cancelled; run the command again to resume.");
         }
     }
     ica_statement_free(statement);
@@ -216,7 +218,7 @@ static enum ica_status write_snapshot(struct copy *copy, const char *path, struc
         ica_bind_text(statement, 1, path);
         status = ica_database_execute(&source, statement, err);
         status = status == ICA_EFULL
-                     ? ica_error_set(err, status, "There is no room left in %.200s.", copy->to.path)
+                     ? ica_error_set(err, status, "No space left in %.200s.", copy->to.path)
                      : status;
     }
     ica_statement_free(statement);
@@ -268,14 +270,16 @@ static enum ica_status check_replaceable(const struct ica_store_folder *to, bool
 {
     bool is_backup = is_unused_backup(to->database);
     if (ica_store_folder_has(to, ICA_STORE_DATABASE) && !(force && is_backup)) {
-        return ica_error_set(err, ICA_EINVALID, "There is a file %.200s already: %s.", to->database,
-                             is_backup ? "name another folder, or replace that backup with --force"
-                                       : "name another folder, or move it away");
+        return ica_error_set(err, ICA_EINVALID, "%.200s already exists: %s.", to->database,
+                             is_backup
+                                 ? "choose another folder, or replace that backup with --force"
+                                 : "choose another folder, or move the file away");
     }
     return ica_store_folder_has(to, ICA_STORE_LOG)
-               ? ica_error_set(err, ICA_EINVALID,
-                               "%.200s-wal belongs to another database: move it to where that is.",
-                               to->database)
+               ? ica_error_set(
+                     err, ICA_EINVALID,
+                     "%.200s-wal belongs to another database: move it next to that database.",
+                     to->database)
                : ICA_OK;
 }
 
@@ -285,7 +289,7 @@ enum ica_status ica_sqlite_back_up(const struct ica_sqlite_store *store,
 {
     struct copy copy = {.monitor = request->monitor, .summary = summary};
     *summary = (struct ica_backup_summary){0};
-    enum ica_status status = open_source(&copy, store, store->folder, "store of collections", err);
+    enum ica_status status = open_source(&copy, store, store->folder, "collection store", err);
     status = status ? status : check_different(&copy.from, request->folder, err);
     status = status ? status : open_target(&copy, store, request->folder, err);
     status = status ? status : check_replaceable(&copy.to, request->force, err);
@@ -360,7 +364,7 @@ enum ica_status ica_sqlite_check_store(const struct ica_sqlite_store *store, str
 {
     struct ica_backup_summary summary = {0};
     struct copy copy = {.summary = &summary};
-    enum ica_status status = open_source(&copy, store, store->folder, "store of collections", err);
+    enum ica_status status = open_source(&copy, store, store->folder, "collection store", err);
     status = status ? status : ica_store_folder_verify(&copy.from, err);
     status = status ? status : ica_sqlite_check_collections(copy.from.database, err);
     status = status ? status : take_stock(&copy, copy.from.database, err);

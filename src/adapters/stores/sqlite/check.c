@@ -44,11 +44,11 @@ static enum ica_status check(const struct ica_schema *schema, const char *path, 
 enum ica_status ica_sqlite_check_index(const char *path, struct ica_error *err)
 {
     return check(&ica_index_schema, path,
-                 "`image-cluster-ai index update DIR` saves what can be read", err);
+                 "run `image-cluster-ai index update DIR` to recover what is readable", err);
 }
 
 enum ica_status ica_sqlite_check_collections(const char *path, struct ica_error *err)
 {
     return check(&ica_collection_schema, path,
-                 "`image-cluster-ai collections restore DIR` puts a backup in its place", err);
+                 "run `image-cluster-ai collections restore DIR` to restore a backup", err);
 }

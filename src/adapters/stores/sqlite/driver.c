@@ -34,29 +34,29 @@ enum ica_status ica_database_error(const struct ica_database *database, struct i
     case SQLITE_BUSY:
     case SQLITE_LOCKED:
         return ica_error_set(err, ICA_EBUSY,
-                             "Another process is writing to the %s: wait until it is done, or "
-                             "name another file with %s.",
+                             "Another process is writing to the %s: wait until it has finished, or "
+                             "choose another file with %s.",
                              what, option);
     case SQLITE_CORRUPT:
     case SQLITE_NOTADB:
         return ica_error_set(
             err, ICA_ECORRUPT,
-            "The %s %.200s is damaged or is no %s (%.80s): name another file with %s.", what,
-            database->path, what, text, option);
+            "The %s %.200s is damaged or is not a valid %s (%.80s): choose another file with %s.",
+            what, database->path, what, text, option);
     case SQLITE_CANTOPEN:
     case SQLITE_PERM:
     case SQLITE_AUTH:
-        return ica_error_set(err, ICA_EDENIED,
-                             "The %s %.200s cannot be opened to write (%.80s): name another file "
-                             "with %s.",
-                             what, database->path, text, option);
+        return ica_error_set(
+            err, ICA_EDENIED,
+            "Cannot open the %s %.200s for writing (%.80s): choose another file with %s.", what,
+            database->path, text, option);
     case SQLITE_READONLY:
         return ica_database_refuse_write(database, err);
     case SQLITE_FULL:
-        return ica_error_set(err, ICA_EFULL,
-                             "There is no room left for the %s %.200s: free some, or name a file "
-                             "elsewhere with %s.",
-                             what, database->path, option);
+        return ica_error_set(
+            err, ICA_EFULL,
+            "No space left for the %s %.200s: free some space, or choose another location with %s.",
+            what, database->path, option);
     default:
         return ica_error_set(err, ICA_EIO, "The %s %.200s: %.200s.", what, database->path, text);
     }
@@ -65,10 +65,10 @@ enum ica_status ica_database_error(const struct ica_database *database, struct i
 enum ica_status ica_database_refuse_write(const struct ica_database *database,
                                           struct ica_error *err)
 {
-    return ica_error_set(err, ICA_EDENIED,
-                         "The %s %.200s can be read, but not written: allow it, or name another "
-                         "file with %s.",
-                         database->schema->what, database->path, database->schema->option);
+    return ica_error_set(
+        err, ICA_EDENIED,
+        "The %s %.200s is read-only: change its permissions, or choose another file with %s.",
+        database->schema->what, database->path, database->schema->option);
 }
 
 /* ---- Connections ---- */

@@ -355,7 +355,7 @@ static enum ica_status open_database(struct feature_cache *cache, struct ica_err
                                                : ica_database_error(database, err);
     int64_t version = status ? 0 : read_number(cache, "PRAGMA user_version");
     if (!status && version != 0 && version != VERSION) {
-        return ica_error_set(err, ICA_ECORRUPT, "It is of another version.");
+        return ica_error_set(err, ICA_ECORRUPT, "The cache has an unsupported format version.");
     }
     if (!status && version == 0) {
         status = ica_database_run(database, schema, err);
@@ -390,7 +390,7 @@ enum ica_status ica_sqlite_feature_cache_open(struct ica_feature_cache **out, co
     if (!cache || !copy || pthread_mutex_init(&cache->mutex, NULL)) {
         free(copy);
         free(cache);
-        return ica_error_nomem(err, "the cache of images");
+        return ica_error_nomem(err, "the image cache");
     }
     cache->base.ops = &ops;
     memcpy(cache->base.maker, maker, sizeof cache->base.maker);

@@ -41,18 +41,17 @@ static enum ica_status read_version(const struct ica_database *database, int64_t
     }
     const struct ica_schema *schema = database->schema;
     if (application != schema->application || *version < 1) {
-        return ica_error_set(err, ICA_ECORRUPT,
-                             "The file %.200s is a database of another program: name another file "
-                             "with %s.",
-                             database->path, schema->option);
+        return ica_error_set(
+            err, ICA_ECORRUPT,
+            "The file %.200s is another program's database: choose another file with %s.",
+            database->path, schema->option);
     }
     if (*version > schema->version) {
-        return ica_error_set(err, ICA_EUNAVAILABLE,
-                             "The %s %.200s was written by a newer version of this program "
-                             "(format %lld, this one knows %d): update the program, or name "
-                             "another file with %s.",
-                             schema->what, database->path, (long long)*version, schema->version,
-                             schema->option);
+        return ica_error_set(
+            err, ICA_EUNAVAILABLE,
+            "The %s %.200s was written by a newer version of this program (format %lld; this "
+            "version supports up to %d): update the program, or choose another file with %s.",
+            schema->what, database->path, (long long)*version, schema->version, schema->option);
     }
     return ICA_OK;
 }

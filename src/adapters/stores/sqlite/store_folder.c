@@ -192,8 +192,8 @@ static enum ica_status set_foreign_log_aside(const struct ica_store_folder *fold
     if (!ica_store_folder_verify(folder, NULL)) {
         unused_name(folder, "foreign-log", name);
         ica_log(ICA_LOG_WARNING, "collections",
-                "%s/" ICA_STORE_LOG " belongs to the database that a backup has replaced; it is "
-                "kept as %s",
+                "%s/" ICA_STORE_LOG
+                " belongs to the database that was replaced by a backup; it is kept as %s",
                 folder->path, name);
         (void)unlinkat(folder->fd, ICA_STORE_LOG_INDEX, 0);
         status = move(folder, ICA_STORE_LOG, name, err);

@@ -75,7 +75,8 @@ static enum ica_status load(struct ica_vector_cache *self, const char key[ICA_SH
                memcmp(bytes, &expected, sizeof expected) == 0;
     }
     ica_buffer_clear(&content);
-    return fits ? ICA_OK : ica_error_set(err, ICA_ENOTFOUND, "No such rows are kept.");
+    return fits ? ICA_OK
+                : ica_error_set(err, ICA_ENOTFOUND, "The embeddings are not in the cache.");
 }
 
 static enum ica_status save(struct ica_vector_cache *self, const char key[ICA_SHA256_TEXT_SIZE],
@@ -89,7 +90,7 @@ static enum ica_status save(struct ica_vector_cache *self, const char key[ICA_SH
         return ICA_OK;
     }
     if (!make_head(n, dim, rows, &head, &rows_bytes)) {
-        return ica_error_set(err, ICA_ETOOLARGE, "The rows are too many for the cache.");
+        return ica_error_set(err, ICA_ETOOLARGE, "Too many embeddings for the cache.");
     }
     ica_buffer_init(&content, ICA_MAX_VECTOR_FILE_BYTES);
     char *path = path_of(files, key);

@@ -76,8 +76,8 @@ static void note_left_out(struct ica_image_folder *folder, struct ica_found_list
     folder->left_out = found->left_out;
     found->left_out = NULL;
     if (folder->n_left_out > 0) {
-        ica_log(ICA_LOG_INFO, "folder", "folders left out: %zu, the first is %s",
-                folder->n_left_out, folder->left_out);
+        ica_log(ICA_LOG_INFO, "folder", "folders skipped: %zu, the first is %s", folder->n_left_out,
+                folder->left_out);
     }
 }
 
@@ -143,7 +143,7 @@ static enum ica_status resolve(const char *given, char **path, struct ica_error 
     return S_ISDIR(facts.st_mode)
                ? ICA_OK
                : ica_error_set(err, ICA_EINVALID,
-                               "%.300s is no folder: name the folder that it is in.", given);
+                               "%.300s is not a folder: pass the folder that contains it.", given);
 }
 
 enum ica_status ica_walked_folder_open(struct ica_image_folder **out, const char *given,

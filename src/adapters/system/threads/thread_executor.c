@@ -140,7 +140,7 @@ static enum ica_status queue_open(struct ica_executor *self, size_t max_queued_c
     struct thread_executor *executor = downcast(self);
     struct ica_task_queue *lane = *out = calloc(1, sizeof *lane);
     if (!lane) {
-        return ica_error_nomem(err, "a lane");
+        return ica_error_nomem(err, "a task queue");
     }
     lane->max_queued_cost = max_queued_cost;
     (void)ica_condition_init(&lane->progress);
@@ -303,7 +303,7 @@ static enum ica_status start(struct thread_executor *executor, size_t n_workers,
         executor->n_threads += !failed;
     }
     (void)pthread_attr_destroy(&attributes);
-    return failed ? ica_error_set(err, ICA_ENOMEM, "The system gives no thread number %zu of %zu.",
+    return failed ? ica_error_set(err, ICA_ENOMEM, "Cannot start thread %zu of %zu.",
                                   executor->n_threads + 1, n_workers)
                   : ICA_OK;
 }
@@ -313,7 +313,8 @@ enum ica_status ica_thread_executor_open(struct ica_executor **out, size_t n_wor
 {
     *out = NULL;
     if (n_workers == 0 || n_workers > ICA_MAX_THREADS) {
-        return ica_error_set(err, ICA_EINVALID, "Threads must be 1 to %d.", ICA_MAX_THREADS);
+        return ica_error_set(err, ICA_EINVALID, "The number of threads must be 1 to %d.",
+                             ICA_MAX_THREADS);
     }
     struct thread_executor *executor = calloc(1, sizeof *executor);
     pthread_t *threads = ica_array_new(n_workers, sizeof *threads);

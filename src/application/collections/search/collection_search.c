@@ -77,9 +77,10 @@ static enum ica_status take_vector(size_t dim, const struct ica_collection_query
                                    struct ica_error *err)
 {
     if (query->n_vector != dim) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "The vectors of this collection have %zu numbers, not %zu.", dim,
-                             query->n_vector);
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "This collection's embeddings have %zu dimensions, but the query has %zu.", dim,
+            query->n_vector);
     }
     (void)ica_unit_length(query->vector, dim, out);
     return ICA_OK;

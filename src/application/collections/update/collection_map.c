@@ -119,7 +119,7 @@ static enum ica_status fill(struct mapping *mapping, struct ica_collections *col
     mapping->images = ica_array_new(table->n, sizeof *mapping->images);
     mapping->points = ica_array_new(table->n, sizeof *mapping->points);
     if ((!mapping->rows && table->n > 0) || !mapping->images || !mapping->points) {
-        return ica_error_nomem(err, "the map");
+        return ica_error_nomem(err, "the similarity map");
     }
     add_rows(mapping, true, &mapping->n_known);
     size_t n = mapping->n_known;
@@ -144,7 +144,7 @@ enum ica_status ica_collection_map_update(struct ica_collections *collections, c
     struct mapping mapping = {.snapshot = snapshot,
                               .places = ica_array_new(snapshot->images->n, sizeof *mapping.places)};
     status = mapping.places ? store->ops->map(store, id, take_place, &mapping, err)
-                            : ica_error_nomem(err, "the map");
+                            : ica_error_nomem(err, "the similarity map");
     if (!status && lacks_places(&mapping)) { /* else nobody needs the vectors */
         status = ica_collections_vectors(collections, snapshot, &table, err);
         mapping.table = table;

@@ -328,7 +328,7 @@ enum ica_status ica_grouping_put(struct ica_collections *collections,
         }
         if (now.groupings_revision != seen->groupings_revision ||
             now.next_group != seen->next_group) {
-            return ica_error_set(err, ICA_ECONFLICT, "The groups have changed meanwhile.");
+            return ica_error_set(err, ICA_ECONFLICT, "The groups were changed by another client.");
         }
         status = store->ops->change(store, seen->id, now.revision, &change, NULL, err);
     }

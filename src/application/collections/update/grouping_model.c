@@ -27,8 +27,9 @@ static struct ica_embedder *find_embedder(const struct ica_engine *engine, const
     struct ica_embedder *named =
         *model && engine->models ? ica_model_set_embedder(engine->models, model) : NULL;
     if (*model && !named) {
-        ica_log(ICA_LOG_WARNING, "collections", "collection %s: %s is not installed; %s groups it",
-                id, model, engine->embedder->model.name);
+        ica_log(ICA_LOG_WARNING, "collections",
+                "collection %s: %s is not installed; grouping with %s instead", id, model,
+                engine->embedder->model.name);
     }
     return named ? named : engine->embedder;
 }

@@ -208,7 +208,7 @@ static enum ica_status update_once(struct ica_collections *collections, const ch
     }
     update.grouping = ica_snapshot_find_grouping(update.snapshot, grouping);
     if (update.snapshot->collection.groupings_revision != groupings_revision) {
-        status = ica_error_set(err, ICA_ECONFLICT, "The groups have changed meanwhile.");
+        status = ica_error_set(err, ICA_ECONFLICT, "The groups were changed by another client.");
     } else if (update.grouping != SIZE_MAX) { /* else it was removed */
         update.out = update.snapshot->groupings->items[update.grouping];
         update.next_group = update.snapshot->collection.next_group;

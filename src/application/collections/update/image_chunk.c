@@ -52,7 +52,7 @@ static enum ica_status copy_features(struct slot *slot, const struct ica_image_f
     slot->features.notes = NULL; /* those of the run go with it */
     slot->features.numbers = ica_array_new(seen->n_numbers, sizeof *seen->numbers);
     if (!slot->features.numbers) {
-        return ica_error_nomem(err, "what was seen in images");
+        return ica_error_nomem(err, "the image features");
     }
     slot->features.notes = seen->notes ? ica_text_copy(seen->notes) : NULL;
     memcpy(slot->features.numbers, seen->numbers, seen->n_numbers * sizeof *seen->numbers);
@@ -242,7 +242,7 @@ static enum ica_status add_unchanged(struct chunk *chunk, const struct ica_image
     }
     slot->features.notes = entry->image.notes ? ica_text_copy(entry->image.notes) : NULL;
     if (entry->image.notes && !slot->features.notes) {
-        return ica_error_nomem(err, "the notes of an image");
+        return ica_error_nomem(err, "an image's metadata");
     }
     return add_outside_facts(chunk, entry, slot, err);
 }
@@ -331,7 +331,7 @@ static enum ica_status take_chunk(struct ica_image_intake *intake,
     const struct ica_collections_config *config = ica_collections_config(intake->collections);
     struct chunk *chunk = calloc(1, sizeof *chunk);
     if (!chunk) {
-        return ica_error_nomem(err, "a part of the collection");
+        return ica_error_nomem(err, "a batch of images");
     }
     chunk->intake = intake;
     chunk->engine = config->engine;

@@ -269,7 +269,7 @@ static enum ica_status compare_all(struct comparison *comparison,
                              keep_miniature, comparison, err);
     for (size_t next = 0; next < unmatched->n_tasks && !status;) {
         if (!ica_monitor_step(intake->monitor, ICA_STAGE_FINDING, next, 0)) {
-            return ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+            return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
         }
         size_t n = read_batch(comparison, unmatched, &next);
         ica_parallel_run(&comparison->engine->executor->parallel, n, examine, comparison);

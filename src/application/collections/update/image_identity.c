@@ -204,7 +204,7 @@ static enum ica_status claim_all_by_bytes(struct matching *matching, struct ica_
     for (size_t i = 0; i < matching->unmatched.n_tasks && !status; i++) {
         status = ica_monitor_step(matching->intake->monitor, ICA_STAGE_FINDING, i, 0)
                      ? claim_by_bytes(matching, matching->unmatched.tasks[i], err)
-                     : ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+                     : ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
     }
     return status;
 }

@@ -54,7 +54,7 @@ static enum ica_status assess_all(const struct ica_original_files *files,
     enum ica_status status = ICA_OK;
     for (size_t first = 0; first < images->n && !status; first += ICA_IMAGE_CHUNK) {
         if (!ica_monitor_step(monitor, ICA_STAGE_EMBEDDING, first, images->n)) {
-            return ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+            return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
         }
         struct chunk chunk = {.files = files, .images = images->items + first};
         struct ica_collection_change change = {.qualities = chunk.found, .is_quiet = true};

@@ -86,8 +86,8 @@ static enum ica_status group_matrix_init(struct group_matrix *self, const struct
     *self = (struct group_matrix){0};
     if (n > ICA_MAX_FLOAT_MATRIX) {
         return ica_error_set(err, ICA_EINVALID,
-                             "Complete linkage takes at most %d different images, not %zu: it "
-                             "keeps the distances of all pairs in memory.",
+                             "Complete linkage supports at most %d distinct images, but there are "
+                             "%zu: it keeps all pairwise distances in memory.",
                              ICA_MAX_FLOAT_MATRIX, n);
     }
     self->base = (struct ica_group_metric){
@@ -163,9 +163,10 @@ enum ica_status ica_agglomerative_tree(const struct ica_cosine_distance *rows,
     struct points points = {0};
     enum ica_status status;
     if (n > MAX_ROWS) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "The strategy agglomerative takes at most %d images, not %zu.",
-                             MAX_ROWS, n);
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "The agglomerative strategy supports at most %d images, but there are %zu.", MAX_ROWS,
+            n);
     }
     points.rows = ica_array_new(n, sizeof *points.rows);
     points.weights = ica_array_new(n, sizeof *points.weights);

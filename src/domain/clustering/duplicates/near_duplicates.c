@@ -204,7 +204,7 @@ enum ica_status ica_near_duplicates_find(struct ica_near_duplicates *out,
     *out = (struct ica_near_duplicates){0};
     if (!(threshold > 0 && threshold <= ICA_MAX_DUPLICATE_THRESHOLD)) {
         return ica_error_set(err, ICA_EINVALID,
-                             "The threshold of near-duplicates must be above 0 and at most %g.",
+                             "The near-duplicate threshold must be above 0 and at most %g.",
                              ICA_MAX_DUPLICATE_THRESHOLD);
     }
     enum ica_status status = ica_disjoint_sets_init(&f.sets, rows->base.n, err);

@@ -28,13 +28,13 @@ static enum ica_status check_link(const struct ica_link *link, size_t n, struct 
 {
     if (link->kind != ICA_MUST_LINK && link->kind != ICA_CANNOT_LINK) {
         (void)ica_error_set(err, ICA_EINVALID,
-                            "The decision about images %zu and %zu is not known.", link->a,
+                            "Unknown type of constraint between images %zu and %zu.", link->a,
                             link->b);
         return blame(link, culprit);
     }
     if (link->a >= n || link->b >= n) {
         (void)ica_error_set(err, ICA_EINVALID,
-                            "There is a decision about images %zu and %zu, but there are only %zu "
+                            "A constraint refers to images %zu and %zu, but there are only %zu "
                             "images, counted from 0.",
                             link->a, link->b, n);
         return blame(link, culprit);
@@ -55,7 +55,7 @@ static enum ica_status join_clusters(struct closure *closure, const int64_t *clu
     size_t n = closure->sets.n;
     ica_index_fill(scratch, n);
     if (!ica_index_sort(scratch, n, compare_clusters, clusters)) {
-        return ica_error_nomem(err, "decisions about images");
+        return ica_error_nomem(err, "the constraints");
     }
     for (size_t i = 0; i < n; i++) {
         size_t row = scratch[i];
@@ -73,10 +73,11 @@ static enum ica_status join_link(struct closure *closure, const struct ica_link 
     int64_t a = closure->ids[ica_disjoint_sets_root(&closure->sets, link->a)];
     int64_t b = closure->ids[ica_disjoint_sets_root(&closure->sets, link->b)];
     if (a != ICA_NO_CLUSTER && b != ICA_NO_CLUSTER && a != b) {
-        (void)ica_error_set(err, ICA_EINVALID,
-                            "Images %zu and %zu must be in one cluster, but belong to clusters "
-                            "%" PRId64 " and %" PRId64 ".",
-                            link->a, link->b, a, b);
+        (void)ica_error_set(
+            err, ICA_EINVALID,
+            "Images %zu and %zu must be in the same cluster, but belong to clusters %" PRId64
+            " and %" PRId64 ".",
+            link->a, link->b, a, b);
         return blame(link, culprit);
     }
     (void)ica_disjoint_sets_join(&closure->sets, link->a, link->b);
@@ -93,15 +94,16 @@ static enum ica_status refuse_apart(const struct ica_constraints *c, const struc
         (void)ica_error_set(err, ICA_EINVALID, "Image %zu cannot be kept apart from itself.",
                             link->a);
     } else if (cluster == ICA_NO_CLUSTER) {
-        (void)ica_error_set(err, ICA_EINVALID,
-                            "Images %zu and %zu must not be in one cluster, but by other decisions "
-                            "they must.",
-                            link->a, link->b);
+        (void)ica_error_set(
+            err, ICA_EINVALID,
+            "Images %zu and %zu must be in different clusters, but other constraints link them.",
+            link->a, link->b);
     } else {
-        (void)ica_error_set(err, ICA_EINVALID,
-                            "Images %zu and %zu must not be in one cluster, but both belong to "
-                            "cluster %" PRId64 ".",
-                            link->a, link->b, cluster);
+        (void)ica_error_set(
+            err, ICA_EINVALID,
+            "Images %zu and %zu must be in different clusters, but both belong to cluster %" PRId64
+            ".",
+            link->a, link->b, cluster);
     }
     return blame(link, culprit);
 }
@@ -134,7 +136,7 @@ static enum ica_status list_apart(struct ica_constraints *c, const struct ica_li
     begins[c->n_units] = total;
     c->apart = ica_array_new(total, sizeof *c->apart);
     if (!c->apart) {
-        return ica_error_nomem(err, "decisions about images");
+        return ica_error_nomem(err, "the constraints");
     }
     for (size_t l = 0; l < n_links; l++) {
         if (links[l].kind == ICA_CANNOT_LINK) {
@@ -147,7 +149,7 @@ static enum ica_status list_apart(struct ica_constraints *c, const struct ica_li
     for (size_t u = 0; u < c->n_units; u++) {
         if (!ica_index_sort(c->apart + begins[u], begins[u + 1] - begins[u], compare_numbers,
                             NULL)) {
-            return ica_error_nomem(err, "decisions about images");
+            return ica_error_nomem(err, "the constraints");
         }
     }
     return ICA_OK;
@@ -174,7 +176,7 @@ static enum ica_status fill_units(struct ica_constraints *c, const struct closur
     c->clusters = ica_array_new(c->n_units, sizeof *c->clusters);
     c->apart_begins = ica_array_new(c->n_units + 1, sizeof *c->apart_begins);
     if (!c->clusters || !c->apart_begins) {
-        return ica_error_nomem(err, "decisions about images");
+        return ica_error_nomem(err, "the constraints");
     }
     for (size_t i = 0; i < c->n; i++) {
         c->clusters[c->units[i]] = closure->ids[ica_disjoint_sets_root(&closure->sets, i)];
@@ -189,7 +191,7 @@ enum ica_status ica_constraints_init(struct ica_constraints *out, const struct i
     struct closure closure = {.ids = ica_array_new(n, sizeof *closure.ids)};
     *out = (struct ica_constraints){.n = n, .units = ica_array_new(n, sizeof *out->units)};
     enum ica_status status = !closure.ids || !out->units
-                                 ? ica_error_nomem(err, "decisions about images")
+                                 ? ica_error_nomem(err, "the constraints")
                                  : ica_disjoint_sets_init(&closure.sets, n, err);
     if (!status) {
         status = close_links(&closure, links, n_links, clusters, out->units, culprit, err);

@@ -41,13 +41,12 @@ static enum ica_status check_input(const struct ica_growth_input *input, struct 
 {
     const struct ica_features *features = &input->features;
     if (features->n > INT32_MAX || input->n_known > features->n || features->dim == 0) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "There must be up to %d images with vectors, the known ones among "
-                             "them.",
-                             INT32_MAX);
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "Expected at most %d images with embeddings, including the known ones.", INT32_MAX);
     }
     if (input->next_id < 0 || input->next_id > INT64_MAX - (int64_t)features->n) {
-        return ica_error_set(err, ICA_EINVALID, "The next id of a cluster is out of range.");
+        return ica_error_set(err, ICA_EINVALID, "The next cluster id is out of range.");
     }
     for (size_t i = 0; i < input->n_known; i++) {
         if (input->clusters[i] < ICA_NO_CLUSTER || input->clusters[i] >= input->next_id) {

@@ -215,9 +215,10 @@ static enum ica_status find_groups(struct kmeans *k, size_t *n_groups, struct ic
         return ICA_OK;
     }
     if (k->n_clusters > ICA_MAX_KMEANS_CLUSTERS) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "The strategy kmeans makes at most %d groups, not %zu.",
-                             ICA_MAX_KMEANS_CLUSTERS, k->n_clusters);
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "The kmeans strategy supports at most %d groups, but %zu were requested.",
+            ICA_MAX_KMEANS_CLUSTERS, k->n_clusters);
     }
     *n_groups = k->n_clusters;
     return run_restarts(k, err);

@@ -24,7 +24,7 @@ static enum ica_status search(const struct ica_list_search *lists, struct ica_wo
     for (size_t first = 0; !status && first < n;) {
         size_t n_tasks = 0;
         if (!ica_monitor_step(work.monitor, stage, first, n)) {
-            status = ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+            status = ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
         }
         for (; !status && n_tasks < BATCH && first < n; first += TASK_ROWS) {
             tasks[n_tasks++] = (struct ica_list_task){

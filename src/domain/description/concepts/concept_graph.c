@@ -41,8 +41,7 @@ static enum ica_status check_keys_unique(const struct ica_concept_graph *graph,
 {
     for (size_t i = 1; i < graph->n_keys; i++) {
         if (strcmp(graph->keys[i - 1].text, graph->keys[i].text) == 0) {
-            return ica_error_set(err, ICA_EMODEL, "The concept \"%s\" is there twice.",
-                                 graph->keys[i].text);
+            return ica_error_set(err, ICA_EMODEL, "Duplicate concept \"%s\".", graph->keys[i].text);
         }
     }
     return ICA_OK;
@@ -74,7 +73,7 @@ static enum ica_status index_classes(struct ica_concept_graph *graph,
         }
         if (class_index < 0 || (size_t)class_index >= graph->first_phrase ||
             graph->class_nodes[class_index] != SIZE_MAX) {
-            return ica_error_set(err, ICA_EMODEL, "The class index %d of \"%s\" is wrong.",
+            return ica_error_set(err, ICA_EMODEL, "Invalid class index %d for \"%s\".",
                                  (int)class_index, wordnet[i].id);
         }
         graph->class_nodes[class_index] = i;
@@ -143,7 +142,7 @@ static enum ica_status add_edges(struct ica_concept_graph *graph, size_t node, c
             key = find_key(graph, item);
         }
         if (!key) {
-            return ica_error_set(err, ICA_EMODEL, "The concept tree lacks \"%.*s\".",
+            return ica_error_set(err, ICA_EMODEL, "The concept tree is missing \"%.*s\".",
                                  (int)(size < 64 ? size : 64), list);
         }
         enum ica_status status =

@@ -26,7 +26,7 @@ enum ica_status ica_own_name_check(const char *name, struct ica_error *err)
     size_t size = strlen(name);
     if (size == 0 || size >= ICA_MAX_OWN_NAME) {
         return ica_error_set(err, ICA_EINVALID,
-                             "A concept's name has 1 to %d bytes, but \"%.40s\" has %zu.",
+                             "A concept's name must have 1 to %d bytes, but \"%.40s\" has %zu.",
                              ICA_MAX_OWN_NAME - 1, name, size);
     }
     bool clean = ica_text_is_utf8(name, size) && name[0] != ' ' && name[size - 1] != ' ';
@@ -35,7 +35,8 @@ enum ica_status ica_own_name_check(const char *name, struct ica_error *err)
     }
     return clean ? ICA_OK
                  : ica_error_set(err, ICA_EINVALID,
-                                 "A concept's name is one line of UTF-8 without blanks around it.");
+                                 "A concept's name must be one line of UTF-8 without leading or "
+                                 "trailing spaces.");
 }
 
 /* What is compared of an image: its unit vector, then the square roots of its classes (so that
@@ -128,11 +129,10 @@ enum ica_status ica_own_concept_learn(struct ica_own_concept *concept, const cha
         return status;
     }
     if (features->n < ICA_MIN_EXAMPLES) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "\"%s\" has %zu readable %s: give at least %d examples, better ten or "
-                             "more.",
-                             name, features->n, features->n == 1 ? "image" : "images",
-                             ICA_MIN_EXAMPLES);
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "\"%s\" has %zu readable %s: give at least %d examples, ideally ten or more.", name,
+            features->n, features->n == 1 ? "image" : "images", ICA_MIN_EXAMPLES);
     }
     size_t size = features->dim + features->n_classes;
     float *views = ica_array_new(features->n, size * sizeof *views);
@@ -181,12 +181,12 @@ enum ica_status ica_own_concepts_put(struct ica_own_concepts *list, struct ica_o
         }
     }
     if (list->n == ICA_MAX_OWN_CONCEPTS) {
-        return ica_error_set(err, ICA_EINVALID, "There are %d own concepts, which is the most.",
+        return ica_error_set(err, ICA_EINVALID, "The limit of %d custom concepts is reached.",
                              ICA_MAX_OWN_CONCEPTS);
     }
     struct ica_own_concept *items = realloc(list->items, (list->n + 1) * sizeof *items);
     if (!items) {
-        return ica_error_nomem(err, "the own concepts");
+        return ica_error_nomem(err, "the custom concepts");
     }
     list->items = items;
     size_t at = list->n++;

@@ -12,11 +12,11 @@ enum ica_status ica_phrases_add(struct ica_phrases *phrases, const char *text, s
                                 struct ica_error *err)
 {
     if (size == 0 || size > ICA_MAX_PHRASE_BYTES || !ica_text_is_utf8(text, size)) {
-        return ica_error_set(err, ICA_EINVALID, "A phrase has 1 to %d bytes of UTF-8.",
+        return ica_error_set(err, ICA_EINVALID, "A phrase must have 1 to %d bytes of UTF-8.",
                              ICA_MAX_PHRASE_BYTES);
     }
     if (phrases->n >= ICA_MAX_PHRASES) {
-        return ica_error_set(err, ICA_ETOOLARGE, "There may be at most %d phrases.",
+        return ica_error_set(err, ICA_ETOOLARGE, "Too many phrases: the limit is %d.",
                              ICA_MAX_PHRASES);
     }
     char *copy = strndup(text, size);
@@ -41,7 +41,7 @@ enum ica_status ica_phrases_parse(struct ica_phrases *phrases, char *text, struc
         }
     }
     if (!status && phrases->n == 0) {
-        status = ica_error_set(err, ICA_EINVALID, "There is no phrase: write one a line.");
+        status = ica_error_set(err, ICA_EINVALID, "No phrases found: write one per line.");
     }
     return status;
 }

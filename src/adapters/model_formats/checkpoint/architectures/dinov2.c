@@ -72,7 +72,8 @@ void ica_dinov2_image(struct ica_graph_builder *graph, struct ica_model *model)
     int64_t patch = ica_config_integer(checkpoint, section, "patch_size", 14, ICA_MAX_MODEL_SIDE);
     int64_t trained =
         ica_config_integer(checkpoint, section, "image_size", 224, ICA_MAX_MODEL_SIDE);
-    ica_checkpoint_require(checkpoint, patch <= trained, "the image must hold a whole patch");
+    ica_checkpoint_require(checkpoint, patch <= trained,
+                           "the image must be at least as large as one patch");
 
     /* A model that was fine-tuned with a head keeps its backbone under this name. */
     ica_checkpoint_enter(checkpoint, "dinov2.");

@@ -36,8 +36,8 @@ void ica_smolvlm_image(struct ica_graph_builder *graph, struct ica_model *model)
     int64_t grid = ica_siglip_side(checkpoint) / patch;
     int64_t n_tokens = (grid / factor) * (grid / factor);
     ica_checkpoint_require(checkpoint, grid % factor == 0 && n_tokens <= ICA_MAX_CONTEXT / 2,
-                           "\"scale_factor\" must divide the patches of a side, and leave at most "
-                           "256 image tokens");
+                           "\"scale_factor\" must divide the number of patches per side and leave "
+                           "at most 256 image tokens");
     ica_value x = ica_siglip_vision(graph, &config, "model.vision_model.", patch, false).values;
     ica_checkpoint_enter(checkpoint, "model.connector.");
     struct ica_linear projection = ica_linear_find(graph, "modality_projection.proj",
@@ -105,7 +105,7 @@ void ica_smolvlm_text(struct ica_graph_builder *graph, struct ica_model *model)
     int64_t image_token = ica_config_integer(checkpoint, checkpoint->config, "image_token_id",
                                              128257, ICA_MAX_CAPTION_VOCABULARY);
     ica_checkpoint_require(checkpoint, (size_t)width == caption->width,
-                           "the decoder's \"hidden_size\" must be that of the image tokens");
+                           "the decoder's \"hidden_size\" must match that of the image tokens");
     ica_checkpoint_enter(checkpoint, "model.text_model.");
     struct ica_weight table = ica_checkpoint_weight(checkpoint, "embed_tokens", ".weight",
                                                     ICA_SHAPE(ICA_ANY_SIDE, width));

@@ -502,7 +502,7 @@ enum ica_status ica_sql_queries_open(struct ica_collection_queries **out, struct
     queries->pool = pool;
     status = ica_collection_list(queries->database, id, take_collection, collection, err);
     if (!status && !*collection->id) {
-        status = ica_error_set(err, ICA_ENOTFOUND, "There is no collection %.16s.", id);
+        status = ica_error_set(err, ICA_ENOTFOUND, "Collection %.16s not found.", id);
     }
     if (status) {
         close_queries(&queries->base.reader);

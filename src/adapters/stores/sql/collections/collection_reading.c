@@ -11,10 +11,8 @@
 
 enum ica_status ica_collection_damaged(const struct ica_database *database, struct ica_error *err)
 {
-    return ica_error_set(
-        err, ICA_ECORRUPT,
-        "The store of collections %.200s holds what no version of this program writes.",
-        database->path);
+    return ica_error_set(err, ICA_ECORRUPT, "The collection store %.200s contains invalid data.",
+                         database->path);
 }
 
 /* The model has embedded the image. `seen_by`, the last model that did, mostly saves the lookup. */

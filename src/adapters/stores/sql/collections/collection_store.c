@@ -59,7 +59,7 @@ static enum ica_status insert_collection(const struct ica_database *database,
         ica_bind_text(statement, 5, collection->owner);
         status = ica_database_execute(database, statement, err);
         if (status && ica_database_failure(database) == ICA_SQL_FAILURE_CONSTRAINT) {
-            status = ica_error_set(err, ICA_EINVALID, "There is a collection of %.200s already.",
+            status = ica_error_set(err, ICA_EINVALID, "A collection for %.200s already exists.",
                                    *collection->folder ? collection->folder : collection->id);
         }
     }
@@ -102,7 +102,7 @@ enum ica_status ica_collection_delete(const struct ica_database *database, const
     enum ica_status status = ica_sql_run(database, &sql, NULL, NULL, err);
     return status || ica_database_changes(database) > 0
                ? status
-               : ica_error_set(err, ICA_ENOTFOUND, "There is no collection %.16s.", id);
+               : ica_error_set(err, ICA_ENOTFOUND, "Collection %.16s not found.", id);
 }
 
 static enum ica_status write_removal(const struct ica_database *database, void *context,
@@ -291,7 +291,7 @@ enum ica_status ica_sql_collection_store_open(struct ica_collection_store **out,
     }
     struct collection_store *store = calloc(1, sizeof *store);
     if (!store) {
-        return ica_error_nomem(err, "the store of collections");
+        return ica_error_nomem(err, "the collection store");
     }
     store->base = (struct ica_collection_store){.ops = &ops, .path = pool->path};
     store->pool = ica_pool_keep(pool);

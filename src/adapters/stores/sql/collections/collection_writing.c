@@ -197,13 +197,13 @@ static enum ica_status lock_revision(const struct ica_database *database, const 
         return status;
     }
     if (!row) {
-        return ica_error_set(err, ICA_ENOTFOUND, "There is no collection %.16s.", id);
+        return ica_error_set(err, ICA_ENOTFOUND, "Collection %.16s not found.", id);
     }
     return expected == 0 || (expected >= oldest && expected <= *now)
                ? ICA_OK
-               : ica_error_set(err, ICA_ECONFLICT,
-                               "Somebody else has changed the collection meanwhile: look at it "
-                               "again, and repeat what is still wanted.");
+               : ica_error_set(
+                     err, ICA_ECONFLICT,
+                     "The collection was changed by another client: reload it and try again.");
 }
 
 static enum ica_status put_head(const struct ica_database *database, const char *id,
@@ -258,7 +258,7 @@ static enum ica_status put_folder(const struct ica_database *database, const cha
     }
     if (status && ica_database_failure(database) == ICA_SQL_FAILURE_CONSTRAINT) {
         status =
-            ica_error_set(err, ICA_EINVALID, "There is a collection of %.200s already.", folder);
+            ica_error_set(err, ICA_EINVALID, "A collection for %.200s already exists.", folder);
     }
     ica_statement_free(binder.statement);
     return status;

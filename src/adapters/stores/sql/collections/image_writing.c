@@ -163,8 +163,9 @@ static enum ica_status put_image_rows(struct image_writer *writer, struct ica_er
                     : ica_lookup_run(writer->database, &ids, 2, writer->numbers,
                                      writer->change->n_images, add_row, writer, err);
     if (status && ica_database_failure(writer->database) == ICA_SQL_FAILURE_CONSTRAINT) {
-        return ica_error_set(err, ICA_ECONFLICT,
-                             "Somebody else has added images to the collection meanwhile.");
+        return ica_error_set(
+            err, ICA_ECONFLICT,
+            "Another client added images to the collection at the same time: try again.");
     }
     return status;
 }

@@ -94,7 +94,7 @@ static enum ica_status put_entry(struct ica_vector_writer *writer, const char *i
     enum ica_status status = ica_rows_visit(writer->database, mark, take_image_row, &row, err);
     if (!status && row.id == 0) {
         return ica_error_set(err, ICA_ECONFLICT,
-                             "Image %lld was changed or removed while it was embedded.",
+                             "Image %lld was changed or removed while it was being embedded.",
                              (long long)entry->image);
     }
     if (!status && row.has_vector) {

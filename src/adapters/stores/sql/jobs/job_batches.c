@@ -154,7 +154,7 @@ enum ica_status ica_job_batches_finish(const struct ica_database *database,
     enum ica_status status = ica_job_query_run(database, &finish, err);
     return status || ica_database_changes(database) == 1
                ? status
-               : ica_error_set(err, ICA_ECANCELLED, "The batch is not wanted any more.");
+               : ica_error_set(err, ICA_ECANCELLED, "The batch is no longer needed.");
 }
 
 static enum ica_status read_totals(void *out, struct ica_statement *row, struct ica_error *err)

@@ -78,9 +78,8 @@ static enum ica_status lock_collection(const struct ica_database *database, cons
         .out = &exists,
     };
     enum ica_status status = ica_job_query_run(database, &lock, err);
-    return status || exists
-               ? status
-               : ica_error_set(err, ICA_ENOTFOUND, "There is no collection %.16s.", id);
+    return status || exists ? status
+                            : ica_error_set(err, ICA_ENOTFOUND, "Collection %.16s not found.", id);
 }
 
 static enum ica_status insert_job(const struct ica_database *database, const struct adding *adding,
@@ -266,7 +265,7 @@ static enum ica_status cancel_within(const struct ica_database *database, void *
     enum ica_status status = ica_job_lock_collection(database, id, err);
     status = status ? status : ica_job_query_run(database, &find, err);
     if (!status && !exists) {
-        return ica_error_set(err, ICA_ENOTFOUND, "There is no job %.16s.", (const char *)id);
+        return ica_error_set(err, ICA_ENOTFOUND, "Job %.16s not found.", (const char *)id);
     }
     return status ? status : run_now(database, update, err);
 }

@@ -26,7 +26,7 @@ static enum ica_status read_file(struct ica_blob_store *blobs, const char *sha25
     ica_buffer_clear(content);
     return strspn(sha256, "0123456789abcdef") == HASH_LENGTH
                ? blobs->ops->read(blobs, sha256, content, err)
-               : ica_error_set(err, ICA_ECORRUPT, "Its hash is invalid.");
+               : ica_error_set(err, ICA_ECORRUPT, "The file's hash is invalid.");
 }
 
 /* From the database if the row has the content itself. */
@@ -73,7 +73,8 @@ static enum ica_status copy_file(void *context, struct ica_statement *row, struc
     const size_t size = content.size;
     ica_buffer_clear(&content);
     if (is_missing) {
-        ica_log(ICA_LOG_WARNING, "migration", "the %s of \"%s\" in collection \"%s\" is lost: %s",
+        ica_log(ICA_LOG_WARNING, "migration",
+                "the %s of \"%s\" in collection \"%s\" is missing or damaged: %s",
                 ica_row_text(row, 1), ica_row_text(row, 2), ica_row_text(row, 3), failure.text);
         copy->summary->n_missing++;
     } else if (status) {

@@ -154,8 +154,8 @@ static enum ica_status copy_keys(struct migration *migration, struct ica_error *
         const struct ica_access_key *key = &wanted.items[i];
         if (!is_same_key(ica_access_keys_find_id(&after, key->id), key)) {
             status = ica_error_set(err, ICA_ECONFLICT,
-                                   "%.200s has another version of the key \"%s\" (%s). Revoke it "
-                                   "there, then migrate again.",
+                                   "%.200s has a different version of the API key \"%s\" (%s). "
+                                   "Revoke it there, then migrate again.",
                                    target->path, key->name, key->id);
         }
     }

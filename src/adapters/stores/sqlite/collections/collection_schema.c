@@ -481,7 +481,7 @@ static enum ica_status adapt(const struct ica_database *database, struct ica_err
 }
 
 const struct ica_schema ica_collection_schema = {
-    .what = "store of collections",
+    .what = "collection store",
     .option = "--collections",
     .application = 0x49434143, /* "ICAC" */
     .settings = settings,

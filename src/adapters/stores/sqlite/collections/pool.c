@@ -46,7 +46,7 @@ static enum ica_status take_reader(struct pool *pool, const struct ica_database 
     if (!reader) {
         reader = malloc(sizeof *reader);
         if (!reader) {
-            return ica_error_nomem(err, "the store of collections");
+            return ica_error_nomem(err, "the collection store");
         }
         *reader = unopened(pool->writer.path);
         status = ica_database_reopen(reader, err);
@@ -79,7 +79,7 @@ static enum ica_status take(struct ica_sql_pool *self, enum ica_connection_use u
     if (use == ICA_CONNECTION_WRITE) {
         (void)pthread_mutex_lock(&pool->writing);
     } else if (!lock_briefly(&pool->writing)) {
-        return ica_error_set(err, ICA_EBUSY, "The store of collections is busy.");
+        return ica_error_set(err, ICA_EBUSY, "The collection store is busy.");
     }
     *out = &pool->writer;
     return ICA_OK;
@@ -132,7 +132,7 @@ enum ica_status ica_sqlite_pool_open(struct ica_sql_pool **out, const char *path
     if (!pool || !copy) {
         free(copy);
         free(pool);
-        return ica_error_nomem(err, "the store of collections");
+        return ica_error_nomem(err, "the collection store");
     }
     pool->base = (struct ica_sql_pool){.ops = &ops, .dialect = ICA_SQL_SQLITE, .path = copy};
     pool->writer = unopened(copy);

@@ -247,11 +247,11 @@ static enum ica_status swap(const char *path, const char *fresh, struct ica_erro
     (void)unlink(from);
     name_file(to, path, ".damaged");
     if (rename(path, to) || rename(fresh, path)) {
-        return ica_error_set(err, ICA_EIO, "The damaged index %.200s cannot be replaced.", path);
+        return ica_error_set(err, ICA_EIO, "Cannot replace the damaged index %.200s.", path);
     }
     ica_log(ICA_LOG_WARNING, AREA,
-            "The index %s was damaged: what could be read of it is kept, and the rest is embedded "
-            "again. The damaged file is %s now.",
+            "The index %s was damaged: readable entries were recovered, and the rest will be "
+            "embedded again. The damaged file was moved to %s.",
             path, to);
     return ICA_OK;
 }
@@ -268,7 +268,7 @@ enum ica_status ica_index_mend(struct ica_database *database, struct ica_error *
         enum ica_status status = file < 0 ? ICA_EDENIED : ICA_ECORRUPT;
         (void)(file < 0 || close(file));
         return ica_error_set(err, status, "The index %.200s is damaged%s.", database->path,
-                             file < 0 ? ", and cannot be written" : " or is no index");
+                             file < 0 ? " and read-only" : " or is not an index");
     }
     struct ica_database fresh = {
         .path = name, .driver = &ica_sqlite_driver, .schema = &ica_index_schema};

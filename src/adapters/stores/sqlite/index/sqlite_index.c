@@ -38,8 +38,8 @@ static enum ica_status unlock(struct ica_image_index *self, enum ica_status stat
     struct ica_database *database = &index->database;
     if (status == ICA_ECORRUPT && !database->is_read_only && !ica_index_mend(database, err)) {
         (void)ica_error_set(err, ICA_ECORRUPT,
-                            "The index %.200s was damaged: what could be read of it is kept, and "
-                            "the next update embeds the rest again.",
+                            "The index %.200s was damaged: readable entries were recovered, and "
+                            "the next update will embed the rest again.",
                             database->path);
     }
     (void)pthread_mutex_unlock(&index->mutex);
@@ -49,8 +49,7 @@ static enum ica_status unlock(struct ica_image_index *self, enum ica_status stat
 /* What the tables cannot hold unless somebody else wrote it. */
 static enum ica_status damaged(const struct ica_database *database, struct ica_error *err)
 {
-    return ica_error_set(err, ICA_ECORRUPT,
-                         "The index %.200s holds what no version of this program writes.",
+    return ica_error_set(err, ICA_ECORRUPT, "The index %.200s contains invalid data.",
                          database->path);
 }
 
@@ -191,10 +190,10 @@ static enum ica_status with_generation(const struct ica_database *database, cons
 
 static enum ica_status gone(const struct ica_database *database, struct ica_error *err)
 {
-    return ica_error_set(err, ICA_ENOTFOUND,
-                         "What was being written to the index %.200s was replaced or removed by "
-                         "another process: start again.",
-                         database->path);
+    return ica_error_set(
+        err, ICA_ENOTFOUND,
+        "Another process replaced or removed this update of the index %.200s: try again.",
+        database->path);
 }
 
 static enum ica_status promote_within(const struct ica_database *database, int64_t generation,

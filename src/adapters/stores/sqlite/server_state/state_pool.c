@@ -124,7 +124,7 @@ enum ica_status ica_state_pool_fall_back(struct ica_sql_pool *self, const struct
     (void)pthread_mutex_lock(&pool->mutex);
     if (!pool->is_in_memory) { /* else another thread was first */
         ica_log(cause->status == ICA_EDENIED ? ICA_LOG_INFO : ICA_LOG_WARNING, AREA,
-                "not shared with other servers until a restart: %s", cause->text);
+                "server state is not shared with other servers until a restart: %s", cause->text);
         status = open_in_memory(pool, err);
     }
     (void)pthread_mutex_unlock(&pool->mutex);
