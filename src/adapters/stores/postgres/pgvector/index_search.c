@@ -11,7 +11,7 @@
 #include "base/memory.h"
 #include "support/sql/lookups.h"
 
-#define MIN_EF_SEARCH   200
+#define MIN_EF_SEARCH   300
 #define MAX_EF_SEARCH   1000 /* pgvector's limit */
 #define SPARE_ROWS      10   /* half precision may swap close neighbours at the end of the list */
 #define MAX_EXACT_AMONG 5000 /* a filter this narrow is faster without the graph */

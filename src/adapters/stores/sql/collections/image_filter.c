@@ -46,7 +46,9 @@ static enum ica_status append_conditions(struct ica_buffer *sql, enum ica_sql_di
         {filter->is_unmeasured, "quality IS NULL AND problem IS NULL", NULL},
         {filter->has_problem, "problem IS NOT NULL", NULL},
         {filter->is_embedded, "problem IS NULL AND" ICA_SQL_IS_EMBEDDED, NULL},
-        {filter->tag != NULL, "instr(', ' || tags || ',', ', ' || ?13 || ',') > 0",
+        /* The first term spares SQLite the concatenation for most rows. */
+        {filter->tag != NULL,
+         "instr(tags, ?13) > 0 AND instr(', ' || tags || ',', ', ' || ?13 || ',') > 0",
          "position(', ' || ?13 || ',' IN ', ' || tags || ',') > 0"},
         /* Paths need not be UTF-8; in LATIN1 each byte is a character. */
         {filter->name != NULL, "instr(lower(path), lower(?14)) > 0",
