@@ -53,8 +53,8 @@ class CollectionCommands(CollectionTest):
     def test_groupings_by_name(self):
         done = self.run_command("regroup", "photos", "--name", "one", "--strategy", "kmeans", "--clusters", 1)
         self.assertIn('grouping 2, "one"', done.stderr)
-        self.assertRegex(self.command("groupings", "photos"), r"\n +1 +2  .*\n +2 +1  one\n$")
-        self.assertEqual(self.command("compare", "photos", 1, "one"), self.command("compare", "photos", 1, 2))
+        self.assertRegex(self.command("groupings", "photos"), r"\n +1 +2  kmeans\n +2 +1  one\n$")
+        self.assertEqual(self.command("compare", "photos", "kmeans", "one"), self.command("compare", "photos", 1, 2))
         for verb in ("show", "update"):
             self.assertIn("in 1 group,", self.command(verb, "photos", "--grouping", "one"))
         self.assert_refused(5, 'Grouping "two" not found', "show", "photos", "--grouping", "two")

@@ -44,6 +44,9 @@ enum ica_status ica_collection_look(const struct ica_collection_command *command
                                     struct ica_snapshot **snapshot, size_t *grouping,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
+/* What a grouping is called: its name, or without one that of its strategy. */
+const char *ica_collection_grouping_name(const struct ica_grouping *grouping);
+
 /* The index of the grouping with that number, else with that name; of the first for "" and "0".
  * ICA_ENOTFOUND, ICA_EINVALID (several have the name). */
 enum ica_status ica_collection_find_grouping(const struct ica_snapshot *snapshot, const char *name,

@@ -2,6 +2,7 @@
 /* The groupings of a collection: finding one by name, listing them, comparing two. */
 #include <string.h>
 
+#include "application/collections/grouping_settings.h"
 #include "base/text.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
@@ -10,6 +11,34 @@
 #include "support/json/agreement_json.h"
 
 #define MAX_TEXT_BYTES ((size_t)64 << 20)
+
+const char *ica_collection_grouping_name(const struct ica_grouping *grouping)
+{
+    const struct ica_grouping_options defaults = ica_grouping_options_default();
+    struct ica_grouping_options options;
+    if (*grouping->name ||
+        ica_grouping_settings_read(grouping->settings, &defaults, &options, NULL)) {
+        return grouping->name;
+    }
+    return ica_strategy_name(options.clustering.strategy);
+}
+
+/* How many groupings have that name; `*index` gets one of them. Names that users gave count first.
+ */
+static size_t count_named(const struct ica_snapshot *snapshot, const char *name, size_t *index)
+{
+    size_t n = 0;
+    for (int by_strategy = 0; by_strategy <= 1 && n == 0; by_strategy++) {
+        for (size_t i = 0; i < snapshot->groupings->n; i++) {
+            const struct ica_grouping *one = &snapshot->groupings->items[i];
+            if (strcmp(by_strategy ? ica_collection_grouping_name(one) : one->name, name) == 0) {
+                *index = i;
+                n++;
+            }
+        }
+    }
+    return n;
+}
 
 enum ica_status ica_collection_find_grouping(const struct ica_snapshot *snapshot, const char *name,
                                              size_t *index, struct ica_error *err)
@@ -20,13 +49,7 @@ enum ica_status ica_collection_find_grouping(const struct ica_snapshot *snapshot
     if (*index != SIZE_MAX) {
         return ICA_OK;
     }
-    size_t n = 0;
-    for (size_t i = 0; i < snapshot->groupings->n; i++) {
-        if (strcmp(snapshot->groupings->items[i].name, name) == 0) {
-            *index = i;
-            n++;
-        }
-    }
+    size_t n = count_named(snapshot, name, index);
     if (n > 1) {
         return ica_error_set(err, ICA_EINVALID,
                              "%zu groupings are named \"%.100s\". Use a number from "
@@ -48,8 +71,8 @@ static json_t *grouping_rows(const struct ica_snapshot *snapshot)
     for (size_t i = 0; i < snapshot->groupings->n; i++) {
         const struct ica_grouping *grouping = &snapshot->groupings->items[i];
         ica_listing_add(&rows, json_pack("{s:I, s:o, s:I}", "id", (json_int_t)grouping->id, "name",
-                                         ica_listing_text(grouping->name), "groups",
-                                         (json_int_t)snapshot->groups[i].n_groups));
+                                         ica_listing_text(ica_collection_grouping_name(grouping)),
+                                         "groups", (json_int_t)snapshot->groups[i].n_groups));
     }
     return rows;
 }
@@ -63,7 +86,9 @@ static enum ica_status print_groupings(const struct ica_snapshot *snapshot, stru
         const struct ica_grouping *grouping = &snapshot->groupings->items[i];
         status = ica_buffer_printf(&text, err, "%8lld  %7zu  ", (long long)grouping->id,
                                    snapshot->groups[i].n_groups);
-        status = status ? status : ica_console_append(&text, grouping->name, SIZE_MAX, err);
+        status = status ? status
+                        : ica_console_append(&text, ica_collection_grouping_name(grouping),
+                                             SIZE_MAX, err);
         status = status ? status : ica_buffer_append_text(&text, "\n", err);
     }
     status = status ? status : ica_console_print(&text, err);

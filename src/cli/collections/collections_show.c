@@ -229,7 +229,8 @@ enum ica_status ica_collection_print_now(const struct ica_collection_command *co
     if (!status && snapshot->groupings->n > 1 && !settings->quiet) {
         const struct ica_grouping *shown = &snapshot->groupings->items[found];
         ica_complain("this is grouping %lld, \"%s\"; `collections groupings` lists all %zu",
-                     (long long)shown->id, shown->name, snapshot->groupings->n);
+                     (long long)shown->id, ica_collection_grouping_name(shown),
+                     snapshot->groupings->n);
     }
     complain(snapshot, settings);
     ica_snapshot_release(snapshot);
