@@ -164,7 +164,7 @@ static void test_numbers_that_are_not_finite(void **state)
         assert_int_equal(result.n_errors, 1);
         assert_string_equal(result.errors[0].id, "poison");
         assert_int_equal(result.errors[0].status, ICA_EMODEL);
-        assert_non_null(strstr(result.errors[0].reason, "finite"));
+        assert_non_null(strstr(result.errors[0].reason, "NaN or infinity"));
         ica_result_clear(&result);
     }
 }

@@ -339,7 +339,7 @@ static void test_answers_that_are_no_file(void **state)
     }
     struct ica_model_file file = make_file(it, "silent");
     assert_int_equal(fetch(it, &file, NULL), ICA_EUNAVAILABLE);
-    assert_non_null(strstr(it->err.text, "silent"));
+    assert_non_null(strstr(it->err.text, "timed out"));
 }
 
 static void test_addresses(void **state)
@@ -417,7 +417,7 @@ static void test_no_room_for_what_is_to_come(void **state)
     struct ica_model_file file = make_file(it, "file");
     file.size_bytes = ICA_MAX_MODEL_FILE_BYTES * 1024; /* a pebibyte */
     assert_int_equal(fetch(it, &file, NULL), ICA_EIO);
-    assert_non_null(strstr(it->err.text, "room"));
+    assert_non_null(strstr(it->err.text, "Not enough disk space"));
     assert_int_equal(it->n_requests, 0);
 }
 

@@ -396,7 +396,7 @@ static void test_what_is_no_index_is_refused(void **state)
     patch(fixture, 68, later, sizeof later);
     assert_refused(fixture, fixture->path, ICA_ECORRUPT, "another program");
     patch(fixture, 0, nonsense, sizeof nonsense);
-    assert_refused(fixture, fixture->path, ICA_ECORRUPT, "not an index");
+    assert_refused(fixture, fixture->path, ICA_ECORRUPT, "not a valid index");
     assert_refused(fixture, "/proc/nowhere/index.db", ICA_EDENIED, "--index");
 }
 

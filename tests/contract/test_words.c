@@ -135,7 +135,7 @@ static void test_what_is_wrong_is_named(void **state)
         {"name\tdog\t\tdog\tdogs\n", "gender"},
         {"name\tdog\tn\tdog\n", "missing or too long"},
         {"name\tdog\tn\tdog\tdogsdogsdogsdogsdogsdogsdogsdogsdogsdogsdogs\n", "too long"},
-        {"name\tdog\tn\tdog\tdogs\nname\tdog\tn\tdog\tdogs\n", "\"dog\" twice"},
+        {"name\tdog\tn\tdog\tdogs\nname\tdog\tn\tdog\tdogs\n", "duplicate name: \"dog\""},
         {"word\tand\ta word that is very much longer than any other\n", "too long"},
         {"word\tand\tand\t\t\t\t\t\t\tmore\n", "columns"},
     };

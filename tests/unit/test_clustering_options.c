@@ -52,7 +52,7 @@ static void test_what_is_unused(void **state)
     options.strategy = ICA_STRATEGY_HDBSCAN;
     assert_int_equal(ica_unused_options(&options, given, unused), 2);
     assert_string_equal(unused[0].option->name, "clusters");
-    assert_non_null(strstr(unused[0].reason, "for auto, agglomerative, kmeans."));
+    assert_non_null(strstr(unused[0].reason, "applies to auto, agglomerative, kmeans."));
     assert_string_equal(unused[1].option->name, "distance-threshold");
 
     options.strategy = ICA_STRATEGY_AGGLOMERATIVE;

@@ -284,7 +284,7 @@ static void test_bad_thresholds(void **state)
         assert_int_equal(
             ica_near_duplicates_find(&found, &rows, order, bad[i], NULL, ICA_WORK_ALONE, &error),
             ICA_EINVALID);
-        assert_non_null(strstr(error.text, "near-duplicates"));
+        assert_non_null(strstr(error.text, "near-duplicate threshold"));
     }
     ica_cosine_distance_clear(&rows);
 }

@@ -116,11 +116,11 @@ static void test_wrong_tables_are_refused(void **state)
     const struct ica_wordnet_row orphan[] = {{"a", "x", 0}};
     expect_refusal(tree, COUNT(tree), unknown_member, 1, "nothing");
     expect_refusal(tree, COUNT(tree), unknown_id, 1, "n7");
-    expect_refusal(tree, COUNT(tree), twice, 2, "twice");
+    expect_refusal(tree, COUNT(tree), twice, 2, "Duplicate concept");
     expect_refusal(tree, COUNT(tree), endless, 1, "too long");
     expect_refusal(gap, 2, NULL, 0, "class index 2");
     expect_refusal(same, 2, NULL, 0, "class index 0");
-    expect_refusal(orphan, 1, NULL, 0, "lacks \"x\"");
+    expect_refusal(orphan, 1, NULL, 0, "is missing \"x\"");
     expect_refusal(NULL, 0, NULL, 0, "0 classes");
 }
 

@@ -77,11 +77,11 @@ static void test_wrong_vocabularies(void **state)
         size_t n;
         const char *named;
     } cases[] = {
-        {"a\nb\n", 4, 3, "line 3"},
+        {"a\nb\n", 4, 3, "Line 3"},
         {"a\nb\nc\n", 6, 2, "more than 2"},
-        {"a\n\nb\n", 5, 3, "line 2"},
-        {"a\n\xFF\n", 4, 2, "line 2"},
-        {"a\0b\nc\n", 6, 2, "line 1"},
+        {"a\n\nb\n", 5, 3, "Line 2"},
+        {"a\n\xFF\n", 4, 2, "Line 2"},
+        {"a\0b\nc\n", 6, 2, "Line 1"},
         {"a\n", 2, 0, "no 0"},
         {"a", 1, ICA_MAX_VOCABULARY + 1, "pieces"},
     };
