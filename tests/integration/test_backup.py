@@ -76,7 +76,7 @@ class Backups(BackupTest):
         self.assertEqual(stat.S_IMODE((self.store / "collections.db").stat().st_mode), 0o600)
 
     def test_a_missing_store_is_an_error_and_is_not_created(self):
-        self.fails(NOT_FOUND, "There is no store", "backup", self.backup, store=self.folder / "typo")
+        self.fails(NOT_FOUND, "No collection store found", "backup", self.backup, store=self.folder / "typo")
         self.fails(NOT_FOUND, "No backup found", "restore", self.folder / "typo")
         self.assertFalse((self.folder / "typo").exists() or self.backup.exists())
 
