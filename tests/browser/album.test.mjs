@@ -37,7 +37,7 @@ allFolders && pageTest("100 real photos become named folders", () => server.url,
 
   const chosen = Number(await client.slider.inputValue());
   const { levels } = answer.hierarchy;
-  const last = levels.length - 1;
+  const last = await client.finestLevel();
   for (const index of [0, last, Math.max(0, chosen - 1), chosen]) {
     await client.setLevel(index);
     assert.equal(await client.partCount(), levels[index], `level ${index}`);

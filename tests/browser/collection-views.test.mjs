@@ -101,6 +101,9 @@ pageTest("duplicates are compared, decided by key and listed", at("duplicates"),
   await view.locator(".copy input").first().focus(); // as after a click on it
   await page.keyboard.press("Enter");
   await view.getByText(t("cleanUp.position.duplicates", { index: 2, count: COPIES })).waitFor();
+  await button(page, "cleanUp.previous").click();
+  const badge = await view.locator(".copies-bar .badge").boundingBox();
+  assert.ok(badge.height < 30, `“${t("copies.done")}” is on one line, not ${badge.height} px high`);
   await button(page, "cleanUp.free").click();
   const [download] = await Promise.all([page.waitForEvent("download"),
     button(page, "copies.text").click()]);
@@ -192,6 +195,18 @@ pageTest("images are found by words, filters and likeness, and make a group", at
     await view.getByText(plural("edit.movedToNew", 2)).waitFor({ state: "hidden" });
   });
 
+pageTest("a click opens a search result, and a changed address searches again", at("search?words=heavier"), {},
+  async (page) => {
+    const view = page.locator("ic-search");
+    await view.locator(".found").getByText(plural("find.alike", COPIES)).waitFor();
+    await view.locator(".find-cell .picture").first().click();
+    await page.getByRole("dialog", { name: /heavier/ }).waitFor();
+    await page.keyboard.press("Escape");
+    assert.equal(await view.locator(".selected").count(), 0);
+    await page.goto(at("search?words=qqqqzzzz")());
+    await view.getByText(t("find.empty", { words: "qqqqzzzz" })).waitFor();
+  });
+
 pageTest("images are selected on the map and leave their groups", at("map"), {}, async (page) => {
   const view = page.locator("ic-map");
   const canvas = view.locator("canvas");
@@ -256,10 +271,14 @@ pageTest("another grouping is made, compared with the first and removed", at("co
   await button(page, "compare.add").click();
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel(t("choose.option.clusters.label")).fill("2");
-  await dialog.getByRole("button", { name: t("compare.group"), exact: true }).click();
+  await page.keyboard.press("Enter");
   const view = page.locator("ic-comparison");
   await view.locator(".pair").first().waitFor();
   await view.locator(".found", { hasText: plural("wall.groupCount", 2) }).waitFor();
+  const merges = await view.locator(".pair", { hasText: t("compare.mergedInto") }).count();
+  assert.ok(merges > 0, "fewer groups come from merges");
+  assert.equal(await view.locator(".pair", { hasText: t("compare.no-after") }).count(), 0);
+  await view.locator(".found", { hasText: /\d groups were merged into others/ }).waitFor();
   await assertGood(page, "two groupings");
   await button(page, "compare.remove").click();
   await view.getByText(t("compare.none")).waitFor();
@@ -296,6 +315,8 @@ pageTest("images in a wrong folder are found, judged and listed", at("labels"), 
   const card = view.locator(".doubt", { hasText: words });
   await card.waitFor();
   await assertGood(page, "folders");
+  assert.deepEqual(await card.locator(".doubt-choices button").allTextContents(),
+    [t("labels.right", { label: kindOf(samples()[0]) }), t("labels.wrong", { label: kindOf(misplaced) })]);
   await card.locator(".doubt-picture").focus();
   await page.keyboard.press("w");
   await card.locator(".verdict-wrong[aria-pressed=true]").waitFor();

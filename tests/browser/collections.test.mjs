@@ -93,6 +93,11 @@ test("groups are moved, hidden, cut anew and undone on the server", async () => 
   await client.view.getByRole("button", { name: t("kept.unhide"), exact: true }).waitFor();
   await client.backToWall();
   await client.waitForCards(KINDS); // one more, one less
+  const size = page.viewportSize();
+  await page.setViewportSize({ width: 320, height: 700 });
+  assert.ok(await page.locator(".jumps").evaluate((jumps) => jumps.scrollWidth <= jumps.clientWidth),
+    "the switch for hidden groups is not cut off");
+  await page.setViewportSize(size);
   await client.undo();
   await client.waitForCards(KINDS + 1);
 
@@ -129,6 +134,9 @@ test("another window learns what was decided, photos are added, and all is forgo
 
   await page.locator("ic-collection input.files").setInputFiles(samples().slice(3, 5));
   await page.getByRole("heading", { name: new RegExp(`^${plural("wall.images", 20)}`) }).waitFor();
+  const added = await page.locator("ic-collection .notice .text",
+    { hasText: plural("kept.addedTo", 2, { groups: "" }) }).textContent();
+  assert.ok((await client.groups()).some(({ title }) => added.endsWith(`${title} (2)`)), added);
 
   await page.locator(".kept-tools").getByRole("button", { name: t("kept.more") }).click();
   await page.getByRole("menuitem", { name: t("kept.forgetMenu") }).click();

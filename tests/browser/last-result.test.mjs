@@ -59,7 +59,7 @@ pageTest("groups, edits and place are there after a reload and in another tab, u
     await other.undo();
     await client.waitForCards(groups.length + 1);
 
-    await other.button("kept.forget").click();
+    await other.button("last.discard").click();
     await page.getByText(t("kept.offer")).waitFor();
     assert.deepEqual(await stored(other.page), [0, 0, 0]);
   });

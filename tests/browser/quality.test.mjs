@@ -42,7 +42,7 @@ pageTest("a collection is filtered by a flag", () => `${server.url}#/c/${collect
 
 pageTest("a blank photo leads the outliers", () => `${server.url}#/c/${collection.id}/outliers`, { widths: [1440] },
   async (page) => {
-    const first = await page.locator(".outlier").first().innerText();
+    const first = await page.locator(".doubt").first().innerText();
     assert.ok(first.includes(roll.black) && first.includes(t("cleanUp.flags.blank")), first);
     await assertFits(page, "quality-outliers");
   });

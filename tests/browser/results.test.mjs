@@ -45,7 +45,7 @@ lookTest("the slider goes to each end and back", async (client) => {
   const before = await client.groups();
   const start = Number(await client.slider.inputValue());
   assert.equal(levels[start], merges.length + 1 - chosen);
-  for (const index of [...levels.keys()].reverse()) {
+  for (let index = await client.finestLevel(); index >= 0; index--) {
     await client.setLevel(index);
     assert.equal(await client.partCount(), levels[index], `level ${index}`);
   }
@@ -55,13 +55,22 @@ lookTest("the slider goes to each end and back", async (client) => {
   assert.deepEqual(await client.groups(), before);
 });
 
+lookTest("the slider never yields fewer groups when moved finer", async (client) => {
+  const counts = [];
+  for (let index = Number(await client.slider.inputValue()); index <= await client.finestLevel(); index++) {
+    await client.setLevel(index);
+    counts.push(parseInt(await client.results.locator(".granularity-count").textContent(), 10));
+  }
+  assert.ok(counts.length > 1);
+  assert.deepEqual(counts, counts.toSorted((a, b) => a - b));
+});
+
 lookTest("the sentence on top follows the slider, and leaves it where it is", async (client) => {
-  const { levels } = client.answer.hierarchy;
   const sentence = client.results.locator(".reason");
   const start = Number(await client.slider.inputValue());
   const { y } = await client.slider.boundingBox();
   const before = await sentence.textContent();
-  for (const [index, change] of [[0, "coarser"], [levels.length - 1, "finer"]]) {
+  for (const [index, change] of [[0, "coarser"], [await client.finestLevel(), "finer"]]) {
     await client.setLevel(index);
     const [beginning] = t(`wall.reason.${change}`, { now: "\n" }).split("\n");
     assert.ok((await sentence.textContent()).startsWith(beginning), change);
@@ -237,7 +246,7 @@ resultTest("an answer that makes no sense is a failure in words", async (client,
   await page.unroute("**/v1/cluster");
   await client.button("work.again").click();
   await client.waitForResults();
-}, { tolerate: /cannot be used/ });
+}, { tolerate: /Invalid response from the server/ });
 
 resultTest("a new process begins, and the last result is a step away", async (client, page) => {
   await client.cluster(samples());

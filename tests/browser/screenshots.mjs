@@ -24,8 +24,8 @@ const PHOTOS = process.env.ICA_TEST_PHOTOS ? photosOf(process.env.ICA_TEST_PHOTO
 const DESK = { width: 1440, viewport: { width: 1640, height: 990 } }; // two rows of groups
 const GROUP = { width: 1440, viewport: { width: 860, height: 640 }, colorScheme: "dark" };
 const SEARCH = { width: 1440, viewport: { width: 1100, height: 780 } };
-const QUERY = "puppy on the beach";
-const PHONE = { width: 360 };
+const QUERY = "surfer at sunset";
+const PHONE = { width: 360, viewport: { width: 390, height: 780 } };
 const SETTLE_MS = 500; // pictures fade in
 
 const server = await Server.start();

@@ -21,7 +21,7 @@ const broken = (change) => {
 
 test("what is no result is refused", () => {
   for (const document of [null, undefined, 7, "text", [], {}, { images: [] }, { clusters: [] }]) {
-    refused(document, /^The server's answer cannot be used: /);
+    refused(document, /^Invalid response from the server: /);
   }
 });
 
@@ -37,8 +37,8 @@ test("images in no place, in two places, or unknown are refused", () => {
 });
 
 test("near-duplicates that are none are refused", () => {
-  refused(broken((d) => { d.near_duplicates = {}; }), /no lists of images/);
-  refused(broken((d) => { d.near_duplicates = [["who.jpg"]]; }), /no lists of images/);
+  refused(broken((d) => { d.near_duplicates = {}; }), /not lists of images/);
+  refused(broken((d) => { d.near_duplicates = [["who.jpg"]]; }), /not lists of images/);
   refused(broken((d) => { d.images[2].duplicate_set = 0; }), /unknown set of near-duplicates/);
   refused(broken((d) => {
     d.near_duplicates = [[d.images[0].id, d.images[1].id]];
@@ -48,15 +48,15 @@ test("near-duplicates that are none are refused", () => {
 
 test("a hierarchy that is none is refused", () => {
   refused(broken((d) => { d.hierarchy.merges.pop(); }), /needs 11 merges/);
-  refused(broken((d) => { d.hierarchy.merges[0][0] = 22; }), /joins what is not there/);
-  refused(broken((d) => { d.hierarchy.merges[3] = d.hierarchy.merges[2]; }), /joins what is not/);
-  refused(broken((d) => { d.hierarchy.merges[5] = null; }), /joins what is not there/);
+  refused(broken((d) => { d.hierarchy.merges[0][0] = 22; }), /refers to an invalid node/);
+  refused(broken((d) => { d.hierarchy.merges[3] = d.hierarchy.merges[2]; }), /refers to an invalid node/);
+  refused(broken((d) => { d.hierarchy.merges[5] = null; }), /refers to an invalid node/);
   refused(broken((d) => { d.hierarchy.merges[5][3]++; }), /wrong size/);
   refused(broken((d) => { d.hierarchy.chosen = 12; }), /which level/);
   refused(broken((d) => { d.hierarchy.levels = [3, 2, 1]; }), /not in order/);
   refused(broken((d) => { d.hierarchy.levels = [1, 13]; }), /not in order/);
   refused(broken((d) => { d.hierarchy.levels = [1]; }), /not among the levels/);
-  refused(broken((d) => { d.hierarchy.chosen--; d.hierarchy.levels = [6]; }), /does not lead/);
+  refused(broken((d) => { d.hierarchy.chosen--; d.hierarchy.levels = [6]; }), /does not match/);
   refused(broken((d) => { d.hierarchy.nodes[0].medoid = "who.jpg"; }), /incomplete/);
   refused(broken((d) => { d.hierarchy.nodes = {}; }), /no list of nodes/);
 });

@@ -91,6 +91,23 @@ test("representatives of a coarser group come from different groups of the serve
   assert.equal(new Set(homes).size, 4);
 });
 
+test("the slider ends where finer levels start to have fewer groups, also after corrections", () => {
+  for (let seed = 1; seed <= 20; seed++) {
+    const collection = fresh({ n: 120, seed });
+    if (seed % 2) {
+      collection.merge(keysOf(collection).slice(0, 2));
+    }
+    const { chosenLevelIndex, finestLevelIndex } = collection;
+    const counts = collection.levels.map((_, level) => {
+      collection.setLevel(level);
+      return collection.clusters.length;
+    });
+    const offered = counts.slice(chosenLevelIndex, finestLevelIndex + 1);
+    assert.deepEqual(offered, offered.toSorted((a, b) => a - b), `seed ${seed}`);
+    assert.ok(counts[finestLevelIndex + 1] < counts[finestLevelIndex], `seed ${seed}`);
+  }
+});
+
 test("without a hierarchy there is one level", () => {
   const collection = new Collection({ ...makeAnswer({ n: 20, alone: 2 }), hierarchy: null });
   assert.deepEqual(collection.levels, [collection.answer.clusters.length]);

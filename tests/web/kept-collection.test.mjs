@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 
 import { KeptCollection } from "../../web/js/collection/kept-collection.js";
+import { exportZipParts } from "../../web/js/export/export.js";
 
 const realFetch = globalThis.fetch;
 let server;
@@ -17,6 +18,7 @@ afterEach(() => {
 class SmallServer {
   revision = 1;
   groups = [{ id: 0, name: "cats", members: [1, 2, 3] }, { id: 4, name: "dogs", members: [4, 5] }];
+  granularity = "0.3";
   decisions = [];
   asked = [];
 
@@ -47,7 +49,7 @@ class SmallServer {
     }
     return path.endsWith("/decisions") ? { decisions: this.decisions }
       : { id: "c", name: "Pets", folder: null, images: 7,
-        groupings: [{ id: 1, settings: { granularity: "0.3" }, reason: "So it is." }] };
+        groupings: [{ id: 1, settings: { granularity: this.granularity }, reason: "So it is." }] };
   }
 
   async fetch(path, { method, headers, body }) {
@@ -111,6 +113,40 @@ test("who comes late hears of it, sees the newest groups, and can decide anew", 
   assert.equal(collection.cluster("0").title, "Tigers");
 });
 
+test("a finer stop that yields fewer groups is given up, and the slider ends before it", async () => {
+  const { collection } = await open();
+  const counts = { 0.45: 3, 0.6: 1, 0.8: 0 };
+  const tried = [];
+  collection.regroup = async ({ granularity }) => {
+    tried.push(granularity);
+    server.granularity = granularity;
+    server.groups = Array.from({ length: counts[granularity] }, (_, id) => ({ id, name: "", members: [id + 1] }));
+    await collection.follow({ id: "j", state: "done" }, "level");
+  };
+  await collection.cutAt(collection.finestLevelIndex);
+  assert.deepEqual(tried, ["0.8", "0.6", "0.45"]);
+  assert.equal(collection.clusters.length, 3);
+  assert.equal(collection.levels[collection.levelIndex], 0.45);
+  assert.equal(collection.finestLevelIndex, collection.levelIndex);
+});
+
+test("archives number folders by group id, and date photos by capture time or else by the export", async () => {
+  const { collection } = await open();
+  collection.images.learn([{ id: 4, name: "dog.jpg", taken_at: "2024-05-06T10:20:30" }]);
+  globalThis.fetch = async () => new Response("bytes");
+  const start = new Date().getFullYear();
+  const years = {};
+  for await (const part of exportZipParts(collection, collection.images)) {
+    const view = part instanceof Uint8Array && new DataView(part.buffer, part.byteOffset);
+    if (view && view.getUint32(0, true) === 0x04034b50) { // a local header
+      const name = new TextDecoder().decode(part.subarray(30, 30 + view.getUint16(26, true)));
+      years[name] = 1980 + (view.getUint16(12, true) >> 9);
+    }
+  }
+  assert.equal(years["04 dogs/dog.jpg"], 2024);
+  assert.ok(years["unclustered/tree.jpg"] >= start, JSON.stringify(years));
+});
+
 test("exports have the names of files", async () => {
   const { collection } = await open();
   const { clusters, images, errors } = collection.toDocument();
@@ -118,4 +154,5 @@ test("exports have the names of files", async () => {
     [["Cats", 3], ["Dogs", 2], ["", 1]]);
   assert.deepEqual([images.length, errors[0].file], [6, "torn.jpg"]);
   assert.equal(images[5].cluster, 2);
+  assert.deepEqual(clusters.map(({ group }) => group), [0, 4, null]);
 });

@@ -209,7 +209,7 @@ function restart() {
 
 async function offerLastResult() {
   const found = shown ? null : await last.find();
-  const forget = () => (found ? [{ label: t("kept.forget"), run: forgetResult }] : []);
+  const forget = () => (found ? [{ label: t("last.discard"), run: forgetResult }] : []);
   if (shown || found?.photos) {
     notices.show("last", () => ({ tone: "info", text: t("choose.lastResult"),
       actions: [{ label: t("choose.backToResult"), run: backToResult }, ...forget()] }));

@@ -150,7 +150,7 @@ export default {
       describing: "Naming",
     },
     title: {
-      preparing: { one: "Preparing {count} image", other: "Preparing {count} images" },
+      preparing: "Preparing the upload",
       sending: { one: "Uploading {count} image", other: "Uploading {count} images" },
       embedding: { one: "Analysing {count} image", other: "Analysing {count} images" },
       clustering: { one: "Grouping {count} image", other: "Grouping {count} images" },
@@ -310,7 +310,6 @@ export default {
     done: "Collection saved. You can bookmark this page.",
     add: "Add photos",
     addFolder: "Add a folder",
-    added: { one: "Added {count} photo", other: "Added {count} photos" },
     update: "Scan for new photos",
     more: "More",
     rename: "Rename collection",
@@ -360,6 +359,8 @@ export default {
       label: "Reviewed an image’s label",
       fits: "Kept an outlier in “{title}”",
     },
+    addedTo: { one: "Added {count} photo: {groups}", other: "Added {count} photos: {groups}" },
+    noneAdded: "No new photos.",
   },
   cluster: {
     untitled: "Unnamed group",
@@ -717,8 +718,13 @@ export default {
     pairs: "Changes by group",
     shared: { one: "{count} image in both", other: "{count} images in both" },
     "no-before": "new",
-    "no-after": "dissolved",
+    "no-after": "split up",
     movedTitle: { one: "{count} image changed group", other: "{count} images changed group" },
+    merged: {
+      one: "{count} group was merged into another.",
+      other: "{count} groups were merged into others.",
+    },
+    mergedInto: "merged into",
   },
   last: {
     where: "Stored in this browser until your next result.",
@@ -729,5 +735,6 @@ export default {
     needsPhotos: "Your last groups and edits were restored, but not the photos. Choose the same photos "
       + "again to continue.",
     forgotten: "The result and its photos were removed from this browser.",
+    discard: "Discard",
   },
 };

@@ -153,7 +153,7 @@ export default {
       describing: "Nombrar",
     },
     title: {
-      preparing: { one: "Preparando {count} imagen", other: "Preparando {count} imágenes" },
+      preparing: "Preparando la subida",
       sending: { one: "Subiendo {count} imagen", other: "Subiendo {count} imágenes" },
       embedding: { one: "Analizando {count} imagen", other: "Analizando {count} imágenes" },
       clustering: { one: "Agrupando {count} imagen", other: "Agrupando {count} imágenes" },
@@ -316,7 +316,6 @@ export default {
     done: "Colección guardada. Puedes añadir esta página a tus marcadores.",
     add: "Añadir fotos",
     addFolder: "Añadir una carpeta",
-    added: { one: "{count} foto añadida", other: "{count} fotos añadidas" },
     update: "Buscar fotos nuevas",
     more: "Más",
     rename: "Cambiar el nombre de la colección",
@@ -367,6 +366,8 @@ export default {
       label: "Etiqueta de una imagen revisada",
       fits: "Imagen atípica conservada en «{title}»",
     },
+    addedTo: { one: "{count} foto añadida: {groups}", other: "{count} fotos añadidas: {groups}" },
+    noneAdded: "No hay fotos nuevas.",
   },
   cluster: {
     untitled: "Grupo sin nombre",
@@ -733,8 +734,10 @@ export default {
     pairs: "Cambios por grupo",
     shared: { one: "{count} imagen en ambos", other: "{count} imágenes en ambos" },
     "no-before": "nuevo",
-    "no-after": "disuelto",
+    "no-after": "dividido",
     movedTitle: { one: "{count} imagen cambió de grupo", other: "{count} imágenes cambiaron de grupo" },
+    merged: { one: "{count} grupo se unió a otro.", other: "{count} grupos se unieron a otros." },
+    mergedInto: "unido a",
   },
   last: {
     where: "Se guarda en este navegador hasta el próximo resultado.",
@@ -744,5 +747,6 @@ export default {
     },
     needsPhotos: "Tus últimos grupos y cambios siguen aquí, pero no sus fotos. Vuelve a elegir las mismas para continuar.",
     forgotten: "El resultado y sus fotos se eliminaron de este navegador.",
+    discard: "Descartar",
   },
 };

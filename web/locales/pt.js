@@ -153,7 +153,7 @@ export default {
       describing: "Nomear",
     },
     title: {
-      preparing: { one: "Preparando {count} imagem", other: "Preparando {count} imagens" },
+      preparing: "Preparando o envio",
       sending: { one: "Enviando {count} imagem", other: "Enviando {count} imagens" },
       embedding: { one: "Analisando {count} imagem", other: "Analisando {count} imagens" },
       clustering: { one: "Agrupando {count} imagem", other: "Agrupando {count} imagens" },
@@ -317,7 +317,6 @@ export default {
     done: "Coleção salva. Você pode adicionar esta página aos favoritos.",
     add: "Adicionar fotos",
     addFolder: "Adicionar uma pasta",
-    added: { one: "{count} foto adicionada", other: "{count} fotos adicionadas" },
     update: "Procurar fotos novas",
     more: "Mais",
     rename: "Renomear a coleção",
@@ -368,6 +367,8 @@ export default {
       label: "Rótulo de uma imagem revisado",
       fits: "Imagem atípica mantida em “{title}”",
     },
+    addedTo: { one: "{count} foto adicionada: {groups}", other: "{count} fotos adicionadas: {groups}" },
+    noneAdded: "Nenhuma foto nova.",
   },
   cluster: {
     untitled: "Grupo sem nome",
@@ -731,8 +732,10 @@ export default {
     pairs: "Mudanças por grupo",
     shared: { one: "{count} imagem em ambos", other: "{count} imagens em ambos" },
     "no-before": "novo",
-    "no-after": "desfeito",
+    "no-after": "dividido",
     movedTitle: { one: "{count} imagem mudou de grupo", other: "{count} imagens mudaram de grupo" },
+    merged: { one: "{count} grupo foi unido a outro.", other: "{count} grupos foram unidos a outros." },
+    mergedInto: "unido a",
   },
   last: {
     where: "Armazenado neste navegador até o próximo resultado.",
@@ -742,5 +745,6 @@ export default {
     },
     needsPhotos: "Seus últimos grupos e alterações ainda estão aqui, mas não as fotos. Escolha as mesmas de novo para continuar.",
     forgotten: "O resultado e as fotos foram removidos deste navegador.",
+    discard: "Descartar",
   },
 };

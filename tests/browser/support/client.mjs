@@ -189,6 +189,11 @@ export class Client {
       + await this.placeCount("unclustered");
   }
 
+  /** The slider's last stop. */
+  async finestLevel() {
+    return Number(await this.slider.getAttribute("max"));
+  }
+
   /** Move the slider to a stop. */
   async setLevel(index) {
     await this.slider.fill(String(index));

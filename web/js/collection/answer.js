@@ -10,7 +10,7 @@ export class AnswerError extends Error {
 
 function demand(condition, what) {
   if (!condition) {
-    throw new AnswerError(`The server's answer cannot be used: ${what}.`);
+    throw new AnswerError(`Invalid response from the server: ${what}.`);
   }
 }
 
@@ -39,9 +39,9 @@ function readImages(document) {
     demand(isText(image.id), `${where} has no id`);
     demand(!rows.has(image.id), `"images" names "${image.id}" twice`);
     demand(isMeasure(image.probability) && isMeasure(image.outlier_score),
-      `${where} has measures that are not numbers`);
+      `${where} has scores that are not numbers`);
     demand(isText(image.format ?? "") && isText(image.taken_at ?? ""),
-      `the format or the date of ${where} is not a text`);
+      `the format or the date of ${where} is not a string`);
     demand(!image.quality || (Array.isArray(image.quality.flags)
       && FLAGS.every((flag) => Number.isFinite(image.quality.scores?.[flag]))), `the quality of ${where} is invalid`);
     rows.set(image.id, rows.size);
@@ -56,9 +56,9 @@ function readClusters(document, rows) {
     demand(Array.isArray(cluster.image_ids) && cluster.image_ids.length > 0,
       `${where} has no images`);
     demand(isText(cluster.description ?? "") && isText(cluster.description_note ?? ""),
-      `the description of ${where} is not a text`);
+      `the description of ${where} is not a string`);
     demand(Array.isArray(cluster.representatives ?? []) && isEvidence(cluster.evidence ?? []),
-      `the evidence or the representatives of ${where} are no lists of such`);
+      `the evidence or the representatives of ${where} are not valid lists`);
   });
   clusters.forEach((cluster, c) => {
     for (const id of cluster.image_ids) {
@@ -81,7 +81,7 @@ function readClusters(document, rows) {
 function checkDuplicates(document, rows) {
   const { near_duplicates: sets = [] } = document;
   demand(Array.isArray(sets) && sets.every((ids) => Array.isArray(ids) &&
-    ids.every((id) => rows.has(id))), "its near-duplicates are no lists of images");
+    ids.every((id) => rows.has(id))), "its near-duplicates are not lists of images");
   document.images.forEach((image, row) => {
     demand(image.duplicate_set === undefined || image.duplicate_set === null ||
       (isIndex(image.duplicate_set, sets.length) && sets[image.duplicate_set].includes(image.id)),
@@ -97,7 +97,7 @@ function checkMerges(merges, n) {
   merges.forEach((merge, i) => {
     const [left, right, , size] = Array.isArray(merge) ? merge : [];
     demand(isIndex(left, n + i) && isIndex(right, n + i) && left !== right &&
-      !merged[left] && !merged[right], `merge ${i} of the hierarchy joins what is not there`);
+      !merged[left] && !merged[right], `merge ${i} of the hierarchy refers to an invalid node`);
     merged[left] = 1;
     merged[right] = 1;
     sizes[n + i] = sizes[left] + sizes[right];
@@ -145,7 +145,7 @@ function readHierarchy(document, rows, home) {
     nodeOfCluster[c] = node;
     return clusters[c].image_ids.length === rowsOfNode.length &&
       rowsOfNode.every((row) => home[row] === c);
-  }), "its hierarchy does not lead to its clusters");
+  }), "its hierarchy does not match its clusters");
   const texts = readNodes(raw.nodes, hierarchy, rows);
   return { hierarchy, levels: raw.levels, chosen: raw.chosen, texts, nodeOfCluster };
 }
@@ -169,7 +169,7 @@ function readHierarchy(document, rows, home) {
 export function readAnswer(document) {
   demand(isObject(document), "it is not a result");
   demand(isText(document.reason ?? "") && isObject(document.model ?? {}) &&
-    isObject(document.timings ?? {}), "what it says of itself has not the right form");
+    isObject(document.timings ?? {}), "'reason', 'model' or 'timings' has the wrong type");
   const rows = readImages(document);
   const home = readClusters(document, rows);
   checkDuplicates(document, rows);

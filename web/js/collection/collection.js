@@ -3,7 +3,7 @@
 import { readAnswer } from "./answer.js";
 import { Cutter } from "./cuts.js";
 import { editedDocument } from "./document.js";
-import { cutState, merged, moved, placeOf, relevelled, withName } from "./edits.js";
+import { cutState, finestLevel, merged, moved, placeOf, relevelled, withName } from "./edits.js";
 import { History } from "./history.js";
 import { Texts } from "./texts.js";
 
@@ -39,6 +39,7 @@ export class Collection extends EventTarget {
   #first; // the state as the server gave it
   #made = 0; // groups made by the user
   #outliers = new WeakMap(); // by state
+  #finest = new WeakMap(); // by the corrections of a state
   /** Every edit so far as `[method, ...arguments]`, for `replay`. */
   journal = [];
 
@@ -113,6 +114,20 @@ export class Collection extends EventTarget {
   /** The level that the server chose. */
   get chosenLevelIndex() {
     return this.#cutter.chosenIndex;
+  }
+
+  /** The number of a group in folder names and galleries. */
+  numberOf(index) {
+    return index;
+  }
+
+  /** The slider's last stop: finer levels have fewer groups. */
+  get finestLevelIndex() {
+    const { corrections, level } = this.#state;
+    if (!this.#finest.has(corrections)) {
+      this.#finest.set(corrections, finestLevel(this.#state, this.#cutter));
+    }
+    return Math.max(this.#finest.get(corrections), level);
   }
 
   /** @returns {import("./group.js").Group[]} the largest first */

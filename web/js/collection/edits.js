@@ -63,6 +63,23 @@ export function relevelled(state, cutter, level) {
   };
 }
 
+/**
+ * The last level before the number of groups falls again, as they break up into ungrouped images.
+ * @param {State} state whose moves and merges count
+ */
+export function finestLevel({ corrections }, cutter) {
+  const countAt = (level) => corrections.reduce(corrected, cutter.cut(level)).groups.length;
+  let level = cutter.chosenIndex;
+  for (let count = countAt(level); level + 1 < cutter.levels.length; level++) {
+    const finer = countAt(level + 1);
+    if (finer < count) {
+      break;
+    }
+    count = finer;
+  }
+  return level;
+}
+
 /** Another name for a group; "" brings its description back. */
 export function withName(state, key, name) {
   const group = state.groups.find((one) => one.key === key);

@@ -21,8 +21,8 @@ const READINGS = 5; // attempts to read all at one revision while somebody else 
 const SETTLE_MS = 350; // after the slider's last move
 const REGROUPING = ["move", "merge", "undo", "redo"];
 const AFTER_GROUPING = ["describing", "mapping"]; // stages of a job in which its groups may be stored
-/** Stops of the slider: `granularity` of the grouping, from one group to each image alone. */
-const GRANULARITIES = [-1, -0.8, -0.6, -0.45, -0.3, -0.15, 0, 0.15, 0.3, 0.45, 0.6, 0.8, 1];
+/** Stops of the slider: `granularity` of the grouping, from one group on; at 1 there would be none. */
+const GRANULARITIES = [-1, -0.8, -0.6, -0.45, -0.3, -0.15, 0, 0.15, 0.3, 0.45, 0.6, 0.8];
 /** The same for events: whole trips, days in the middle, and moments. */
 const EVENT_GRANULARITIES = [0, 0.125, 0.25, 0.375, 0.5];
 
@@ -67,6 +67,8 @@ export class KeptCollection extends EventTarget {
   /** @type {number|null} where the slider was put, until the groups are there */
   #level = null;
   #timer = 0;
+  /** @type {{scope: string, index: number}|null} beyond this stop there turned out to be fewer groups */
+  #finest = null;
   #isGone = false;
   #isBehind = false;
   /** @type {Set<string|null>} keys of groups whose images are asked for */
@@ -205,6 +207,22 @@ export class KeptCollection extends EventTarget {
   /** Whether an image is one that the page shows. @param {string} id */
   has(id) {
     return this.#places.has(id);
+  }
+
+  /** The images that the page shows now, for `addedSince`. */
+  get imageIds() {
+    return new Set(this.#places.keys());
+  }
+
+  /**
+   * The groups that have images other than these, those with most first; no title stands for ungrouped.
+   * @param {Set<string>} known
+   * @returns {{title: string|null, count: number}[]}
+   */
+  addedSince(known) {
+    return [...this.#state.groups, { title: null, ids: this.unclustered }]
+      .map(({ title, ids }) => ({ title, count: ids.filter((/** @type {string} */ id) => !known.has(id)).length }))
+      .filter(({ count }) => count > 0).sort((a, b) => b.count - a.count);
   }
 
   /** When the newest photo of a group was taken; "" if none says. @param {KeptGroup} group */
@@ -432,15 +450,30 @@ export class KeptCollection extends EventTarget {
     return this.levels.indexOf(0);
   }
 
+  /** The slider's last stop. */
+  get finestLevelIndex() {
+    return this.#finest?.scope === this.#scope ? Math.max(this.#finest.index, this.levelIndex)
+      : this.levels.length - 1;
+  }
+
+  /** What the number of groups at a stop depends on. */
+  get #scope() {
+    return JSON.stringify([this.count, this.grouping.id, { ...this.grouping.settings, granularity: "" }]);
+  }
+
   /** Whether the slider's middle cuts events into days. */
   get hasDaysLevel() {
     return this.byEvent;
   }
 
   get levelIndex() {
+    return this.#level ?? this.#storedLevel;
+  }
+
+  get #storedLevel() {
     const granularity = Number(this.grouping?.settings.granularity ?? 0);
     const distance = (/** @type {number} */ value) => Math.abs(value - granularity);
-    return this.#level ?? this.levels.reduce((best, value, index) =>
+    return this.levels.reduce((best, value, index) =>
       (distance(value) < distance(this.levels[best]) ? index : best), 0);
   }
 
@@ -448,10 +481,27 @@ export class KeptCollection extends EventTarget {
   setLevel(index) {
     this.#level = index;
     clearTimeout(this.#timer);
-    this.#timer = Number(setTimeout(() => {
-      this.regroup({ ...this.grouping.settings, granularity: String(this.levels[index]) });
-    }, SETTLE_MS));
+    this.#timer = Number(setTimeout(() => this.cutAt(index), SETTLE_MS));
     this.dispatchEvent(new Event("level"));
+  }
+
+  /**
+   * Regroup for a stop of the slider. Near the fine end, groups fall apart into ungrouped images, and only
+   * the result shows where: a finer stop that has fewer groups is given up for the one before it.
+   * @param {number} index
+   */
+  async cutAt(index) {
+    const [from, before, timer] = [this.#storedLevel, this.#state.groups.length, this.#timer];
+    for (let level = index; ; level--) {
+      await this.regroup({ ...this.grouping.settings, granularity: String(this.levels[level]) });
+      const hasMovedOn = timer !== this.#timer || this.#storedLevel !== level;
+      if (hasMovedOn || level <= Math.max(from, this.chosenLevelIndex) || this.#state.groups.length >= before) {
+        return;
+      }
+      this.#level = level - 1;
+      this.#finest = { scope: this.#scope, index: level - 1 };
+      this.dispatchEvent(new Event("level"));
+    }
   }
 
   /**
@@ -624,17 +674,22 @@ export class KeptCollection extends EventTarget {
     this.images.learn(await api.allImages(this.id, {}));
   }
 
+  /** The number of a group in folder names and galleries: its id, as on the command line. @param {number} index */
+  numberOf(index) {
+    return Number(this.clusters[index].key);
+  }
+
   /** The groups in the form of the server's result documents, for exports; see `complete`. */
   toDocument() {
-    const lots = [...this.clusters.map((group) => ({ ...group, loose: false })),
-      ...this.unclustered.map((id) => ({ ids: [id], title: "", cover: id, loose: true }))];
+    const lots = [...this.clusters.map((group) => ({ ...group, group: Number(group.key), loose: false })),
+      ...this.unclustered.map((id) => ({ ids: [id], title: "", cover: id, group: null, loose: true }))];
     const nameOf = (/** @type {string} */ id) => this.images.get(id).path;
     return {
       language: this.language,
-      clusters: lots.map(({ ids, title, cover, loose }, name) => ({ name, description: title,
+      clusters: lots.map(({ ids, title, cover, group, loose }, name) => ({ name, group, description: title,
         size: ids.length, medoid: nameOf(cover), unclustered: loose, image_ids: ids.map(nameOf) })),
-      images: lots.flatMap(({ ids }, cluster) => ids.map((/** @type {string} */ id) =>
-        ({ ...this.image(id), cluster, nearest: undefined, copies: undefined, description: undefined }))),
+      images: lots.flatMap(({ ids, group }, cluster) => ids.map((/** @type {string} */ id) =>
+        ({ ...this.image(id), cluster, group, nearest: undefined, copies: undefined, description: undefined }))),
       errors: this.errors.map(({ file, reason }) => ({ file: nameOf(file), reason })),
     };
   }

@@ -5,12 +5,11 @@ import { originalUrl, previewUrl, sidecarUrl } from "../api/collections.js";
 
 /** A file on the server, which is fetched only by who wants its bytes. */
 class RemoteFile {
-  lastModified = NaN;
-
-  /** @param {string} url @param {number} size */
-  constructor(url, size) {
+  /** @param {string} url @param {number} size @param {string|null} [takenAt] local time, ISO 8601 */
+  constructor(url, size, takenAt) {
     this.url = url;
     this.size = size;
+    this.lastModified = Date.parse(takenAt ?? ""); // the API has no file dates; NaN if unknown
   }
 
   /** @returns {Promise<Blob>} */
@@ -51,13 +50,13 @@ export class KeptImage {
   }
 
   get file() {
-    return new RemoteFile(this.original, this.record?.size ?? 0);
+    return new RemoteFile(this.original, this.record?.size ?? 0, this.record?.taken_at);
   }
 
   /** What exports bring along. */
   get companions() {
     const path = this.record?.sidecar;
-    return path ? [{ file: new RemoteFile(this.sidecar, 0), path }] : [];
+    return path ? [{ file: new RemoteFile(this.sidecar, 0, this.record?.taken_at), path }] : [];
   }
 
   /** The small picture's bytes, or null where there is none. @returns {Promise<Blob|null>} */

@@ -71,9 +71,11 @@ function foldersOf(collection, count) {
   const { clusters, unclustered } = collection;
   const titles = clusters.map(({ renamed, title, description }) => (renamed ? title : description) ?? "");
   const photosOf = (ids) => ids.map((id) => collection.image(id) ?? {});
+  const numbers = clusters.map((_, index) => collection.numberOf(index));
+  const bound = numbers.reduce((most, number) => Math.max(most, number + 1), count);
   const names = collection.byEvent
     ? eventFolderNames(clusters.map(({ ids }, i) => ({ title: titles[i], photos: photosOf(ids) })), photosOf(unclustered))
-    : [...titles.map((title, index) => folderName(index, count, title)), UNCLUSTERED];
+    : [...titles.map((title, index) => folderName(numbers[index], bound, title)), UNCLUSTERED];
   return [...clusters, { ids: unclustered }].map(({ ids }, i) => ({ name: names[i], ids }));
 }
 
@@ -102,7 +104,8 @@ function* archiveFiles(table, folders, images, onRenamed) {
           if (!`/${path}`.endsWith(`/${given[i]}`)) {
             onRenamed?.(path, given[i]);
           }
-          yield { name: `${folder.name}/${given[i]}`, blob: file, date: new Date(file.lastModified), id: image.id };
+          const date = Number.isNaN(file.lastModified) ? table.date : new Date(file.lastModified);
+          yield { name: `${folder.name}/${given[i]}`, blob: file, date, id: image.id };
         }
       }
     }

@@ -33,8 +33,8 @@ function cut(text, limit) {
 const withoutTail = (name) => name.replace(/[. ]+$/, "");
 
 /**
- * @param {number} index of the group, in the order of the result
- * @param {number} count of all clusters
+ * @param {number} index the number of the group
+ * @param {number} count all numbers are below it
  * @param {string} title "" for none
  * @returns {string} such as "00 coffee mugs"
  */

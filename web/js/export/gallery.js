@@ -121,10 +121,11 @@ ${errors.map(({ file, reason }) => html`<li><bdi>${file}</bdi>:
 `;
 }
 
-function navigation(groups) {
+function navigation(collection) {
+  const groups = collection.clusters;
   return groups.length < 2 || groups.length > MAX_NAV_ENTRIES ? "" : html`<nav>
-${groups.map((group, number) => html`<a href="#g${number}">${groupName(group, number)} <b>${
-    group.ids.length}</b></a>
+${groups.map((group, index) => html`<a href="#g${collection.numberOf(index)}">${
+    groupName(group, collection.numberOf(index))} <b>${group.ids.length}</b></a>
 `)}</nav>
 `;
 }
@@ -143,7 +144,7 @@ function top(title, collection) {
 </head>
 <body>
 <header><h1>${title}</h1><p lang="${lang}">${text}</p>
-${navigation(collection.clusters)}</header>
+${navigation(collection)}</header>
 <main>
 `;
 }
@@ -169,8 +170,8 @@ export async function* galleryParts(collection, images) {
     images: plural("export.gallery.images", collection.size),
     groups: plural("export.gallery.groups", clusters.length),
   }), collection);
-  for (const [number, group] of clusters.entries()) {
-    yield* groupSection(collection, group, number, images);
+  for (const [index, group] of clusters.entries()) {
+    yield* groupSection(collection, group, collection.numberOf(index), images);
   }
   if (unclustered.length > 0) {
     yield* unclusteredSection(collection, unclustered, images);

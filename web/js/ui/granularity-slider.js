@@ -16,9 +16,8 @@ export class GranularitySlider extends HTMLElement {
   constructor(collection) {
     super();
     this.#collection = collection;
-    const last = collection.levels.length - 1;
     const first = collection.byEvent ? collection.chosenLevelIndex : 0; // nothing is coarser than a trip
-    this.#range = element("input", { type: "range", id: "granularity", min: first, max: last, step: 1,
+    this.#range = element("input", { type: "range", id: "granularity", min: first, step: 1,
       "aria-label": t(collection.byEvent ? "byEvent.granularity" : "wall.granularity") });
     this.#words.htmlFor = "granularity";
     this.#range.addEventListener("input", () => {
@@ -36,13 +35,12 @@ export class GranularitySlider extends HTMLElement {
     if (this.firstChild) {
       return;
     }
-    const { levels, chosenLevelIndex, byEvent, hasDaysLevel } = this.#collection;
+    const { levels, byEvent, hasDaysLevel } = this.#collection;
     this.hidden = levels.length < 2;
     this.classList.add("edits");
     const track = element("span", { className: "granularity-track" }, this.#range,
       element("span", { className: "granularity-mark", title: t("wall.suggested"),
         "aria-hidden": "true" }));
-    track.style.setProperty("--mark", byEvent ? 0 : chosenLevelIndex / Math.max(1, levels.length - 1));
     const end = (words) =>
       element("span", { className: "granularity-end", "aria-hidden": "true" }, t(words));
     if (byEvent) {
@@ -67,11 +65,13 @@ export class GranularitySlider extends HTMLElement {
 
   /** Write what the collection says now. */
   draw() {
-    const { levelIndex, chosenLevelIndex, clusters, byEvent } = this.#collection;
+    const { levelIndex, chosenLevelIndex, finestLevelIndex, clusters, byEvent } = this.#collection;
     const words = plural(byEvent ? "byEvent.count" : "wall.groupCount", clusters.length);
     const suggested = levelIndex === chosenLevelIndex;
     this.#suggested.hidden = !suggested || this.#collection.rearranged;
+    this.#range.max = finestLevelIndex;
     this.#range.value = levelIndex;
+    this.style.setProperty("--mark", byEvent ? 0 : chosenLevelIndex / Math.max(1, finestLevelIndex));
     this.#range.setAttribute("aria-valuetext",
       this.#suggested.hidden ? words : `${words}, ${t("wall.suggested")}`);
     this.#words.value = words;

@@ -97,6 +97,7 @@ function filePart(collection, image, known) {
     image && [t("lightbox.size"), formatSize(image.file.size)],
     [t("lightbox.format"), known.format?.toUpperCase()],
     date && [t(dateWord), date],
+    [t("find.camera"), known.camera],
     ...placeRows(collection, known),
     [t("cleanUp.faults"), flagsWithScores(known.quality)],
     [t("lightbox.copies"), known.copies.join(", ")],

@@ -15,6 +15,6 @@ import { icon } from "./icons.js";
 export function keepNote({ copies, keep, forget }) {
   return element("p", { className: "keep" }, t(forget ? "last.where" : "kept.offer"),
     keep && button("button small", [icon("keep", 16), t("kept.keepThis")], () => keep("")),
-    forget && button("button quiet small", t("kept.forget"), forget),
+    forget && button("button quiet small", t("last.discard"), forget),
     keep && copies > 0 && button("button small", plural("last.copies", copies), () => keep("/duplicates")));
 }

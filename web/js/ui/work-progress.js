@@ -15,7 +15,6 @@ const DECK = 3;
 /** Sends "cancel", and after a failure "again" or "back". */
 export class WorkProgress extends HTMLElement {
   #plan = null;
-  #unprepared = 0;
   #store = null;
   #started = 0;
   #timer = 0;
@@ -53,7 +52,6 @@ export class WorkProgress extends HTMLElement {
     this.#plan = new ProgressPlan({ pending: unprepared / Math.max(1, store.size), now });
     this.#bar.value = 0;
     this.#store = store;
-    this.#unprepared = unprepared;
     this.#started = now;
     this.#dealt = 0;
     this.#next = -1;
@@ -111,8 +109,7 @@ export class WorkProgress extends HTMLElement {
       return;
     }
     const { stage } = this.#plan;
-    this.#title.textContent = plural(`work.title.${stage}`,
-      stage === "preparing" ? this.#unprepared || this.#store.size : this.#store.size);
+    this.#title.textContent = plural(`work.title.${stage}`, this.#store.size);
     this.#bar.ariaLabel = t("work.progress");
     this.#steps.ariaLabel = t("work.steps");
     const current = STAGES.indexOf(stage);

@@ -69,25 +69,37 @@ export function askNewFolder(collection) {
 }
 
 /**
- * Ask how to group.
- * @param {KeptCollection} collection
- * @returns {Promise<void>}
+ * Show the grouping options in a dialog.
+ * @param {{title: string, hint: string, submit: string}} texts
+ * @param {Record<string, string>} settings shown at first
+ * @param {(settings: Record<string, string>) => unknown} use called with those that were chosen
+ * @returns {Promise<void>} once the dialog is open
  */
-export async function askOptions(collection) {
+export async function askSettings({ title, hint, submit }, settings, use) {
   const options = new ClusterOptions(() => {}, { sends: false });
-  const { granularity, embeddings, ...settings } = collection.grouping.settings;
   options.offer(await info());
   options.fields = settings;
   options.node.setAttribute("open", "");
-  const group = () => {
-    const chosen = Object.entries(options.fields).filter(([, value]) => value !== "");
+  const onsubmit = (/** @type {Event} */ event) => {
+    event.preventDefault();
     dialog.close();
-    collection.regroup({ ...Object.fromEntries(chosen), ...(granularity && { granularity }),
-      ...(embeddings && { embeddings }) });
+    use(Object.fromEntries(Object.entries(options.fields).filter(([, value]) => value !== "")));
   };
-  const dialog = openSheet(t("kept.options"), [
-    element("p", { className: "hint" }, t("kept.optionsWhy")), options.node,
-    element("p", { className: "sheet-buttons" }, button("button primary", t("kept.group"), group))]);
+  const dialog = openSheet(title, [element("p", { className: "hint" }, hint),
+    element("form", { onsubmit }, options.node,
+      element("p", { className: "sheet-buttons" }, button("button primary", submit, null, { type: "submit" })))]);
+}
+
+/**
+ * Ask how to regroup.
+ * @param {KeptCollection} collection
+ * @returns {Promise<void>}
+ */
+export function askOptions(collection) {
+  const { granularity, embeddings, ...settings } = collection.grouping.settings;
+  return askSettings({ title: t("kept.options"), hint: t("kept.optionsWhy"), submit: t("kept.group") }, settings,
+    (chosen) => collection.regroup({ ...chosen, ...(granularity && { granularity }),
+      ...(embeddings && { embeddings }) }));
 }
 
 /**

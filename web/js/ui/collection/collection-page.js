@@ -4,7 +4,7 @@
 import * as api from "../../api/collections.js";
 import { ApiError } from "../../api/client.js";
 import { KeptCollection } from "../../collection/kept-collection.js";
-import { plural, t } from "../../i18n.js";
+import { formatNumber, plural, t } from "../../i18n.js";
 import { sidecarOf } from "../../images/companions.js";
 import { sortOut } from "../../images/files.js";
 import { keep, kept } from "../../insight/kept.js";
@@ -47,6 +47,7 @@ const RENAMED = { duplicates: "clean-up" };
 
 const CHECK_MS = 4000; // between two looks whether another window changed something
 const SCROLL_MS = 300;
+const ADDED_GROUPS = 12; // named after photos were added
 const SCROLL = "scroll"; // where the reader was on the wall
 const GROUPING = "grouping"; // the one that was shown last
 const REGROUP = "regroup-offer"; // the reader has declined it
@@ -219,6 +220,7 @@ export class CollectionPage extends HTMLElement {
       return;
     }
     this.#view = view;
+    this.#notices.remove("added");
     this.#viewLife.abort();
     this.#viewLife = new AbortController();
     const { signal } = this.#viewLife;
@@ -379,6 +381,7 @@ export class CollectionPage extends HTMLElement {
       }
       const files = images.map((image) =>
         ({ file: image.file, name: image.path, sidecar: sidecarOf(image) }));
+      const before = collection.imageIds;
       const { errors, job } = await api.sendImages(collection.id, files, (done, total) =>
         this.#work.show(stageText("sending", done, total, files.length), done, total));
       if (errors.length) {
@@ -387,12 +390,32 @@ export class CollectionPage extends HTMLElement {
           list: () => errors.map(({ name, reason }) => `${name}: ${reason}`) }));
       }
       await (job && collection.follow(job));
-      say(plural("kept.added", files.length - errors.length));
+      this.#reportAdded(collection, before);
     }).finally(() => this.#drawWork());
   }
 
   #update() {
-    return this.#try(async (collection) => collection.follow(await api.updateCollection(collection.id)));
+    return this.#try(async (collection) => {
+      const before = collection.imageIds;
+      await collection.follow(await api.updateCollection(collection.id));
+      this.#reportAdded(collection, before);
+    });
+  }
+
+  /** Say which groups the new photos went to. @param {KeptCollection} collection @param {Set<string>} before */
+  #reportAdded(collection, before) {
+    if (collection !== this.#collection || collection.job?.state === "failed") {
+      return;
+    }
+    const added = collection.addedSince(before);
+    const total = added.reduce((sum, { count }) => sum + count, 0);
+    this.#notices.show("added", () => {
+      const groups = added.slice(0, ADDED_GROUPS).map(({ title, count }) =>
+        `${title === null ? t("wall.alone") : title || t("cluster.untitled")} (${formatNumber(count)})`);
+      const more = added.length > ADDED_GROUPS ? ` ${plural("choose.more", added.length - ADDED_GROUPS)}` : "";
+      return { tone: "info", dismissable: true,
+        text: total > 0 ? plural("kept.addedTo", total, { groups: groups.join(", ") + more }) : t("kept.noneAdded") };
+    });
   }
 
   #relocate() {

@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // <ic-comparison>: two groupings of a collection side by side: which group became which, and what moved.
 
-import { info } from "../../api/client.js";
 import { formatNumber, plural, t } from "../../i18n.js";
-import { ClusterOptions } from "../cluster-options.js";
+import { askSettings } from "../collection/collection-dialogs.js";
 import { CollectionView, titleOf, viewOf } from "../collection/collection-view.js";
 import { button, element } from "../element.js";
 import { icon } from "../icons.js";
 import { showPicture } from "../picture-dialog.js";
-import { openSheet } from "../sheet.js";
 import { stageText } from "../stage-text.js";
 import { VirtualGrid } from "../virtual-grid.js";
 import { WorkBar } from "../collection/work-bar.js";
@@ -17,7 +15,8 @@ import { WorkBar } from "../collection/work-bar.js";
  * @typedef {import("../../api/collections.js").Group} Group
  * @typedef {import("../../api/collections.js").Grouping} Grouping
  * @typedef {import("../../api/collections.js").Image} Image
- * @typedef {{before: number|null, after: number|null, images: number}} Match
+ * @typedef {{before: number|null, after: number|null, images: number, merged_into: number|null,
+ *   merged_images: number}} Match
  * @typedef {"before"|"after"} Side
  */
 
@@ -30,6 +29,15 @@ function nameOf({ id, name, settings, groups }) {
   const { strategy = "auto", clusters } = settings;
   const how = [t(`choose.option.strategy.${strategy}`), clusters].filter(Boolean).join(", ");
   return `${id}. ${name || how} (${plural("wall.groupCount", groups)})`;
+}
+
+/** The largest first, each followed by the groups that were merged into it. @type {(matches: Match[]) => Match[]} */
+function inOrder(matches) {
+  const sorted = [...matches].sort((a, b) => b.images - a.images || b.merged_images - a.merged_images);
+  const rankOf = new Map(sorted.map(({ after }, rank) => [after, rank]));
+  /** @type {(match: Match) => number} */
+  const rank = ({ after, merged_into: into }) => rankOf.get(into ?? after) ?? 0;
+  return sorted.sort((a, b) => rank(a) - rank(b));
 }
 
 export class ComparisonView extends CollectionView {
@@ -72,9 +80,11 @@ export class ComparisonView extends CollectionView {
     sides.forEach((side, i) => {
       this.#groups[side] = new Map(lists[i].groups.map((group) => [group.id, group]));
     });
-    this.#matches = found.groups.sort((/** @type {Match} */ a, /** @type {Match} */ b) => b.images - a.images);
-    this.#movedCount = found.moved.length;
-    const images = await this.imagesOf(found.moved.slice(0, MOVED));
+    this.#matches = inOrder(found.groups);
+    const merged = new Set(found.merged); // they stayed with their group
+    const moved = found.moved.filter((/** @type {number} */ image) => !merged.has(image));
+    this.#movedCount = moved.length;
+    const images = await this.imagesOf(moved.slice(0, MOVED));
     const [before, after] = await Promise.all(sides.map((side) => this.#placesOf(images, this.#sides[side])));
     this.#moved = images.map((image) => ({ image, before: before.get(image.id) ?? null,
       after: after.get(image.id) ?? null }));
@@ -108,9 +118,14 @@ export class ComparisonView extends CollectionView {
   #sentence() {
     const { before, after } = this.#groups;
     const total = [...after.values()].reduce((sum, { images }) => sum + images, 0);
-    return this.#movedCount === 0 && before.size === after.size ? t("compare.same")
-      : `${t("compare.counts", { before: plural("wall.groupCount", before.size),
-        after: plural("wall.groupCount", after.size) })} ${plural("compare.moved", this.#movedCount, { total })}`;
+    const merges = this.#matches.filter((match) => match.merged_into !== null).length;
+    if (this.#movedCount === 0 && merges === 0 && before.size === after.size) {
+      return t("compare.same");
+    }
+    return [t("compare.counts", { before: plural("wall.groupCount", before.size),
+      after: plural("wall.groupCount", after.size) }),
+    merges > 0 && plural("compare.merged", merges),
+    this.#movedCount > 0 && plural("compare.moved", this.#movedCount, { total })].filter(Boolean).join(" ");
   }
 
   /** @param {Side} side */
@@ -138,24 +153,27 @@ export class ComparisonView extends CollectionView {
 
   #drawPairs() {
     this.#pairs.configure({ role: "list", label: t("compare.pairs"), gap: 12, minColumn: 440,
-      rowHeight: () => (NARROW.matches ? 152 : 96), key: ({ before, after }) => `${before}-${after}`,
+      rowHeight: () => (NARROW.matches ? 172 : 104), key: ({ before, after }) => `${before}-${after}`,
       render: (match) => this.#pair(match) });
     this.#pairs.items = this.#matches;
     this.#pairs.refresh();
   }
 
   /** @param {Match} match */
-  #pair({ before, after, images }) {
+  #pair({ before, after, images: shared, merged_into: into, merged_images: merged }) {
+    const images = into === null ? shared : merged;
     /** @type {(side: Side, id: number|null) => HTMLElement} */
     const half = (side, id) => {
       const group = id === null ? undefined : this.#groups[side].get(id);
       return element("div", { className: "pair-group" }, group && this.preview(group.cover),
-        element("div", {}, group ? element("b", {}, titleOf(group)) : t(`compare.no-${side}`),
+        element("div", {},
+          side === "after" && into !== null && element("span", { className: "hint" }, t("compare.mergedInto")),
+          group ? element("b", {}, titleOf(group)) : t(`compare.no-${side}`),
           group && element("span", { className: "hint" }, plural("wall.images", group.images))));
     };
     return element("div", { className: "pair" }, half("before", before),
       element("span", { className: "pair-shared", title: plural("compare.shared", images) }, icon("arrow", 18),
-        images > 0 && formatNumber(images)), half("after", after));
+        images > 0 && formatNumber(images)), half("after", into ?? after));
   }
 
   #drawMoved() {
@@ -179,20 +197,9 @@ export class ComparisonView extends CollectionView {
   // ---- Another grouping ----
 
   /** Ask how to group, and do so beside what there is: no image is looked at again. */
-  async #ask() {
-    const options = new ClusterOptions(() => {}, { sends: false });
-    const server = await this.attempt(() => info());
-    if (!server) {
-      return;
-    }
-    options.offer(server);
-    options.node.setAttribute("open", "");
-    const dialog = openSheet(t("compare.add"), [element("p", { className: "hint" }, t("compare.why")),
-      options.node, element("p", { className: "sheet-buttons" },
-        button("button primary", t("compare.group"), () => {
-          dialog.close();
-          this.#add(Object.fromEntries(Object.entries(options.fields).filter(([, value]) => value !== "")));
-        }))]);
+  #ask() {
+    const texts = { title: t("compare.add"), hint: t("compare.why"), submit: t("compare.group") };
+    return this.attempt(() => askSettings(texts, {}, (settings) => this.#add(settings)));
   }
 
   /** @param {Record<string, string>} settings */

@@ -20,7 +20,7 @@ import { VirtualGrid } from "../virtual-grid.js";
  */
 
 const MOST = 2000; // doubtful images, the surest first
-const ROW_PX = 132;
+const ROW_PX = 164;
 
 /** @type {(label: string|null) => string} */
 const nameOf = (label) => label || t("labels.top");
@@ -107,7 +107,7 @@ export class LabelsView extends CollectionView {
       return button(`button small verdict-${value}`, element("span", {}, text), () => this.#judge(row, value),
         { title: text, "aria-pressed": String(verdict === value), "aria-label": `${text}: ${short}` });
     };
-    return element("div", { className: `doubt outlier ${verdict ?? ""}` },
+    return element("div", { className: `doubt ${verdict ?? ""}` },
       button("doubt-picture", this.preview(image.id), () => showPicture(this, image),
         { "aria-label": image.name }),
       element("div", { className: "doubt-words" },

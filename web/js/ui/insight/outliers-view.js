@@ -82,7 +82,7 @@ export class OutliersView extends CollectionView {
       { group: titleOf(this.#groups.get(group)), other: titleOf(other) });
     /** @type {(words: string, act: () => unknown) => HTMLElement} */
     const choice = (words, act) => button("button small", words, act, { "aria-label": `${words}: ${short}` });
-    return element("div", { className: "doubt outlier" },
+    return element("div", { className: "doubt" },
       button("doubt-picture", this.preview(id), () => showPicture(this, image), { "aria-label": name }),
       element("div", { className: "doubt-words" },
         element("p", { className: "doubt-name", title: name }, short),
