@@ -16,7 +16,7 @@ retry_minutes=$((24 * 60))
 
 # wants_model COMMAND [ARGUMENT...]: whether the command names or searches images.
 wants_model() {
-    [[ $1 =~ ^(serve|cluster|search|index|collections?|worker)$ && ! " $* " =~ \ (--help|-h)\  ]]
+    [[ $1 =~ ^(serve|cluster|search|index|collections?|worker)$ && ! " $* " =~ \ (--help|--help-all|-h)\  ]]
 }
 
 # adopt_store ARGUMENT...: use the model store that the command names.

@@ -9,20 +9,27 @@
 #include "cli/manual.h"
 #include "cli/program.h"
 
-/* What --help is asked about: the command, or for `help` the one that it names. */
-static enum ica_command help_topic(const struct ica_settings *settings)
+/* The command and subcommand that --help follows, or that `help` names. */
+static struct ica_help_topic help_topic(const struct ica_settings *settings)
 {
-    if (settings->command != ICA_COMMAND_HELP) {
-        return settings->command;
+    struct ica_help_topic topic = {.command = settings->command};
+    size_t next = 0;
+    if (topic.command == ICA_COMMAND_HELP && settings->n_paths > 0) {
+        topic.command = ica_command_find(settings->paths[next++]);
     }
-    return settings->n_paths > 0 ? ica_command_find(settings->paths[0]) : ICA_COMMAND_UNSET;
+    if (next < settings->n_paths) {
+        topic.subcommand = ica_subcommand_find(topic.command, settings->paths[next]);
+    }
+    return topic;
 }
 
 static enum ica_status print_help(const struct ica_settings *settings, struct ica_error *err)
 {
     struct ica_buffer text;
     ica_buffer_init(&text, ICA_MAX_HELP_BYTES);
-    enum ica_status status = ica_help_write(help_topic(settings), &text, err);
+    struct ica_help_topic topic = help_topic(settings);
+    enum ica_status status = settings->help_all ? ica_help_write_all(topic, &text, err)
+                                                : ica_help_write(topic, &text, err);
     if (!status) {
         status = ica_console_print(&text, err);
     }
@@ -68,7 +75,7 @@ static void warn_of_unused(const struct ica_grouping_options *grouping)
 static enum ica_status run_command(struct ica_program *program, const struct ica_settings *settings,
                                    struct ica_error *err)
 {
-    if (settings->help) {
+    if (settings->help || settings->help_all) {
         return print_help(settings, err);
     }
     if (settings->version) {

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The commands: one table for --help, messages, the man page and completion. */
+/* The commands and their subcommands: one table for --help, messages, the man page and completion.
+ */
 #ifndef ICA_CLI_COMMAND_TABLE_H
 #define ICA_CLI_COMMAND_TABLE_H
 
@@ -7,16 +8,32 @@
 
 #include "cli/settings.h"
 
+#define ICA_MAX_USAGES         2
+#define ICA_MAX_COMMON_OPTIONS 14
+
+/* An option that the short help lists. */
+struct ica_common_option {
+    const char *name;
+    const char *help; /* what it means for this command; NULL: as in the option table */
+};
+
+/* A command or a subcommand. Unused elements of the arrays are zero. */
 struct ica_command_info {
     const char *name;
-    const char *arguments; /* in the list of commands: "PATH..." */
-    const char *summary;   /* there, too; NULL: it is not in the list */
-    bool takes_arguments;
-    const char *verbs; /* what the first argument may be, blanks between; NULL: anything */
-    const char *text; /* of --help, before the options; lines that begin with a blank are literal */
+    const char *arguments;             /* commands only; in the list of commands: "PATH..." */
+    bool takes_arguments;              /* commands only */
+    const char *summary;               /* in lists; NULL: it is hidden, and has no help */
+    const char *usage[ICA_MAX_USAGES]; /* what follows the name: "[OPTION]... PATH..." */
+    const char *text;                  /* paragraphs, already wrapped */
+    const char *examples;              /* indented lines of shell */
+    struct ica_common_option options[ICA_MAX_COMMON_OPTIONS];
+    const struct ica_command_info *subcommands; /* the last has no name; or NULL */
 };
 
 /* By enum ica_command. */
 extern const struct ica_command_info ica_commands[ICA_COMMAND_COUNT];
+
+/* The subcommand of that name; NULL if `command` has none. */
+const struct ica_command_info *ica_subcommand_find(enum ica_command command, const char *name);
 
 #endif

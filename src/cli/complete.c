@@ -140,15 +140,13 @@ static enum ica_status offer_commands(const struct line *line, struct ica_buffer
     return status;
 }
 
-static enum ica_status offer_verbs(const struct line *line, struct ica_buffer *out,
-                                   struct ica_error *err)
+static enum ica_status offer_subcommands(const struct line *line, struct ica_buffer *out,
+                                         struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
-    size_t length;
-    for (const char *verb = ica_commands[line->command].verbs; *verb && !status;
-         verb += length + strspn(verb + length, " ")) {
-        length = strcspn(verb, " ");
-        status = offer(line, verb, length, "", out, err);
+    for (const struct ica_command_info *s = ica_commands[line->command].subcommands;
+         s->name && !status; s++) {
+        status = offer(line, s->name, strlen(s->name), s->summary, out, err);
     }
     return status;
 }
@@ -166,8 +164,8 @@ enum ica_status ica_complete(char *const words[], size_t n, struct ica_buffer *o
     if (!line.command || line.command == ICA_COMMAND_HELP) {
         return offer_commands(&line, out, err);
     }
-    if (ica_commands[line.command].verbs && line.n_arguments == 0) {
-        return offer_verbs(&line, out, err);
+    if (ica_commands[line.command].subcommands && line.n_arguments == 0) {
+        return offer_subcommands(&line, out, err);
     }
     return ica_commands[line.command].takes_arguments
                ? ica_buffer_append_text(out, ICA_COMPLETE_FILES "\n", err)

@@ -17,33 +17,27 @@
 #define MAX_FORMATS    512
 #define LAST_EXIT_CODE 9
 
-#define USAGE_INDENT 18 /* a command and its arguments */
+#define USAGE_INDENT      18 /* a command and its arguments */
+#define SUBCOMMAND_INDENT 12
 
-static const char about[] =
-    "\nMany images in, meaningful groups out, each with a short description. Works offline.\n";
-
-static const char examples[] =
-    "\nExamples:\n"
-    "  image-cluster-ai cluster holiday/\n"
-    "  image-cluster-ai cluster -r photos/ --gallery groups.html\n"
-    "  image-cluster-ai search \"red shoes\" photos/\n"
-    "  image-cluster-ai serve --port 9000\n"
-    "  curl -F files=@a.jpg -F files=@b.jpg http://127.0.0.1:8001/cluster-images\n";
+static const char overview[] = "\n" ICA_HELP_ABOUT "\nExamples:\n"
+                               "  image-cluster-ai cluster holiday/\n"
+                               "  image-cluster-ai cluster -r photos/ --gallery groups.html\n"
+                               "  image-cluster-ai search \"red shoes\" photos/\n"
+                               "  image-cluster-ai collections add ~/Pictures --name family\n"
+                               "  image-cluster-ai serve\n";
 
 static const char sources_text[] =
     "\nEnvironment and config file:\n"
-    "  Each option can also be given as a variable (--min-samples is ICA_MIN_SAMPLES) or as a "
-    "line\n"
-    "  of the config file (min-samples = 3). A flag counts more than a variable, and that more "
-    "than\n"
-    "  the file. NO_COLOR=1 switches colours off, COLUMNS sets the width of the table.\n";
+    "  Every option can also be set by an environment variable (ICA_MIN_SAMPLES for\n"
+    "  --min-samples) or in the config file (min-samples = 3). Flags override variables, which\n"
+    "  override the file. NO_COLOR=1 disables colours, and COLUMNS sets the width of tables.\n";
 
 static const char exclude_text[] =
-    "\nPatterns of --exclude:\n"
-    "  * stands for any part of a name, ? for one character, [a-c] for one of these, ** for any\n"
-    "  number of folders. raw and 2019/raw are files and folders of that name at any depth, raw/ "
-    "only\n"
-    "  folders, /raw only what lies directly in the folder that was named. Case matters.\n";
+    "\nPatterns for --exclude:\n"
+    "  * matches any part of a name, ? one character, [a-c] one of a set, and ** any number of\n"
+    "  folders. raw and 2019/raw match files and folders at any depth, raw/ only folders, and\n"
+    "  /raw only at the top of the given folder. Patterns are case-sensitive.\n";
 
 /* Append `text` without the backticks around single words: they are for references. */
 static enum ica_status append_plain(const char *text, struct ica_buffer *out, struct ica_error *err)
@@ -84,10 +78,14 @@ enum ica_status ica_help_option_words(const struct ica_option *option, struct ic
         status = ica_buffer_printf(out, err, " [%s%s%s%s]", range, *range && *fallback ? "; " : "",
                                    *fallback ? "default " : "", fallback);
     }
+    if (!status && option->details) {
+        status = ica_buffer_append_text(out, ". ", err);
+        status = status ? status : append_plain(option->details, out, err);
+    }
     return status;
 }
 
-/* "  -f, --format NAME   what goes where (default table)" */
+/* "  -f, --format NAME   output format [default table]" */
 static enum ica_status append_option(const struct ica_option *option, struct ica_buffer *out,
                                      struct ica_error *err)
 {
@@ -114,25 +112,47 @@ static enum ica_status append_option(const struct ica_option *option, struct ica
     return status;
 }
 
+void ica_help_option_commands(const struct ica_option *option, char *text, size_t size)
+{
+    size_t used = 0;
+    text[0] = 0;
+    for (int c = ICA_COMMAND_UNSET + 1; c < ICA_COMMAND_COUNT && used < size; c++) {
+        if (ica_commands[c].summary && ica_option_is_for(option, (enum ica_command)c)) {
+            used += (size_t)snprintf(text + used, size - used, "%s%s", used ? ", " : "",
+                                     ica_commands[c].name);
+        }
+    }
+}
+
 const char *const ica_help_groups[] = {
-    "Which files",
-    "Searching",
+    "Input files",
+    "Search",
     "Collections",
     "Grouping",
     "Model and descriptions",
     "Captioning server",
     "Output",
     "Adding a model",
-    "Pulling and removing a model",
+    "Downloading and removing a model",
     "Server",
     "Access",
     "Backups",
     "Migration",
-    "Program",
+    "General",
     NULL,
 };
 
-/* What `command` takes of one group, under its heading. */
+/* The commands that accept an option: "For cluster, serve". */
+static enum ica_status append_accepting(const struct ica_option *option, struct ica_buffer *out,
+                                        struct ica_error *err)
+{
+    char names[ICA_MAX_COMMAND_LIST];
+    ica_help_option_commands(option, names, sizeof names);
+    enum ica_status status = ica_buffer_printf(out, err, "%*sFor ", HELP_INDENT, "");
+    return status ? status : ica_console_append_wrapped(out, names, HELP_INDENT + 4, COLUMNS, err);
+}
+
+/* The options of one group under its heading: those of `command`, or all if that is UNSET. */
 static enum ica_status append_group(const char *group, enum ica_command command,
                                     struct ica_buffer *out, struct ica_error *err)
 {
@@ -140,7 +160,7 @@ static enum ica_status append_group(const char *group, enum ica_command command,
     const struct ica_option *option;
     bool is_first = true;
     for (size_t i = 0; !status && (option = ica_option_at(i)); i++) {
-        if (strcmp(option->group, group) != 0 || !ica_option_is_for(option, command)) {
+        if (strcmp(option->group, group) != 0 || (command && !ica_option_is_for(option, command))) {
             continue;
         }
         if (is_first) {
@@ -150,18 +170,40 @@ static enum ica_status append_group(const char *group, enum ica_command command,
         if (!status) {
             status = append_option(option, out, err);
         }
+        if (!status && !command) {
+            status = append_accepting(option, out, err);
+        }
     }
     return status;
 }
 
-static enum ica_status append_options(enum ica_command command, struct ica_buffer *out,
-                                      struct ica_error *err)
+static enum ica_status append_all_options(enum ica_command command, struct ica_buffer *out,
+                                          struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
     for (const char *const *group = ica_help_groups; *group && !status; group++) {
         status = append_group(*group, command, out, err);
     }
     return status;
+}
+
+static const struct ica_command_info *info_of(struct ica_help_topic topic)
+{
+    return topic.subcommand ? topic.subcommand : &ica_commands[topic.command];
+}
+
+static enum ica_status append_common_options(struct ica_help_topic topic, struct ica_buffer *out,
+                                             struct ica_error *err)
+{
+    const struct ica_common_option *common = info_of(topic)->options;
+    enum ica_status status = ica_buffer_append_text(out, "\nCommon options:\n", err);
+    for (size_t i = 0; i < ICA_MAX_COMMON_OPTIONS && common[i].name && !status; i++) {
+        struct ica_option brief = *ica_option_find(topic.command, common[i].name);
+        brief.help = common[i].help ? common[i].help : brief.help;
+        brief.details = NULL;
+        status = append_option(&brief, out, err);
+    }
+    return status ? status : append_option(ica_option_find(topic.command, "help-all"), out, err);
 }
 
 /* "JPEG, PNG, GIF": the formats of which that is true; `words` stays empty if there is none. */
@@ -181,7 +223,7 @@ static enum ica_status append_formats(struct ica_buffer *out, struct ica_error *
 {
     char words[MAX_FORMATS];
     list_formats(ICA_FORMAT_READ, words, sizeof words);
-    enum ica_status status = ica_buffer_append_text(out, "\nFormats of images:\n  ", err);
+    enum ica_status status = ica_buffer_append_text(out, "\nImage formats:\n  ", err);
     if (!status) {
         status = ica_console_append_wrapped(out, words, 2, COLUMNS, err);
     }
@@ -229,37 +271,120 @@ enum ica_status ica_help_usage(struct ica_buffer *out, struct ica_error *err)
         }
     }
     return status ? status
-                  : append_usage_line("COMMAND", "--help", "all about a command", out, err);
+                  : append_usage_line("COMMAND", "--help",
+                                      "show the examples and options of a command", out, err);
 }
 
-/* What the program is, its commands and a few examples. */
-static enum ica_status append_whole(struct ica_buffer *out, struct ica_error *err)
+/* "Usage: image-cluster-ai models pull [OPTION]... NAME", and any other forms below it. */
+static enum ica_status append_synopsis(struct ica_help_topic topic, struct ica_buffer *out,
+                                       struct ica_error *err)
+{
+    const char *const *usage = info_of(topic)->usage;
+    const char *subcommand = topic.subcommand ? topic.subcommand->name : "";
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < ICA_MAX_USAGES && (i == 0 || usage[i]) && !status; i++) {
+        status = ica_buffer_printf(out, err, "%s image-cluster-ai %s%s%s%s%s\n",
+                                   i ? "      " : "Usage:", ica_command_name(topic.command),
+                                   *subcommand ? " " : "", subcommand, usage[i] ? " " : "",
+                                   usage[i] ? usage[i] : "");
+    }
+    return status;
+}
+
+enum ica_status ica_help_describe(struct ica_help_topic topic, struct ica_buffer *out,
+                                  struct ica_error *err)
+{
+    const struct ica_command_info *info = info_of(topic);
+    enum ica_status status = append_synopsis(topic, out, err);
+    if (!status) {
+        status = ica_buffer_printf(out, err, "\n%s%s", info->text,
+                                   info->subcommands ? "\nSubcommands:\n" : "");
+    }
+    for (const struct ica_command_info *s = info->subcommands; s && s->name && !status; s++) {
+        status = ica_buffer_printf(out, err, "  %-*s%s\n", SUBCOMMAND_INDENT, s->name, s->summary);
+    }
+    return status ? status : ica_buffer_printf(out, err, "\nExamples:\n%s", info->examples);
+}
+
+static enum ica_status append_overview(struct ica_buffer *out, struct ica_error *err)
 {
     enum ica_status status = ica_help_usage(out, err);
-    if (!status) {
-        status = ica_buffer_append_text(out, about, err);
-    }
-    return status ? status : ica_buffer_append_text(out, examples, err);
+    return status ? status : ica_buffer_append_text(out, overview, err);
 }
 
-enum ica_status ica_help_write(enum ica_command command, struct ica_buffer *out,
-                               struct ica_error *err)
+static enum ica_status write_program_help(struct ica_buffer *out, struct ica_error *err)
 {
-    const char *text = ica_commands[command].text;
-    enum ica_status status = text ? ica_buffer_append_text(out, text, err) : append_whole(out, err);
-    if (!status && text) {
-        status = append_options(command, out, err);
-    }
-    if (!status && text && ica_option_is_for(ica_option_find(command, "exclude"), command)) {
-        status = ica_buffer_append_text(out, exclude_text, err);
-    }
-    if (!status && command == ICA_COMMAND_CLUSTER) {
-        status = append_formats(out, err);
-    }
+    enum ica_status status = append_overview(out, err);
     if (!status) {
         status = ica_buffer_append_text(out, sources_text, err);
     }
-    return status ? status : append_exit_codes(out, err);
+    if (!status) {
+        status = append_exit_codes(out, err);
+    }
+    return status ? status
+                  : ica_buffer_append_text(
+                        out, "\nRun `image-cluster-ai --help-all` for every command and option.\n",
+                        err);
+}
+
+enum ica_status ica_help_write(struct ica_help_topic topic, struct ica_buffer *out,
+                               struct ica_error *err)
+{
+    const struct ica_command_info *info = info_of(topic);
+    if (!info->summary) {
+        return write_program_help(out, err);
+    }
+    enum ica_status status = ica_help_describe(topic, out, err);
+    if (!status) {
+        status = append_common_options(topic, out, err);
+    }
+    if (!status && info->subcommands) {
+        status = ica_buffer_printf(
+            out, err, "\nRun `image-cluster-ai %s SUBCOMMAND --help` for help on a subcommand.\n",
+            info->name);
+    }
+    return status;
+}
+
+/* A command or subcommand, then each of its subcommands, with a blank line before each. */
+static enum ica_status describe_tree(struct ica_help_topic topic, struct ica_buffer *out,
+                                     struct ica_error *err)
+{
+    enum ica_status status = ica_buffer_append_text(out, out->size ? "\n" : "", err);
+    if (!status) {
+        status = ica_help_describe(topic, out, err);
+    }
+    for (const struct ica_command_info *s = info_of(topic)->subcommands; s && s->name && !status;
+         s++) {
+        status = ica_buffer_append_text(out, "\n", err);
+        if (!status) {
+            status = ica_help_describe((struct ica_help_topic){topic.command, s}, out, err);
+        }
+    }
+    return status;
+}
+
+static enum ica_status describe_program(struct ica_buffer *out, struct ica_error *err)
+{
+    enum ica_status status = append_overview(out, err);
+    for (int c = ICA_COMMAND_UNSET + 1; c < ICA_COMMAND_COUNT && !status; c++) {
+        if (ica_commands[c].summary) {
+            status =
+                describe_tree((struct ica_help_topic){.command = (enum ica_command)c}, out, err);
+        }
+    }
+    return status;
+}
+
+enum ica_status ica_help_write_all(struct ica_help_topic topic, struct ica_buffer *out,
+                                   struct ica_error *err)
+{
+    enum ica_command command = info_of(topic)->summary ? topic.command : ICA_COMMAND_UNSET;
+    enum ica_status status = command ? describe_tree(topic, out, err) : describe_program(out, err);
+    if (!status) {
+        status = append_all_options(command, out, err);
+    }
+    return status ? status : ica_help_notes(out, err);
 }
 
 enum ica_status ica_help_notes(struct ica_buffer *out, struct ica_error *err)

@@ -10,12 +10,13 @@
 static const char files[] =
     ".SH FILES\n"
     ".TP\n.I /etc/image\\-cluster\\-ai/image\\-cluster\\-ai.conf\n"
-    "settings of the service image\\-cluster\\-ai.service, which is installed but not enabled:\n"
+    "configuration of image\\-cluster\\-ai.service, which is installed but not enabled:\n"
     ".B systemctl enable \\-\\-now image\\-cluster\\-ai\n"
     ".TP\n.I /usr/share/image\\-cluster\\-ai\nmodels and concepts\n"
     ".TP\n.I ~/.local/share/image\\-cluster\\-ai\n"
-    "models that were added, own concepts and the index of searches\n"
-    ".TP\n.I ~/.cache/image\\-cluster\\-ai\ncompiled models; can be deleted at any time\n";
+    "added models, custom concepts, collections and the search index\n"
+    ".TP\n.I ~/.cache/image\\-cluster\\-ai\ncache of compiled models and embeddings; can be "
+    "deleted at any time\n";
 
 /* Text as roff takes it: hyphens that can be copied, nothing that looks like a request. */
 static enum ica_status append(const char *text, size_t size, struct ica_buffer *out,
@@ -55,37 +56,39 @@ static enum ica_status append_text(const char *text, struct ica_buffer *out, str
     return status || !is_code ? status : ica_buffer_append_text(out, ".fi\n", err);
 }
 
+static enum ica_status append_topic(struct ica_help_topic topic, struct ica_buffer *out,
+                                    struct ica_error *err)
+{
+    struct ica_buffer text;
+    ica_buffer_init(&text, ICA_MAX_HELP_BYTES);
+    enum ica_status status = ica_buffer_printf(
+        out, err, ".SS %s%s%s\n", ica_command_name(topic.command), topic.subcommand ? " " : "",
+        topic.subcommand ? topic.subcommand->name : "");
+    if (!status) {
+        status = ica_help_describe(topic, &text, err);
+    }
+    if (!status) {
+        status = append_text(ica_buffer_text(&text), out, err);
+    }
+    ica_buffer_clear(&text);
+    return status;
+}
+
 static enum ica_status append_commands(struct ica_buffer *out, struct ica_error *err)
 {
     enum ica_status status = ica_buffer_append_text(out, ".SH COMMANDS\n", err);
     for (int c = ICA_COMMAND_UNSET + 1; c < ICA_COMMAND_COUNT && !status; c++) {
         const struct ica_command_info *info = &ica_commands[c];
+        struct ica_help_topic topic = {.command = (enum ica_command)c};
         if (info->summary) {
-            status = ica_buffer_printf(out, err, ".SS %s\n", info->name);
+            status = append_topic(topic, out, err);
         }
-        if (!status && info->summary) {
-            status = append_text(info->text ? info->text : info->summary, out, err);
-        }
-        if (!status && info->summary && !info->text) {
-            status = ica_buffer_append_text(out, "\n", err);
+        for (const struct ica_command_info *s = info->subcommands; s && s->name && !status; s++) {
+            topic.subcommand = s;
+            status = append_topic(topic, out, err);
         }
     }
     return status;
-}
-
-/* "For cluster, serve." */
-static enum ica_status append_takers(const struct ica_option *option, struct ica_buffer *out,
-                                     struct ica_error *err)
-{
-    const char *before = "\n.br\nFor ";
-    enum ica_status status = ICA_OK;
-    for (int c = ICA_COMMAND_UNSET + 1; c < ICA_COMMAND_COUNT && !status; c++) {
-        if (ica_commands[c].text && ica_option_is_for(option, (enum ica_command)c)) {
-            status = ica_buffer_printf(out, err, "%s%s", before, ica_commands[c].name);
-            before = ", ";
-        }
-    }
-    return status ? status : ica_buffer_append_text(out, ".\n", err);
 }
 
 static enum ica_status append_option(const struct ica_option *option, struct ica_buffer *out,
@@ -110,14 +113,13 @@ static enum ica_status append_option(const struct ica_option *option, struct ica
     if (!status) {
         status = ica_help_option_words(option, &words, err);
     }
-    if (!status && option->details) {
-        status = ica_buffer_printf(&words, err, " %s", option->details);
-    }
     if (!status) {
         status = append(ica_buffer_text(&words), words.size, out, err);
     }
     ica_buffer_clear(&words);
-    return status ? status : append_takers(option, out, err);
+    char commands[ICA_MAX_COMMAND_LIST];
+    ica_help_option_commands(option, commands, sizeof commands);
+    return status ? status : ica_buffer_printf(out, err, "\n.br\nFor %s.\n", commands);
 }
 
 static enum ica_status append_options(struct ica_buffer *out, struct ica_error *err)
@@ -141,11 +143,10 @@ enum ica_status ica_manual_write(const char *version, struct ica_buffer *out, st
         out, err,
         ".\\\" SPDX-License-Identifier: Apache-2.0\n"
         ".TH IMAGE\\-CLUSTER\\-AI 1 \"\" \"image\\-cluster\\-ai %s\" \"User Commands\"\n"
-        ".SH NAME\nimage\\-cluster\\-ai \\- group images by what they show and say what each group "
-        "is\n.SH SYNOPSIS\n.B image\\-cluster\\-ai\n.I command\n[\\fIoption\\fR]... "
-        "[\\fIargument\\fR]...\n.SH DESCRIPTION\nMany images in, meaningful groups out, each with "
-        "a "
-        "short description. Works offline.\n",
+        ".SH NAME\nimage\\-cluster\\-ai \\- group, search and clean up images by content\n"
+        ".SH SYNOPSIS\n.B image\\-cluster\\-ai\n.I command\n"
+        "[\\fIoption\\fR]... [\\fIargument\\fR]...\n"
+        ".SH DESCRIPTION\n" ICA_HELP_ABOUT,
         version);
     if (!status) {
         status = append_commands(out, err);

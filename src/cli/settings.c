@@ -308,8 +308,9 @@ enum ica_status ica_settings_read(struct ica_settings *settings, int argc, char 
         }
     }
     enum ica_status status = read_arguments(&reading, argc, argv, err);
-    if (status || settings->help || settings->version || settings->command == ICA_COMMAND_HELP ||
-        settings->command == ICA_COMMAND_VERSION || settings->command == ICA_COMMAND_UNSET) {
+    if (status || settings->help || settings->help_all || settings->version ||
+        settings->command == ICA_COMMAND_HELP || settings->command == ICA_COMMAND_VERSION ||
+        settings->command == ICA_COMMAND_UNSET) {
         return status; /* those answer whatever else is wrong */
     }
     status = read_environment(&reading, err);

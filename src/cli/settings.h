@@ -59,6 +59,7 @@ struct ica_settings {
     struct ica_grouping_options grouping; /* first: see there */
     enum ica_command command;
     bool help;          /* only say what the command does */
+    bool help_all;      /* the same, with every option */
     bool version;       /* only say which version this is */
     char *const *paths; /* what is left of the arguments */
     size_t n_paths;

@@ -41,6 +41,7 @@ static void test_words(void **state)
     assert_offers("help se", "search serve");
     assert_offers("-q s", "search serve");
     assert_offers("models re", "remove");
+    assert_offers("collections res", "restore");
     assert_offers("completion ", "bash zsh fish");
     assert_offers("cluster pho", ":files");
     assert_offers("serve ", "");

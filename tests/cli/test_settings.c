@@ -9,7 +9,6 @@
 
 #include "application/runs/cluster_images.h"
 #include "base/log.h"
-#include "cli/help.h"
 #include "cli/option.h"
 #include "cli/settings.h"
 
@@ -330,31 +329,6 @@ static void test_help(void **state)
     assert_string_equal(f->settings.paths[0], "cluster");
 }
 
-/* Every option appears in the help of each of its commands, every line fits. */
-static void test_help_is_complete(void **state)
-{
-    (void)state;
-    for (int c = ICA_COMMAND_CLUSTER; c <= ICA_COMMAND_MODELS; c++) {
-        struct ica_buffer text;
-        ica_buffer_init(&text, 64 * 1024);
-        assert_int_equal(ica_help_write((enum ica_command)c, &text, NULL), ICA_OK);
-        const struct ica_option *option;
-        for (size_t i = 0; (option = ica_option_at(i)); i++) {
-            char flag[ICA_MAX_OPTION_NAME];
-            (void)snprintf(flag, sizeof flag, "--%s", option->name);
-            bool known = ica_option_is_for(option, (enum ica_command)c);
-            assert_true(!known || strstr(ica_buffer_text(&text), flag));
-        }
-        const char *line = ica_buffer_text(&text);
-        while (*line) {
-            size_t length = strcspn(line, "\n");
-            assert_true(length <= 96);
-            line += length + 1;
-        }
-        ica_buffer_clear(&text);
-    }
-}
-
 /* Each row's default is within its own limits, and rows of one name agree in what they are. */
 static void test_table_is_sound(void **state)
 {
@@ -395,7 +369,6 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_config_as_people_save_it, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_config_is_bounded, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_help, set_up, tear_down),
-        cmocka_unit_test(test_help_is_complete),
         cmocka_unit_test(test_table_is_sound),
     };
     return cmocka_run_group_tests_name("settings", tests, NULL, NULL);

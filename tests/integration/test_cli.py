@@ -8,6 +8,7 @@ import os
 import pathlib
 import pty
 import re
+import shlex
 import shutil
 import signal
 import subprocess
@@ -511,10 +512,11 @@ class CliTest(unittest.TestCase):
 
     def test_help_version_models(self):
         for arguments in (["--help"], ["help"], ["cluster", "--help"], ["help", "serve"],
-                          ["health", "-h"], ["models", "--help"]):
+                          ["health", "-h"], ["models", "--help"], ["--help-all"]):
             done = run(*arguments)
             self.assertEqual((done.returncode, done.stderr), (OK, b""), arguments)
-            self.assertIn(b"Exit codes:", done.stdout)
+            self.assertIn(b"Examples:", done.stdout)
+            self.assertIn(b"Exit codes:", run(*arguments, "--help-all").stdout)
             self.assertIn(b"image-cluster-ai", done.stdout)
             self.assertEqual(run(*arguments, COLUMNS="40").stdout, done.stdout)
         version = run("version")
@@ -524,13 +526,28 @@ class CliTest(unittest.TestCase):
         self.assertEqual(models.returncode, OK, models.stderr)
         self.assertIn(b"efficientnet-lite2", models.stdout)
 
+    def test_help_of_subcommands(self):
+        text = run("collections", "merge", "--help").stdout
+        self.assertTrue(text.startswith(b"Usage: image-cluster-ai collections merge "), text)
+        self.assertEqual(run("help", "collections", "merge").stdout, text)
+        self.assertEqual(run("collections", "merge", "family", "3", "-h").stdout, text)
+        self.assertEqual(run("collections", "nonsense", "-h").stdout, run("collections", "-h").stdout)
+
+    def test_examples_use_valid_options(self):
+        examples = re.findall(r"^  image-cluster-ai ([^|>&\n]+)", run("--help-all").stdout.decode(), re.MULTILINE)
+        self.assertGreater(len(examples), 80)
+        for example in set(examples):
+            done = run(*shlex.split(example), "--help")  # flags are checked, and nothing runs
+            self.assertEqual((done.returncode, done.stderr), (OK, b""), example)
+
     def test_help_is_the_recorded_text(self):
-        for command in ("", "cluster", "search", "index", "collections", "serve", "worker", "health",
-                        "doctor", "models", "concepts", "keys"):
-            text = run(*command.split(), "--help").stdout.decode()
+        for name, arguments in {"help": "--help", "help-all": "--help-all", "help-cluster": "cluster --help",
+                                "help-collections": "collections --help",
+                                "help-collections-duplicates": "collections duplicates --help"}.items():
+            text = run(*arguments.split()).stdout.decode()
             # Some distributions lack some libraries.
-            text = re.sub(r"(\nFormats of images:\n)(  .*\n)+", r"\1", text)
-            path = HELP / f"help{command and '-'}{command}.txt"
+            text = re.sub(r"(\nImage formats:\n)(  .*\n)+", r"\1", text)
+            path = HELP / f"{name}.txt"
             if "ICA_TEST_UPDATE" in os.environ:
                 path.parent.mkdir(exist_ok=True)
                 path.write_text(text)

@@ -29,8 +29,8 @@ def run(*command, **options):
 
 
 def default_of(option):
-    """The default that `serve --help` tells."""
-    text = " ".join(run(PROGRAM, "serve", "--help").stdout.split())
+    """The default that `serve --help-all` tells."""
+    text = " ".join(run(PROGRAM, "serve", "--help-all").stdout.split())
     return re.search(rf"--{option} [A-Z]+ .*?default ([^\]]+)\]", text)[1]
 
 
@@ -54,7 +54,7 @@ class DockerTest(unittest.TestCase):
         self.assertEqual(self.stage.health_command(), ["image-cluster-ai", "health"])
 
     def test_the_variables_are_the_programs(self):
-        options = run(PROGRAM, "serve", "--help").stdout
+        options = run(PROGRAM, "serve", "--help-all").stdout
         for name in self.stage.environment():
             option = "--" + name.removeprefix("ICA_").lower().replace("_", "-")
             self.assertIn(option + " ", options, name)

@@ -42,7 +42,7 @@ def kustomize(folder):
 class ManifestTest(unittest.TestCase):
     def assert_options_exist(self, command, variables):
         """The program ignores unknown variables, so a typo would go unnoticed."""
-        options = run(support.PROGRAM, command, "--help").stdout.split()
+        options = run(support.PROGRAM, command, "--help-all").stdout.split()
         for name in variables:
             if name.startswith("ICA_"):
                 self.assertIn("--" + name.removeprefix("ICA_").lower().replace("_", "-"), options, command)

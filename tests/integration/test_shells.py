@@ -104,7 +104,7 @@ class Manual(unittest.TestCase):
         page = program("manual").replace("\\-", "-")
         for command in re.findall(r"image-cluster-ai ([a-z]+)", program("help").split("\n\n")[0]):
             self.assertIn(f".SS {command}\n", page)
-            for option in re.findall(r"^  (?:-\w,|   ) (--[a-z-]+)", program("help", command),
+            for option in re.findall(r"^  (?:-\w,|   ) (--[a-z-]+)", program(command, "--help-all"),
                                      re.MULTILINE):
                 self.assertIn(f"\\fB{option}\\fR", page)
 

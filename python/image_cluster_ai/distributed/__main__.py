@@ -28,7 +28,7 @@ def _parser() -> argparse.ArgumentParser:
     parser.add_argument("--single-machine-limit", metavar="N", type=int, default=SINGLE_MACHINE_LIMIT,
                         help="group up to N images on the driver, exactly as `image-cluster-ai cluster` does (default: %(default)s)")
     parser.add_argument("-q", "--quiet", action="store_true", help="print errors only")
-    shared = parser.add_argument_group("as in `image-cluster-ai cluster --help`")
+    shared = parser.add_argument_group("as in `image-cluster-ai cluster --help-all`")
     for name in NAMES:
         shared.add_argument(f"--{name.replace('_', '-')}", metavar="VALUE")
     return parser

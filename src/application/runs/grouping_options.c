@@ -34,20 +34,21 @@ static const struct ica_option options[] = {
     {.name = "describer", .type = ICA_OPTION_TEXT, INTO(describer),
      .group = "Model and descriptions", .argument = "NAME",
      .fallback = ICA_AUTO_DESCRIBER, .choices = describers,
-     .help = "`concepts` names each group in a few words, quickly; `cascade` has SigLIP look at a few "
-             "images of each group for better names; `zero-shot` uses the model's own text encoder; "
-             "`auto` is `zero-shot` for such a model, else `cascade` if SigLIP is installed, else `concepts`; "
-             "`smolvlm`, `florence` and `blip`, where their models are installed, caption a few pictures "
-             "of each group, in English; `openai` asks a captioning server; `none` leaves it",
+     .help = "how to name groups: `concepts` is fast and uses a few words; `cascade` improves "
+             "those names by running SigLIP on a few images per group; `zero-shot` uses the "
+             "model's own text encoder; `auto` is `zero-shot` if the model has one, else `cascade` "
+             "if SigLIP is installed, else `concepts`; `smolvlm`, `florence` and `blip`, if "
+             "installed, caption a few images per group in English; `openai` uses a captioning "
+             "server; `none` skips naming",
      .details = "`smolvlm`, `florence`, `blip` and `openai` take a second or more for each group."},
     {.name = "language", .type = ICA_OPTION_CHOICE, INTO(language),
      .group = "Model and descriptions", .argument = "CODE",
      .fallback = "en", .choices = ica_languages,
-     .help = "the language of the descriptions: English, Portuguese or Spanish"},
+     .help = "language of the group names"},
     {.name = "cluster-name", .type = ICA_OPTION_CHOICE, INTO(name_is_text),
      .group = "Model and descriptions", .argument = "WHAT",
      .fallback = "number", .choices = cluster_names,
-     .help = "whether \"name\" in json is a group's number or its description"},
+     .help = "whether \"name\" in JSON output is a group's number or its description"},
 };
 /* clang-format on */
 

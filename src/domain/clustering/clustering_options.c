@@ -60,27 +60,28 @@ static const struct ica_choice noise_policies[] = {
 const struct ica_option ica_clustering_option_table[] = {
     {.name = "strategy", .type = ICA_OPTION_CHOICE, INTO(strategy), GROUP, .argument = "NAME",
      .fallback = "auto", .choices = strategies,
-     .help = "`auto` needs no parameter; `hdbscan` goes by density, `agglomerative` joins what is near, "
-             "`kmeans` makes a number of groups; `poc` is the rule of the proof of concept (many small "
-             "groups); `events` finds trips and occasions by date and place",
+     .help = "clustering algorithm: `auto` needs no tuning; `hdbscan` is density-based; "
+             "`agglomerative` merges the nearest groups; `kmeans` makes a given number of groups; "
+             "`poc` matches the proof of concept (many small groups); `events` finds trips and "
+             "occasions by date and place",
      .details = "`agglomerative` and `kmeans` find the number of groups themselves if none is given."},
     {.name = "clusters", .type = ICA_OPTION_NUMBER, INTO(n_clusters), GROUP, .argument = "N",
      .fallback = "0", .min = 0, .max = ICA_MAX_CLUSTERS_ASKED, .strategies = AUTO | AGGLOMERATIVE | KMEANS,
-     .help = "how many groups; 0 means as many as are clearest",
-     .details = "Images that are alone count as groups. There are fewer if there are fewer different "
+     .help = "number of groups; 0 chooses it automatically",
+     .details = "An ungrouped image counts as a group. There are never more groups than distinct "
                 "images."},
     {.name = "granularity", .type = ICA_OPTION_REAL, INTO(granularity), GROUP, .argument = "X",
      .fallback = "0", .min = -1, .max = 1,
-     .help = "more groups (up to 1, each image alone) or fewer (down to -1, one group) than the "
-             "strategy found",
+     .help = "make the groups finer (up to 1, one per image) or coarser (down to -1, a single "
+             "group)",
      .details = "With `events`, 0.25 gives days and 0.5 moments."},
     {.name = "min-cluster-size", .type = ICA_OPTION_NUMBER, INTO(min_cluster_size), GROUP, .argument = "N",
      .fallback = ICA_TEXT_OF(ICA_DEFAULT_MIN_CLUSTER_SIZE),
      .min = ICA_MIN_MIN_CLUSTER_SIZE, .max = ICA_MAX_MIN_CLUSTER_SIZE, .strategies = HDBSCAN,
-     .help = "the fewest images that make a group"},
+     .help = "minimum number of images in a group"},
     {.name = "min-samples", .type = ICA_OPTION_NUMBER, INTO(min_samples), GROUP, .argument = "N",
      .fallback = "0", .min = 0, .max = ICA_MAX_MIN_SAMPLES, .strategies = HDBSCAN,
-     .help = "higher leaves more images ungrouped; 0 means as many as make a group"},
+     .help = "higher values leave more images ungrouped; 0 uses the minimum group size"},
     {.name = "cluster-selection-method", .type = ICA_OPTION_CHOICE, INTO(selection), GROUP,
      .argument = "NAME", .fallback = "eom", .choices = selections, .strategies = HDBSCAN,
      .help = "`eom` prefers large stable groups, `leaf` many fine ones"},
@@ -89,31 +90,31 @@ const struct ica_option ica_clustering_option_table[] = {
      .help = "do not split groups closer than this cosine distance"},
     {.name = "neighbours", .type = ICA_OPTION_CHOICE, INTO(neighbours), GROUP, .argument = "NAME",
      .fallback = "auto", .choices = neighbour_searches, .strategies = HDBSCAN | POC,
-     .help = "`exact` looks at every pair of images, `approximate` finds most neighbours in far less "
-             "time; `auto` is exact up to 150,000 images"},
+     .help = "nearest-neighbour search: `exact` compares every pair of images, `approximate` is "
+             "much faster and finds most neighbours; `auto` is exact up to 150,000 images"},
     {.name = "seed", .type = ICA_OPTION_NUMBER, INTO(seed), GROUP, .argument = "N",
      .fallback = "0", .min = 0, .max = ICA_MAX_SEED, .strategies = KMEANS,
-     .help = "another number starts it elsewhere",
-     .details = "The same number always gives the same groups."},
+     .help = "random seed",
+     .details = "The same seed always gives the same groups."},
     {.name = "linkage", .type = ICA_OPTION_CHOICE, INTO(linkage), GROUP, .argument = "NAME",
      .fallback = "average", .choices = linkages, .strategies = AGGLOMERATIVE,
-     .help = "groups join by the mean distance of their images, by the largest, or by Ward's method"},
+     .help = "how to measure the distance between groups: mean, maximum or Ward's method"},
     {.name = "distance-threshold", .type = ICA_OPTION_REAL, INTO(distance_threshold), GROUP,
      .argument = "X", .fallback = "-1", .min = -1, .max = ICA_MAX_DISTANCE_THRESHOLD,
      .strategies = AGGLOMERATIVE,
-     .help = "join groups up to this cosine distance (`ward`: cost), not down to a number; below 0 "
-             "means none",
-     .details = "The cost is the increase of the squared distances to the groups' means, which is the "
-                "cosine distance of two images and grows with the groups."},
+     .help = "merge groups up to this cosine distance (`ward`: cost) instead of down to a number "
+             "of groups; negative values disable it",
+     .details = "The cost is the increase in squared distances to the group means. For two images "
+                "it equals their cosine distance, and it grows with group size."},
     {.name = "noise", .type = ICA_OPTION_CHOICE, INTO(noise), GROUP, .argument = "WHAT",
      .fallback = "singletons", .choices = noise_policies, .strategies = BY_CONTENT,
-     .help = "images that fit nowhere: each on its own, all in one last group, or each to its "
-             "nearest group"},
+     .help = "what to do with ungrouped images: keep each on its own, collect them in one last "
+             "group, or assign each to its nearest group"},
     {.name = "duplicate-threshold", .type = ICA_OPTION_REAL, INTO(duplicate_threshold), GROUP,
      .argument = "X", .fallback = ICA_TEXT_OF(ICA_DEFAULT_DUPLICATE_THRESHOLD),
      .min = 0, .max = ICA_MAX_DUPLICATE_THRESHOLD,
-     .help = "images up to this cosine distance are looked at for near-duplicates (one picture that "
-             "was saved again, resized, cut a little or mirrored); 0 does not look for them"},
+     .help = "maximum cosine distance between near-duplicate candidates (re-saved, resized, "
+             "slightly cropped or mirrored copies); 0 disables detection"},
 };
 /* clang-format on */
 

@@ -25,20 +25,20 @@ static const struct ica_choice thumbnails[] = {
 /* clang-format off */
 static const struct ica_option fields[] = {
     {.name = "model", .type = ICA_OPTION_TEXT, INTO(embedder),
-     .help = "the model to look with, one of `/v1/models`: a name, or `name@version`",
-     .details = "Without it, the model that `/v1/info` names. It must come before the first file, "
-                "because images are looked at while the others are still on their way."},
+     .help = "embedding model from `/v1/models`: a name, or `name@version`",
+     .details = "Defaults to the model in `/v1/info`. It must precede the first file, because "
+                "images are embedded while the upload is still in progress."},
     {.name = "group-sizes", .type = ICA_OPTION_TEXT, INTO(groups),
-     .help = "describe known groups instead of finding any: `3,2` says that the first three images "
-             "are one group and the next two another",
+     .help = "describe the given groups instead of clustering: `3,2` means that the first three "
+             "images form one group and the next two another",
      .details = "Up to 100 sizes, which must add up to the number of images."},
     {.name = "preview", .type = ICA_OPTION_FLAG, INTO(wants_preview),
-     .help = "in a stream of events, send the groups with quick names as the event `preview` before "
-             "a describer that looks at pictures begins"},
+     .help = "in an event stream, send the groups with provisional names as a `preview` event "
+             "before a slower describer starts"},
     {.name = "thumbnails", .type = ICA_OPTION_CHOICE, INTO(thumbnails),
      .fallback = "none", .choices = thumbnails,
-     .help = "which images get a `thumbnail` in the answer: `none`; `foreign`, those in formats that "
-             "browsers cannot show, such as HEIC and TIFF; or `all`"},
+     .help = "which images get a `thumbnail` in the response: `none`; `foreign`, those in formats "
+             "that browsers cannot show, such as HEIC and TIFF; or `all`"},
 };
 /* clang-format on */
 

@@ -1,0 +1,267 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The help of the subcommands of `collections`. */
+#include "cli/subcommand_table.h"
+
+/* clang-format off */
+const struct ica_command_info ica_collections_subcommands[] = {
+    {.name = "list", .summary = "list the collections",
+     .usage = {"[OPTION]..."},
+     .text = "Lists the collections and their groupings.\n",
+     .examples = "  image-cluster-ai collections list\n"
+                 "  # List the collections of a running server\n"
+                 "  image-cluster-ai collections list --server http://nas:8001 --key-file key.txt\n",
+     .options = {{.name = "format", .help = "output format: table, json or csv"},
+                 {.name = "collections"}, {.name = "server"}, {.name = "key-file"}}},
+
+    {.name = "add", .summary = "create a collection from a folder",
+     .usage = {"[OPTION]... DIR"},
+     .text = "Embeds and groups the images in DIR and its subfolders, and saves the result as\n"
+             "a collection.\n",
+     .examples = "  image-cluster-ai collections add ~/Pictures --name family\n"
+                 "  # Group by trip and occasion, with names in Portuguese\n"
+                 "  image-cluster-ai collections add ~/Pictures --strategy events --language pt\n",
+     .options = {{.name = "name", .help = "name of the collection; by default, the folder's name"},
+                 {.name = "exclude"},
+                 {.name = "strategy", .help = "clustering algorithm; auto needs no tuning, and "
+                                              "events groups by date and place"},
+                 {.name = "clusters"}, {.name = "granularity"}, {.name = "language"},
+                 {.name = "embeddings"}, {.name = "collections"}, {.name = "quiet"}}},
+
+    {.name = "update", .summary = "pick up new, changed and deleted files",
+     .usage = {"[OPTION]... COLLECTION..."},
+     .text = "Scans the folder of each collection, embeds new and changed images, and updates\n"
+             "the groups. Your corrections are kept.\n",
+     .examples = "  image-cluster-ai collections update family\n"
+                 "  # Confirm that most of the files were deleted on purpose\n"
+                 "  image-cluster-ai collections update family --forget-missing\n",
+     .options = {{.name = "forget-missing"}, {.name = "exclude"}, {.name = "server"},
+                 {.name = "quiet"}}},
+
+    {.name = "relocate", .summary = "point a collection at its moved folder",
+     .usage = {"[OPTION]... COLLECTION DIR"},
+     .text = "Tells a collection that its folder is now DIR, and updates it. Your corrections\n"
+             "are kept.\n",
+     .examples = "  image-cluster-ai collections relocate family /media/disk/Pictures\n",
+     .options = {{.name = "server"}, {.name = "quiet"}}},
+
+    {.name = "show", .summary = "print or export the groups",
+     .usage = {"[OPTION]... COLLECTION"},
+     .text = "Prints the groups of a collection, or exports them as data, a gallery or\n"
+             "folders.\n",
+     .examples = "  image-cluster-ai collections show family\n"
+                 "  # Export for a spreadsheet\n"
+                 "  image-cluster-ai collections show family -f csv > groups.csv\n"
+                 "  # Copy the photos into one folder per group\n"
+                 "  image-cluster-ai collections show family --copy-to sorted/\n",
+     .options = {{.name = "grouping"},
+                 {.name = "format", .help = "output format: table, json, ndjson, csv, "
+                                            "csv-excel, html, coco or fiftyone"},
+                 {.name = "gallery"}, {.name = "copy-to"}, {.name = "link-to"}, {.name = "server"}}},
+
+    {.name = "search", .summary = "find images by text or by an example image",
+     .usage = {"[OPTION]... COLLECTION TEXT|IMAGE"},
+     .text = "Finds the images that best match TEXT, which can include dates and places, or\n"
+             "that look most like IMAGE. IMAGE is a path within the collection's folder.\n",
+     .examples = "  image-cluster-ai collections search family \"beach in Portugal 2024\"\n"
+                 "  # Find similar images\n"
+                 "  image-cluster-ai collections search family 2024/IMG_1414.JPG -n 5\n",
+     .options = {{.name = "limit"}, {.name = "threshold"},
+                 {.name = "language", .help = "language of the query, if it is ambiguous"},
+                 {.name = "format", .help = "output format: table, json or csv"},
+                 {.name = "server"}}},
+
+    {.name = "duplicates", .summary = "list near-duplicates and which copy to keep",
+     .usage = {"[OPTION]... COLLECTION"},
+     .text = "Lists each set of near-duplicates, with the copies to keep and why. Nothing is\n"
+             "ever deleted.\n",
+     .examples = "  image-cluster-ai collections duplicates family\n"
+                 "  # Move the redundant copies out of the folder, then undo that\n"
+                 "  image-cluster-ai collections duplicates family --move-rest ~/duplicates\n"
+                 "  image-cluster-ai collections duplicates family --move-back ~/duplicates\n",
+     .options = {{.name = "rest"}, {.name = "move-rest"}, {.name = "move-back"},
+                 {.name = "format", .help = "output format: table, json or csv"}}},
+
+    {.name = "bursts", .summary = "list bursts and the best shot of each",
+     .usage = {"[OPTION]... COLLECTION"},
+     .text = "Lists shots of one scene that were taken seconds apart, and marks the best of\n"
+             "each burst.\n",
+     .examples = "  image-cluster-ai collections bursts family\n",
+     .options = {{.name = "format", .help = "output format: table, json or csv"},
+                 {.name = "server"}}},
+
+    {.name = "clean-up", .summary = "set aside duplicates, bursts and bad shots",
+     .usage = {"[OPTION]... COLLECTION"},
+     .text = "Summarises the photos that you set aside, on the web page or with --accept.\n"
+             "Files stay in place until you use --move-to, and nothing is ever deleted.\n",
+     .examples = "  image-cluster-ai collections clean-up family\n"
+                 "  # Accept suggestions, move the photos out of the folder, then undo the move\n"
+                 "  image-cluster-ai collections clean-up family --accept duplicates,bursts\n"
+                 "  image-cluster-ai collections clean-up family --move-to ~/set-aside\n"
+                 "  image-cluster-ai collections clean-up family --move-back ~/set-aside\n",
+     .options = {{.name = "accept"}, {.name = "move-to"}, {.name = "move-back"},
+                 {.name = "format", .help = "output format: table, json or csv"}}},
+
+    {.name = "issues", .summary = "list blurred, dark, blank and foreign images",
+     .usage = {"[OPTION]... COLLECTION"},
+     .text = "Lists the images that have a quality flag, such as blurred, dark, blank or\n"
+             "foreign (unlike the rest of the collection).\n",
+     .examples = "  image-cluster-ai collections issues family\n"
+                 "  image-cluster-ai collections issues dataset --flag blurred,blank -f csv > issues.csv\n",
+     .options = {{.name = "flag"}, {.name = "format", .help = "output format: table, json or csv"},
+                 {.name = "server"}}},
+
+    {.name = "outliers", .summary = "list the images that fit their groups least",
+     .usage = {"[OPTION]... COLLECTION"},
+     .text = "Lists the images that are least typical of their groups, worst first. Foreign\n"
+             "and blank images lead the list.\n",
+     .examples = "  image-cluster-ai collections outliers dataset -n 50\n",
+     .options = {{.name = "limit"}, {.name = "grouping"},
+                 {.name = "format", .help = "output format: table, json or csv"},
+                 {.name = "server"}}},
+
+    {.name = "labels", .summary = "find mislabelled images",
+     .usage = {"[OPTION]... COLLECTION"},
+     .text = "Treats each image's folder as its label. Reports how well the groups agree with\n"
+             "the labels, and lists the images that are probably mislabelled.\n",
+     .examples = "  image-cluster-ai collections labels dataset\n"
+                 "  image-cluster-ai collections labels dataset -f csv > mislabelled.csv\n",
+     .options = {{.name = "limit"}, {.name = "grouping"},
+                 {.name = "format", .help = "output format: table, json or csv"}}},
+
+    {.name = "rename", .summary = "rename a group",
+     .usage = {"[OPTION]... COLLECTION GROUP NAME"},
+     .text = "Renames a group. GROUP is its name, or its number in `collections show`.\n",
+     .examples = "  image-cluster-ai collections rename family 3 \"Anna's birthday\"\n",
+     .options = {{.name = "grouping"}, {.name = "server"}}},
+
+    {.name = "merge", .summary = "merge groups",
+     .usage = {"[OPTION]... COLLECTION GROUP GROUP..."},
+     .text = "Merges two or more groups. GROUP is a name, or a number in `collections show`.\n",
+     .examples = "  image-cluster-ai collections merge family 3 7 12\n",
+     .options = {{.name = "grouping"}, {.name = "server"}}},
+
+    {.name = "move", .summary = "move images to another group",
+     .usage = {"[OPTION]... COLLECTION GROUP IMAGE..."},
+     .text = "Moves images to GROUP, which is a name or a number in `collections show`. IMAGE\n"
+             "is a path within the collection's folder. No file is moved.\n",
+     .examples = "  image-cluster-ai collections move family Beaches 2024/IMG_1414.JPG\n",
+     .options = {{.name = "grouping"}, {.name = "server"}}},
+
+    {.name = "split", .summary = "move images to a new group",
+     .usage = {"[OPTION]... COLLECTION IMAGE..."},
+     .text = "Creates a group from the given images. IMAGE is a path within the collection's\n"
+             "folder. No file is moved.\n",
+     .examples = "  image-cluster-ai collections split family 2024/IMG_1414.JPG 2024/IMG_1415.JPG\n",
+     .options = {{.name = "grouping"}, {.name = "server"}}},
+
+    {.name = "undo", .summary = "undo the last correction",
+     .usage = {"[OPTION]... COLLECTION"},
+     .text = "Undoes the last correction, such as a rename, merge or move. To bring back moved\n"
+             "files, use --move-back of `duplicates` or `clean-up`.\n",
+     .examples = "  image-cluster-ai collections undo family\n",
+     .options = {{.name = "server"}}},
+
+    {.name = "redo", .summary = "redo the last undone correction",
+     .usage = {"[OPTION]... COLLECTION"},
+     .text = "Reapplies the correction that was undone last.\n",
+     .examples = "  image-cluster-ai collections redo family\n",
+     .options = {{.name = "server"}}},
+
+    {.name = "regroup", .summary = "group again with other options",
+     .usage = {"[OPTION]... COLLECTION"},
+     .text = "Groups the images again, using the stored embeddings and keeping your\n"
+             "corrections. With --name, adds a grouping instead of changing the existing one.\n",
+     .examples = "  # Make the groups finer\n"
+                 "  image-cluster-ai collections regroup family --granularity 0.3\n"
+                 "  # Add a second grouping, by trip and occasion\n"
+                 "  image-cluster-ai collections regroup family --name trips --strategy events\n",
+     .options = {{.name = "name", .help = "add a grouping with this name"}, {.name = "grouping"},
+                 {.name = "strategy", .help = "clustering algorithm; auto needs no tuning, and "
+                                              "events groups by date and place"},
+                 {.name = "clusters"}, {.name = "granularity"}, {.name = "language"},
+                 {.name = "embeddings"}, {.name = "server"}}},
+
+    {.name = "compare", .summary = "compare two groupings",
+     .usage = {"[OPTION]... COLLECTION GROUPING GROUPING"},
+     .text = "Shows how the groups of one grouping map to those of another. GROUPING is a name\n"
+             "or a number.\n",
+     .examples = "  image-cluster-ai collections regroup family --name twelve --clusters 12\n"
+                 "  image-cluster-ai collections compare family 1 twelve\n",
+     .options = {{.name = "format", .help = "output format: table, json or csv"},
+                 {.name = "server"}}},
+
+    {.name = "import", .summary = "add a grouping from a file or from folder names",
+     .usage = {"[OPTION]... COLLECTION [LIST]"},
+     .text = "Adds a grouping from LIST, which is a CSV file, or JSON from this program, COCO\n"
+             "or FiftyOne. Without LIST, each subfolder becomes a group.\n",
+     .examples = "  image-cluster-ai collections import dataset labels.csv --name labels\n"
+                 "  # Name the columns, if they are not recognised\n"
+                 "  image-cluster-ai collections import shop products.csv --path-column photo --label-column department\n",
+     .options = {{.name = "name", .help = "name of the new grouping"}, {.name = "path-column"},
+                 {.name = "label-column"}}},
+
+    {.name = "sidecars", .summary = "export the groups as XMP keywords",
+     .usage = {"[OPTION]... COLLECTION DIR"},
+     .text = "Writes the groups as keywords into XMP sidecar files under DIR, for photo\n"
+             "managers to import.\n",
+     .examples = "  image-cluster-ai collections sidecars family xmp/ --sidecar-names lightroom\n",
+     .options = {{.name = "sidecar-names"}, {.name = "grouping"}}},
+
+    {.name = "share", .summary = "share a collection with an API key",
+     .usage = {"[OPTION]... COLLECTION [KEY]"},
+     .text = "Gives another API key access to a collection. KEY is its name or id. Without\n"
+             "KEY, lists the keys that have access.\n",
+     .examples = "  image-cluster-ai collections share family anna --read-only\n"
+                 "  # List who has access\n"
+                 "  image-cluster-ai collections share family\n",
+     .options = {{.name = "read-only"}, {.name = "server"}, {.name = "key-file"}}},
+
+    {.name = "unshare", .summary = "stop sharing a collection with an API key",
+     .usage = {"[OPTION]... COLLECTION KEY"},
+     .text = "Removes an API key's access to a collection. KEY is its name or id.\n",
+     .examples = "  image-cluster-ai collections unshare family anna\n",
+     .options = {{.name = "server"}, {.name = "key-file"}}},
+
+    {.name = "transfer", .summary = "make another API key the owner",
+     .usage = {"[OPTION]... COLLECTION KEY"},
+     .text = "Makes KEY, a name or an id, the owner of a collection. The previous owner loses\n"
+             "access.\n",
+     .examples = "  image-cluster-ai collections transfer family anna\n",
+     .options = {{.name = "server"}, {.name = "key-file"}}},
+
+    {.name = "remove", .summary = "delete a collection",
+     .usage = {"[OPTION]... COLLECTION"},
+     .text = "Deletes a collection with its groupings, corrections and uploaded images. A\n"
+             "folder that it was created from is not touched.\n",
+     .examples = "  image-cluster-ai collections remove family\n",
+     .options = {{.name = "collections"}, {.name = "server"}}},
+
+    {.name = "backup", .summary = "back up all collections",
+     .usage = {"[OPTION]... DIR"},
+     .text = "Copies the collection store to DIR, even while a server is running. Photos in\n"
+             "your own folders are not copied.\n",
+     .examples = "  image-cluster-ai collections backup /media/disk/groups\n"
+                 "  # Open the backup without restoring it\n"
+                 "  image-cluster-ai collections list --collections /media/disk/groups\n",
+     .options = {{.name = "force", .help = "replace an earlier backup in DIR"},
+                 {.name = "collections"}}},
+
+    {.name = "restore", .summary = "restore a backup",
+     .usage = {"[OPTION]... DIR"},
+     .text = "Verifies the backup in DIR and makes it the collection store. The previous store\n"
+             "is kept.\n",
+     .examples = "  image-cluster-ai collections restore /media/disk/groups\n",
+     .options = {{.name = "force", .help = "accept a backup with missing files or a wrong checksum"},
+                 {.name = "collections"}}},
+
+    {.name = "migrate", .summary = "copy all collections to another store",
+     .usage = {"[OPTION]... FROM TO"},
+     .text = "Copies all collections, their uploaded images and the API keys into an empty\n"
+             "store, and verifies the copy. FROM and TO are folders or postgres:// URLs. Stop\n"
+             "the servers first. If it is interrupted, run it again to resume.\n",
+     .examples = "  image-cluster-ai collections migrate /srv/groups postgres://ica@db/ica --to-blobs s3://photos/ica\n",
+     .options = {{.name = "from-blobs"}, {.name = "to-blobs"}, {.name = "keys"}, {.name = "quiet"}}},
+
+    {0},
+};
+/* clang-format on */
