@@ -4,7 +4,7 @@
 #
 #   ./run.sh                   serve the API on port 8001 and the web client on port 8082
 #   ./run.sh cluster DIR       any command of the program; see ./run.sh --help
-#   ./run.sh --no-siglip ...   do not download SigLIP (815 MB); so does ICA_SKIP_SIGLIP=1
+#   ./run.sh --no-siglip ...   do not download SigLIP (815 MB); or set ICA_SKIP_SIGLIP=1
 set -euo pipefail
 # shellcheck source=tools/common.sh disable=SC2154
 source "$(dirname "${BASH_SOURCE[0]}")/tools/common.sh"
@@ -21,7 +21,7 @@ done
 set -- "${arguments[@]}"
 
 "$root/tools/setup.sh" run
-build_preset release || die "the program could not be built; the messages above say why."
+build_preset release || die "the build failed; see the messages above."
 
 if (($# == 0)); then
     set -- serve

@@ -47,7 +47,7 @@ main() {
         *)
             while (($# > 0)) && [[ $1 != -* ]]; do
                 if [[ " ${all_presets[*]} " != *" $1 "* ]]; then
-                    die "there is no tier or preset $1; there are: all quick ${all_presets[*]}."
+                    die "unknown tier or preset $1; expected one of: all quick ${all_presets[*]}."
                 fi
                 presets+=("$1")
                 shift
@@ -56,7 +56,7 @@ main() {
     esac
     "$root/tools/setup.sh" "${setup[@]}"
     if $builds_release; then # what ./run.sh builds
-        build_preset release || die "the release build failed; the messages above say why."
+        build_preset release || die "the release build failed; see the messages above."
     fi
     # One preset at a time: a test marked RUN_SERIAL must have the machine to itself.
     for preset in "${presets[@]}"; do

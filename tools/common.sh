@@ -10,7 +10,7 @@ say() {
 }
 
 die() {
-    printf '\nCannot go on: %s\n' "$1" >&2
+    printf '\nError: %s\n' "$1" >&2
     shift
     if (($# > 0)); then
         printf '%s\n' "$@" >&2
@@ -41,7 +41,7 @@ show_build() {
 forget_moved_build() {
     local cache=$1/CMakeCache.txt
     if [[ -f $cache ]] && ! grep -qxF "CMAKE_HOME_DIRECTORY:INTERNAL=$root" "$cache"; then
-        say "The project was moved: configuring $(basename "$1") afresh."
+        say "The project was moved: reconfiguring $(basename "$1")."
         rm -rf "$1"
     fi
 }

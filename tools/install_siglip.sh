@@ -41,7 +41,7 @@ is_installed() {
 
 download() {
     say "Installing SigLIP for better group names and text search: 815 MB to download, 1 GB on disk."
-    say "To do without it, use ./run.sh --no-siglip or ICA_SKIP_SIGLIP=1, or press Ctrl-C now."
+    say "To skip it, use ./run.sh --no-siglip or ICA_SKIP_SIGLIP=1, or press Ctrl-C now."
     trap : INT
     "$program" models pull "$model" --fail-fast >/dev/null </dev/null
 }

@@ -81,7 +81,7 @@ check_distribution() {
     local ID="" VERSION_ID="" oldest
     if ! command -v apt-get >/dev/null || ! command -v dpkg-query >/dev/null; then
         die "this system has no apt; Debian 12 or newer or Ubuntu 22.04 or newer is needed." \
-            "Install what tools/packages.txt lists (names are Debian's), then start again with" \
+            "Install what tools/packages.txt lists (names are Debian's), then try again with" \
             "    ICA_SKIP_PACKAGES=1 $root/run.sh"
     fi
     # shellcheck source=/dev/null
@@ -108,20 +108,20 @@ as_root() {
 install_packages() {
     local lines=$1 packages
     readarray -t packages < <(cut -f 1 <<<"$lines")
-    say "System packages that are missing:"
+    say "Missing system packages:"
     while IFS=$'\t' read -r package reason; do
         say "$(printf '    %-28s %s' "$package" "$reason")"
     done <<<"$lines"
     if ((EUID != 0)) && ! sudo -n true 2>/dev/null; then
-        die "installing them needs root. Please run this, then start again:" \
+        die "installing them needs root. Please run this, then try again:" \
             "    sudo apt-get update &&" \
             "    sudo apt-get install --no-install-recommends ${packages[*]}"
     fi
     say "Installing them ..."
     if ! as_root apt-get install -y -q --no-install-recommends "${packages[@]}" >"$log" 2>&1; then
         tail -n 15 "$log" >&2
-        die "apt-get could not install the packages (its last words are above)." \
-            "Is there a network, and does 'apt-get update' work?"
+        die "apt-get could not install the packages (see its output above)." \
+            "Check the network, and that 'apt-get update' works."
     fi
 }
 
@@ -143,7 +143,7 @@ system_packages() {
     if [[ -n $lines ]]; then
         if ((EUID == 0)) || sudo -n true 2>/dev/null; then
             say "Refreshing the list of system packages ..."
-            as_root apt-get update -q >"$log" 2>&1 || say "    not reachable; the old list will do"
+            as_root apt-get update -q >"$log" 2>&1 || say "    not reachable; using the existing list"
             lines=$(missing "$@")
         fi
         install_packages "$lines"
@@ -183,13 +183,13 @@ explain_failed_fetch() {
     if grep -qi 'no space left' "$log"; then
         die "the disk is full ($deps)."
     elif grep -qi 'do not match the hashes' "$log"; then
-        die "the file received for $1 is not the one that is pinned (its SHA-256 differs)." \
-            "Nothing of it was used. Try again; if it stays so, a proxy or mirror changes the file."
+        die "the file received for $1 does not match its pinned SHA-256." \
+            "It was not used. Try again; if this persists, a proxy or mirror is altering the file."
     elif grep -qiE 'connection|timed out|resolution|resolve|unreachable|retrying|proxy' "$log"; then
         die "$1 could not be fetched: the Python package index cannot be reached." \
-            "Check the network (and https_proxy), then start again; nothing fetched so far is lost."
+            "Check the network (and https_proxy), then try again; nothing fetched so far is lost."
     fi
-    die "$1 could not be fetched (pip's last words are above)."
+    die "$1 could not be fetched (see pip's output above)."
 }
 
 # ---- OpenVINO ------------------------------------------------------------------------------------
@@ -204,7 +204,7 @@ openvino() {
     case $machine in
         x86_64) platform=manylinux_2_28_x86_64 ;;
         aarch64) platform=manylinux_2_35_aarch64 ;;
-        *) die "there is no OpenVINO for $machine; x86-64 and arm64 are supported." \
+        *) die "OpenVINO is not available for $machine; x86-64 and arm64 are supported." \
             "OpenVINO_DIR may name one that you built yourself." ;;
     esac
     fetch "OpenVINO $(sed -n 's/^openvino==\([0-9.]*\).*/\1/p' "$pin")" "60 MB" "$pin" \
@@ -224,10 +224,10 @@ model() {
     local name=$1 manifest=$root/models/$1.json folder=$deps/models/$1
     local converter=$root/tools/convert_efficientnet_lite.py
     if [[ ! -f $manifest ]]; then
-        die "there is no model $name. Known: $(known_models)"
+        die "unknown model $name. Expected one of: $(known_models)"
     fi
     if ! grep -q '"package":' "$manifest"; then
-        die "$name is pulled, not made here: image-cluster-ai models pull $name"
+        die "$name is not built by this script. Download it with: image-cluster-ai models pull $name"
     fi
     if cmp -s "$manifest" "$folder/.manifest" && [[ -f $folder/model.xml && -f $folder/model.bin ]]
     then
@@ -301,7 +301,7 @@ node_tools() {
     if ! (cd "$scratch/$1" && PATH=$deps/node/bin:$PATH npm ci --ignore-scripts --no-audit --no-fund) \
         >"$log" 2>&1; then
         tail -n 15 "$log" >&2
-        die "npm could not fetch $what (its last words are above)."
+        die "npm could not fetch $what (see its output above)."
     fi
     cp "$pins/package-lock.json" "$scratch/$1/.pin"
     rm -rf "$folder"
@@ -314,7 +314,7 @@ ray_packages() {
         say "Fetching Ray, pyarrow and DuckDB (200 MB) ..."
     fi
     python3 -B "$root/tests/python/ray_environment.py" ||
-        die "the packages of tests/python/ray.txt could not be installed (pip's last line is above)."
+        die "the packages of tests/python/ray.txt could not be installed (see pip's output above)."
 }
 
 # conda_programs NAME WHAT: what tools/NAME.txt pins goes to deps/NAME. Without micromamba, the tests
@@ -331,7 +331,7 @@ conda_programs() {
         --file "$pin" >"$log" 2>&1; then
         tail -n 15 "$log" >&2
         rm -rf "$folder"
-        die "micromamba could not install $what (its last lines are above)."
+        die "micromamba could not install $what (see its output above)."
     fi
     cp "$pin" "$folder/.pin"
 }

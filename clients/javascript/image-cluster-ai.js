@@ -74,7 +74,7 @@ async function follow({ body }, hear) {
     while (!found) {
       const { done, value } = await received(reader.read());
       if (done) {
-        throw new ImageClusterError({ detail: "The server ended the connection before it was done." });
+        throw new ImageClusterError({ detail: "The server closed the connection before the response was complete." });
       }
       const [end, ...others] = value.split("\n");
       line += end;

@@ -46,7 +46,7 @@ def _connected(url: str) -> Iterator[None]:
     try:
         yield
     except (ConnectionError, HTTPException) as failure:
-        raise make_error(f"{url} does not answer: {failure}", _NO_ANSWER) from failure
+        raise make_error(f"Cannot reach {url}: {failure}", _NO_ANSWER) from failure
 
 
 class ServedResult(Result):
@@ -65,7 +65,7 @@ class ServedResult(Result):
     def write(self, kind: str) -> str:
         """Only as json: other formats are made where the images are."""
         if kind != "json":
-            raise Error(f"A server's result can be written as json, not as {kind}.")
+            raise Error(f"A result from a server can only be written as json, not as {kind}.")
         return json.dumps(self.document, ensure_ascii=False)
 
     def _thumbnail(self, number: int) -> bytes:
@@ -110,7 +110,7 @@ class Client:
         try:
             problem = json.loads(text)
         except ValueError:  # of a proxy, say
-            problem = {"status": response.status, "detail": f"{self.url} answers {response.status} {response.reason}."}
+            problem = {"status": response.status, "detail": f"{self.url} returned {response.status} {response.reason}."}
         raise _error_of(problem)
 
     def read(self, method: str, path: str, **request: Any) -> Any:
@@ -128,7 +128,7 @@ class Client:
                     event = value.decode()
                 elif name == b"data":
                     yield event, json.loads(value)
-            raise ConnectionError("it ended too early")
+            raise ConnectionError("the response ended early")
 
     def _suffixes(self) -> tuple[str, ...]:
         """Of what the server reads."""

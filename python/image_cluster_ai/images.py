@@ -33,7 +33,7 @@ def _png(pixels: Any) -> bytes:
     if array.ndim == 2:
         array = array[:, :, None]
     if array.dtype != np.uint8 or array.ndim != 3 or array.shape[2] not in _PNG_COLOURS:
-        raise TypeError("An image as an array has the shape (height, width) or (height, width, 1 to 4) and the type "
+        raise TypeError("An image array must have shape (height, width) or (height, width, 1 to 4) and dtype "
                         f"uint8, not {array.shape} and {array.dtype}.")
     height, width, channels = array.shape
     rows = np.zeros((height, 1 + width * channels), np.uint8)  # each begins with its filter: none
@@ -71,7 +71,7 @@ def as_file(image: Image) -> bytes:
         return _from_pillow(image)
     if hasattr(image, "__array__"):
         return _png(image)
-    raise TypeError(f"An image is a path, bytes, a picture of Pillow's or an array, not {type(image).__name__}.")
+    raise TypeError(f"An image must be a path, bytes, a Pillow image or an array, not {type(image).__name__}.")
 
 
 def _is_one(images: object) -> bool:

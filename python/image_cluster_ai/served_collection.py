@@ -137,7 +137,7 @@ class Collection:
         for known in self._list("groups", members=1):
             if known["name"] == group:
                 return int(known["id"])
-        raise make_error(f'There is no group "{group}".', NOT_FOUND)
+        raise make_error(f'Group "{group}" not found.', NOT_FOUND)
 
     def _numbers(self, images: Iterable[str]) -> list[int]:
         numbers = self.images

@@ -19,7 +19,7 @@ def pointer(array: npt.NDArray[Any]) -> Any:
 def as_rows(vectors: npt.ArrayLike) -> npt.NDArray[np.float32]:
     rows = np.ascontiguousarray(vectors, np.float32)
     if rows.ndim != 2:
-        raise ValueError(f"Vectors are the rows of a table, not an array of shape {rows.shape}.")
+        raise ValueError(f"Expected a 2D array with one embedding per row, got shape {rows.shape}.")
     return rows
 
 
@@ -43,7 +43,7 @@ def neighbours(vectors: npt.ArrayLike, queries: npt.ArrayLike, k: int = 10,
     """The `k` rows of `vectors` nearest to each query, exactly: their numbers and cosines, nearest first."""
     rows, wanted = as_rows(vectors), as_rows(queries)
     if rows.shape[1] != wanted.shape[1]:
-        raise ValueError(f"Vectors of {rows.shape[1]} and of {wanted.shape[1]} numbers cannot be compared.")
+        raise ValueError(f"Cannot compare embeddings with {rows.shape[1]} and {wanted.shape[1]} dimensions.")
     indices = np.empty((len(wanted), k), np.int64)
     cosines = np.empty((len(wanted), k), np.float64)
     native.call("icai_neighbours", pointer(rows), *rows.shape, pointer(wanted), len(wanted), k, pointer(indices),

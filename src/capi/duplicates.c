@@ -72,7 +72,7 @@ int icai_near_duplicates(const float vectors[], size_t n, size_t dim,
     enum ica_status status =
         dim == 0 || n > INT32_MAX
             ? ica_error_set(&reason, ICA_EINVALID,
-                            "Expected up to %d vectors of at least one number each.", INT32_MAX)
+                            "Expected up to %d embeddings with at least one dimension.", INT32_MAX)
             : ica_capi_settings_read(&settings, ICA_CAPI_VECTORS, options, &reason);
     for (size_t i = 0; i < n && !status; i++) {
         sets[i] = ICA_NOISE;

@@ -54,7 +54,7 @@ int icai_result_write(const struct icai_result *result, const char *format, char
     ica_buffer_init(&out, MAX_REPORT_BYTES);
     enum ica_status status =
         report ? report->write(&result->base, &options, &out, &reason)
-               : ica_error_set(&reason, ICA_EINVALID, "There is no format \"%.80s\".", format);
+               : ica_error_set(&reason, ICA_EINVALID, "Unknown format \"%.80s\".", format);
     if (status) {
         ica_buffer_clear(&out);
     }

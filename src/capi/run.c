@@ -17,8 +17,7 @@ static enum ica_status read_again(struct ica_file_source *self, size_t file, str
     struct icai_run *run = (struct icai_run *)self;
     return file < run->feed.n_names
                ? ica_file_source_read(&run->feed.files, file, out, err)
-               : ica_error_set(err, ICA_ENOTFOUND,
-                               "Of images that are given as bytes, nothing is kept.");
+               : ica_error_set(err, ICA_ENOTFOUND, "Images passed as bytes are not stored.");
 }
 
 /* Let the model of the settings look at the images, if they name one. */
@@ -93,7 +92,7 @@ int icai_run_add_paths(struct icai_run *run, const char *const paths[], size_t n
     enum ica_status status = ICA_OK;
     if (n == 0 || run->feed.first_path || run->n_contents > 0) {
         status = ica_error_set(&reason, ICA_EINVALID,
-                               "Paths are to be given all at once, before any other image.");
+                               "Pass all paths in one call, before any other image.");
     }
     if (!status) {
         status = ica_feed_find(&run->feed, &run->settings.base, (char *const *)(uintptr_t)paths, n,

@@ -57,14 +57,15 @@ static enum ica_status check(enum ica_capi_reader reader, const char *text, stru
         [ICA_CAPI_ENGINE] = "opening an engine",
         [ICA_CAPI_EMBEDDING] = "embedding images",
         [ICA_CAPI_CLUSTERING] = "grouping images",
-        [ICA_CAPI_VECTORS] = "grouping vectors",
+        [ICA_CAPI_VECTORS] = "grouping embeddings",
     };
     char name[ICA_MAX_OPTION_NAME];
     (void)snprintf(name, sizeof name, "%.*s", (int)strcspn(text, "="), text);
     const struct ica_option *option = ica_option_find(ICA_COMMAND_CLUSTER, name);
     return !option || is_for(reader, option)
                ? ICA_OK
-               : ica_error_set(err, ICA_EINVALID, "%s is no option of %s.", name, readers[reader]);
+               : ica_error_set(err, ICA_EINVALID, "%s is not a valid option for %s.", name,
+                               readers[reader]);
 }
 
 /* Fill the settings' lists with what the command line would get. The arguments change places while

@@ -197,7 +197,7 @@ enum ica_status ica_details_unpack(const struct icai_features *stored,
     }
     if (details.model != model_checksum(model) || stored->dim != model->dim) {
         return ica_error_set(err, ICA_EINVALID,
-                             "The stored features were made with another model than %s.",
+                             "The stored features were made with a model other than %s.",
                              model->name);
     }
     size_t class_bytes = model->n_classes * sizeof(float);

@@ -18,7 +18,8 @@ static enum ica_status read_language(const char *code, enum ica_language *out,
             return ICA_OK;
         }
     }
-    return ica_error_set(err, ICA_EINVALID, "The language \"%.20s\" is not en, pt or es.", code);
+    return ica_error_set(err, ICA_EINVALID,
+                         "Unsupported language \"%.20s\"; expected en, pt or es.", code);
 }
 
 static enum ica_status list_unknown(const struct ica_text_query *query, char **out,
@@ -58,9 +59,9 @@ int icai_match_text(struct icai_engine *engine, const char *text, const char *la
     enum ica_language preferred = ICA_LANGUAGE_EN;
     enum ica_status status = read_language(language, &preferred, &reason);
     if (!status && dim != model->dim) {
-        status =
-            ica_error_set(&reason, ICA_EINVALID, "Model %s gives vectors of %zu numbers, not %zu.",
-                          model->name, model->dim, dim);
+        status = ica_error_set(&reason, ICA_EINVALID,
+                               "Model %s produces embeddings with %zu dimensions, not %zu.",
+                               model->name, model->dim, dim);
     }
     status = status ? status : ica_text_search_require_first_pass(&engine->ports, &reason);
     status =

@@ -127,7 +127,8 @@ int icai_neighbours(const float vectors[], size_t n, size_t dim, const float que
     struct search search = {0};
     enum ica_status status =
         k == 0 || k > n || n >= ICA_NO_NEIGHBOUR || dim == 0
-            ? ica_error_set(&reason, ICA_EINVALID, "Of %zu vectors, 1 to %zu can be the nearest.",
+            ? ica_error_set(&reason, ICA_EINVALID,
+                            "With %zu embeddings, the number of neighbours must be from 1 to %zu.",
                             n, n)
             : ica_cosine_distance_init(&search.rows, vectors, n, dim, NULL, &reason);
     if (!status) {

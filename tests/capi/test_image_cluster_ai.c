@@ -92,8 +92,8 @@ static void test_wrong_options_are_refused(void **state)
     (void)state;
     assert_refused("min-cluster-sizes=3", "did you mean --min-cluster-size?");
     assert_refused("min-cluster-size=none", "--min-cluster-size");
-    assert_refused("device=cpu", "device is no option of grouping vectors.");
-    assert_refused("gallery=page.html", "gallery is no option of grouping vectors.");
+    assert_refused("device=cpu", "device is not a valid option for grouping embeddings.");
+    assert_refused("gallery=page.html", "gallery is not a valid option for grouping embeddings.");
 }
 
 static int stop(void *context, const char *stage, size_t done, size_t total)

@@ -70,11 +70,11 @@ test("what goes wrong is an error with the server's sentence", async () => {
   const pictures = samples(1).map(picture);
   await assert.rejects(client.cluster(pictures, { clusters: "many" }), (error) => {
     assert.ok(error instanceof ImageClusterError);
-    assert.match(error.message, /"clusters" has the invalid value "many": expected a whole number/);
+    assert.match(error.message, /"clusters" has the invalid value "many"; expected a whole number/);
     return error.field === "clusters" && error.status === 422;
   });
   await assert.rejects(new Client(server.api).collections(), { status: 401 });
-  await assert.rejects(client.similar("mug-1.jpg", { limit: 0 }), /^ImageClusterError: limit: It must be a whole number/);
+  await assert.rejects(client.similar("mug-1.jpg", { limit: 0 }), /^ImageClusterError: limit: The value must be a whole number/);
   await assert.rejects(client.cluster([{ name: "a.jpg", data: new Blob(["no picture"]) }]), /a\.jpg/);
   const broken = new Client(`http://${addressOf(other)}/`);
   for (const call of [() => broken.collections(), () => broken.cluster(pictures)]) {

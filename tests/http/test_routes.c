@@ -218,7 +218,7 @@ static void test_open_parts(void **state)
 static void test_what_is_not_there(void **state)
 {
     expect(state, "GET", "/v1/things/a/b", "", "", 404,
-           "Near it are GET /v1/things/{id}, PATCH /v1/things/{id}, DELETE /v1/things/{id};");
+           "Similar routes: GET /v1/things/{id}, PATCH /v1/things/{id}, DELETE /v1/things/{id}.");
     assert_null(strstr(reply, "/v1/numbers"));
     expect(state, "GET", "/v1/nothing", "", "", 404, "GET /v1/numbers");
     expect(state, "PUT", "/v1/things/a", "", "", 405,
@@ -243,12 +243,12 @@ static void test_revisions(void **state)
     static const char change[] = "{\"name\":\"second\"}";
     expect(state, "PATCH", "/v1/things/a", JSON, change, 428, "If-Match");
     (void)snprintf(known, sizeof known, JSON "If-Match: W/%s\r\n", etag);
-    expect(state, "PATCH", "/v1/things/a", known, change, 412, "read it again");
+    expect(state, "PATCH", "/v1/things/a", known, change, 412, "Read it again");
     (void)snprintf(known, sizeof known, JSON "If-Match: %s\r\n", etag);
     expect(state, "PATCH", "/v1/things/a", known, change, 200, "second");
     served_header(reply, "ETag", etag);
     assert_string_equal(etag, "\"0000000000000002\"");
-    expect(state, "PATCH", "/v1/things/a", known, "{\"name\":\"third\"}", 412, "read it again");
+    expect(state, "PATCH", "/v1/things/a", known, "{\"name\":\"third\"}", 412, "Read it again");
     served_header(reply, "ETag", etag);
     assert_string_equal(etag, "");
     expect(state, "PATCH", "/v1/things/a", JSON "If-Match: *\r\n", "{}", 200, "second");
@@ -263,7 +263,7 @@ static void test_members(void **state)
     served_header(reply, "Location", location);
     assert_string_equal(location, "/v1/members/1");
     static const char *const wrong[][3] = {
-        {"{}", "size", "must be given"},
+        {"{}", "size", "is required"},
         {"{\"size\":11}", "size", "a whole number from 1 to 10"},
         {"{\"size\":1.5}", "size", "a whole number"},
         {"{\"size\":\"1\"}", "size", "a whole number"},
@@ -274,7 +274,7 @@ static void test_members(void **state)
         {"{\"size\":1,\"sizes\":[1,2,3,4]}", "sizes", "up to 3 whole numbers from 0 to 9"},
         {"{\"size\":1,\"sizes\":[-1]}", "sizes", "up to 3"},
         {"{\"size\":1,\"sizes\":1}", "sizes", "up to 3"},
-        {"{\"size\":1,\"colours\":1}", "colours", "but size, real, flag, colour, sizes."},
+        {"{\"size\":1,\"colours\":1}", "colours", "expected one of size, real, flag, colour, sizes."},
     };
     for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
         char field[64];
@@ -308,7 +308,7 @@ static void test_depth_of_json(void **state)
         body[begin + 2 * (depth - 1)] = '}';
         bool fits = depth <= ICA_MAX_HTTP_JSON_DEPTH;
         expect(state, "POST", "/v1/members", JSON, body, fits ? 422 : 400,
-               fits ? "must be given" : "more than 32 times, at byte");
+               fits ? "is required" : "more than 32 levels deep, at byte");
     }
 }
 
@@ -350,8 +350,8 @@ static void test_half_a_body_changes_nothing(void **state)
 
 static void test_body_that_may_be_missing(void **state)
 {
-    expect(state, "POST", "/v1/perhaps", "", "", 422, "must be given");
-    expect(state, "POST", "/v1/perhaps", "", "whatever", 422, "must be given");
+    expect(state, "POST", "/v1/perhaps", "", "", 422, "is required");
+    expect(state, "POST", "/v1/perhaps", "", "whatever", 422, "is required");
     expect(state, "POST", "/v1/perhaps", JSON, "{\"size\":1}", 201, "\"size\":1");
     expect(state, "POST", "/v1/perhaps", JSON, "{", 400, "line 1");
 }
@@ -363,8 +363,8 @@ static void test_parameters(void **state)
         {"from=8", "from", "a whole number from 0 to 7"},
         {"from=", "from", "a whole number"},
         {"from", "from", "a whole number"},
-        {"from=1&from=1", "from", "once only"},
-        {"form=1", "form", "but limit, cursor, from."},
+        {"from=1&from=1", "from", "only once"},
+        {"form=1", "form", "expected one of limit, cursor, from."},
         {"cursor=", "cursor", "a text"},
         {"limit=6", "limit", "from 1 to 5"},
     };
@@ -421,7 +421,7 @@ static void test_a_request_that_is_sent_again(void **state)
         assert_string_equal(etag, "\"0000000000000002\"");
     }
     expect(state, "POST", path, JSON KEY, "{\"number\":2}", 422, "\"field\":\"Idempotency-Key\"");
-    expect(state, "POST", "/v1/things?a=b", JSON KEY, "{\"number\":1}", 422, "another request");
+    expect(state, "POST", "/v1/things?a=b", JSON KEY, "{\"number\":1}", 422, "a different request");
     expect(state, "POST", path, JSON, "{\"number\":1}", 202, "{\"made\":3}");
     expect(state, "POST", path, JSON "Idempotency-Key: b\r\n", "{\"number\":1}", 202,
            "{\"made\":4}");

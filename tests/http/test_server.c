@@ -112,10 +112,10 @@ static void test_health_follows_the_model(void **state)
     assert_upload(server, "a", SERVED_NO_IMAGE, "400", "This is no image.");
     assert_health(server, "200", "{\"status\":\"ok\"}");
     assert_upload(server, "a", SERVED_MODEL_FAILS, "500", "The model cannot be used.");
-    assert_health(server, "503", "The model fails");
+    assert_health(server, "503", "The model failed");
     assert_health(server, "503", "application/problem+json");
     assert_upload(server, "a", SERVED_NO_IMAGE, "400", "This is no image.");
-    assert_health(server, "503", "The model fails");
+    assert_health(server, "503", "The model failed");
     assert_upload(server, "a", SERVED_GOOD, "200", "{\"answer\":1}");
     assert_health(server, "200", "{\"status\":\"ok\"}");
 }

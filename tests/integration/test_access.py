@@ -81,7 +81,7 @@ class Access(CollectionTest):
             # Nobody has made a key yet: images are grouped, and nothing that is kept is shown.
             self.assertEqual(server.cluster([RED, BLUE]).status, 200)
             self.assertEqual(server.status("GET", "/v1/collections"), 403)
-            self.assertIn("until there is a key", server.read_log())
+            self.assertIn("until an API key exists", server.read_log())
             self.assertFalse(server.get("/v1/session")["needs_key"])
 
             anna, ben, reader = (self.keys("create", *given) for given in (
@@ -168,7 +168,7 @@ class Access(CollectionTest):
         server.key = anna
         self.assertEqual(server.get(shop)["name"], "Shop")
         remote = ("list", "--server", f"http://127.0.0.1:{server.port}")
-        self.assertIn("asks for a key", self.run_command(*remote).stderr)
+        self.assertIn("requires an API key", self.run_command(*remote).stderr)
         self.assertIn("Shop", self.run_command(*remote, variables={"ICA_KEY": anna}).stdout)
 
     def check_log_in(self, server, key):

@@ -176,7 +176,7 @@ class Disks(FaultTest):
                 else:
                     refused += 1
                     self.assertEqual(sent.status, 507, sent.body)
-                    self.assertIn("no room", sent.json["detail"])
+                    self.assertIn("no disk space", sent.json["detail"])
                 decided = server.decide(shop, kind="name", text=str(n),
                                         group=server.get(shop + "/groups")["groups"][0]["id"])
                 self.assertIn(decided.status, (200, 412, 507), decided.body)  # 412: the job changed it first
@@ -237,7 +237,7 @@ class Disks(FaultTest):
                            server.send(shop, photos(("red", 1))),
                            server.send_json("POST", "/v1/collections", {"name": "Other"})):
                 self.assertEqual(answer.status, 403, answer.body)
-                self.assertIn("written", answer.json["detail"])
+                self.assertIn("read-only", answer.json["detail"])
             time.sleep(1.5)
             self.assertLess(server.read_log().count("is read-only"), 4, server.read_log())
         self.assertIn("Shop", self.command())

@@ -77,7 +77,7 @@ class IdleConnections(TestCase):
         are_open = [self.is_open(connection) for connection in idle]
         self.assertEqual(are_open, sorted(are_open))
         self.assertTrue(are_open[-1])
-        self.assertIn("places for connections are taken", server.read_log())
+        self.assertIn("connection slots are in use", server.read_log())
 
     def test_silent_ones_make_room_too(self):
         server = self.start(max_files=108)
@@ -108,7 +108,7 @@ class SlowUploads(TestCase):
                 break
         self.assert_problem(answer, 503)
         self.assertGreater(int(answer.headers["Retry-After"]), 0)
-        self.assertIn("requests are refused", server.read_log())
+        self.assertIn("rejecting requests", server.read_log())
 
 
 class ManyAtOnce(TestCase):

@@ -211,7 +211,7 @@ class Addresses(TestCase):
                     with self.subTest(method=method, path=path, web=web):
                         # What an open part names need not be there, but the address has to. The
                         # model that is in use is none to take up.
-                        self.assertNotIn(b"There is nothing at this address", answer.body)
+                        self.assertNotIn(b"Route not found", answer.body)
                         self.assertTrue(answer.status != 404 or "{" in path or path.endswith(("/use", "/install")))
                         self.assertEqual(answer.status != 405, method in known)
                         if answer.status == 405:

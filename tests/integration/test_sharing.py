@@ -127,7 +127,7 @@ class Sharing(CollectionTest):
                                   capture_output=True, text=True, check=False, env={**os.environ, "ICA_KEY": self.anna})
         cookie = self.log_in(self.anna)
         self.assertEqual(self.server.status("POST", "/v1/keys/rotate", {"key": "anna"}, Cookie=cookie), 403)
-        self.assertIn("right admin", keys("rotate", "ben").stderr)
+        self.assertIn("admin rights", keys("rotate", "ben").stderr)
         self.assertIn("not with --server", keys("revoke", "ben").stderr)
         stream = self.listen(self.shop, self.anna)
         rotated = keys("rotate", "anna").stdout.strip()

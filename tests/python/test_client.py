@@ -88,7 +88,7 @@ class Served(unittest.TestCase):
             with self.assertRaisesRegex(ica.Error, "not in a recognised image format") as caught:
                 self.ica.embed(images)
             self.assertEqual(caught.exception.code, 3)
-        with self.assertRaisesRegex(ica.Error, "asks for a key"):
+        with self.assertRaisesRegex(ica.Error, "requires an API key"):
             client.Client(self.url).embed(SAMPLES[:1])
         with self.assertRaisesRegex(ica.Error, "does not support text search"):
             self.ica.search("a red mug")
@@ -100,7 +100,7 @@ class Served(unittest.TestCase):
             threading.Thread(target=lambda: [deaf.accept()[0].close() for _ in range(2)]).start()
             broken = client.Client(f"http://127.0.0.1:{deaf.getsockname()[1]}")
             for call in (lambda: broken.embed(SAMPLES), lambda: broken.open_collection("Shop")):
-                with self.assertRaisesRegex(ica.Error, "^http://127.* does not answer: "):
+                with self.assertRaisesRegex(ica.Error, "^Cannot reach http://127.*: "):
                     call()
 
     def test_the_library_is_searched(self):

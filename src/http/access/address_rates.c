@@ -74,7 +74,7 @@ enum ica_status ica_http_address_rates_open(struct ica_http_address_rates **out,
 {
     struct ica_http_address_rates *rates = *out = calloc(1, sizeof *rates);
     if (!rates) {
-        return ica_error_nomem(err, "the rates of callers");
+        return ica_error_nomem(err, "the rate limits");
     }
     ica_http_address_rates_limit(rates, max);
     rates->clock = clock;

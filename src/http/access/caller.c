@@ -44,16 +44,16 @@ void ica_http_caller_warn(const struct ica_http_service *service)
     const struct ica_http_caller caller = anybody(service);
     if (caller.rights == ICA_RIGHTS_WRITE && caller.has_collections) {
         ica_log(ICA_LOG_WARNING, "http",
-                "everybody who can reach this server may group images, and see, change and remove "
+                "anyone who can reach this server can group images, and view, change and delete "
                 "its collections");
     } else if (caller.rights == ICA_RIGHTS_WRITE) {
         ica_log(ICA_LOG_WARNING, "http",
-                "everybody who can reach this server may group images; collections stay closed "
-                "until there is a key: image-cluster-ai keys create NAME");
+                "anyone who can reach this server can group images; collections are disabled until "
+                "an API key exists: image-cluster-ai keys create NAME");
     } else if (service->config.needs_key && ica_http_keyring_is_empty(service->keyring)) {
         ica_log(ICA_LOG_WARNING, "http",
-                "nobody can use this server: it requires a key, and there is none in %.200s; "
-                "make one with image-cluster-ai keys create NAME",
+                "nobody can use this server: it requires an API key, but %.200s has none; create "
+                "one with image-cluster-ai keys create NAME",
                 service->config.keys ? service->config.keys->path : "any file (see --keys)");
     }
 }
@@ -149,7 +149,7 @@ static void put_off(struct ica_http_request *request, double wait_s)
 {
     request->retry_after_s = (unsigned)ceil(wait_s);
     ica_http_refuse(request, MHD_HTTP_TOO_MANY_REQUESTS, 0,
-                    "More requests came than you may send in a minute: try again later.");
+                    "Rate limit exceeded: too many requests per minute. Try again later.");
 }
 
 static const struct sockaddr *address_of(const struct ica_http_request *request)
@@ -207,16 +207,16 @@ bool ica_http_caller_may(struct ica_http_request *request)
             "The key cannot be checked while the database is unavailable: try again soon.");
     } else if (caller->is_stranger) {
         ica_http_refuse(request, MHD_HTTP_UNAUTHORIZED, 0,
-                        "The server does not know this key: it may have been revoked.");
+                        "Invalid API key. It may have been revoked.");
     } else if (caller->rights == ICA_RIGHTS_NONE) {
         ica_http_refuse(request, MHD_HTTP_UNAUTHORIZED, 0,
-                        "This server asks for a key: send it as `Authorization: Bearer KEY`. "
-                        "`image-cluster-ai keys create NAME` makes one.");
+                        "This server requires an API key. Send it as `Authorization: Bearer KEY`. "
+                        "To create one, run `image-cluster-ai keys create NAME`.");
     } else if (caller->rights < needed(request->route)) {
         ica_http_refuse(request, MHD_HTTP_FORBIDDEN, 0,
                         needed(request->route) == ICA_RIGHTS_ADMIN
-                            ? "Only a key with the right admin is for this."
-                            : "This key is not for changing anything.");
+                            ? "This requires an API key with admin rights."
+                            : "This API key is read-only.");
     }
     return !request->problem.status;
 }
@@ -252,7 +252,7 @@ enum ica_status ica_http_caller_take_image(struct ica_http_request *request, str
     }
     request->retry_after_s = (unsigned)ceil(wait_s);
     return wait_s > 0 ? ica_error_set(err, ICA_EQUOTA,
-                                      "More images came than this key may send in a day. They come "
-                                      "back little by little: try again later.")
+                                      "This API key's daily image quota is used up. It refills "
+                                      "gradually, so try again later.")
                       : ICA_OK;
 }

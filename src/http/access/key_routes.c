@@ -15,12 +15,12 @@
 static bool may_rotate(struct ica_http_request *request, bool is_own)
 {
     if (*request->caller.session) {
-        ica_http_refuse(
-            request, MHD_HTTP_FORBIDDEN, 0,
-            "Send a key as `Authorization: Bearer KEY` for this: a log-in is not enough.");
+        ica_http_refuse(request, MHD_HTTP_FORBIDDEN, 0,
+                        "This requires an API key, sent as `Authorization: Bearer KEY`; a session "
+                        "cookie is not enough.");
     } else if (!is_own && request->caller.rights != ICA_RIGHTS_ADMIN) {
         ica_http_refuse(request, MHD_HTTP_FORBIDDEN, 0,
-                        "Only a key with the right admin may rotate another key.");
+                        "Rotating another key requires admin rights.");
     }
     return !request->problem.status;
 }

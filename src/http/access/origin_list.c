@@ -84,7 +84,7 @@ void ica_http_origins_warn(const char *list)
                     "--origins: %s matches no page: an origin has no path and no wildcard",
                     authority_of(&entry));
         } else if (!entry.has_scheme) {
-            ica_log(ICA_LOG_WARNING, "http", "--origins: %s has no scheme, and is taken as %s",
+            ica_log(ICA_LOG_WARNING, "http", "--origins: %s has no scheme; assuming %s",
                     authority_of(&entry), entry.origin);
         }
     }

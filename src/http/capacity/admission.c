@@ -29,7 +29,7 @@ static void sample_memory(void *context)
     (void)pthread_mutex_unlock(&admission->mutex);
     if (is_short && ica_log_is_due(&admission->last_warning)) {
         ica_log(ICA_LOG_WARNING, "http",
-                "memory is short: requests with images are taken one at a time");
+                "low memory: processing requests with images one at a time");
     }
 }
 
@@ -86,7 +86,7 @@ enum ica_status ica_http_admission_open(struct ica_http_admission **out, size_t 
 {
     struct ica_http_admission *admission = *out = calloc(1, sizeof *admission);
     if (!admission) {
-        return ica_error_nomem(err, "places for requests");
+        return ica_error_nomem(err, "request slots");
     }
     admission->max = max;
     admission->max_memory = max_memory;

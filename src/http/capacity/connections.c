@@ -83,10 +83,11 @@ static void tell_that_places_are_few(struct ica_http_connections *connections)
 {
     if (ica_log_is_due(&connections->told)) {
         ica_log(ICA_LOG_WARNING, "http",
-                "all %zu places for connections are taken, %zu by requests: idle ones are closed%s",
+                "all %zu connection slots are in use, %zu by requests: closing idle connections%s",
                 connections->max_busy, connections->n_busy,
-                connections->max < MAX_CONNECTIONS ? "; more open files (ulimit -n) allow more"
-                                                   : "");
+                connections->max < MAX_CONNECTIONS
+                    ? "; raise the open-file limit (ulimit -n) to allow more"
+                    : "");
     }
 }
 

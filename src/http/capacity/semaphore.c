@@ -94,7 +94,7 @@ enum ica_status ica_http_semaphore_open(struct ica_http_semaphore **out, size_t 
 {
     struct ica_http_semaphore *semaphore = *out = calloc(1, sizeof *semaphore);
     if (!semaphore) {
-        return ica_error_nomem(err, "places for requests");
+        return ica_error_nomem(err, "request slots");
     }
     semaphore->n = n;
     (void)pthread_mutex_init(&semaphore->mutex, NULL);

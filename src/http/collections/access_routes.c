@@ -70,9 +70,8 @@ static bool may_share(struct ica_http_request *request, const char *id)
     struct ica_collection collection;
     if (ica_http_knows_collection(request, id) && request->caller.rights != ICA_RIGHTS_ADMIN &&
         (ica_collection_read(store_of(request), id, &collection, NULL) || !*collection.owner)) {
-        ica_http_refuse(
-            request, MHD_HTTP_FORBIDDEN, 0,
-            "This collection has no owner: only a key with the right admin may share it.");
+        ica_http_refuse(request, MHD_HTTP_FORBIDDEN, 0,
+                        "This collection has no owner, so sharing it requires admin rights.");
     }
     return !request->problem.status;
 }

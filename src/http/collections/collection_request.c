@@ -14,14 +14,13 @@
 bool ica_http_has_collections(struct ica_http_request *request)
 {
     if (!request->caller.has_collections) {
-        ica_http_refuse(
-            request, MHD_HTTP_FORBIDDEN, 0,
-            "This server keeps no collections for others, as anybody may reach it. Make "
-            "a key (`image-cluster-ai keys create NAME`), or start it with "
-            "--share-collections to open them to everybody.");
+        ica_http_refuse(request, MHD_HTTP_FORBIDDEN, 0,
+                        "Collections are disabled because anyone can reach this server. Create an "
+                        "API key (`image-cluster-ai keys create NAME`), or start the server with "
+                        "--share-collections to open them to everybody.");
     } else if (!request->service->config.collections) {
         ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0,
-                        "The store of collections could not be opened: the server's log says why.");
+                        "The collection store could not be opened. See the server's log.");
     }
     return !request->problem.status;
 }
@@ -39,7 +38,7 @@ static enum ica_status look_up(struct ica_http_request *request, const char *id,
     }
     enum ica_role role = ica_http_caller_role(request->service, &request->caller, &collection);
     if (role == ICA_ROLE_NONE) {
-        return ica_error_set(err, ICA_ENOTFOUND, "There is no collection %.16s.", id);
+        return ica_error_set(err, ICA_ENOTFOUND, "Collection %.16s not found.", id);
     }
     if (role < ica_http_needed_role(request)) {
         ica_http_refuse(request, MHD_HTTP_FORBIDDEN, 0,
@@ -73,7 +72,7 @@ bool ica_http_find_job(struct ica_http_request *request, struct ica_job *out)
         status = look_up(request, out->collection, &error);
     }
     if (status == ICA_ENOTFOUND) {
-        ica_error_set(&error, ICA_ENOTFOUND, "There is no job %.16s.", id);
+        ica_error_set(&error, ICA_ENOTFOUND, "Job %.16s not found.", id);
     }
     if (status) {
         ica_http_refuse_failure(request, &error);
@@ -89,10 +88,10 @@ enum MHD_Result ica_http_reply_collection_failure(struct ica_http_request *reque
         ica_http_refuse_changed(request);
     } else if (error->status == ICA_EFULL) {
         ica_http_refuse(request, MHD_HTTP_INSUFFICIENT_STORAGE, 0,
-                        "There is no room left for collections on the server.");
+                        "The server has no disk space left for collections.");
     } else if (error->status == ICA_EDENIED && is_change) {
         ica_http_refuse(request, MHD_HTTP_FORBIDDEN, 0,
-                        "The collections of this server can be read, but not written.");
+                        "The server's collection store is read-only.");
     } else {
         ica_http_refuse_failure(request, error);
     }
@@ -133,7 +132,7 @@ struct ica_collection_queries *ica_http_open_grouping(struct ica_http_request *r
     if (ica_lookup_grouping(queries, (int64_t)wanted, grouping, &error)) {
         ica_http_refuse_failure(request, &error);
     } else if (!grouping->id) {
-        ica_http_refuse(request, MHD_HTTP_NOT_FOUND, 0, "The collection has no such grouping.");
+        ica_http_refuse(request, MHD_HTTP_NOT_FOUND, 0, "Grouping not found in this collection.");
     } else {
         return queries;
     }

@@ -114,8 +114,8 @@ static bool may_open_folders(struct ica_http_request *request)
     if (!may) {
         ica_http_refuse(
             request, MHD_HTTP_FORBIDDEN, 0,
-            "This server makes no collections of its own folders for others: that takes "
-            "a key with the right admin, or `image-cluster-ai collections add` or `relocate`.");
+            "Using a folder on the server requires an API key with admin rights. Alternatively, "
+            "run `image-cluster-ai collections add` or `relocate` on the server.");
     }
     return may;
 }

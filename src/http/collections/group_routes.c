@@ -12,7 +12,7 @@
 #include "http/request/parameters.h"
 #include "http/request/validators.h"
 
-static const char no_group[] = "The grouping has no such group.";
+static const char no_group[] = "Group not found in this grouping.";
 
 /* ---- GET /v1/collections/{id}/groups --------------------------------------------------------- */
 

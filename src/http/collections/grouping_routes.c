@@ -12,7 +12,7 @@
 #include "http/request/body_members.h"
 #include "http/request/validators.h"
 
-static const char no_grouping[] = "The collection has no such grouping.";
+static const char no_grouping[] = "Grouping not found in this collection.";
 
 /* Unless it failed, have the grouping filled, and tell where it is. */
 static enum MHD_Result reply(struct ica_http_request *request, const char *id, int64_t grouping,

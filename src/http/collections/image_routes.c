@@ -20,7 +20,7 @@
 #include "http/request/validators.h"
 #include "ports/sidecar.h"
 
-static const char no_image[] = "The collection has no such image.";
+static const char no_image[] = "Image not found in this collection.";
 
 /* ---- GET /v1/collections/{id}/images and /issues --------------------------------------------- */
 
@@ -104,12 +104,13 @@ static bool read_filter(struct ica_http_request *request, struct images_paramete
     if (wanted->images &&
         !ica_http_read_images(wanted->images, wanted->numbers, &filter->n_numbers)) {
         ica_http_refuse_field(request, "images",
-                              "\"images\" lists the numbers of up to 100 images: 12,15.");
+                              "\"images\" must list up to 100 image numbers, such as 12,15.");
         return false;
     }
     if (wanted->near && !read_place(wanted->near, wanted->place)) {
-        ica_http_refuse_field(request, "near",
-                              "\"near\" is a latitude and a longitude in degrees: 41.38,2.17.");
+        ica_http_refuse_field(
+            request, "near",
+            "\"near\" must be a latitude and a longitude in degrees, such as 41.38,2.17.");
         return false;
     }
     if (wanted->flag && !ica_quality_read_flags(wanted->flag, &filter->flags)) {

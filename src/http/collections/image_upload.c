@@ -227,8 +227,8 @@ static enum ica_status read_body(struct ica_http_image_upload *upload, struct ic
     }
     if (!status &&
         json_array_size(upload->batch.images) + json_array_size(upload->batch.errors) == 0) {
-        status =
-            ica_error_set(err, ICA_EINVALID, "No image came: send each in a part named \"files\".");
+        status = ica_error_set(err, ICA_EINVALID,
+                               "The request has no images. Send each in a part named \"files\".");
     }
     return status;
 }

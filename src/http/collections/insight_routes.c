@@ -18,7 +18,7 @@
 #define N_ROWS(table) (sizeof(table) / sizeof *(table))
 #define MAX_GROUPING  1000000
 
-static const char no_grouping[] = "The collection has no such grouping.";
+static const char no_grouping[] = "Grouping not found in this collection.";
 
 /* ---- GET /v1/collections/{id}/labels --------------------------------------------------------- */
 

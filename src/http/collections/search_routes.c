@@ -20,7 +20,7 @@
 #define MAX_NUMBERS   65536 /* of a vector */
 
 static const char bad_images[] =
-    "\"images\" lists the numbers of up to 100 images of the collection: 12,15.";
+    "\"images\" must list up to 100 image numbers from this collection, such as 12,15.";
 
 /* ---- What is like something ------------------------------------------------------------------ */
 
@@ -160,8 +160,8 @@ enum MHD_Result ica_http_collection_search_reply(struct ica_http_request *reques
     if (!wanted.text == !wanted.images ||
         (wanted.images && !ica_http_read_images(wanted.images, images, &query.n_images))) {
         ica_http_refuse_field(request, "images",
-                              "Look for words with \"text\", or for what is like up to 100 images, "
-                              "whose numbers \"images\" lists: 12,15.");
+                              "Give either \"text\" for a text search, or \"images\" with up to "
+                              "100 image numbers, such as 12,15, to find similar images.");
         return ica_http_reply_problem(request);
     }
     return reply_hits(request, collection.id, &query);
@@ -184,7 +184,8 @@ static float *read_vector(struct ica_http_members *members, size_t *n)
     if (!good) {
         free(vector);
         vector = NULL;
-        ica_http_member_refuse(members, "vector", "a list of numbers, as POST /v1/embed gives it");
+        ica_http_member_refuse(members, "vector",
+                               "an array of numbers, as returned by POST /v1/embed");
     }
     return vector;
 }
@@ -271,7 +272,7 @@ enum MHD_Result ica_http_outliers_reply(struct ica_http_request *request)
     if (wanted.images && !ica_http_read_images(wanted.images, images, &query.n_images)) {
         ica_http_refuse_field(request, "images", bad_images);
     } else if (query.grouping == SIZE_MAX) {
-        ica_http_refuse(request, MHD_HTTP_NOT_FOUND, 0, "The collection has no such grouping.");
+        ica_http_refuse(request, MHD_HTTP_NOT_FOUND, 0, "Grouping not found in this collection.");
     }
     if (request->problem.status) {
         ica_snapshot_release(snapshot);

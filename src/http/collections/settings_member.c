@@ -38,7 +38,8 @@ bool ica_http_member_settings(struct ica_http_members *members,
         const char *text = value_text(value, number);
         if (!text || strpbrk(name, "&=") ||
             used + strlen(name) + strlen(text) + 2 > ICA_MAX_GROUPING_SETTINGS) {
-            ica_http_member_refuse(members, MEMBER, "options with one word or number each");
+            ica_http_member_refuse(members, MEMBER,
+                                   "an object whose values are strings or numbers");
             return false;
         }
         used += (size_t)snprintf(settings + used, ICA_MAX_GROUPING_SETTINGS + 1 - used, "%s%s=%s",

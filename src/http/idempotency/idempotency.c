@@ -102,17 +102,18 @@ enum MHD_Result ica_http_reply_once(struct ica_http_request *request)
     case ICA_CLAIM_ANSWERED:
         return reply_again(request, &answer);
     case ICA_CLAIM_MISMATCH:
-        ica_http_refuse_field(request, HEADER,
-                              "This key came with another request already: take a new one.");
+        ica_http_refuse_field(
+            request, HEADER,
+            "This Idempotency-Key was already used for a different request. Use a new one.");
         break;
     case ICA_CLAIM_PENDING:
-        ica_http_refuse(request, MHD_HTTP_CONFLICT, 0,
-                        "The first request with this Idempotency-Key is not answered yet: ask "
-                        "again soon.");
+        ica_http_refuse(
+            request, MHD_HTTP_CONFLICT, 0,
+            "The first request with this Idempotency-Key is still in progress. Try again soon.");
         break;
     case ICA_CLAIM_NO_ROOM:
         ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0,
-                        "No more answers can be kept at the moment: try again soon.");
+                        "Too many idempotent responses are stored. Try again soon.");
         break;
     }
     return ica_http_reply_problem(request);

@@ -121,10 +121,9 @@ static const char *path_of(const struct ica_http_metrics *metrics, size_t i)
 
 static void write_requests(struct ica_metrics_text *text, const struct ica_http_metrics *metrics)
 {
-    ica_metrics_head(
-        text, PREFIX "requests_total", "counter",
-        "Requests that are over, by route; without one: files, and addresses that do not exist. "
-        "Code 499: the client was gone.");
+    ica_metrics_head(text, PREFIX "requests_total", "counter",
+                     "Completed requests, by route. Static files and unknown paths have no route. "
+                     "Code 499: the client disconnected.");
     for (size_t i = 0; i <= metrics->n_routes; i++) {
         for (size_t c = 0; c < N_CODES; c++) {
             unsigned long long n = atomic_load(&metrics->counts[i].by_code[c]);
@@ -141,7 +140,7 @@ static void write_durations(struct ica_metrics_text *text, const struct ica_http
 {
     static const char name[] = PREFIX "request_duration_seconds";
     ica_metrics_head(text, name, "histogram",
-                     "From the headers of a request to the end of its answer.");
+                     "Time from the request headers to the end of the response.");
     for (size_t i = 0; i <= metrics->n_routes; i++) {
         const struct route_counts *counts = &metrics->counts[i];
         unsigned long long n[N_BUCKETS + 1];
@@ -168,14 +167,13 @@ static void write_durations(struct ica_metrics_text *text, const struct ica_http
 
 static void write_images(struct ica_metrics_text *text, const struct ica_http_metrics *metrics)
 {
-    ica_metrics_head(text, PREFIX "images_total", "counter",
-                     "Images that were sent to be grouped.");
+    ica_metrics_head(text, PREFIX "images_total", "counter", "Images received for grouping.");
     ICA_METRICS_WRITE(text, PREFIX "images_total{outcome=\"grouped\"} %llu\n",
                       (unsigned long long)atomic_load(&metrics->n_grouped));
     ICA_METRICS_WRITE(text, PREFIX "images_total{outcome=\"unreadable\"} %llu\n",
                       (unsigned long long)atomic_load(&metrics->n_unreadable));
     ica_metrics_head(text, PREFIX "stage_seconds_total", "counter",
-                     "Time that grouping has spent in a stage.");
+                     "Time spent in each stage of grouping.");
     for (size_t i = 0; i < N_STAGES; i++) {
         ICA_METRICS_WRITE(text, PREFIX "stage_seconds_total{stage=\"%s\"} %.6f\n", stages[i],
                           (double)atomic_load(&metrics->stage_us[i]) / ICA_US_PER_S);

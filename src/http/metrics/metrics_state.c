@@ -30,12 +30,10 @@ static void write_requests(struct ica_metrics_text *text, const struct ica_http_
         {"others", ica_http_thread_pool_waiting(service->request_threads)},
         {"grouping", ica_http_semaphore_waiting(service->semaphore)},
     };
-    gauge(text, PREFIX "requests_active", "Requests that are not over yet.",
+    gauge(text, PREFIX "requests_active", "Requests in progress.",
           (double)atomic_load(&service->shared->n_active));
-    ica_metrics_head(
-        text, name, "gauge",
-        "Those of them that wait: for a thread, by what they bring, or for their turn to "
-        "be grouped.");
+    ica_metrics_head(text, name, "gauge",
+                     "Requests waiting for a thread or for their turn to be grouped.");
     for (size_t i = 0; i < sizeof queues / sizeof *queues; i++) {
         ICA_METRICS_WRITE(text, "%s{queue=\"%s\"} %zu\n", name, queues[i].queue, queues[i].n);
     }
@@ -73,8 +71,7 @@ static void write_caches(struct ica_metrics_text *text, const struct ica_engine 
         {"images", engine->features ? &engine->features->counts : NULL},
         {"descriptions", engine->descriptions ? &engine->descriptions->counts : NULL},
     };
-    ica_metrics_head(text, name, "counter",
-                     "How often was asked for what is remembered of images and descriptions.");
+    ica_metrics_head(text, name, "counter", "Lookups in the image and description caches.");
     for (size_t i = 0; i < sizeof caches / sizeof *caches; i++) {
         const struct ica_cache_counts *counts = caches[i].counts;
         ICA_METRICS_WRITE(text,
@@ -89,9 +86,9 @@ static void write_memory(struct ica_metrics_text *text, const struct ica_http_se
 {
     size_t limit;
     size_t used = ica_http_memory_budget_used(service->budget, &limit);
-    gauge(text, PREFIX "image_memory_bytes", "Memory that the images of all requests take.",
+    gauge(text, PREFIX "image_memory_bytes", "Memory used by the images of all requests.",
           (double)used);
-    gauge(text, PREFIX "image_memory_limit_bytes", "Beyond it, requests wait with their images.",
+    gauge(text, PREFIX "image_memory_limit_bytes", "Memory limit above which uploads wait.",
           (double)limit);
     gauge(text, "process_resident_memory_bytes", "Memory in use.", (double)ica_memory_resident());
 }
@@ -106,7 +103,7 @@ void ica_metrics_write_state(struct ica_metrics_text *text, const struct ica_htt
     ica_metrics_head(text, PREFIX "info", "gauge", "1, with the version and the model as labels.");
     ICA_METRICS_WRITE(text, PREFIX "info{version=\"%s\",model=\"%s\"} 1\n", service->config.version,
                       service->engine.embedder->model.name);
-    gauge(text, PREFIX "ready", "1 if GET /readyz says so.",
+    gauge(text, PREFIX "ready", "1 if GET /readyz succeeds.",
           !atomic_load(&service->model_fails) && !atomic_load(&service->shared->is_leaving) &&
               !store.is_down);
     write_requests(text, service);
@@ -115,7 +112,6 @@ void ica_metrics_write_state(struct ica_metrics_text *text, const struct ica_htt
     }
     write_caches(text, &service->engine);
     write_memory(text, service);
-    ica_metrics_head(text, "process_cpu_seconds_total", "counter",
-                     "Processor time of all threads.");
+    ica_metrics_head(text, "process_cpu_seconds_total", "counter", "CPU time of all threads.");
     ICA_METRICS_WRITE(text, "process_cpu_seconds_total %.3f\n", cpu_s);
 }

@@ -27,7 +27,7 @@ void ica_http_refuse_failure(struct ica_http_request *request, const struct ica_
         return;
     }
     ica_http_refuse(request, MHD_HTTP_INTERNAL_SERVER_ERROR, 0,
-                    "The server failed. Its log has the reason, under the number of this request.");
+                    "Internal server error. Look up this request's id in the server's log.");
     request->problem.request_id = request->id;
     ica_log(ICA_LOG_ERROR, "http", "%s %s: %s", request->method, request->path, error->text);
 }

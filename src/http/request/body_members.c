@@ -44,7 +44,7 @@ void ica_http_members_need(struct ica_http_members *members, const char *name)
 {
     if (!ask(members, name) && !members->is_refused) {
         char text[128];
-        (void)snprintf(text, sizeof text, "The member \"%s\" must be given.", name);
+        (void)snprintf(text, sizeof text, "The field \"%s\" is required.", name);
         refuse(members, name, text);
     }
 }
@@ -145,7 +145,7 @@ const json_t *ica_http_member_list(struct ica_http_members *members, const char 
 static void refuse_unknown(struct ica_http_members *members, const char *name)
 {
     char text[ICA_MAX_ERROR_TEXT];
-    size_t used = (size_t)snprintf(text, sizeof text, "There is no member \"%.*s\" here, but ",
+    size_t used = (size_t)snprintf(text, sizeof text, "Unknown field \"%.*s\"; expected one of ",
                                    (int)ica_text_cut(name, MAX_SHOWN), name);
     for (size_t i = 0; i < members->n_names && used < sizeof text; i++) {
         used += (size_t)snprintf(text + used, sizeof text - used, "%s%s", i ? ", " : "",

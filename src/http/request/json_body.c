@@ -52,7 +52,7 @@ void ica_http_json_begin(struct ica_http_request *request)
 static bool refuse_memory(struct ica_http_request *request)
 {
     ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0,
-                    "The server has no memory for this body at the moment: try again soon.");
+                    "The server is too low on memory for this request. Try again soon.");
     return false;
 }
 
@@ -81,8 +81,7 @@ static bool may_parse(struct ica_http_request *request, const struct ica_buffer 
     const struct ica_json_measure measure = ica_json_measure(text, ICA_MAX_HTTP_JSON_DEPTH);
     if (measure.too_deep_at < text->size) {
         ica_error_set(&error, ICA_EINVALID,
-                      "The body has lists or objects in one another more than %d times, at byte "
-                      "%zu.",
+                      "The JSON body is nested more than %d levels deep, at byte %zu.",
                       ICA_MAX_HTTP_JSON_DEPTH, measure.too_deep_at + 1);
         ica_http_refuse(request, MHD_HTTP_BAD_REQUEST, 0, error.text);
         return false;

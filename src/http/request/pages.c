@@ -66,8 +66,9 @@ bool ica_http_page_begin(struct ica_http_request *request, const struct ica_http
         good = strcmp(page->cursor, expected) == 0;
     }
     if (!good) {
-        ica_http_refuse_field(request, "cursor",
-                              "It must be the \"next\" of an answer to the same question.");
+        ica_http_refuse_field(
+            request, "cursor",
+            "Invalid cursor. Use the \"next\" value from a response to the same query.");
     }
     return good;
 }

@@ -27,7 +27,7 @@ static size_t find_row(const struct reader *reader, const char *name)
 
 static void refuse_unknown(struct reader *reader, const char *name)
 {
-    char text[ICA_MAX_ERROR_TEXT] = "There is no such parameter here, but ";
+    char text[ICA_MAX_ERROR_TEXT] = "Unknown parameter; expected one of ";
     size_t used = strlen(text);
     for (size_t i = 0; i < reader->n && used < sizeof text; i++) {
         used += (size_t)snprintf(text + used, sizeof text - used, "%s%s", i ? ", " : "",
@@ -48,7 +48,7 @@ static bool take(struct reader *reader, const struct ica_option *row, const char
     char expected[ICA_MAX_ERROR_TEXT / 2];
     char text[ICA_MAX_ERROR_TEXT];
     ica_option_expectation(row, expected, sizeof expected);
-    (void)snprintf(text, sizeof text, "It must be %s.", expected);
+    (void)snprintf(text, sizeof text, "The value must be %s.", expected);
     ica_http_refuse_field(reader->request, row->name, text);
     return false;
 }
@@ -64,7 +64,7 @@ static enum MHD_Result read_one(void *context, enum MHD_ValueKind kind, const ch
     if (i == reader->n) {
         refuse_unknown(reader, name);
     } else if (reader->given >> i & 1) {
-        ica_http_refuse_field(reader->request, name, "It may be given once only.");
+        ica_http_refuse_field(reader->request, name, "The parameter may be given only once.");
     } else {
         reader->is_refused = !take(reader, &reader->table[i], value ? value : "");
     }

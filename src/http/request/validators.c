@@ -66,8 +66,8 @@ enum MHD_Result ica_http_reply_unchanged(struct ica_http_request *request)
 void ica_http_refuse_changed(struct ica_http_request *request)
 {
     ica_http_refuse(request, MHD_HTTP_PRECONDITION_FAILED, 0,
-                    "This was changed in the meantime: read it again, and send the change once "
-                    "more with the new ETag in If-Match.");
+                    "The resource has changed since you read it. Read it again, and retry with the "
+                    "new ETag in If-Match.");
 }
 
 static bool has_recent_etag(const char *list, uint64_t revision, uint64_t n_older)
@@ -86,8 +86,9 @@ bool ica_http_may_change(struct ica_http_request *request, uint64_t revision, ui
 {
     const char *seen = ica_http_header(request, MHD_HTTP_HEADER_IF_MATCH);
     if (!seen && is_demanded) {
-        ica_http_refuse(request, MHD_HTTP_PRECONDITION_REQUIRED, 0,
-                        "Say which version you have seen: send its ETag in the header If-Match.");
+        ica_http_refuse(
+            request, MHD_HTTP_PRECONDITION_REQUIRED, 0,
+            "The If-Match header is required. Send the ETag of the version that you read.");
         return false;
     }
     if (seen && !has_recent_etag(seen, revision, n_older)) {

@@ -132,7 +132,7 @@ enum MHD_Result ica_http_health_reply(struct ica_http_request *request)
 {
     if (atomic_load(&request->service->model_fails)) {
         ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0,
-                        "The model fails: it could not answer the last request.");
+                        "The model failed on the last request.");
         return ica_http_reply_problem(request);
     }
     return ica_http_reply_value(request, json_pack("{s:s}", "status", "ok"));

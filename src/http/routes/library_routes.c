@@ -18,7 +18,7 @@
 
 #define MAX_ANSWER_BYTES ((size_t)256 << 20)
 
-static const char no_library[] = "This server keeps no library: start it with --library DIR.";
+static const char no_library[] = "This server has no library. Start it with --library DIR.";
 
 /* ---- GET /v1/library --------------------------------------------------------------------------
  */
@@ -213,7 +213,7 @@ static enum MHD_Result refuse_parameter(struct ica_http_request *request, const 
     return ica_http_reply_problem(request);
 }
 
-static const char nothing_to_look_for[] = "It says what to look for, and must be given.";
+static const char nothing_to_look_for[] = "The search query is required.";
 
 enum MHD_Result ica_http_search_reply(struct ica_http_request *request)
 {
@@ -225,7 +225,7 @@ enum MHD_Result ica_http_search_reply(struct ica_http_request *request)
         return refuse_parameter(request, "text", nothing_to_look_for);
     }
     if (!ica_text_is_utf8(parameters.text, strlen(parameters.text))) {
-        return refuse_parameter(request, "text", "It must be a text in UTF-8.");
+        return refuse_parameter(request, "text", "The value must be valid UTF-8.");
     }
     return search(request, &parameters);
 }

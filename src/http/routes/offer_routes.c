@@ -74,7 +74,7 @@ static bool has_offers(struct ica_http_request *request)
 {
     if (!request->service->config.model_change) {
         ica_http_refuse(request, MHD_HTTP_NOT_FOUND, 0,
-                        "The server has no place to keep models in: its models stay as they are.");
+                        "The server has no model store, so its models cannot be changed.");
     }
     return request->service->config.model_change;
 }
@@ -90,11 +90,11 @@ static enum MHD_Result begin_change(struct ica_http_request *request, bool only_
     const struct ica_catalogue_entry *entry =
         ica_catalogue_find(ica_model_change_catalogue(change), name);
     if (entry && is_in_use(request->service, entry)) {
-        ica_http_refuse(request, MHD_HTTP_CONFLICT, 0, "The server uses this model already.");
+        ica_http_refuse(request, MHD_HTTP_CONFLICT, 0, "The server already uses this model.");
         return ica_http_reply_problem(request);
     }
     if (entry && entry->installed && only_installs) {
-        ica_http_refuse(request, MHD_HTTP_CONFLICT, 0, "This model is installed already.");
+        ica_http_refuse(request, MHD_HTTP_CONFLICT, 0, "This model is already installed.");
         return ica_http_reply_problem(request);
     }
     return ica_model_change_begin(change, name, only_installs, &error)

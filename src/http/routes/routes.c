@@ -205,10 +205,8 @@ static void refuse_path(struct ica_http_request *request)
                                      route->method, route->path);
         }
     }
-    (void)snprintf(text, sizeof text,
-                   "There is nothing at this address. %s %s; GET /docs explains them and GET "
-                   "/openapi.json describes them.",
-                   nearest ? "Near it are" : "The API has", names);
+    (void)snprintf(text, sizeof text, "Route not found. %s %s. See GET /docs or GET /openapi.json.",
+                   nearest ? "Similar routes:" : "Available routes:", names);
     ica_http_refuse(request, MHD_HTTP_NOT_FOUND, 0, text);
 }
 
@@ -255,7 +253,7 @@ void ica_http_routes_begin(struct ica_http_request *request, bool has_web_client
         refuse_method(request, &place);
     } else if (request->route && request->route->is_private && !ica_http_is_same_origin(request)) {
         ica_http_refuse(request, MHD_HTTP_FORBIDDEN, 0,
-                        "Pages of other servers may not see what is kept here.");
+                        "Cross-origin requests may not access stored data.");
     } else if (request->route && ica_http_caller_may(request)) {
         begin_body(request);
     }

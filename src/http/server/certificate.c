@@ -65,8 +65,8 @@ static enum ica_status explain(int code, const char *file, const char *key_file,
 {
     if (code == GNUTLS_E_REQUESTED_DATA_NOT_AVAILABLE && strcmp(file, key_file) == 0) {
         return ica_error_set(err, ICA_EINVALID,
-                             "%s has no certificate with its private key: if the key is in another "
-                             "file, name that one with --tls-key.",
+                             "%s does not contain a certificate with its private key. If the key "
+                             "is in another file, pass it with --tls-key.",
                              file);
     }
     return ica_error_set(err, ICA_EINVALID,

@@ -151,7 +151,7 @@ static void wait_for_client(struct ica_http_exchange *exchange)
         const struct timespec deadline = ica_deadline_after(LOOK_AGAIN_MS);
         int late = pthread_cond_timedwait(&exchange->changed, &exchange->mutex, &deadline);
         reason = !late || !is_waiting(exchange)                ? NULL
-                 : hung_up(exchange)                           ? "the client is gone"
+                 : hung_up(exchange)                           ? "the client disconnected"
                  : atomic_load(exchange->is_over)              ? "the server is shutting down"
                  : ica_now_s() - since_s > allowed_s(exchange) ? too_slow
                                                                : NULL;

@@ -28,11 +28,10 @@
 #define RETRY_SPREAD_S 8
 
 static const char unclear_size[] =
-    "The headers give the request more than one size, or a size and chunks.";
+    "The request has conflicting Content-Length or Transfer-Encoding headers.";
 static const char shutting_down[] = "The server is shutting down.";
-static const char greedy[] =
-    "As many of your requests with images are in progress as one may have: wait for an answer.";
-static const char too_much[] = "The server has as much to do as it takes at once: try again soon.";
+static const char greedy[] = "You have too many uploads in progress. Wait for one to finish.";
+static const char too_much[] = "The server is at capacity. Try again soon.";
 
 /* Let it come again later, but not all of those that are refused at once. */
 static void put_off(struct ica_http_request *request, unsigned status, const char *text)
@@ -47,7 +46,7 @@ static void refuse_for_load(struct ica_http_request *request)
     static atomic_long told;
     put_off(request, MHD_HTTP_SERVICE_UNAVAILABLE, too_much);
     if (ica_log_is_due(&told)) {
-        ica_log(ICA_LOG_WARNING, AREA, "requests are refused: there is no room for more");
+        ica_log(ICA_LOG_WARNING, AREA, "rejecting requests: the server is at capacity");
     }
 }
 

@@ -41,17 +41,17 @@ static enum ica_status explain(int error, const char *host, uint16_t port, const
     switch (error) {
     case EADDRINUSE:
         return ica_error_set(err, ICA_EBUSY,
-                             "Port %u of %s is in use by another program: stop that one, or choose "
+                             "Port %u on %s is already in use. Stop the other program, or choose "
                              "another port with %s.",
                              port, host, option);
     case EACCES:
-        return ica_error_set(err, ICA_EDENIED,
-                             "Port %u of %s may not be used by this user: choose one above 1023 "
-                             "with %s.",
-                             port, host, option);
+        return ica_error_set(
+            err, ICA_EDENIED,
+            "Permission denied for port %u on %s. Choose a port above 1023 with %s.", port, host,
+            option);
     case EADDRNOTAVAIL:
         return ica_error_set(err, ICA_EINVALID,
-                             "%s is no address of this machine: choose another with --listen.",
+                             "%s is not an address of this machine. Choose another with --listen.",
                              host);
     default:
         return ica_error_set(err, ICA_EIO, "Cannot listen on port %u of %s: %s.", port, host,
@@ -82,7 +82,7 @@ enum ica_status ica_http_listener_open(const char *host, uint16_t port, const ch
     struct addrinfo *addresses = NULL;
     int error = getaddrinfo(host, service, &hints, &addresses);
     if (error) {
-        return ica_error_set(err, ICA_EINVALID, "\"%s\" is no address to listen on: %s.", host,
+        return ica_error_set(err, ICA_EINVALID, "Invalid listen address \"%s\": %s.", host,
                              gai_strerror(error));
     }
     int opened = -1;

@@ -39,11 +39,11 @@
 static enum ica_status check_config(const struct ica_http_config *config, struct ica_error *err)
 {
     if (config->max_images < 1 || config->max_images > ICA_MAX_IMAGES) {
-        return ica_error_set(err, ICA_EINVALID, "The most images per request must be 1 to %d.",
+        return ica_error_set(err, ICA_EINVALID, "The image limit per request must be from 1 to %d.",
                              ICA_MAX_IMAGES);
     }
     if (config->max_file_bytes < 1 || config->max_request_bytes < 1) {
-        return ica_error_set(err, ICA_EINVALID, "The largest sizes must be above 0 bytes.");
+        return ica_error_set(err, ICA_EINVALID, "Size limits must be greater than 0 bytes.");
     }
     return ICA_OK;
 }

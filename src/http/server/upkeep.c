@@ -162,7 +162,7 @@ enum ica_status ica_http_upkeep_open(struct ica_http_upkeep **out, struct ica_er
         }
         (void)pthread_mutex_destroy(&upkeep->mutex);
         free(upkeep);
-        return ica_error_set(err, ICA_ENOMEM, "The system gives no further thread.");
+        return ica_error_set(err, ICA_ENOMEM, "Cannot start a thread.");
     }
     *out = upkeep;
     return ICA_OK;

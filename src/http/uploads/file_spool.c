@@ -16,7 +16,8 @@ static enum ica_status read_file(struct ica_file_source *self, size_t file, stru
 {
     const struct ica_file_spool *spool = (const struct ica_file_spool *)self;
     if (file >= spool->n) {
-        return ica_error_set(err, ICA_ENOTFOUND, "The file was not kept. %s", spool->failure.text);
+        return ica_error_set(err, ICA_ENOTFOUND, "The file could not be stored. %s",
+                             spool->failure.text);
     }
     off_t at = file > 0 ? spool->ends[file - 1] : 0;
     enum ica_status status = ICA_OK;
@@ -40,7 +41,7 @@ static enum ica_status make_file(struct ica_file_spool *spool, struct ica_error 
 {
     int fd = ica_temporary_file_open(&spool->folder);
     if (fd < 0) {
-        return ica_error_set(err, ICA_EIO, "Cannot keep files in %.200s: %s.", spool->folder,
+        return ica_error_set(err, ICA_EIO, "Cannot store files in %.200s: %s.", spool->folder,
                              strerror(errno));
     }
     spool->fd = fd;
@@ -69,7 +70,7 @@ static enum ica_status put(struct ica_file_spool *spool, const uint8_t *bytes, s
 {
     if (!ica_array_reserve((void **)&spool->ends, &spool->capacity, spool->n + 1, ICA_MAX_IMAGES,
                            sizeof *spool->ends)) {
-        return ica_error_nomem(err, "the kept files");
+        return ica_error_nomem(err, "the stored files");
     }
     enum ica_status status = size > 0 && !spool->fd ? make_file(spool, err) : ICA_OK;
     if (status) {
@@ -79,7 +80,7 @@ static enum ica_status put(struct ica_file_spool *spool, const uint8_t *bytes, s
     while (size > 0) {
         ssize_t written = pwrite(spool->fd, bytes, size, at);
         if (written < 0 && errno != EINTR) {
-            return ica_error_set(err, ICA_EIO, "Cannot keep the request's files in %.200s: %s.",
+            return ica_error_set(err, ICA_EIO, "Cannot store the request's files in %.200s: %s.",
                                  spool->folder, strerror(errno));
         }
         if (written > 0) {

@@ -175,8 +175,7 @@ enum ica_status ica_http_field_unknown(const char *name, struct ica_error *err)
         list_name(names, known);
     }
     return ica_error_set(err, ICA_EINVALID,
-                         "There is no field \"%.*s\": the images are sent as files, and an option "
-                         "is %s.",
+                         "Unknown field \"%.*s\". Send images as \"files\"; an option must be %s.",
                          (int)ica_text_cut(name, MAX_SHOWN), name, names);
 }
 
@@ -206,6 +205,7 @@ enum ica_status ica_http_field_set(const struct ica_option *field, const char *v
     }
     char expected[MAX_EXPECTED];
     expect(field, engine, expected);
-    return ica_error_set(err, ICA_EINVALID, "The field \"%s\" is \"%.*s\", which is not %s.", name,
+    return ica_error_set(err, ICA_EINVALID,
+                         "The field \"%s\" has the invalid value \"%.*s\"; expected %s.", name,
                          (int)ica_text_cut(value, MAX_SHOWN), value, expected);
 }

@@ -17,11 +17,11 @@ enum ica_status ica_http_urls_add(struct ica_http_urls *urls, const struct ica_h
 {
     if (!config->fetcher) {
         return ica_error_set(err, ICA_EINVALID,
-                             "This server fetches no images by their addresses: send them as "
-                             "files, or start it with --url-hosts.");
+                             "This server does not fetch images by URL. Upload them as files, or "
+                             "start the server with --url-hosts.");
     }
     if (url->size == 0 || url->size > ICA_MAX_URL) {
-        return ica_error_set(err, ICA_EINVALID, "The address of an image has 1 to %d bytes.",
+        return ica_error_set(err, ICA_EINVALID, "An image URL must have 1 to %d bytes.",
                              ICA_MAX_URL);
     }
     void *array = urls->urls;
