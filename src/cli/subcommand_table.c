@@ -36,7 +36,8 @@ const struct ica_command_info ica_models_subcommands[] = {
      .usage = {"[OPTION]..."},
      .text = "Lists the installed and downloadable models, and marks the default.\n",
      .examples = "  image-cluster-ai models list\n",
-     .options = {{.name = "format", .help = "output format: table or json"}, {.name = "models-dir"}}},
+     .options = {{.name = "format", .help = "output format: table, json or csv"},
+                 {.name = "models-dir"}}},
 
     {.name = "show", .summary = "print the details of a model",
      .usage = {"[OPTION]... NAME"},
@@ -93,7 +94,7 @@ const struct ica_command_info ica_models_subcommands[] = {
      .usage = {"[OPTION]..."},
      .text = "Lists the CPUs and GPUs that --device accepts on this machine.\n",
      .examples = "  image-cluster-ai models devices\n",
-     .options = {{.name = "format", .help = "output format: table or json"}}},
+     .options = {{.name = "format", .help = "output format: table, json or csv"}}},
 
     {0},
 };

@@ -274,7 +274,8 @@ static void test_members(void **state)
         {"{\"size\":1,\"sizes\":[1,2,3,4]}", "sizes", "up to 3 whole numbers from 0 to 9"},
         {"{\"size\":1,\"sizes\":[-1]}", "sizes", "up to 3"},
         {"{\"size\":1,\"sizes\":1}", "sizes", "up to 3"},
-        {"{\"size\":1,\"colours\":1}", "colours", "expected one of size, real, flag, colour, sizes."},
+        {"{\"size\":1,\"colours\":1}", "colours",
+         "expected one of size, real, flag, colour, sizes."},
     };
     for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
         char field[64];

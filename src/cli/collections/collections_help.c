@@ -6,7 +6,7 @@
 const struct ica_command_info ica_collections_subcommands[] = {
     {.name = "list", .summary = "list the collections",
      .usage = {"[OPTION]..."},
-     .text = "Lists the collections and their groupings.\n",
+     .text = "Lists the collections.\n",
      .examples = "  image-cluster-ai collections list\n"
                  "  # List the collections of a running server\n"
                  "  image-cluster-ai collections list --server http://nas:8001 --key-file key.txt\n",
@@ -181,6 +181,14 @@ const struct ica_command_info ica_collections_subcommands[] = {
                  {.name = "clusters"}, {.name = "granularity"}, {.name = "language"},
                  {.name = "embeddings"}, {.name = "server"}}},
 
+    {.name = "groupings", .summary = "list the groupings of a collection",
+     .usage = {"[OPTION]... COLLECTION"},
+     .text = "Lists each grouping with its number, name and number of groups. --grouping and\n"
+             "`compare` accept the name or the number.\n",
+     .examples = "  image-cluster-ai collections groupings family\n",
+     .options = {{.name = "format", .help = "output format: table, json or csv"},
+                 {.name = "server"}}},
+
     {.name = "compare", .summary = "compare two groupings",
      .usage = {"[OPTION]... COLLECTION GROUPING GROUPING"},
      .text = "Shows how the groups of one grouping map to those of another. GROUPING is a name\n"
@@ -214,7 +222,9 @@ const struct ica_command_info ica_collections_subcommands[] = {
      .examples = "  image-cluster-ai collections share family anna --read-only\n"
                  "  # List who has access\n"
                  "  image-cluster-ai collections share family\n",
-     .options = {{.name = "read-only"}, {.name = "server"}, {.name = "key-file"}}},
+     .options = {{.name = "read-only"},
+                 {.name = "format", .help = "output format: table, json or csv"},
+                 {.name = "server"}, {.name = "key-file"}}},
 
     {.name = "unshare", .summary = "stop sharing a collection with an API key",
      .usage = {"[OPTION]... COLLECTION KEY"},
