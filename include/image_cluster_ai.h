@@ -11,7 +11,7 @@
  * Options are those of the command line, without dashes, and so are their defaults and variables:
  * {"strategy=hdbscan", "min-cluster-size=3", "recursive=true", NULL}; NULL means none. An engine
  * takes what concerns models and the machine, a run which files there are and how to group them,
- * and each refuses the other's. `image-cluster-ai cluster --help` lists them.
+ * and each refuses the other's. `image-cluster-ai cluster --help-all` lists them.
  *
  * Functions that can fail return 0 or the exit code that the program ends with for the same reason:
  * 2 wrong arguments, 3 no image or a damaged one, 4 a limit, 5 a file or the disk, 6 memory, 7

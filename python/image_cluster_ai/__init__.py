@@ -5,7 +5,7 @@
     result = ica.cluster("photos/")
 
 Options are those of the command line with underscores: ica.cluster("photos/", recursive=True,
-strategy="hdbscan", min_cluster_size=3). `image-cluster-ai cluster --help` lists them.
+strategy="hdbscan", min_cluster_size=3). `image-cluster-ai cluster --help-all` lists them.
 """
 
 import importlib
