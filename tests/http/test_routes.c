@@ -437,7 +437,7 @@ static void test_a_request_that_is_sent_again_too_soon(void **state)
     int fd = served_dial(*state);
     assert_int_equal(send(fd, first, strlen(first), 0), strlen(first));
     (void)nanosleep(&pause, NULL);
-    expect(state, "POST", "/v1/things", KEY, "", 409, "not answered yet");
+    expect(state, "POST", "/v1/things", KEY, "", 409, "still in progress");
     while (recv(fd, reply, sizeof reply, 0) > 0) {
     }
     (void)close(fd);
