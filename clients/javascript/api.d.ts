@@ -5,7 +5,7 @@ export type paths = Record<string, never>;
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
-        /** @description How far a second model is with embedding a collection. It changes without a new revision, and is complete when `done` equals `total`. The setting `embeddings` of a grouping then takes the model's name at no further cost. */
+        /** @description The progress of a second model in embedding a collection. It changes without a new revision, and is complete when `done` equals `total`. A grouping's `embeddings` setting can then use that model at no extra cost. */
         BackgroundPass: {
             /** @description The model's name. */
             model: string;
@@ -32,7 +32,7 @@ export interface components {
             /** @description The text to search for without this filter. */
             text_without: string;
         };
-        /** @description What was found. */
+        /** @description Search results. */
         CollectionHits: {
             /** @description The dates and places in the text. Absent if it has none. */
             filters?: components["schemas"]["SearchFilter"][];
@@ -44,7 +44,7 @@ export interface components {
             unknown_words: string[];
             /** @description How many of the best candidates wait for SigLIP. Their scores are estimates. */
             pending: number;
-            /** @description Each as in a list of images, with its score. */
+            /** @description The images, as in the image list, each with its score. */
             images: (components["schemas"]["CollectionImage"] & {
                 /** @description For a text, how likely the image matches, 0 to 1. Otherwise, and where the server's model has its own text encoder, the cosine of the two embeddings. */
                 score: number;
@@ -54,16 +54,16 @@ export interface components {
         Agreement: {
             /** @description Adjusted Rand index: 1 where both divide the images alike, about 0 by chance. */
             rand_index: number;
-            /** @description Pairs of one group that have one label. */
+            /** @description The fraction of same-group pairs that share a label. */
             precision: number;
-            /** @description Pairs with one label that are in one group. */
+            /** @description The fraction of same-label pairs that share a group. */
             recall: number;
             /** @description Images that have the most frequent label of their group. */
             purity: number;
         };
         /** @description Folder names as labels. */
         Labels: {
-            /** @description How many there are. */
+            /** @description The total number. */
             labels: number;
             agreement: components["schemas"]["Agreement"];
             /** @description By number. */
@@ -72,45 +72,45 @@ export interface components {
                 group: number;
                 /** @description Its most frequent label. */
                 label: string | null;
-                /** @description Images of the group. */
+                /** @description The number of images in the group. */
                 images: number;
-                /** @description Those that have the label. */
+                /** @description The number that have this label. */
                 alike: number;
             }[];
-            /** @description How many images have a doubtful label. */
+            /** @description The number of images that are probably mislabelled. */
             doubtful: number;
-            /** @description The surest first. */
+            /** @description Most confident first. */
             doubts: {
                 /** @description The image's number. */
                 image: number;
-                /** @description That it has. */
+                /** @description The current label. */
                 label: string | null;
-                /** @description That the images near to it have. */
+                /** @description The label of its nearest neighbours. */
                 likely: string | null;
-                /** @description How much nearer those are. */
+                /** @description How much nearer those neighbours are. */
                 certainty: number;
             }[];
         };
         /** @description Two groupings of the same images. */
         Comparison: {
             agreement: components["schemas"]["Agreement"];
-            /** @description Which group continues which; null: none does. */
+            /** @description Corresponding groups; null if a group has no counterpart. */
             groups: {
-                /** @description A group of the one. */
+                /** @description A group of the first grouping. */
                 before: number | null;
-                /** @description A group of the other. */
+                /** @description A group of the second grouping. */
                 after: number | null;
                 /** @description Images in both. */
                 images: number;
             }[];
-            /** @description Images that went another way than their group. */
+            /** @description Images that moved away from their group. */
             moved: number[];
         };
         /** @description Images by capture date. */
         Timeline: {
             /** @description The number of images in all periods. */
             total: number;
-            /** @description The newest first. */
+            /** @description Newest first. */
             periods: {
                 /** @description `2025-07-14`, `2025-07` or `2025`; null for the undated images. */
                 date: string | null;
@@ -124,29 +124,29 @@ export interface components {
                 members: number[];
             }[];
         };
-        /** @description Where images lie. */
+        /** @description Image positions on the similarity map. */
         Map: {
             /** @description The image's number, x and y, from -1 to 1, and its group's number or null. */
             places: (number | null)[][];
         };
-        /** @description Images that are kept, with their groups. */
+        /** @description Stored images, with their groups. */
         Collection: {
             /** @description Its number or id. */
             id: string;
-            /** @description What it is called. */
+            /** @description The name. */
             name: string;
-            /** @description The folder that it is; null if images are sent to it. */
+            /** @description Its folder; null for a collection of uploads. */
             folder: string | null;
             /**
              * Format: date-time
-             * @description When it was made, UTC.
+             * @description Creation time, UTC.
              */
             created_at: string;
-            /** @description How many images, or which. */
+            /** @description The images: a count or a list. */
             images: number;
-            /** @description Grows with each change. */
+            /** @description Increases with each change. */
             revision: number;
-            /** @description With `covers`: numbers of images that stand for the first groups. */
+            /** @description With `covers`: the cover image numbers of the first groups. */
             covers?: number[];
             role?: components["schemas"]["Role"];
             /** @description In the list of collections. The key that owns it; null if it was made without one. */
@@ -155,12 +155,12 @@ export interface components {
             shared_with?: components["schemas"]["KeyRole"][];
         };
         /**
-         * @description What a key may do with a collection: look at it, also change it, or also share, transfer and remove it.
+         * @description What a key may do with a collection: view it, also change it, or also share, transfer and delete it.
          * @enum {string}
          */
         Role: "none" | "read" | "write" | "owner";
         KeyRole: {
-            /** @description The key's id, which is no secret. */
+            /** @description The key's id, which is not secret. */
             id: string;
             /** @description Its name; null if it was revoked. */
             name: string | null;
@@ -179,7 +179,7 @@ export interface components {
             key: string;
         };
         RotatedKey: {
-            /** @description The key's id, which stays. */
+            /** @description The key's id, which is unchanged. */
             id: string;
             /** @description Its name. */
             name: string;
@@ -192,26 +192,26 @@ export interface components {
             role: components["schemas"]["Role"];
         };
         Collections: {
-            /** @description The oldest first. */
+            /** @description Oldest first. */
             collections: components["schemas"]["Collection"][];
         };
         WholeCollection: {
             /** @description Its number or id. */
             id: string;
-            /** @description What it is called. */
+            /** @description The name. */
             name: string;
-            /** @description The folder that it is; null if images are sent to it. */
+            /** @description Its folder; null for a collection of uploads. */
             folder: string | null;
             /**
              * Format: date-time
-             * @description When it was made, UTC.
+             * @description Creation time, UTC.
              */
             created_at: string;
-            /** @description How many images, or which. */
+            /** @description The images: a count or a list. */
             images: number;
-            /** @description Grows with each change. */
+            /** @description Increases with each change. */
             revision: number;
-            /** @description Its groupings, the first first. */
+            /** @description Its groupings, in order. */
             groupings: components["schemas"]["Grouping"][];
             /** @description The models that have embedded images of the collection, by name. */
             models?: {
@@ -229,27 +229,27 @@ export interface components {
         Grouping: {
             /** @description Its number or id. */
             id: number;
-            /** @description What its user calls it. */
+            /** @description The name given by the user. */
             name: string | null;
             /** @description The options that were given. */
             settings: {
                 [key: string]: string;
             };
-            /** @description Why these groups, a sentence. */
+            /** @description A sentence that explains how the groups were chosen. */
             reason: string | null;
-            /** @description Its images are to be grouped anew. */
+            /** @description Whether its images need to be regrouped. */
             due: boolean;
-            /** @description How many groups, or these. */
+            /** @description The groups: a count or a list. */
             groups: number;
         };
-        /** @description A collection to be made. */
+        /** @description The collection to create. */
         NewCollection: {
-            /** @description What it is called. */
+            /** @description The name. */
             name: string;
-            /** @description A folder of the server's machine; only for clients on it. */
+            /** @description A folder on the server; only for local clients. */
             folder?: string;
             /**
-             * @description The options of grouping by the names that fields of `POST /v1/cluster` have; what is not given is as there. `embeddings` names an installed model whose embeddings are grouped instead of those of the server's model.
+             * @description Grouping options, with the field names and defaults of `POST /v1/cluster`. `embeddings` names an installed model whose embeddings are used instead of those of the server's model.
              * @example {
              *       "strategy": "kmeans",
              *       "clusters": 12
@@ -260,16 +260,16 @@ export interface components {
             };
         };
         NewName: {
-            /** @description What it is called. */
+            /** @description The name. */
             name?: string;
-            /** @description Where its folder is now, on the server's machine. Only for a collection of a folder. */
+            /** @description The folder's new path on the server. Only for a collection that has a folder. */
             folder?: string;
         };
         NewGrouping: {
-            /** @description What it is called. */
+            /** @description The name. */
             name?: string;
             /**
-             * @description The options of grouping by the names that fields of `POST /v1/cluster` have; what is not given is as there. `embeddings` names an installed model whose embeddings are grouped instead of those of the server's model.
+             * @description Grouping options, with the field names and defaults of `POST /v1/cluster`. `embeddings` names an installed model whose embeddings are used instead of those of the server's model.
              * @example {
              *       "strategy": "kmeans",
              *       "clusters": 12
@@ -278,9 +278,9 @@ export interface components {
             settings?: {
                 [key: string]: string | number | boolean;
             };
-            /** @description In place of settings: groups that are known already, from another program or by hand. Images that are in none of them are in no group. */
+            /** @description Instead of settings: predefined groups, for example from another program. Images not listed are ungrouped. */
             groups?: {
-                /** @description What it is called. */
+                /** @description The name. */
                 name: string;
                 /** @description Their numbers. */
                 images: number[];
@@ -288,7 +288,7 @@ export interface components {
         };
         CollectionUpdate: {
             /**
-             * @description Forget images whose files are gone even if they are nearly all; otherwise they are kept, as a disk may not be mounted.
+             * @description Drop missing images even if nearly all are missing. By default they are kept, in case a disk is not mounted.
              * @default false
              */
             forget_missing?: boolean;
@@ -296,11 +296,11 @@ export interface components {
         CollectionImage: {
             /** @description Its number or id. */
             id: number;
-            /** @description Its path in the folder, or the name that it was sent by. */
+            /** @description Its path in the folder, or the name that it was uploaded with. */
             name: string;
             /** @description Hash of the file. */
             sha256: string;
-            /** @description Bytes of the file. */
+            /** @description File size in bytes. */
             size: number;
             /** @description `jpeg`, `png`, ... */
             format: string | null;
@@ -335,22 +335,22 @@ export interface components {
             } | null;
             /** @description Stars; -1 = rejected, 0 = not rated. */
             rating: number;
-            /** @description That people have given it. */
+            /** @description From the photo's metadata. */
             title: string | null;
-            /** @description The same. */
+            /** @description From the photo's metadata. */
             keywords: string[];
             /** @description What it shows, in English. */
             tags: string[];
-            /** @description In the grouping that was asked for. */
+            /** @description In the requested grouping. */
             group: number | null;
             /** @description In that group, the most typical image first; 0 without a group. */
             position: number;
-            /** @description Compares copies of one picture; higher is sharper. */
+            /** @description For comparing copies of one image; higher is sharper. */
             sharpness: number;
             quality: components["schemas"]["Quality"];
-            /** @description That its subject shows. */
+            /** @description The colours of its subject. */
             colours: components["schemas"]["Colour"][];
-            /** @description What the XMP file is called that was sent with it. */
+            /** @description The name of the XMP sidecar that was uploaded with it. */
             sidecar: string | null;
             /** @description Why it cannot be read. */
             problem: string | null;
@@ -359,7 +359,7 @@ export interface components {
         Colour: "black" | "white" | "grey" | "red" | "orange" | "yellow" | "green" | "blue" | "purple" | "pink" | "brown";
         /** @enum {string} */
         QualityFlag: "blurred" | "dark" | "overexposed" | "blank" | "tiny" | "odd_aspect_ratio" | "foreign";
-        /** @description What is wrong with the image; null if it has not been measured. */
+        /** @description Quality flags and scores; null if the image has not been measured. */
         Quality: {
             /** @description The faults with a score of 0.5 or more. */
             flags: components["schemas"]["QualityFlag"][];
@@ -390,11 +390,11 @@ export interface components {
             unmeasured: number;
         };
         Outliers: {
-            /** @description Each as in a list of images, with how badly it fits. */
+            /** @description The images, as in the image list, each with its outlier score. */
             images: (components["schemas"]["CollectionImage"] & {
-                /** @description How far it falls behind the most typical image of its group; 1 for one in none, and for a foreign or blank one. */
+                /** @description How much less typical it is than the most typical image of its group; 1 for an ungrouped, foreign or blank image. */
                 score: number;
-                /** @description Which other group is most like it. */
+                /** @description The nearest other group. */
                 nearest: number | null;
             })[];
         };
@@ -402,7 +402,7 @@ export interface components {
         Facet: {
             /** @description The tag or camera. */
             name: string;
-            /** @description How many of the found images have it. */
+            /** @description The number of matching images that have it. */
             images: number;
         }[];
         /** @description The most frequent first, 200 at most. */
@@ -411,7 +411,7 @@ export interface components {
             id: number;
             /** @description In the requested language. */
             name: string;
-            /** @description How many of the found images are from there. */
+            /** @description The number of matching images taken there. */
             images: number;
             /** @description The number of one of them. */
             image: number;
@@ -419,7 +419,7 @@ export interface components {
         CollectionImages: {
             /** @description Images of the collection. */
             total: number;
-            /** @description Images that the filters let through, on all pages. */
+            /** @description The number of matching images on all pages. */
             found: number;
             /** @description With `facets=true`. */
             facets?: {
@@ -441,7 +441,7 @@ export interface components {
                     image: number;
                 }[];
             };
-            /** @description How many images, or which. */
+            /** @description The images: a count or a list. */
             images: components["schemas"]["CollectionImage"][];
             /** @description The cursor of the next page. */
             next: string | null;
@@ -449,11 +449,11 @@ export interface components {
         SentImages: {
             /** @description Numbers of the new images, in the order of the files. */
             images: number[];
-            /** @description Files that were not taken, and why. */
+            /** @description Rejected files, with reasons. */
             errors: {
-                /** @description What it is called. */
+                /** @description The name. */
                 name: string;
-                /** @description Why, a sentence. */
+                /** @description The reason, as a sentence. */
                 reason: string;
             }[];
             job: components["schemas"]["Job"];
@@ -461,21 +461,21 @@ export interface components {
         CollectionGroup: {
             /** @description Its number or id. */
             id: number;
-            /** @description What it is called; null without a description. */
+            /** @description Its name; null without a description. */
             name: string | null;
-            /** @description A user has named it. */
+            /** @description Whether a user named it. */
             named_by_user: boolean;
-            /** @description A longer text of its user. */
+            /** @description A longer description by the user. */
             description: string | null;
-            /** @description How many images, or which. */
+            /** @description The images: a count or a list. */
             images: number;
             /** @description How many of them have a quality flag. They are the last members. */
             flagged: number;
-            /** @description The image that stands for it. */
+            /** @description The cover image. */
             cover: number;
-            /** @description It is not shown. */
+            /** @description Whether it is hidden. */
             hidden: boolean;
-            /** @description It comes first. */
+            /** @description Whether it is pinned to the top. */
             pinned: boolean;
             /** @description How well its images support the program's name for it, 0 to 1. */
             score: number | null;
@@ -487,11 +487,11 @@ export interface components {
             members: number[];
         };
         CollectionGroups: {
-            /** @description All there are. */
+            /** @description The total number. */
             total: number;
-            /** @description How many groups, or these. */
+            /** @description The groups: a count or a list. */
             groups: components["schemas"]["CollectionGroup"][];
-            /** @description Images in no group, at most as many as `members` says; only on the first page. */
+            /** @description Ungrouped images, up to `members` of them; only on the first page. */
             ungrouped: number[];
             /** @description The cursor of the next page. */
             next: string | null;
@@ -507,7 +507,7 @@ export interface components {
             kind: components["schemas"]["DecisionKind"];
             /** @description The group's number. */
             group: number | null;
-            /** @description What it is about. */
+            /** @description What the decision applies to. */
             images: number[];
             /** @description `cull` only: for each of `images`, the image that is kept in its place. */
             instead?: number[];
@@ -515,50 +515,50 @@ export interface components {
             text: string | null;
             /**
              * Format: date-time
-             * @description When, UTC.
+             * @description The time, UTC.
              */
             decided_at: string;
-            /** @description It was taken back. */
+            /** @description Whether it was undone. */
             undone: boolean;
-            /** @description It was taken back, and nothing was decided since. */
+            /** @description Whether it was undone and can still be redone. */
             redoable: boolean;
-            /** @description It makes sense of the first grouping as it is now. */
+            /** @description Whether it applies to the current first grouping. */
             holds: boolean;
         };
         /**
-         * @description What kind of decision it is.
+         * @description The kind of decision.
          * @enum {string}
          */
         DecisionKind: "gather" | "name" | "describe" | "cover" | "hide" | "pin" | "distinct" | "keep" | "label" | "fits" | "cull" | "fine";
         Decisions: {
-            /** @description The first first. */
+            /** @description Oldest first. */
             decisions: components["schemas"]["Decision"][];
         };
         NewDecision: {
-            /** @description `gather` puts images and whole groups into one group: a merge, a move or, with `into`, a split. `name`, `describe`, `cover`, `hide` and `pin` are about a group. `distinct` says that images are not duplicates of each other, `keep` that they stay and their other copies can go, `label` whether their folder is right, `fits` that they belong to the group though they are unusual there. `cull` keeps images or sets them aside, as `instead` says; `fine` dismisses their quality flags. */
+            /** @description `gather` puts images and whole groups into one group: a merge, a move or, with `into`, a split. `name`, `describe`, `cover`, `hide` and `pin` apply to a group. `distinct` marks images as not duplicates of each other. `keep` keeps them and marks their other copies as redundant. `label` records whether their folder is right. `fits` confirms that outliers belong to their group. `cull` keeps images or sets them aside, according to `instead`. `fine` dismisses their quality flags. */
             kind: components["schemas"]["DecisionKind"];
             /**
-             * @description In which the groups are meant; 0 is the first.
+             * @description The grouping that the group numbers refer to; 0 is the first.
              * @default 0
              */
             grouping?: number;
-            /** @description The group that it is about. */
+            /** @description The affected group. */
             group?: number;
             /**
              * @description `gather`: a new group, or none, instead of `group`.
              * @enum {string}
              */
             into?: "new" | "none";
-            /** @description `gather`: groups whose images go along. */
+            /** @description `gather`: groups to merge in. */
             groups?: number[];
-            /** @description `gather`, `distinct`, `keep`, `label`, `fits`, `cull`, `fine`: which; `cover`: the one. */
+            /** @description `gather`, `distinct`, `keep`, `label`, `fits`, `cull`, `fine`: the affected images; `cover`: the cover image. */
             images?: number[];
             /** @description `cull`: for each of `images`, the image that is kept in its place: itself if it stays, another one that stays by this decision, or 0 for none. Without it, all are set aside. */
             instead?: number[];
-            /** @description `name`, `describe`; without, the program's own words count again. `label`: `right` or `wrong`; without, it is not judged. */
+            /** @description `name`, `describe`: the new text; omit it to restore the generated one. `label`: `right` or `wrong`; omit it to clear the verdict. */
             text?: string;
             /**
-             * @description `hide`, `pin`: false takes it back.
+             * @description `hide`, `pin`: false unhides or unpins.
              * @default true
              */
             on?: boolean;
@@ -574,13 +574,13 @@ export interface components {
             bursts: components["schemas"]["Burst"][];
         };
         Burst: {
-            /** @description All its files, in the order of taking. */
+            /** @description All its files, in capture order. */
             images: number[];
-            /** @description The same, by shot. A shot's raw file, edits and copies follow the image that stands for it. */
+            /** @description The same files, by shot. A shot's main image is followed by its raw file, edits and copies. */
             shots: number[][];
-            /** @description The image that stands for the best shot. */
+            /** @description The main image of the best shot. */
             best: number;
-            /** @description What other shots fall short in; empty if all are as good. */
+            /** @description Why the other shots are worse; empty if all are equally good. */
             because: ("rating" | "sharpness" | "exposure")[];
             /** @description To be kept: the files of the best shot, and of starred and edited ones. */
             suggested: number[];
@@ -590,30 +590,30 @@ export interface components {
             changed: number[];
         };
         DuplicateSets: {
-            /** @description The larger ones first. */
+            /** @description Largest first. */
             sets: {
                 /** @description The most typical first. */
                 images: number[];
-                /** @description The best one. Others may have to stay too: see `suggested`. */
+                /** @description The best copy. Others may need to be kept too: see `suggested`. */
                 best: number;
-                /** @description Those that stay unless a user decides otherwise: the best, other versions, copies that have something of their own, links, and those in `changed`. Only the others can go. */
+                /** @description The images to keep unless a user decides otherwise: the best copy, other versions, copies with something unique, links, and those in `changed`. Only the rest are redundant. */
                 suggested: number[];
                 /** @description Those whose files are missing, or are not the ones that were compared. */
                 changed: number[];
-                /** @description Those that a decision `keep` or `cull` chose, and those that cannot go because a file has changed or is a link. Empty without one, or if another copy has come since. */
+                /** @description The images chosen by a `keep` or `cull` decision, plus changed files and links, which must stay. Empty without such a decision, or if another copy was added since. */
                 kept: number[];
-                /** @description What the others fall short in. */
+                /** @description Why the other copies are worse. */
                 because: ("original" | "colour" | "sharpness" | "resolution" | "format" | "compression" | "date" | "metadata" | "companions")[];
             }[];
         };
-        /** @description Work on a collection that goes on in the background. */
+        /** @description Background work on a collection. */
         Job: {
             /** @description Its number or id. */
             id: string;
             /** @description The collection's id. */
             collection: string;
             /**
-             * @description How the job is.
+             * @description The job's state.
              * @enum {string}
              */
             state: "waiting" | "running" | "done" | "failed" | "cancelled";
@@ -623,11 +623,11 @@ export interface components {
             done: number;
             /** @description 0: not known yet. */
             total: number;
-            /** @description Why it failed, or what there is to know. */
+            /** @description The reason for a failure, or a notice. */
             message: string | null;
             /**
              * Format: date-time
-             * @description When it was made, UTC.
+             * @description Creation time, UTC.
              */
             created_at: string;
             /**
@@ -637,53 +637,53 @@ export interface components {
             changed_at: string;
         };
         Jobs: {
-            /** @description The newest first. */
+            /** @description Newest first. */
             jobs: components["schemas"]["Job"][];
         };
         CollectionForm: {
             /** @description The images, one part for each. Its file name is the image's name; a part without one is called `image`. */
             files?: string[];
-            /** @description Images that the server is to fetch, one part for each address. It is the image's name, up to a question mark. */
+            /** @description URLs for the server to fetch, one per part. The URL, without its query string, is the image's name. */
             url?: string[];
-            /** @description XMP files, each in a part before the image that it belongs to. Date, place, title and keywords in them count more than those in the image. */
+            /** @description XMP sidecars, each in a part before its image. Their date, place, title and keywords override those in the image. */
             sidecars?: string[];
         };
         /** @description The images of one request. */
         ClusterImagesForm: {
-            /** @description The images, one part for each. The part's file name is the image's id in the answer; a name that comes again becomes `name (2).jpg`, a part without a name `image`. What a file is, is told from its content, never from its name or its type. */
+            /** @description The images, one per part. The part's file name is the image's id in the response; a repeated name becomes `name (2).jpg`, and a missing name `image`. The format is detected from the content, never from the name or Content-Type. */
             files: string[];
         } & {
             [key: string]: unknown;
         };
-        /** @description The images of one request and what to do with them. Each option is a part of its own with plain text as its content, at any place in the form, at most once and of at most 1 KiB. What is left out is as the server was started; the defaults given here are this server's. */
+        /** @description The images and options of one request. Each option is a plain-text part of at most 1 KiB, given at most once, anywhere in the form. Omitted options use this server's defaults, which are shown here. */
         ClusterForm: {
-            /** @description The images, one part for each. The part's file name is the image's id in the answer; a name that comes again becomes `name (2).jpg`, a part without a name `image`. What a file is, is told from its content, never from its name or its type. */
+            /** @description The images, one per part. The part's file name is the image's id in the response; a repeated name becomes `name (2).jpg`, and a missing name `image`. The format is detected from the content, never from the name or Content-Type. */
             files?: string[];
-            /** @description Images that the server is to fetch, one part for each address. It is the image's id in the answer. Only hosts that the server was started with are asked. */
+            /** @description URLs for the server to fetch, one per part. The URL is the image's id in the response. Only hosts in `--url-hosts` are allowed. */
             url?: string[];
             /**
-             * @description `auto` needs no parameter; `hdbscan` goes by density, `agglomerative` joins what is near, `kmeans` makes a number of groups; `poc` is the rule of the proof of concept (many small groups); `events` finds trips and occasions by date and place. `agglomerative` and `kmeans` find the number of groups themselves if none is given.
+             * @description Clustering algorithm: `auto` needs no tuning; `hdbscan` is density-based; `agglomerative` merges the nearest groups; `kmeans` makes a given number of groups; `poc` matches the proof of concept (many small groups); `events` finds trips and occasions by date and place. `agglomerative` and `kmeans` find the number of groups themselves if none is given.
              * @default auto
              * @enum {string}
              */
             strategy?: "auto" | "hdbscan" | "agglomerative" | "kmeans" | "poc" | "events";
             /**
-             * @description For auto, agglomerative, kmeans: how many groups; 0 means as many as are clearest. Images that are alone count as groups. There are fewer if there are fewer different images.
+             * @description For auto, agglomerative, kmeans: number of groups; 0 chooses it automatically. An ungrouped image counts as a group. There are never more groups than distinct images.
              * @default 0
              */
             clusters?: number;
             /**
-             * @description More groups (up to 1, each image alone) or fewer (down to -1, one group) than the strategy found. With `events`, 0.25 gives days and 0.5 moments.
+             * @description Make the groups finer (up to 1, one per image) or coarser (down to -1, a single group). With `events`, 0.25 gives days and 0.5 moments.
              * @default 0
              */
             granularity?: number;
             /**
-             * @description For hdbscan: the fewest images that make a group.
+             * @description For hdbscan: minimum number of images in a group.
              * @default 5
              */
             min_cluster_size?: number;
             /**
-             * @description For hdbscan: higher leaves more images ungrouped; 0 means as many as make a group.
+             * @description For hdbscan: higher values leave more images ungrouped; 0 uses the minimum group size.
              * @default 0
              */
             min_samples?: number;
@@ -699,77 +699,77 @@ export interface components {
              */
             cluster_selection_epsilon?: number;
             /**
-             * @description For hdbscan, poc: `exact` looks at every pair of images, `approximate` finds most neighbours in far less time; `auto` is exact up to 150,000 images.
+             * @description For hdbscan, poc: nearest-neighbour search: `exact` compares every pair of images, `approximate` is much faster and finds most neighbours; `auto` is exact up to 150,000 images.
              * @default auto
              * @enum {string}
              */
             neighbours?: "auto" | "exact" | "approximate";
             /**
-             * @description For kmeans: another number starts it elsewhere. The same number always gives the same groups.
+             * @description For kmeans: random seed. The same seed always gives the same groups.
              * @default 0
              */
             seed?: number;
             /**
-             * @description For agglomerative: groups join by the mean distance of their images, by the largest, or by Ward's method.
+             * @description For agglomerative: how to measure the distance between groups: mean, maximum or Ward's method.
              * @default average
              * @enum {string}
              */
             linkage?: "average" | "complete" | "ward";
             /**
-             * @description For agglomerative: join groups up to this cosine distance (`ward`: cost), not down to a number; below 0 means none. The cost is the increase of the squared distances to the groups' means, which is the cosine distance of two images and grows with the groups.
+             * @description For agglomerative: merge groups up to this cosine distance (`ward`: cost) instead of down to a number of groups; negative values disable it. The cost is the increase in squared distances to the group means. For two images it equals their cosine distance, and it grows with group size.
              * @default -1
              */
             distance_threshold?: number;
             /**
-             * @description For auto, hdbscan, agglomerative, kmeans, poc: images that fit nowhere: each on its own, all in one last group, or each to its nearest group.
+             * @description For auto, hdbscan, agglomerative, kmeans, poc: what to do with ungrouped images: keep each on its own, collect them in one last group, or assign each to its nearest group.
              * @default singletons
              * @enum {string}
              */
             noise?: "singletons" | "group" | "assign";
             /**
-             * @description Images up to this cosine distance are looked at for near-duplicates (one picture that was saved again, resized, cut a little or mirrored); 0 does not look for them.
+             * @description Maximum cosine distance between near-duplicate candidates (re-saved, resized, slightly cropped or mirrored copies); 0 disables detection.
              * @default 0.2
              */
             duplicate_threshold?: number;
             /**
-             * @description `concepts` names each group in a few words, quickly; `cascade` has SigLIP look at a few images of each group for better names; `zero-shot` uses the model's own text encoder; `auto` is `zero-shot` for such a model, else `cascade` if SigLIP is installed, else `concepts`; `smolvlm`, `florence` and `blip`, where their models are installed, caption a few pictures of each group, in English; `openai` asks a captioning server; `none` leaves it. `smolvlm`, `florence`, `blip` and `openai` take a second or more for each group.
+             * @description How to name groups: `concepts` is fast and uses a few words; `cascade` improves those names by running SigLIP on a few images per group; `zero-shot` uses the model's own text encoder; `auto` is `zero-shot` if the model has one, else `cascade` if SigLIP is installed, else `concepts`; `smolvlm`, `florence` and `blip`, if installed, caption a few images per group in English; `openai` uses a captioning server; `none` skips naming. `smolvlm`, `florence`, `blip` and `openai` take a second or more for each group.
              * @default auto
              * @enum {string}
              */
             describer?: "auto" | "cascade" | "concepts" | "zero-shot" | "smolvlm" | "florence" | "blip" | "openai" | "none";
             /**
-             * @description The language of the descriptions: English, Portuguese or Spanish.
+             * @description Language of the group names.
              * @default en
              * @enum {string}
              */
             language?: "en" | "pt" | "es";
             /**
-             * @description Whether "name" in json is a group's number or its description.
+             * @description Whether "name" in JSON output is a group's number or its description.
              * @default number
              * @enum {string}
              */
             cluster_name?: "number" | "text";
             /**
-             * @description The model to look with, one of `/v1/models`: a name, or `name@version`. Without it, the model that `/v1/info` names. It must come before the first file, because images are looked at while the others are still on their way.
+             * @description Embedding model from `/v1/models`: a name, or `name@version`. Defaults to the model in `/v1/info`. It must precede the first file, because images are embedded while the upload is still in progress.
              * @example efficientnet-lite2
              * @example efficientnet-lite2@1
              */
             model?: string;
-            /** @description Describe known groups instead of finding any: `3,2` says that the first three images are one group and the next two another. Up to 100 sizes, which must add up to the number of images. */
+            /** @description Describe the given groups instead of clustering: `3,2` means that the first three images form one group and the next two another. Up to 100 sizes, which must add up to the number of images. */
             group_sizes?: string;
             /**
-             * @description In a stream of events, send the groups with quick names as the event `preview` before a describer that looks at pictures begins.
+             * @description In an event stream, send the groups with provisional names as a `preview` event before a slower describer starts.
              * @default false
              */
             preview?: boolean;
             /**
-             * @description Which images get a `thumbnail` in the answer: `none`; `foreign`, those in formats that browsers cannot show, such as HEIC and TIFF; or `all`.
+             * @description Which images get a `thumbnail` in the response: `none`; `foreign`, those in formats that browsers cannot show, such as HEIC and TIFF; or `all`.
              * @default none
              * @enum {string}
              */
             thumbnails?: "none" | "foreign" | "all";
         };
-        /** @description The answer to `POST /v1/cluster`: the groups, and the hierarchy that they were cut from. */
+        /** @description The response to `POST /v1/cluster`: the groups, and the hierarchy that they were cut from. */
         Result: components["schemas"]["Groups"] & {
             hierarchy: components["schemas"]["Hierarchy"];
         };
@@ -781,22 +781,22 @@ export interface components {
             images: components["schemas"]["Image"][];
             /** @description The files that could not be read, in the order they were sent. */
             errors: components["schemas"]["FileError"][];
-            /** @description Sets of images that show the same picture, such as a photo that was saved again, resized, cut a little or mirrored: ids, the most central first; larger sets first. Each image is in one set at most, whatever its group. */
+            /** @description Sets of near-duplicates, such as re-saved, resized, slightly cropped or mirrored copies of a photo. Each set lists ids, most central first; larger sets come first. An image is in at most one set, regardless of its group. */
             near_duplicates: string[][];
-            /** @description For each set of `near_duplicates`, in the same order, the image to keep if one is to stay. */
+            /** @description The best copy of each set in `near_duplicates`, in the same order. */
             best_copies: {
                 /** @description Its id. */
                 id: string;
-                /** @description Others of the set that have to stay too: other versions, and copies that have something of their own. Missing if there are none. */
+                /** @description Other images of the set to keep: other versions, and copies with something unique. Absent if there are none. */
                 also_keep?: string[];
-                /** @description What others of the set fall short in: they are edits or developed from a raw file, have lost their colours, are enlarged and blurred, have fewer pixels, are in a format that loses more, are smaller files of the same format, do not say when the photo was taken, have less metadata, or lack related files. Empty if all are alike. */
+                /** @description Why the other copies are worse: they are edits or developed from a raw file, have lost their colours, are upscaled and blurred, have fewer pixels, use a lossier format, are smaller files of the same format, lack the capture date, have less metadata, or lack related files. Empty if all are equivalent. */
                 because: ("original" | "colour" | "sharpness" | "resolution" | "format" | "compression" | "date" | "metadata" | "companions")[];
             }[];
-            /** @description What was asked for and makes no difference, such as an option that the strategy does not take. */
+            /** @description Options that had no effect, such as those that the strategy does not use. */
             warnings: {
                 /** @description The name of the field. */
                 option: string;
-                /** @description Why, and what takes it: a sentence for people, in English. */
+                /** @description A human-readable explanation, in English. */
                 message: string;
             }[];
             model: components["schemas"]["Model"];
@@ -805,23 +805,23 @@ export interface components {
              * @enum {string}
              */
             strategy: "auto" | "hdbscan" | "agglomerative" | "kmeans" | "poc" | "events";
-            /** @description How fine it was cut, as asked for. */
+            /** @description The requested granularity. */
             granularity: number;
-            /** @description Whether the nearest neighbours were sought without a look at every pair of images, as for many of them. */
+            /** @description Whether approximate nearest-neighbour search was used, as it is for large inputs. */
             approximate: boolean;
             /** @description The share of the true nearest neighbours that were found: 1, or an estimate from a sample where `approximate` is true. */
             recall: number;
-            /** @description Up to which cosine distance two images may be near-duplicates, as asked for; `0`: nobody looked for them. */
+            /** @description The requested maximum cosine distance between near-duplicates; `0` means that detection was disabled. */
             duplicate_threshold: number;
             /** @description A sentence or two in the `language` asked for: what the strategy chose and why. */
             reason: string;
             /**
-             * @description What was asked to describe the groups.
+             * @description The requested describer.
              * @enum {string}
              */
             describer: "auto" | "cascade" | "concepts" | "zero-shot" | "smolvlm" | "florence" | "blip" | "openai" | "none";
             /**
-             * @description The language that was asked for.
+             * @description The requested language.
              * @enum {string}
              */
             language: "en" | "pt" | "es";
@@ -829,23 +829,23 @@ export interface components {
         };
         /** @description A group of images. */
         Cluster: {
-            /** @description The group's number, which is its place in `clusters`. If texts were asked for: its description, where it has one. */
+            /** @description The group's number, which is its index in `clusters`. With `cluster_name=text`, its description if it has one. */
             name: number | string;
             /** @description The ids of its images, the most central first. */
             image_ids: string[];
             /** @description A few words on what its images have in common; empty if nothing could be said or no describer ran. */
             description: string;
-            /** @description If the describer that was asked for could not describe this group and `concepts` did instead: why. Otherwise `null`. */
+            /** @description Why the requested describer failed for this group, so that `concepts` was used instead; otherwise `null`. */
             description_note: string | null;
             /** @description How many images it has. */
             size: number;
-            /** @description The id of the image in its middle: the cover. */
+            /** @description The id of its most central image, which is the cover. */
             medoid: string;
             /** @description Ids of images that show how varied the group is: the medoid, then those most unlike the ones before. */
             representatives: string[];
-            /** @description How stable the group is, as the strategy measures it: higher is firmer. To be compared within one answer only. */
+            /** @description The group's stability, as measured by the strategy; higher is more stable. Comparable only within one response. */
             persistence: number;
-            /** @description Whether it is no real group: an image that fits nowhere, or the group of all such images. With the strategy `events`, the undated images. */
+            /** @description Whether this is not a real group, but an ungrouped image or the set of all of them. With the strategy `events`, the undated images. */
             unclustered: boolean;
             /** @description Only with the strategy `events`: when the event began, in the camera's local time. */
             first_taken_at?: string | null;
@@ -853,7 +853,7 @@ export interface components {
             last_taken_at?: string | null;
             /** @description How well the images support the description. */
             score: number;
-            /** @description What the description rests on, the strongest first. */
+            /** @description The concepts behind the description, strongest first. */
             evidence: {
                 /** @description In plain English, singular. */
                 concept: string;
@@ -861,25 +861,25 @@ export interface components {
                 weight: number;
             }[];
         };
-        /** @description An image and its place among the groups. */
+        /** @description An image and its group assignment. */
         Image: {
             /** @description The file's name, made unique and valid UTF-8. */
             id: string;
             path_bytes?: components["schemas"]["PathBytes"];
             /** @description The index in `clusters` of the group that it is in. */
             cluster: number;
-            /** @description How strongly it belongs there; 0 for an image that fits nowhere. */
+            /** @description How strongly it belongs to its group; 0 for an ungrouped image. */
             probability: number;
             quality?: components["schemas"]["Quality"];
             /** @description How unusual it is in its group: 0 is typical, towards 1 an outlier. */
             outlier_score: number;
             /** @description The index of the nearest other group; null if there is none. Unclustered ones do not count. */
             nearest_cluster: number | null;
-            /** @description The mean cosine distance to the images of the nearest other group less that to the others of its own, which is 0 for an image alone: near 0 between the two, below 0 nearer to the other. Null if there is no other group. */
+            /** @description The mean cosine distance to the nearest other group, minus that to the rest of its own group (0 for an image on its own). Near 0 means between the two; below 0 means nearer to the other. Null if there is no other group. */
             margin: number | null;
-            /** @description Whether the strategy left it in no group. `noise` decided what became of it. */
+            /** @description Whether the strategy left it ungrouped. The `noise` option decides where it is listed. */
             noise: boolean;
-            /** @description What the content was found to be: one of the `formats` of `GET /v1/info`. */
+            /** @description The detected format: one of `formats` in `GET /v1/info`. */
             format: string;
             /** @description Pixels as stored, before its orientation is applied. */
             width: number;
@@ -891,7 +891,7 @@ export interface components {
              */
             taken_at: string | null;
             /**
-             * @description What the photo was taken with. Only if the file tells it, as the members up to `keywords`.
+             * @description The camera. This and the fields up to `keywords` are present only if the file has them.
              * @example Canon EOS 80D
              */
             camera?: string;
@@ -910,13 +910,13 @@ export interface components {
                 /** @description ISO 3166-1 alpha-2. */
                 country_code: string | null;
             };
-            /** @description What people called the photo. */
+            /** @description The title in the photo's metadata. */
             title?: string;
-            /** @description What people noted of the photo. */
+            /** @description The keywords in the photo's metadata. */
             keywords?: string[];
             /** @description The index in `near_duplicates` of the set that it is in; null if it is in none. */
             duplicate_set: number | null;
-            /** @description The SHA-256 of the file as it was sent, to tell it by whatever it is called. */
+            /** @description The SHA-256 of the uploaded file, which identifies it regardless of name. */
             sha256: string;
             /** @description What it shows, the most certain first, then `person`, `photo`, `drawing`, `document`, `screenshot`, `outdoors` or `indoors`, `day` or `night` where that can be told. English whatever `language` says; empty for models without classes. */
             tags: {
@@ -925,46 +925,46 @@ export interface components {
                  * @example dog
                  */
                 name: string;
-                /** @description How probable it is. */
+                /** @description Its probability. */
                 certainty: number;
             }[];
             /**
-             * @description Only where something is wrong with a file that was read all the same.
-             * @example The file is truncated; the readable part was used.
+             * @description Present only if the file had a problem but could still be read.
+             * @example The end of the file is missing; what is there was read.
              */
             note?: string;
             /** @description Only if asked for: an upright JPEG of at most 320 pixels a side as a `data:` URL. */
             thumbnail?: string;
         };
-        /** @description The file's name as it was given, in base64. Only where the id is another one: the name is not UTF-8, or several files have it. */
+        /** @description The original file name, in base64. Present only if the id differs from it, because the name is not UTF-8 or not unique. */
         PathBytes: string;
-        /** @description A file that could not be read. The other images were grouped all the same. */
+        /** @description A file that could not be read. The other images were still grouped. */
         FileError: {
-            /** @description Its id, made as those of images are. */
+            /** @description Its id, formed like an image's id. */
             file: string;
             path_bytes?: components["schemas"]["PathBytes"];
-            /** @description What is wrong, a sentence for people. */
+            /** @description A human-readable error message. */
             reason: string;
             /**
-             * @description What is wrong, for programs.
+             * @description A machine-readable error code.
              * @enum {string}
              */
             code: "not a known image" | "damaged image" | "limit exceeded" | "not available here" | "model failed" | "out of memory";
         };
-        /** @description What the model makes of images. */
+        /** @description Image embeddings. */
         Vectors: {
             model: components["schemas"]["Model"];
             /** @description One for each file, in the order they were sent; then those that were fetched. */
             images: {
                 /** @description The file's name, made unique and valid UTF-8. */
                 id: string;
-                /** @description Its vector, of any length: compare directions. Missing if the file could not be read. */
+                /** @description Its embedding, not normalised: compare by cosine similarity. Absent if the file could not be read. */
                 embedding?: number[];
                 /** @description Why it could not be read, a sentence. */
                 error?: string;
             }[];
         };
-        /** @description How groups split and join, so that a client can make the result coarser or finer at once, without asking again: replay `merges` from the start, and stop where you like. Null for more than 50,000 images. */
+        /** @description The merge tree, which lets a client make the groups coarser or finer without another request: replay `merges` from the start, and stop at any point. Null for more than 50,000 images. */
         Hierarchy: {
             /** @description Rows `[left, right, height, size]` as in SciPy's linkage matrix, one fewer than there are images. Node `i` is `images[i]`; row `i` joins two nodes into node `n + i`, where `n` is the number of images. Heights never fall among the first `chosen` rows, nor among the others. */
             merges: [
@@ -977,17 +977,17 @@ export interface components {
             chosen: number;
             /** @description Numbers of groups that are worth stopping at, ascending; that of `clusters` is among them. */
             levels: number[];
-            /** @description What to call the groups of all levels, each once. */
+            /** @description Names for the groups of all levels, each listed once. */
             nodes: {
                 /** @description Its number in the tree. */
                 node: number;
-                /** @description The id of the image in its middle. */
+                /** @description The id of its most central image. */
                 medoid: string;
-                /** @description As that of a cluster. */
+                /** @description The same as for a cluster. */
                 description: string;
             }[];
         } | null;
-        /** @description The model that looked at the images. Results of different models are not comparable. */
+        /** @description The embedding model. Results of different models are not comparable. */
         Model: {
             /** @description `name@version`. */
             id: string;
@@ -995,24 +995,24 @@ export interface components {
             name: string;
             /** @description Its version. */
             version: string;
-            /** @description SHA-256 of the weights that really ran. */
+            /** @description SHA-256 of the weights that were used. */
             weights_sha256: string;
         };
         /** @description How long the stages took, in seconds. Reading, decoding and embedding overlap and count as one. */
         Timings: {
-            /** @description Until all images were looked at. */
+            /** @description Reading, decoding and embedding. */
             embed_s: number;
             /** @description Grouping. */
             cluster_s: number;
-            /** @description Finding words. */
+            /** @description Naming the groups. */
             describe_s: number;
-            /** @description All of it. */
+            /** @description The total. */
             total_s: number;
         };
-        /** @description The data of the event `progress`: how far the work is. */
+        /** @description The data of the `progress` event. */
         Progress: {
             /**
-             * @description Stages come in this order, each ends with `done` equal to `total`.
+             * @description Stages run in this order, and each ends with `done` equal to `total`.
              * @enum {string}
              */
             stage: "embedding" | "clustering" | "describing";
@@ -1020,18 +1020,18 @@ export interface components {
             done: number;
             /** @description Steps that the stage has. */
             total: number;
-            /** @description Seconds since the request came. */
+            /** @description Seconds since the request arrived. */
             elapsed_s: number;
-            /** @description An estimate for this stage; null while there is nothing to tell it from. */
+            /** @description An estimate for this stage; null until one is available. */
             seconds_left: number | null;
-            /** @description Files that came in. */
+            /** @description Files received. */
             received: number;
             /** @description Files that were decoded, or found to be unreadable. */
             decoded: number;
-            /** @description Images that the model has looked at. */
+            /** @description Images embedded. */
             embedded: number;
         };
-        /** @description What went wrong, after RFC 9457. */
+        /** @description An error, in the format of RFC 9457. */
         Problem: {
             /**
              * Format: uri-reference
@@ -1039,13 +1039,13 @@ export interface components {
              * @constant
              */
             type: "about:blank";
-            /** @description The status in words. */
+            /** @description The HTTP reason phrase. */
             title: string;
             /** @description The HTTP status. */
             status: number;
-            /** @description What is wrong and what would be right, a sentence for people. */
+            /** @description A human-readable explanation of the error and how to fix it. */
             detail: string;
-            /** @description The request's `X-Request-Id`, under which the server's log says what failed. */
+            /** @description The request's `X-Request-Id`, for finding the failure in the server's log. */
             request_id?: string;
             /** @description The limit that was hit: a number of bytes or of images. */
             limit?: number;
@@ -1053,16 +1053,16 @@ export interface components {
             taken?: {
                 /** @description The image's number. */
                 id: number;
-                /** @description The name that it was sent with. */
+                /** @description The name that it was uploaded with. */
                 name: string;
             }[];
-            /** @description The option that is wrong; a long name is cut. */
+            /** @description The invalid field; a long name is truncated. */
             field?: string;
         };
         Found: {
-            /** @description What was looked for; one of the two is null. */
+            /** @description The query; one of the two fields is null. */
             query: {
-                /** @description Words. */
+                /** @description The query text. */
                 text: string | null;
                 /** @description The id of an image. */
                 image: string | null;
@@ -1084,19 +1084,19 @@ export interface components {
             refiner?: components["schemas"]["Model"] | null;
             /** @description Text search only: how many of the best candidates the refiner has yet to embed. */
             pending?: number;
-            /** @description The best first; equal ones by their ids. */
+            /** @description Best first; ties are ordered by id. */
             results: {
                 /** @description The path of the image in the library's folder. */
                 image_id: string;
                 path_bytes?: components["schemas"]["PathBytes"];
-                /** @description How well the image matches a text, 0 to 1. In a search by image, or if the server's model has a text encoder, the cosine of the two vectors. */
+                /** @description How well the image matches a text, 0 to 1. In a search by image, or if the server's model has a text encoder, the cosine similarity of the two embeddings. */
                 score: number;
             }[];
         };
         /** @description How to update the library. */
         LibraryUpdate: {
             /**
-             * @description As the parameter of that name.
+             * @description The same as the query parameter.
              * @default false
              */
             forget_missing?: boolean;
@@ -1105,84 +1105,84 @@ export interface components {
             /** @description Its path on the server; null without a library. */
             folder: string | null;
             /**
-             * @description off: the server keeps no library; updating: it looks at the folder or embeds images.
+             * @description off: the server has no library; updating: it is scanning the folder or embedding images.
              * @enum {string}
              */
             state: "off" | "idle" | "updating";
-            /** @description Whose vectors answer searches; null until the first are complete. */
+            /** @description The model whose embeddings are searched; null until the first indexing is complete. */
             model: components["schemas"]["Model"] | null;
-            /** @description How many images it has for searches. */
+            /** @description The number of searchable images. */
             images: number;
             /** @description How many files cannot be read. */
             failed: number;
-            /** @description How many files are gone from the folder, but kept in the index: nearly all were gone at once, as when a disk is not mounted. */
+            /** @description The number of missing files that are kept in the index because nearly all disappeared at once, as when a disk is not mounted. */
             missing: number;
-            /** @description Of this or the last update: files that are embedded. */
+            /** @description Files embedded in the current or last update. */
             done: number;
-            /** @description Of this or the last update: files that are new or have changed. */
+            /** @description New or changed files in the current or last update. */
             total: number;
-            /** @description The server's model, while its vectors are not complete; else null. */
+            /** @description The server's model, while its embeddings are incomplete; otherwise null. */
             next_model: components["schemas"]["Model"] | null;
             /** @description The model that re-ranks text searches, and embeds the library in the background; null if there is none. */
             refiner: components["schemas"]["Model"] | null;
             /** @description How many images the refiner has embedded. */
             refined: number;
-            /** @description Why the last update failed or did not forget what is missing, as a sentence; null if all is well. */
+            /** @description Why the last update failed or kept missing files; null if there was no problem. */
             error: string | null;
         };
         /** @description The installed models. */
         Models: {
             /**
-             * @description What this is.
+             * @description The object type.
              * @constant
              */
             object: "list";
-            /** @description That of requests which choose none first, then by name. */
+            /** @description The default first, then by name. */
             data: components["schemas"]["InstalledModel"][];
-            /** @description Models that write captions for a describer; the field `model` does not take them. */
+            /** @description Captioning models, which describers use. They are not valid in the `model` field. */
             captioners: components["schemas"]["InstalledCaptioner"][];
-            /** @description Models that the server can take up with `POST /v1/models/{name}/use`; only for those who may ask for it. */
+            /** @description Models available to `POST /v1/models/{name}/use`. Shown only to callers who may switch models. */
             offered?: components["schemas"]["OfferedModel"][];
-            /** @description The model that the server is taking up, for the same people; null if there is none. */
+            /** @description The model being installed, shown to the same callers; null if there is none. */
             change?: components["schemas"]["ModelChange"] | null;
         };
-        /** @description A model that the server can take up. */
+        /** @description A model that the server can switch to. */
         OfferedModel: {
             /** @description Its name. */
             name: string;
-            /** @description What its publishers call it. */
+            /** @description Its published name. */
             title: string;
             /** @description What it is good for, in English. */
             use: string;
-            /** @description Of the weights, an SPDX expression. */
+            /** @description The licence of the weights, as an SPDX expression. */
             licence: string;
-            /** @description Of its files. */
+            /** @description The total size of its files. */
             bytes: number;
-            /** @description Whether they are there already. */
+            /** @description Whether it is already installed. */
             installed: boolean;
-            /** @description Whether images can be searched by words with it. */
+            /** @description Whether it supports text search. */
             reads_words: boolean;
-            /** @description Whether it describes groups in its own words, and does not group. */
+            /** @description Whether it is a captioning model rather than an embedding model. */
             writes_captions: boolean;
-            /** @description Whether it is the one to take for what it is good for. */
+            /** @description Whether it is the recommended model for its purpose. */
             recommended: boolean;
             /** @description Whether this program has never been tested with its published weights. An untested model is never recommended. */
             untested: boolean;
         };
-        /** @description A model on its way into the server. */
+        /** @description A model being installed. */
         ModelChange: {
             /** @description The model's name. */
             name: string;
             /**
-             * @description `coming`: its files are brought and tried; `ready`: the server is loading it; `failed`: `message` says why.
+             * @description `coming`: downloading and testing; `ready`: the server is loading it; `failed`: `message` says why.
              * @enum {string}
              */
             state: "coming" | "ready" | "failed";
-            /** @description Bytes that are there. */
+            /** @description Bytes downloaded. */
             done: number;
-            /** @description Bytes of all its files. */
+            /** @description Total bytes. */
             total: number;
-            /** @description A sentence for people, in English. */
+            /** @description A human-readable message, in English. */
             message: string | null;
         };
         /** @description A model that writes captions. */
@@ -1190,7 +1190,7 @@ export interface components {
             /** @description NAME@VERSION. */
             id: string;
             /**
-             * @description What this is.
+             * @description The object type.
              * @constant
              */
             object: "model";
@@ -1200,19 +1200,19 @@ export interface components {
             version: string;
             /** @description SHA-256 of its weights. */
             weights_sha256: string;
-            /** @description Of the weights, an SPDX expression. */
+            /** @description The licence of the weights, as an SPDX expression. */
             licence: string;
-            /** @description Side of the square that it sees, in pixels. */
+            /** @description The side of its square input, in pixels. */
             input_size: number;
             /** @description What kind of captioner it is, which is also the describer that uses it. */
             architecture: string;
         };
         /** @description A model that a request may choose. */
         InstalledModel: {
-            /** @description NAME@VERSION, as the field `model` takes it. */
+            /** @description NAME@VERSION, for the `model` field. */
             id: string;
             /**
-             * @description What this is.
+             * @description The object type.
              * @constant
              */
             object: "model";
@@ -1222,19 +1222,19 @@ export interface components {
             version: string;
             /** @description SHA-256 of its weights. */
             weights_sha256: string;
-            /** @description Of the weights, an SPDX expression. */
+            /** @description The licence of the weights, as an SPDX expression. */
             licence: string;
-            /** @description Side of the square that it sees, in pixels. */
+            /** @description The side of its square input, in pixels. */
             input_size: number;
-            /** @description Numbers per embedding. */
+            /** @description The embedding's dimensions. */
             dimension: number;
-            /** @description Classes that it knows; 0 if none. */
+            /** @description The number of classes; 0 if none. */
             classes: number;
-            /** @description Whether it has a text tower: its images can be searched by words. */
+            /** @description Whether it has a text encoder, for text search. */
             reads_words: boolean;
-            /** @description Whether it is in memory at the moment. */
+            /** @description Whether it is currently loaded. */
             loaded: boolean;
-            /** @description Whether requests that choose none get it. */
+            /** @description Whether it is the default. */
             default: boolean;
         };
         /**
@@ -1245,17 +1245,17 @@ export interface components {
          *     }
          */
         Session: {
-            /** @description Whether the server asks the client for a key. */
+            /** @description Whether the server requires an API key from this client. */
             needs_key: boolean;
-            /** @description What the key is called. */
+            /** @description The key's name. */
             name: string | null;
             /**
-             * @description What the client may do; null if it has to show a key first.
+             * @description The client's rights; null if it must authenticate first.
              * @enum {string|null}
              */
             rights: "read" | "write" | "admin" | null;
         };
-        /** @description What this server is and what it takes. */
+        /** @description The server's version, model, limits and options. */
         Info: {
             /**
              * @description The program's name.
@@ -1265,17 +1265,17 @@ export interface components {
             /** @description The program's version. */
             version: string;
             model: components["schemas"]["Model"];
-            /** @description The limits of one request. What is beyond is refused with the limit that was hit. */
+            /** @description Per-request limits. A request that exceeds one is rejected, and the error gives the limit. */
             limits: {
                 /** @description Files in one request. */
                 max_images: number;
-                /** @description Bytes of one file. */
+                /** @description Bytes per file. */
                 max_file_bytes: number;
-                /** @description Bytes of one request. */
+                /** @description Bytes per request. */
                 max_request_bytes: number;
                 /** @description Pixels of one image, width times height. */
                 max_pixels: number;
-                /** @description Requests that are grouped and described at once. Further ones wait in line. */
+                /** @description Requests that are grouped and described at once. The rest are queued. */
                 max_requests: number;
             };
             /** @description Values of `strategy`. */
@@ -1286,37 +1286,37 @@ export interface components {
             describers: components["schemas"]["Groups"]["describer"][];
             /** @description Values of `language`. */
             languages: components["schemas"]["Groups"]["language"][];
-            /** @description What a request gets that says nothing else. */
+            /** @description The defaults for requests. */
             defaults: {
                 /**
-                 * @description Of `strategies`.
+                 * @description One of `strategies`.
                  * @enum {string}
                  */
                 strategy: "auto" | "hdbscan" | "agglomerative" | "kmeans" | "poc" | "events";
                 /**
-                 * @description Of `describers`.
+                 * @description One of `describers`.
                  * @enum {string}
                  */
                 describer: "auto" | "cascade" | "concepts" | "zero-shot" | "smolvlm" | "florence" | "blip" | "openai" | "none";
                 /**
-                 * @description Of `languages`.
+                 * @description One of `languages`.
                  * @enum {string}
                  */
                 language: "en" | "pt" | "es";
             };
-            /** @description The options of `POST /v1/cluster` by the names of their fields: a JSON schema for each, whose `default` is what this server does without the field, and whose `x-strategies`, where not all do, are the strategies that take it. */
+            /** @description A JSON schema for each option of `POST /v1/cluster`, by field name. `default` is this server's default, and `x-strategies` lists the strategies that use the option, unless all do. */
             options: {
                 [key: string]: Record<string, never>;
             };
-            /** @description Formats that can be read; which ones depends on how the program was built. */
+            /** @description The supported formats, which depend on how the program was built. */
             formats: string[];
-            /** @description All kinds of files that people call a picture or a film, for clients that choose what to send. */
+            /** @description All known image and video file types, for clients that filter files before uploading. */
             file_types: {
                 /** @description As in `formats`. */
                 format: string;
-                /** @description The same for people, such as `JPEG XL`. */
+                /** @description The display name, such as `JPEG XL`. */
                 title: string;
-                /** @description What such files' names end with, after a dot. */
+                /** @description File extensions, without the dot. */
                 suffixes: string[];
                 /** @description Whether it is one of `formats`. */
                 read: boolean;
@@ -1324,7 +1324,7 @@ export interface components {
                 foreign: boolean;
             }[];
         };
-        /** @description The server is well. */
+        /** @description The server is healthy. */
         Health: {
             /**
              * @description Always `ok`.
@@ -1354,39 +1354,39 @@ export interface components {
             /** @description What the images should show, and when and where they were taken, in English, Portuguese or Spanish. Words in double quotes are never dates or places. */
             text: string;
             /**
-             * @description The language of the words, where they fit several.
+             * @description The language of the query, if it is ambiguous.
              * @default en
              * @enum {string}
              */
             language?: "en" | "pt" | "es";
             /**
-             * @description How many images are given at most.
+             * @description Maximum number of results.
              * @default 20
              */
             limit?: number;
             /**
-             * @description The least score. With -1, images that do not match are left out.
+             * @description Minimum score. With -1, images that do not match are omitted.
              * @default -1
              */
             threshold?: number;
         };
         SimilarQuery: {
-            /** @description The `image_id` of an image of the library that the others are compared with; for one that has `path_bytes`, these bytes, percent-encoded. */
+            /** @description The `image_id` of the library image to compare with. If it has `path_bytes`, send those bytes, percent-encoded. */
             image_id: string;
             /**
-             * @description How many images are given at most.
+             * @description Maximum number of results.
              * @default 20
              */
             limit?: number;
             /**
-             * @description The least score.
+             * @description Minimum score.
              * @default -1
              */
             threshold?: number;
         };
         CollectionsQuery: {
             /**
-             * @description Also name the covers of so many groups of each.
+             * @description The number of group covers to include for each collection.
              * @default 0
              */
             covers?: number;
@@ -1401,22 +1401,22 @@ export interface components {
             group?: string;
             /** @description Only those with this tag. */
             tag?: string;
-            /** @description Only those with this in their name, in large or small letters. */
+            /** @description Only those whose name contains this text, ignoring case. */
             name?: string;
             /** @description Only those in this folder of the collection, or below it: `2019/summer`. */
             folder?: string;
             /**
-             * @description Only those whose files have so many bytes or more.
+             * @description Minimum file size in bytes.
              * @default 0
              */
             min_size?: number;
-            /** @description Only those whose files have so many bytes or fewer. */
+            /** @description Maximum file size in bytes. */
             max_size?: number;
             /** @description Only those taken at this time or later: `2024-05-01`. */
             taken_from?: string;
             /** @description Only those taken up to the end of this day or at this time. */
             taken_to?: string;
-            /** @description Only those of this camera, as `camera` of an image has it. */
+            /** @description Only those from this camera, as given in an image's `camera`. */
             camera?: string;
             /** @description Only those whose subject shows this colour. */
             colour?: components["schemas"]["Colour"];
@@ -1430,7 +1430,7 @@ export interface components {
             language?: "en" | "pt" | "es";
             /** @description Only those taken within 25 km of this latitude and longitude, in degrees: `41.38,2.17`. */
             near?: string;
-            /** @description Only these, numbers of up to 100 images: `12,15`. */
+            /** @description Only these images, up to 100 numbers: `12,15`. */
             images?: string;
             /** @description Only images with one of these quality flags: `blurred,dark`, or `any`. */
             flag?: string;
@@ -1440,16 +1440,16 @@ export interface components {
              */
             problem?: boolean;
             /**
-             * @description Also count the tags, colours, cameras and places of all that are found.
+             * @description Also count the tags, colours, cameras and places of all matching images.
              * @default false
              */
             facets?: boolean;
             /**
-             * @description Images of a page.
+             * @description Images per page.
              * @default 100
              */
             limit?: number;
-            /** @description `next` of the page before. */
+            /** @description The `next` value of the previous page. */
             cursor?: string;
         };
         ImageQuery: {
@@ -1467,21 +1467,21 @@ export interface components {
              */
             grouping?: number;
             /**
-             * @description With those that are hidden.
+             * @description Include hidden groups.
              * @default false
              */
             hidden?: boolean;
             /**
-             * @description Groups of a page.
+             * @description Groups per page.
              * @default 100
              */
             limit?: number;
             /**
-             * @description At most so many images of each group.
+             * @description Maximum number of images to list per group.
              * @default 12
              */
             members?: number;
-            /** @description `next` of the page before. */
+            /** @description The `next` value of the previous page. */
             cursor?: string;
         };
         GroupQuery: {
@@ -1495,7 +1495,7 @@ export interface components {
             /** @description What the images should show, and when and where they were taken: `beach in Portugal 2024`. Words in double quotes are never dates or places. */
             text?: string;
             /**
-             * @description Decides where the words of `text` fit several languages; also the language of place names.
+             * @description The language of `text`, if it is ambiguous, and of place names.
              * @default en
              * @enum {string}
              */
@@ -1503,12 +1503,12 @@ export interface components {
             /** @description Numbers of up to 100 images: `12,15`. */
             images?: string;
             /**
-             * @description At most so many.
+             * @description Maximum number of results.
              * @default 20
              */
             limit?: number;
             /**
-             * @description The least score. For a text, a value above -1 replaces the search's own cut-off.
+             * @description Minimum score. In a text search, a value above -1 replaces the automatic cut-off.
              * @default -1
              */
             threshold?: number;
@@ -1526,7 +1526,7 @@ export interface components {
              * @default 100
              */
             limit?: number;
-            /** @description `next` of the page before. */
+            /** @description The `next` value of the previous page. */
             cursor?: string;
         };
         OutliersQuery: {
@@ -1535,15 +1535,15 @@ export interface components {
              * @default 0
              */
             grouping?: number;
-            /** @description Only these, numbers of up to 100 images: `12,15`. */
+            /** @description Only these images, up to 100 numbers: `12,15`. */
             images?: string;
             /**
-             * @description At most so many.
+             * @description Maximum number of results.
              * @default 100
              */
             limit?: number;
             /**
-             * @description The least score.
+             * @description Minimum score.
              * @default 0
              */
             threshold?: number;
@@ -1555,19 +1555,19 @@ export interface components {
              */
             grouping?: number;
             /**
-             * @description At most so many doubtful images.
+             * @description Maximum number of suspect images.
              * @default 100
              */
             limit?: number;
         };
         CompareGroupingsQuery: {
             /**
-             * @description One grouping; 0 is the first.
+             * @description The grouping to compare from; 0 is the first.
              * @default 0
              */
             before?: number;
             /**
-             * @description The other one.
+             * @description The grouping to compare with.
              * @default 0
              */
             after?: number;
