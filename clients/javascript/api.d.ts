@@ -96,6 +96,10 @@ export interface components {
             agreement: components["schemas"]["Agreement"];
             /** @description Corresponding groups; null if a group has no counterpart. */
             groups: {
+                /** @description If `after` is null: the group that took more than half of this group's images, if any. */
+                merged_into: number | null;
+                /** @description The number of images that went to `merged_into`. */
+                merged_images: number;
                 /** @description A group of the first grouping. */
                 before: number | null;
                 /** @description A group of the second grouping. */
@@ -103,6 +107,8 @@ export interface components {
                 /** @description Images in both. */
                 images: number;
             }[];
+            /** @description The images of `moved` whose group was merged into the one they are now in. */
+            merged: number[];
             /** @description Images that moved away from their group. */
             moved: number[];
         };
@@ -930,7 +936,7 @@ export interface components {
             }[];
             /**
              * @description Present only if the file had a problem but could still be read.
-             * @example The end of the file is missing; what is there was read.
+             * @example The file is truncated; the readable part was used.
              */
             note?: string;
             /** @description Only if asked for: an upright JPEG of at most 320 pixels a side as a `data:` URL. */

@@ -204,7 +204,7 @@ const struct ica_command_info ica_collections_subcommands[] = {
              "or FiftyOne. Without LIST, each subfolder becomes a group.\n",
      .examples = "  image-cluster-ai collections import dataset labels.csv --name labels\n"
                  "  # Name the columns, if they are not recognised\n"
-                 "  image-cluster-ai collections import shop products.csv --path-column photo --label-column department\n",
+                 "  image-cluster-ai collections import shop list.csv --path-column photo --label-column type\n",
      .options = {{.name = "name", .help = "name of the new grouping"}, {.name = "path-column"},
                  {.name = "label-column"}}},
 
