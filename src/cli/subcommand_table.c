@@ -64,7 +64,7 @@ const struct ica_command_info ica_models_subcommands[] = {
      .examples = "  image-cluster-ai models add finetuned-siglip/ --name mine\n"
                  "  image-cluster-ai models add dinov2/model.onnx --name mine --preset dinov2\n"
                  "  # Include the text encoder, for text search\n"
-                 "  image-cluster-ai models add vision.onnx --preset clip --text text.onnx --tokenizer tokenizer.json\n",
+                 "  image-cluster-ai models add clip.onnx --text text.onnx --tokenizer tokenizer.json\n",
      .options = {{.name = "name"}, {.name = "preset"}, {.name = "text"}, {.name = "tokenizer"},
                  {.name = "output"}, {.name = "licence"}, {.name = "model-version"},
                  {.name = "title"}, {.name = "models-dir"}}},

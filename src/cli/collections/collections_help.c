@@ -269,7 +269,7 @@ const struct ica_command_info ica_collections_subcommands[] = {
      .text = "Copies all collections, their uploaded images and the API keys into an empty\n"
              "store, and verifies the copy. FROM and TO are folders or postgres:// URLs. Stop\n"
              "the servers first. If it is interrupted, run it again to resume.\n",
-     .examples = "  image-cluster-ai collections migrate /srv/groups postgres://ica@db/ica --to-blobs s3://photos/ica\n",
+     .examples = "  image-cluster-ai collections migrate /srv/groups postgres://ica@db/ica --to-blobs s3://ica\n",
      .options = {{.name = "from-blobs"}, {.name = "to-blobs"}, {.name = "keys"}, {.name = "quiet"}}},
 
     {0},
