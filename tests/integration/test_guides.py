@@ -26,7 +26,8 @@ def files_in(folder):
 class Guides(unittest.TestCase):
     def open_guide(self, name):
         """Reads the guide's code blocks, and prepares an empty home folder to run them in."""
-        self.blocks = re.findall(r"^```sh\n(.*?)^```$", (GUIDES / name).read_text(encoding="utf-8"), re.M | re.S)
+        text = (GUIDES / name).read_text(encoding="utf-8")
+        self.blocks = re.findall(r"^```sh\n(.*?)^```$", text, re.MULTILINE | re.DOTALL)
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         self.home = pathlib.Path(folder.name)

@@ -193,7 +193,7 @@ enum ica_status ica_collection_print_groups(const struct ica_settings *settings,
     struct ica_buffer text;
     ica_buffer_init(&text, MAX_TABLE_BYTES);
     enum ica_status status = ica_buffer_printf(&text, err, "%6s   %7s  %-*s  %s\n", "group",
-                                               "images", (int)name_columns, "name", "images");
+                                               "images", (int)name_columns, "name", "examples");
     for (size_t g = 0; g < groups->n_groups && !status; g++) {
         const struct ica_decided_group *group = &groups->items[g];
         if (!before || !is_as_before(before, grouping, group)) {
