@@ -230,7 +230,7 @@ class Access(CollectionTest):
             self.assertEqual(server.cluster([RED, BLUE]).status, 400)
             self.assertEqual(server.cluster([RED]).status, 200)
             config.write_text("max-images = none\n")
-            self.reload(server, lambda: "limits stay" in server.read_log())
+            self.reload(server, lambda: "could not reload the limits" in server.read_log())
             self.assertEqual(max_images(), 1)
 
     def test_nobody_takes_all_places(self):

@@ -471,7 +471,7 @@ class CliTest(unittest.TestCase):
         self.assert_fails(INVALID, "--prot", "serve", "--prot", "1")
         self.assert_fails(INVALID, "ICA_PORT", "serve", ICA_PORT="0x50")
         self.assert_fails(INVALID, "table", "cluster", "photos", "--format", "xml")
-        self.assert_fails(INVALID, "no model", "cluster", "photos", "--model", "none")
+        self.assert_fails(INVALID, 'Model "none" not found', "cluster", "photos", "--model", "none")
         self.assert_fails(INVALID, "describer", "cluster", "photos", "--describer", "poetry")
         self.assert_fails(INVALID, "No images found in empty", "cluster", "empty")
         self.assert_fails(INVALID, "No images found in texts", "cluster", "texts")

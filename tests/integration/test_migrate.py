@@ -193,7 +193,7 @@ class Refusals(MigrationTest):
         self.assert_comes_back_whole()
 
     def test_a_missing_or_empty_source_creates_no_target(self):
-        self.assertIn("no store", self.migrate(self.folder / "typo", self.back, status=NOT_FOUND))
+        self.assertIn("No collection store", self.migrate(self.folder / "typo", self.back, status=NOT_FOUND))
         self.assertIn("no collections", self.migrate(self.url, self.back, status=NOT_FOUND))
         self.assertFalse(self.back.exists() or (self.folder / "typo").exists())
 

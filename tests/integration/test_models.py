@@ -425,7 +425,7 @@ class ModelsTest(unittest.TestCase):
     def test_what_differs_is_refused(self):
         self.offer()
         self.server.files["/clip-vision.onnx"] = (GRAPHS / "tokens.onnx").read_bytes()
-        self.bad(MODEL, "the manifest expects", "pull", "offered")
+        self.bad(MODEL, "The manifest expects", "pull", "offered")
         self.offer(dimension=9)
         self.bad(MODEL, "the manifest expects 9", "pull", "offered")
         self.good("remove", "offered")  # what was kept of it
@@ -564,7 +564,7 @@ class ModelsTest(unittest.TestCase):
         self.bad(INVALID, "--force", "remove", "mine")
         self.good("remove", "mine", "--force")
         self.assertEqual(self.good("default"), "efficientnet-lite2\n")
-        self.bad(NOT_FOUND, "no model", "remove", "mine")
+        self.bad(NOT_FOUND, 'Model "mine" not found', "remove", "mine")
         self.bad(INVALID, "is bundled with the program", "remove", "efficientnet-lite2")
 
     def test_what_is_no_verb(self):
