@@ -218,7 +218,7 @@ static void test_files_are_refused(void **state)
         {"added_tokens", "[{\"id\": 9, \"content\": \"z\", \"single_word\": true}]", ICA_EINVALID,
          "single_word"},
         {"added_tokens", "[{\"id\": 9, \"content\": \"z\"}, {\"id\": 8, \"content\": \"z\"}]",
-         ICA_EINVALID, "different"},
+         ICA_EINVALID, "unique"},
         {"truncation", "{\"max_length\": 0}", ICA_EINVALID, "max_length"},
         {"truncation", "{\"max_length\": 9, \"direction\": \"Left\"}", ICA_EUNAVAILABLE, "Right"},
         {"padding", "{\"pad_id\": \"0\"}", ICA_EINVALID, "pad_id"},

@@ -563,7 +563,7 @@ class SearchTest(unittest.TestCase):
         database.execute("PRAGMA user_version = 7")
         database.close()
         self.fails(UNAVAILABLE, "newer version", *query)
-        self.fails(INVALID, "give --index FILE", *query[:-2], XDG_DATA_HOME="", HOME="")
+        self.fails(INVALID, "Use --index FILE", *query[:-2], XDG_DATA_HOME="", HOME="")
 
 
 if __name__ == "__main__":

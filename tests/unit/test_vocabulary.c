@@ -82,8 +82,8 @@ static void test_wrong_vocabularies(void **state)
         {"a\n\nb\n", 5, 3, "Line 2"},
         {"a\n\xFF\n", 4, 2, "Line 2"},
         {"a\0b\nc\n", 6, 2, "Line 1"},
-        {"a\n", 2, 0, "no 0"},
-        {"a", 1, ICA_MAX_VOCABULARY + 1, "pieces"},
+        {"a\n", 2, 0, "for 0 tokens"},
+        {"a", 1, ICA_MAX_VOCABULARY + 1, "Invalid vocabulary size"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct ica_token_list vocabulary = {0};
