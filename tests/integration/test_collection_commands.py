@@ -50,6 +50,10 @@ class CollectionCommands(CollectionTest):
         self.assertIn(" 1  (no name yet) (1)  ->  (no name yet) (1)\n", compared)
         self.assert_refused(5, 'Grouping "9" not found', "compare", "photos", 1, 9)
 
+    def test_identical_files_are_marked(self):
+        marked = [line for line in self.command("duplicates", "photos").splitlines() if "(identical file)" in line]
+        self.assertEqual(marked, ["      red/astray.png (identical file)"])
+
     def test_groupings_by_name(self):
         done = self.run_command("regroup", "photos", "--name", "one", "--strategy", "kmeans", "--clusters", 1)
         self.assertIn('grouping 2, "one"', done.stderr)

@@ -26,6 +26,12 @@ static const char *const reasons[ICA_COPY_SPARE + 1] = {
 
 /* ---- As a list ---- */
 
+static bool has_same_bytes(const struct ica_result *result, size_t a, size_t b)
+{
+    return *result->images[a].sha256 &&
+           strcmp(result->images[a].sha256, result->images[b].sha256) == 0;
+}
+
 /* "keep  a.jpg (sharper, has its date)", or the path alone. */
 static enum ica_status append_copy(struct ica_buffer *out, const struct ica_collection_result *made,
                                    size_t s, size_t row, struct ica_error *err)
@@ -41,6 +47,9 @@ static enum ica_status append_copy(struct ica_buffer *out, const struct ica_coll
     if (!status && verdict == ICA_COPY_BEST) {
         struct ica_best_copy best = ica_best_copy(&made->result, s);
         status = ica_table_append_merits(&best, out, err);
+    } else if (!status && verdict == ICA_COPY_SPARE &&
+               has_same_bytes(&made->result, row, made->fates[row].instead)) {
+        status = ica_buffer_append_text(out, " (identical file)", err);
     } else if (!status && reasons[verdict]) {
         status = ica_buffer_printf(out, err, " (%s)", reasons[verdict]);
     }
