@@ -366,7 +366,7 @@ static void test_parameters(void **state)
         {"from", "from", "a whole number"},
         {"from=1&from=1", "from", "only once"},
         {"form=1", "form", "expected one of limit, cursor, from."},
-        {"cursor=", "cursor", "a text"},
+        {"cursor=", "cursor", "a string"},
         {"limit=6", "limit", "from 1 to 5"},
     };
     for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {

@@ -82,7 +82,7 @@ class Served(unittest.TestCase):
         self.assertEqual(np.isnan(some).all(axis=1).tolist(), [False, True])
 
     def test_the_server_says_why(self):
-        with self.assertRaisesRegex(ica.InvalidInputError, '"clusters" is "many"'):
+        with self.assertRaisesRegex(ica.InvalidInputError, '"clusters" has the invalid value "many"'):
             self.ica.cluster(SAMPLES[:2], clusters="many")
         for images in ([b"no image"], [SAMPLES[0], b"no image"]):
             with self.assertRaisesRegex(ica.Error, "not in a recognised image format") as caught:
@@ -125,7 +125,7 @@ class Served(unittest.TestCase):
         self.assertEqual(shop.search(str(SAMPLES[0]), limit=1)[0].image, str(SAMPLES[0]))
         self.assertIsNone(shop.background)
         self.assertEqual((shop.duplicates, shop.bursts), ([], []))
-        with self.assertRaisesRegex(ica.Error, 'no group "Shoes"'):
+        with self.assertRaisesRegex(ica.Error, 'Group "Shoes" not found'):
             shop.rename("Shoes", "Boots")
         shop.remove()
 
