@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/csv_field.h"
+#include "base/log.h"
 #include "base/text.h"
 #include "cli/console.h"
 #include "cli/json_text.h"
@@ -29,6 +30,11 @@ enum ica_status ica_format_check(const struct ica_settings *settings, const char
                                  const char *formats, struct ica_error *err)
 {
     if (!settings->has_format_flag || is_among(settings->format, formats)) {
+        return ICA_OK;
+    }
+    if (strcmp(formats, ICA_TABLE_ONLY) == 0) {
+        ica_log(ICA_LOG_WARNING, "cli", "`%s %s` prints no list, so --format is ignored",
+                ica_command_name(settings->command), verb);
         return ICA_OK;
     }
     return ica_error_set(

@@ -14,7 +14,8 @@
 
 /* ICA_EINVALID if the flag --format names none of `formats`, which are those of the command's
  * `verb` (or ""). A format from the environment or a config file may be meant for other commands,
- * and always passes. */
+ * and always passes. With ICA_TABLE_ONLY the verb lists nothing and only warns, because existing
+ * scripts pass the flag to such verbs too. */
 enum ica_status ica_format_check(const struct ica_settings *settings, const char *verb,
                                  const char *formats, struct ica_error *err) ICA_MUST_CHECK;
 

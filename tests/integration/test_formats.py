@@ -33,19 +33,17 @@ COMMANDS = {
         "regroup", "share")},
     "collections transfer": (["photos", "anna"], BOTH),
     "collections unshare": (["photos", "bob"], BOTH),
-    "collections sidecars": (["photos", "out"], ()),
-    "collections migrate": (["a", "b"], ()),
     "models list": ([], BOTH),
     "models devices": ([], BOTH),
     "models show": ([support.SMALL_MODEL[support.SMALL_MODEL.index("--model") + 1]], ("json",)),
     "concepts list": ([], BOTH),
     "keys list": ([], BOTH),
-    **dict.fromkeys(("index update", "index remove", "collections remove", "collections backup", "collections restore",
-                     "models add", "models pull", "models verify", "models remove", "models default", "concepts add",
-                     "concepts remove", "keys create", "keys rotate", "keys revoke"), (["x"], ())),
     **dict.fromkeys(("serve", "worker", "health", "doctor", "completion bash", "completion zsh", "completion fish",
                      "manual", "version"), ([], ())),
 }
+LIST_NOTHING = {"index update", "index remove", "collections remove", "collections backup", "collections restore",
+                "collections sidecars", "collections migrate", "models add", "models pull", "models verify", "models remove",
+                "models default", "concepts add", "concepts remove", "keys create", "keys rotate", "keys revoke"}
 
 
 class Formats(CollectionTest):
@@ -78,7 +76,7 @@ class Formats(CollectionTest):
         offered = {f"{command} {verb}".strip() for command in self.completions() if command != "help"
                    for verb in self.completions(command) or [""]}
         self.assertIn("collections labels", offered)
-        self.assertEqual(offered - COMMANDS.keys(), set())
+        self.assertEqual(offered - COMMANDS.keys() - LIST_NOTHING, set())
 
     def test_every_command_obeys_or_refuses(self):
         for name in ("anna", "bob"):
@@ -114,10 +112,17 @@ class Formats(CollectionTest):
         self.assertEqual(sorted(row["path"] for row in copies if row["keep"] == "false"), rest)
         self.assertEqual(sorted(row["path"] for row in self.rows("collections", "duplicates", "photos", "--rest")), rest)
 
+    def test_a_command_that_lists_nothing_warns_and_runs(self):
+        for command in ("keys create anna", "models default", "collections backup copy"):
+            with self.subTest(command=command):
+                done = self.run_program(*command.split(), "--format", "json")
+                self.assertEqual((done.returncode, "--format is ignored" in done.stderr), (0, True), done.stderr)
+        self.assertEqual(len(self.rows("keys", "list")), 1)
+
     def test_only_the_flag_is_refused(self):
         config = self.folder / "config"
         config.write_text("format = ndjson\n", encoding="utf-8")
-        for command in ("collections labels photos", "keys list", "index list", "concepts list", "models default"):
+        for command in ("collections labels photos", "keys list", "index list", "concepts list"):
             with self.subTest(command=command):
                 words = command.split()
                 table = self.output(*words)

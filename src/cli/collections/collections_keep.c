@@ -200,12 +200,7 @@ static enum ica_status refresh_and_print(const struct ica_collection_command *co
 enum ica_status ica_collections_update_verb(const struct ica_collection_command *command,
                                             struct ica_error *err)
 {
-    /* Several documents in a row would not be valid JSON or CSV. */
-    enum ica_status status =
-        command->n_arguments > 1
-            ? ica_format_check(command->settings, "update COLLECTION COLLECTION...", ICA_TABLE_ONLY,
-                               err)
-            : ICA_OK;
+    enum ica_status status = ICA_OK;
     for (size_t i = 0; i < command->n_arguments && !status; i++) {
         char id[ICA_COLLECTION_ID_SIZE];
         status = ica_collection_find(command, command->arguments[i], id, err);
