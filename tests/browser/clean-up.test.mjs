@@ -50,6 +50,7 @@ pageTest("a camera roll is cleaned up by keyboard", () => `${server.url}#/c/${co
   };
 
   await card(roll.copy).waitFor();
+  await card(roll.original).getByText(t("copies.suggested", { why: t("cleanUp.identical") })).waitFor();
   await page.keyboard.press("Enter");
   await setAside(1);
 

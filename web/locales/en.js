@@ -521,6 +521,7 @@ export default {
       exposure: "best exposed",
     },
     asGood: "as good as the others",
+    identical: "the files are identical",
     starred: "Suggested: keep (starred)",
     edited: "Also suggested: you edited it",
     suggestedAside: "Suggested: set aside ({why})",

@@ -534,6 +534,7 @@ export default {
       exposure: "mejor exposición",
     },
     asGood: "tan buena como las demás",
+    identical: "los archivos son idénticos",
     starred: "Sugerencia: conservar, tiene estrellas",
     edited: "También sugerida: la has editado",
     suggestedAside: "Sugerencia: apartar ({why})",

@@ -535,6 +535,7 @@ export default {
       exposure: "melhor exposição",
     },
     asGood: "tão boa quanto as outras",
+    identical: "os arquivos são idênticos",
     starred: "Sugestão: manter, tem estrelas",
     edited: "Também sugerida: você a editou",
     suggestedAside: "Sugestão: separar ({why})",

@@ -24,8 +24,8 @@ const dateText = (date, isBurst) => (date ? new Date(`${date.slice(0, 19)}Z`).to
 /** @type {(flags: string[]) => string} */
 const flagsText = (flags) => flags.map(nameOfFlag).join(", ");
 
-/** Why a shot is suggested, or left alone. @type {(item: Item, shot: Image[]) => string|false} */
-function noteOn({ section, best, because, suggested, changed }, shot) {
+/** Why a shot is suggested, or left alone. @type {(item: Item, shot: Image[], shots: Image[][]) => string|false} */
+function noteOn({ section, best, because, suggested, changed }, shot, shots) {
   const ids = shot.map(({ id }) => id);
   const isStarred = shot.some(({ rating }) => rating > 0);
   const isSuggested = ids.some((id) => suggested.includes(id));
@@ -34,8 +34,9 @@ function noteOn({ section, best, because, suggested, changed }, shot) {
   }
   if (ids.includes(best) && isSuggested) {
     const words = section === "bursts" ? "cleanUp.merits" : "lightbox.merits";
-    return t("copies.suggested",
-      { why: because.map((merit) => t(`${words}.${merit}`)).join(", ") || t("cleanUp.asGood") });
+    const areIdentical = shots.length > 1 && shots.flat().every(({ sha256 }) => sha256 === shot[0].sha256);
+    const tie = t(areIdentical ? "cleanUp.identical" : "cleanUp.asGood");
+    return t("copies.suggested", { why: because.map((merit) => t(`${words}.${merit}`)).join(", ") || tie });
   }
   if (isStarred) {
     return t("cleanUp.starred");
@@ -76,7 +77,7 @@ export function shotCards(item, shots, { stay, pictureOf, onToggle }) {
     const img = pictureOf(shot[0]);
     const stage = element("div", { className: "copy-stage" }, img);
     const title = element("span", { className: "copy-name" }, name);
-    const note = noteOn(item, shot);
+    const note = noteOn(item, shot, shots);
     const node = element("li", { className: `copy ${stay.has(id) ? "stays" : ""}`, "data-image": id }, stage,
       shots.length === 1 ? title : element("label", { className: "check copy-keep" },
         element("input", { type: "checkbox", checked: stay.has(id), onchange: () => onToggle(index) }),
