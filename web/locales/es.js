@@ -231,7 +231,7 @@ export default {
       edited: "Editado por ti. Originalmente, {before}.",
     },
     groups: "Grupos",
-    newProcess: "Empezar de nuevo",
+    newProcess: "Reiniciar",
     granularity: "De menos a más grupos",
     coarse: "Menos grupos",
     fine: "Más grupos",
