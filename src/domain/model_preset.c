@@ -11,7 +11,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Of samples from 0 to 1, as the sources give them. */
+/* Of values from 0 to 1, as the sources give them. */
 #define MEAN(r, g, b)                                                                              \
     {                                                                                              \
         (r) * 255.0F, (g)*255.0F, (b)*255.0F                                                       \
@@ -33,19 +33,19 @@
 
 const struct ica_model_preset ica_model_presets[] = {
     {.name = "dinov2",
-     .title = "DINOv2, with registers or without: 256 bicubic, cut to 224, ImageNet's mean",
+     .title = "DINOv2, with registers or without: 256 bicubic, centre crop 224, ImageNet's mean",
      .crop = {.short_side = 256, .size = 224, BICUBIC_DOWN},
      .mean = IMAGENET_MEAN,
      .scale = IMAGENET_SCALE,
      .hints = "dinov2|dino_v2|dino-v2"},
     {.name = "dinov2-poc",
-     .title = "DINOv2 as the proof of concept fed it: 224 bilinear, cut to 224, mean 0.5",
+     .title = "DINOv2 as in the proof of concept: 224 bilinear, centre crop 224, mean 0.5",
      .crop = {.short_side = 224, .size = 224, BILINEAR_DOWN},
      .mean = HALF_MEAN,
      .scale = HALF_SCALE,
      .hints = "dinov2-poc"},
     {.name = "clip",
-     .title = "CLIP and OpenCLIP: 224 bicubic, cut to 224, CLIP's mean",
+     .title = "CLIP and OpenCLIP: 224 bicubic, centre crop 224, CLIP's mean",
      .crop = {.short_side = 224, .size = 224, BICUBIC_DOWN},
      .mean = CLIP_MEAN,
      .scale = CLIP_SCALE,
@@ -68,14 +68,14 @@ const struct ica_model_preset ica_model_presets[] = {
      .is_lower_case = true,
      .hints = "siglip2|siglip-2|siglip_2"},
     {.name = "mobileclip",
-     .title = "MobileCLIP: 256 bilinear, cut to 256, samples from 0 to 1",
+     .title = "MobileCLIP: 256 bilinear, centre crop 256, values from 0 to 1",
      .crop = {.short_side = 256, .size = 256, BILINEAR_DOWN},
      .scale = SCALE(1.0F, 1.0F, 1.0F),
      .context = 77,
      .is_padded_with_0 = true,
      .hints = "mobileclip|mobile_clip|mobile-clip"},
     {.name = "imagenet",
-     .title = "classifiers of torchvision: 256 bilinear, cut to 224, ImageNet's mean",
+     .title = "classifiers of torchvision: 256 bilinear, centre crop 224, ImageNet's mean",
      .crop = {.short_side = 256, .size = 224, BILINEAR_DOWN},
      .mean = IMAGENET_MEAN,
      .scale = IMAGENET_SCALE,

@@ -100,7 +100,7 @@ def render(clusters: pa.Table, thumbnails: Mapping[str, bytes], *, n_images: int
     without a thumbnail is shown by its path."""
     groups = _largest(clusters, MAX_LISTED_GROUPS)
     pictured, listed = groups[:MAX_PICTURED_GROUPS], groups[MAX_PICTURED_GROUPS:]
-    totals = {"Images": n_images, "Groups": len(clusters), "In no group": n_images - sum(clusters["size"].to_pylist()),
+    totals = {"Images": n_images, "Groups": len(clusters), "Ungrouped": n_images - sum(clusters["size"].to_pylist()),
               "Near-duplicate sets": n_duplicate_sets, "Errors": n_errors}
     title = f"{_count(n_images, 'image')} in {_count(len(clusters), 'group')}"
     parts = [_HEAD, f"<title>{title}</title>", f"<h1>{title}</h1>",

@@ -69,7 +69,7 @@ static void read_replacements(struct ica_http_members *members, struct body *bod
     }
 }
 
-/* {"kind": "gather", "group": 3, "groups": [4, 5]}: see docs/api.md */
+/* {"kind": "gather", "group": 3, "groups": [4, 5]}: see docs/collections.md */
 static bool read_body(struct ica_http_request *request, struct body *body)
 {
     struct ica_http_members members = ica_http_members_of(request);
