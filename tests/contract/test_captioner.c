@@ -477,7 +477,7 @@ static void test_contents_that_do_not_fit(void **state)
         {"vision.bin", NULL, ICA_EMODEL, "compiling"},
         {"vision.onnx", "<net", ICA_EMODEL, "compiling"},
         {"decoder.onnx", NULL, ICA_EMODEL, "compiling"},
-        {"vocabulary.txt", "a\nb\n", ICA_EINVALID, "line 3"},
+        {"vocabulary.txt", "a\nb\n", ICA_EINVALID, "Line 3"},
         {"vocabulary.txt", NULL, ICA_EINVALID, "vocabulary"},
     };
     const struct fixture *fixture = *state;

@@ -98,7 +98,7 @@ static void test_each_device_has_its_engine(void **state)
             assert_int_equal(ica_inference_open(engine, &config, &network, &err),
                              *expected ? ICA_EMODEL : ICA_EINVALID);
             assert_string_equal(asked, expected);
-            assert_true(*expected || strstr(err.text, "there is: cpu, npu"));
+            assert_true(*expected || strstr(err.text, "Available: cpu, npu"));
         }
         ica_inference_destroy(engine);
         assert_false(first.is_open || second.is_open);

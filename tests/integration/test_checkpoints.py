@@ -208,7 +208,7 @@ class FromFolder(Case):
             (vision(num_attention_heads=5), MODEL, "multiple of"),
             (vision(patch_size=64), MODEL, "one patch"),
             (vision(hidden_act="mish"), INVALID, "hidden_act", "gelu"),
-            (processor(size={"height": 48, "width": 48}), MODEL, "48 pixels", "takes 32"),
+            (processor(size={"height": 48, "width": 48}), MODEL, "48 pixels", "expects 32"),
             (processor(size={"height": 32, "width": 48}), INVALID, "preprocessor_config.json", "square"),
             (processor(image_std=0), INVALID, "image_std"),
         ]

@@ -31,7 +31,7 @@ class RemoteCollections(CollectionTest):
         self.assertIn("7 images in 1 group,", self.ask("redo", "photos"))
         self.ask("undo", "photos")
         for path in (self.photos / "red-0.png", "red-0.png"):  # the groups that change, and no others
-            self.assertRegex(self.ask("split", "photos", path), r"images\n +\d+ +3  .*\n +\d+ +1  .*\n7 ")
+            self.assertRegex(self.ask("split", "photos", path), r"examples\n +\d+ +3  .*\n +\d+ +1  .*\n7 ")
             self.ask("undo", "photos")
         # It is what is seen there, and nothing was kept here.
         self.assertEqual(self.ask("show", "photos"), self.command("show", "photos"))
