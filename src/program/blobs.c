@@ -7,64 +7,81 @@
 #include "adapters/stores/blob_folder/blob_folder.h"
 #include "adapters/stores/s3/s3_blob_store.h"
 #include "adapters/stores/sql/blob_tables.h"
+#include "program/blob_markers.h"
 #include "program/paths.h"
 
 #define FILES  "files"
 #define MARKER "marker"
-
-static const char marker_text[] = "The files beside this belong to a store of Image Cluster AI.\n";
 
 bool ica_blobs_are_in_s3(const char *place)
 {
     return strncmp(place, "s3://", strlen("s3://")) == 0;
 }
 
-/* The blob store at PLACE/ID/PART. */
-static enum ica_status open_part(const char *place, const char *id, const char *part,
-                                 struct ica_blob_store **out, struct ica_error *err)
+/* PLACE/ID/PART */
+static enum ica_status write_path(const char *place, const char *id, const char *part,
+                                  char path[ICA_MAX_PATH], struct ica_error *err)
 {
-    char path[ICA_MAX_PATH];
     const char *slash = place[strlen(place) - 1] == '/' ? "" : "/";
-    *out = NULL;
     if (!ica_blobs_are_in_s3(place) && strstr(place, "://")) {
         return ica_error_set(err, ICA_EINVALID,
                              "--blobs takes s3://BUCKET/PREFIX or a folder. The URL of an S3 "
                              "server goes in AWS_ENDPOINT_URL.");
     }
-    if (snprintf(path, sizeof path, "%s%s%s/%s", place, slash, id, part) >= (int)sizeof path) {
-        return ica_error_set(err, ICA_EINVALID, "The value of --blobs is too long.");
-    }
-    return (ica_blobs_are_in_s3(place) ? ica_s3_blob_store_open : ica_blob_folder_open)(out, path,
-                                                                                        err);
+    return snprintf(path, ICA_MAX_PATH, "%s%s%s/%s", place, slash, id, part) < ICA_MAX_PATH
+               ? ICA_OK
+               : ica_error_set(err, ICA_EINVALID, "The value of --blobs is too long.");
 }
 
-/* ICA_ENOTFOUND if it is not there. */
-static enum ica_status read_marker(struct ica_blob_store *markers, struct ica_error *err)
+static enum ica_status open_part(const char *place, const char *id, const char *part,
+                                 struct ica_blob_store **out, struct ica_error *err)
+{
+    char path[ICA_MAX_PATH];
+    *out = NULL;
+    enum ica_status status = write_path(place, id, part, path, err);
+    return status ? status
+                  : (ica_blobs_are_in_s3(place) ? ica_s3_blob_store_open
+                                                : ica_blob_folder_open)(out, path, err);
+}
+
+/* Check that it is the right place, and leave the database's marker there. */
+static enum ica_status join_place(const struct ica_blobs_request *request, const char *id,
+                                  struct ica_blob_store *markers, struct ica_error *err)
 {
     char sha256[ICA_SHA256_TEXT_SIZE];
-    struct ica_sha256 hash;
-    struct ica_buffer content;
-    ica_sha256_init(&hash);
-    ica_sha256_add(&hash, marker_text, strlen(marker_text));
-    ica_sha256_text(&hash, sha256);
-    ica_buffer_init(&content, sizeof marker_text);
-    enum ica_status status = markers->ops->read(markers, sha256, &content, err);
-    ica_buffer_clear(&content);
-    return status;
+    enum ica_status status = ica_blob_markers_find(markers, request->database, err);
+    if (status == ICA_ENOTFOUND) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "The files of these collections are not in %.200s: --blobs must "
+                             "name the place that holds the folder %s.",
+                             request->place, id);
+    }
+    if (status || request->only_inspects) {
+        return status;
+    }
+    status = ica_blob_markers_add(markers, request->database, sha256, err);
+    return status == ICA_EDENIED ? ICA_OK : status; /* read-only access needs no marker */
 }
 
-static enum ica_status check_place(const char *place, const char *id, struct ica_error *err)
+static enum ica_status open_place(const struct ica_blobs_request *request, const char *id,
+                                  struct ica_blob_store **out, struct ica_error *err)
 {
+    char path[ICA_MAX_PATH];
     struct ica_blob_store *markers;
-    enum ica_status status = open_part(place, id, MARKER, &markers, err);
-    status = status ? status : read_marker(markers, err);
+    enum ica_status status = open_part(request->place, id, MARKER, &markers, err);
+    status = status ? status : join_place(request, id, markers, err);
+    status = status ? status : open_part(request->place, id, FILES, out, err);
+    if (!status && request->pool) {
+        status = write_path(request->place, id, MARKER, path, err);
+        status = status ? status : ica_blob_markers_guard(out, markers, path, request->pool, err);
+        if (!status) {
+            return ICA_OK;
+        }
+        ica_blob_store_destroy(*out);
+        *out = NULL;
+    }
     ica_blob_store_destroy(markers);
-    return status == ICA_ENOTFOUND
-               ? ica_error_set(err, ICA_EINVALID,
-                               "The files of these collections are not in %.200s: --blobs must "
-                               "name the place that holds the folder %s.",
-                               place, id)
-               : status;
+    return status;
 }
 
 /* The marker is written first, so a recorded id always has one. `id` gets the recorded one, which
@@ -77,10 +94,7 @@ static enum ica_status claim_place(const struct ica_blobs_request *request,
     struct ica_blob_store *markers;
     ica_random_id(own_id);
     enum ica_status status = open_part(request->place, own_id, MARKER, &markers, err);
-    if (!status) {
-        status = markers->ops->put(markers, marker_text, strlen(marker_text), sha256, err);
-    }
-    status = status ? status : markers->ops->sync(markers, err);
+    status = status ? status : ica_blob_markers_add(markers, request->database, sha256, err);
     status = status ? status : ica_sql_record_blob_store(request->database, own_id, err);
     status = status ? status : ica_sql_blob_store_id(request->database, id, err);
     if (!status && strcmp(id, own_id) != 0) {
@@ -127,22 +141,25 @@ enum ica_status ica_program_open_blobs(const struct ica_blobs_request *request,
                                      request->database->path)
                      : claim_place(request, id, err);
     }
-    status = status ? status : check_place(request->place, id, err);
-    return status ? status : open_part(request->place, id, FILES, out, err);
+    return status ? status : open_place(request, id, out, err);
 }
 
 enum ica_status ica_program_probe_blobs(const char *place, struct ica_error *err)
 {
+    static const char text[] = "A probe by image-cluster-ai doctor.\n";
     char id[ICA_RANDOM_ID_SIZE];
     char sha256[ICA_SHA256_TEXT_SIZE];
     struct ica_blob_store *markers;
     ica_random_id(id);
     enum ica_status status = open_part(place, id, MARKER, &markers, err);
     if (!status) {
-        status = markers->ops->put(markers, marker_text, strlen(marker_text), sha256, err);
+        status = markers->ops->put(markers, text, strlen(text), sha256, err);
     }
     if (!status) {
-        status = read_marker(markers, err);
+        struct ica_buffer content;
+        ica_buffer_init(&content, sizeof text);
+        status = markers->ops->read(markers, sha256, &content, err);
+        ica_buffer_clear(&content);
         enum ica_status removal =
             markers->ops->remove(markers, sha256, INT64_MAX, status ? NULL : err);
         status = status ? status : removal;

@@ -3,18 +3,20 @@
  * names.
  *
  * There it uses nothing but PLACE/ID/, with a random id that its database records, so it can never
- * clean up another store's files. A marker in PLACE/ID/ shows that it is the right place. */
+ * clean up another store's files. Markers in PLACE/ID/ show that it is the right place, and
+ * whether copies of the database use it too (blob_markers.h). */
 #ifndef ICA_PROGRAM_BLOBS_H
 #define ICA_PROGRAM_BLOBS_H
 
 #include "ports/blob_store.h"
-#include "support/sql/database.h"
+#include "support/sql/pool.h"
 
 struct ica_blobs_request {
     const char *place;                   /* an S3 URL or a folder; "": `own_folder` */
     const char *own_folder;              /* NULL: the database has none */
     const struct ica_database *database; /* outside a transaction */
-    bool only_inspects; /* do not tie the store to a place that it has not used yet */
+    struct ica_sql_pool *pool; /* the database's; may be NULL if the caller removes no files */
+    bool only_inspects;        /* write nothing, neither to the database nor to the place */
 };
 
 bool ica_blobs_are_in_s3(const char *place);

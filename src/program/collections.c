@@ -28,7 +28,7 @@ static enum ica_status open_folder(void *context, const char *path, struct ica_i
 static enum ica_status open_blobs(struct program *program, struct ica_sql_pool *pool,
                                   const char *place, const char *own_folder, struct ica_error *err)
 {
-    struct ica_blobs_request request = {.place = place, .own_folder = own_folder};
+    struct ica_blobs_request request = {.place = place, .own_folder = own_folder, .pool = pool};
     enum ica_status status = ica_pool_take(pool, ICA_CONNECTION_WRITE, &request.database, err);
     return status ? status
                   : ica_pool_give_back(pool, request.database,

@@ -5,6 +5,8 @@ import contextlib
 import hashlib
 import json
 import os
+import pathlib
+import re
 import sqlite3
 import subprocess
 import time
@@ -13,6 +15,7 @@ from unittest import mock
 
 import server as support
 from collection_server import PATIENCE_S, CollectionTest, photo, photos
+from postgres_server import Postgres
 from s3_server import SECRET_KEY, S3Server
 
 INVALID = 2
@@ -97,6 +100,82 @@ class FolderTest(BlobsTest):
         self.assertNotIn("hunter2", message)
 
 
+class CopiedDatabases(BlobsTest):
+    """A copy of a database has the original's id, and so uses the same files."""
+
+    def setUp(self):
+        super().setUp()
+        self.place = self.folder / "blobs"
+        self.flags = ("--blobs", str(self.place))
+
+    def files(self):
+        return {path.read_bytes() for path in self.place.glob("*/files/*/*")}
+
+    def clean_up(self, store):
+        """Run a server on old files until it deletes one or refuses to. Returns the marker that it names, if any."""
+        files = list(self.place.glob("*/files/*/*"))
+        for path in files:
+            os.utime(path, (0, 0))
+        with self.serve(*self.flags, store=store) as server:
+            end = time.monotonic() + PATIENCE_S
+            while all(path.exists() for path in files):
+                if paused := re.search(r"Clean-up is paused.* marker (\S+)\*", server.read_log()):
+                    return pathlib.Path(paused[1])
+                self.assertLess(time.monotonic(), end)
+                time.sleep(0.05)
+        return None
+
+    def add(self, store, shop, hue):
+        with self.serve(*self.flags, store=store) as server:
+            self.assertEqual(server.send(shop, photos((hue, 1))).status, 202)
+            server.wait()
+
+    def assert_both_keep_their_files(self, original, make_copy):
+        shop = self.upload(photos(("red", 1)), *self.flags, store=original)
+        copy = make_copy()
+        self.add(original, shop, "green")
+        marker_of_original = self.clean_up(copy)
+        self.assertEqual(self.files(), {photo("red", 0), photo("green", 0)})
+        self.assertTrue(marker_of_original.exists())
+
+        self.add(copy, shop, "blue")
+        marker_of_copy = self.clean_up(original)
+        self.assertEqual(self.files(), {photo("red", 0), photo("green", 0), photo("blue", 0)})
+
+        marker_of_copy.unlink()  # as the warning advises
+        self.assertIsNone(self.clean_up(original))
+        self.assertEqual(self.files(), {photo("red", 0), photo("green", 0)})
+
+    def test_a_restored_backup(self):
+        def restore():
+            self.command("backup", self.folder / "backup")
+            self.command("restore", self.folder / "backup", store=self.folder / "copy")
+            return self.folder / "copy"
+        self.assert_both_keep_their_files(self.store, restore)
+
+    def test_a_dump_restored_elsewhere_and_in_place(self):
+        postgres = Postgres()
+        self.addCleanup(postgres.close)
+        original, dump = postgres.new_database(), self.folder / "dump"
+
+        def restore(url):
+            subprocess.run([postgres.programs / "pg_restore", "--clean", "--if-exists", "--dbname", url, dump], check=True)
+            return url
+
+        def make_copy():
+            subprocess.run([postgres.programs / "pg_dump", "--format=custom", "--file", dump, original], check=True)
+            return restore(postgres.new_database())
+        self.assert_both_keep_their_files(original, make_copy)
+
+        postgres.kill()  # a crash does not make it a copy
+        postgres.start()
+        self.command("list", *self.flags, store=original)
+        self.assertEqual(len(list(self.place.glob("*/marker/*/*"))), 1)
+
+        self.assertIsNotNone(self.clean_up(restore(original)))
+        self.assertIn(photo("green", 0), self.files())
+
+
 class BucketTest(BlobsTest):
     @classmethod
     def setUpClass(cls):
@@ -153,6 +232,14 @@ class BucketTest(BlobsTest):
         self.assertIn("2 uploads and previews", self.command("list", *self.flags))
         self.assertIn("are not in", self.refusal("--blobs", f"{self.s3.url}/elsewhere"))
         self.assertEqual(self.s3.keys("elsewhere"), [])
+
+    def test_a_copy_of_the_database_leaves_a_marker(self):
+        self.command("list", *self.flags)
+        self.command("backup", self.folder / "copy")
+        for _ in range(2):
+            self.command("list", *self.flags, store=self.folder / "copy")
+        markers = [self.s3.request("GET", key)[1].decode() for key in self.s3.keys(self.prefix)]
+        self.assertEqual(sorted(re.search(r"(\w+)/collections.db", text)[1] for text in markers), ["copy", "store"])
 
     def test_processes_that_start_together_agree(self):
         with concurrent.futures.ThreadPoolExecutor(4) as pool:

@@ -116,6 +116,12 @@ class Migrations(PostgresTest):
                 self.assertEqual(len(self.command("search", "photos", "red-0.png", *self.blobs).splitlines()), 4)
                 self.assertRegex(self.command("redo", "photos", *self.blobs), r" 4  Sea ")
 
+    def test_no_superuser_is_needed(self):
+        self.sql(f"CREATE USER plain PASSWORD '{SECRET}'; GRANT CREATE ON SCHEMA public TO plain")
+        self.command("list", *self.blobs, store=self.name.replace("ica@", f"plain:{SECRET}@"))
+        self.command("list", *self.blobs)
+        self.assertEqual(len(list(self.folder.glob("blobs/*/marker/*/*"))), 1)  # one database, whoever connects
+
     def test_a_newer_format_is_refused(self):
         self.command("list", *self.blobs)
         self.sql("INSERT INTO ica_migrations VALUES (99)")

@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What tells a database from its copies. Nothing in its tables can, because a copy has that too. */
+#ifndef ICA_ADAPTERS_STORES_SQL_DATABASE_IDENTITY_H
+#define ICA_ADAPTERS_STORES_SQL_DATABASE_IDENTITY_H
+
+#include "support/sql/database.h"
+
+#define ICA_DATABASE_IDENTITY_SIZE 1024
+
+/* One line without a password. It survives restarts, and changes when the database is copied,
+ * restored, moved, or replaced by a replica. Fails like the database. */
+enum ica_status ica_sql_database_identity(const struct ica_database *database,
+                                          char out[ICA_DATABASE_IDENTITY_SIZE],
+                                          struct ica_error *err) ICA_MUST_CHECK;
+
+#endif
