@@ -5,9 +5,11 @@
 
 #ifdef ICA_WITH_POSTGRES
 #include "adapters/stores/postgres/event_log.h"
+#include "adapters/stores/postgres/inspection.h"
 #include "adapters/stores/postgres/key_store.h"
 #include "adapters/stores/postgres/pool.h"
 #include "adapters/stores/postgres/stores.h"
+#include "adapters/stores/postgres/tables.h"
 #endif
 
 static bool starts_with(const char *text, const char *prefix)
@@ -53,6 +55,34 @@ enum ica_status ica_open_database(struct ica_sql_pool **out, const char *url, st
     status = status ? status : ica_postgres_pool_open(out, url, err);
 #endif
     return status;
+}
+
+#ifdef ICA_WITH_POSTGRES
+static enum ica_status require_current_format(const char *url, struct ica_error *err)
+{
+    struct ica_postgres_facts facts;
+    enum ica_status status = ica_postgres_inspect(url, &facts, err);
+    if (status || facts.format == ICA_POSTGRES_FORMAT) {
+        return status;
+    }
+    return facts.format == 0
+               ? ica_error_set(err, ICA_ENOTFOUND, "%.200s has no collections.", facts.name)
+               : ica_error_set(err, ICA_EUNAVAILABLE,
+                               "%.200s has an older format. Upgrade it first, for example with "
+                               "`image-cluster-ai collections list`.",
+                               facts.name);
+}
+#endif
+
+enum ica_status ica_open_existing_database(struct ica_sql_pool **out, const char *url,
+                                           struct ica_error *err)
+{
+    *out = NULL;
+    enum ica_status status = ica_check_database_url(url, err);
+#ifdef ICA_WITH_POSTGRES
+    status = status ? status : require_current_format(url, err);
+#endif
+    return status ? status : ica_open_database(out, url, err);
 }
 
 enum ica_status ica_open_database_collections(struct ica_collection_store **out,

@@ -196,6 +196,10 @@ class Refusals(MigrationTest):
         self.assertIn("No collection store", self.migrate(self.folder / "typo", self.back, status=NOT_FOUND))
         self.assertIn("no collections", self.migrate(self.url, self.back, status=NOT_FOUND))
         self.assertFalse(self.back.exists() or (self.folder / "typo").exists())
+        self.assertEqual(self.postgres.sql("SELECT tablename FROM pg_tables WHERE schemaname = 'public'", self.url), [])
+        self.command("list", *self.blobs, store=self.url)  # creates the tables
+        self.assertIn("no collections", self.migrate(self.url, self.back, status=NOT_FOUND))
+        self.assertFalse(self.back.exists())
 
     def test_a_damaged_file_is_named_and_the_rest_is_migrated(self):
         self.fill()

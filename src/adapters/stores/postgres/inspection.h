@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What `doctor` wants to know about a database. */
+/* What can be learned about a database without changing it. */
 #ifndef ICA_ADAPTERS_STORES_POSTGRES_INSPECTION_H
 #define ICA_ADAPTERS_STORES_POSTGRES_INSPECTION_H
 
