@@ -3,18 +3,20 @@
 
 #include <pthread.h>
 #include <stdlib.h>
+#include <string.h>
 #include <time.h>
 
 #include "adapters/stores/postgres/connection.h"
 #include "adapters/stores/postgres/schema.h"
 #include "adapters/stores/postgres/url.h"
+#include "base/deadline.h"
 #include "base/log.h"
 #include "base/text.h"
 
 #define AREA           "postgres"
-#define MAX_WAIT_S     10    /* for a free connection */
-#define MAX_IDLE_MS    60000 /* until an unused connection is closed */
-#define RESTART_MS     5000  /* of an outage, during which callers wait for its end */
+#define MAX_WAIT_MS    10000 /* for a free connection */
+#define MAX_IDLE_S     60    /* until an unused connection is closed */
+#define RESTART_S      5     /* of an outage, during which callers wait for its end */
 #define FIRST_PAUSE_MS 25
 #define MAX_PAUSE_MS   400
 
@@ -23,7 +25,7 @@ struct slot {
     struct slot *next;
     bool is_taken;
     pthread_t holder;
-    int64_t released_ms;
+    double released_s;
 };
 
 struct pool {
@@ -34,15 +36,9 @@ struct pool {
     pthread_cond_t released;
     struct slot *slots;
     size_t n_taken;
-    int64_t outage_start_ms; /* 0: the last attempt to connect succeeded */
+    struct ica_error outage; /* why the last attempt to connect failed; ICA_OK if it did not */
+    double outage_start_s;
 };
-
-static int64_t now_ms(void)
-{
-    struct timespec now;
-    (void)clock_gettime(CLOCK_MONOTONIC, &now);
-    return (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
-}
 
 /* ---- Slots; with the mutex ---- */
 
@@ -59,9 +55,7 @@ static bool caller_holds_one(const struct pool *pool)
 
 static bool wait_for_turn(struct pool *pool)
 {
-    struct timespec deadline;
-    (void)clock_gettime(CLOCK_MONOTONIC, &deadline);
-    deadline.tv_sec += MAX_WAIT_S;
+    const struct timespec deadline = ica_deadline_after(MAX_WAIT_MS);
     while (pool->n_taken >= ICA_POSTGRES_MAX_CONNECTIONS && !caller_holds_one(pool)) {
         if (pthread_cond_timedwait(&pool->released, &pool->mutex, &deadline)) {
             return false;
@@ -89,10 +83,10 @@ static struct slot *claim(struct pool *pool)
 }
 
 /* The server has few connections, so a burst must not keep them from other processes for good. */
-static void close_idle(struct pool *pool, int64_t now)
+static void close_idle(struct pool *pool, double now_s)
 {
     for (struct slot *slot = pool->slots; slot; slot = slot->next) {
-        if (!slot->is_taken && now - slot->released_ms > MAX_IDLE_MS) {
+        if (!slot->is_taken && now_s - slot->released_s > MAX_IDLE_S) {
             ica_postgres_disconnect(&slot->connection);
         }
     }
@@ -100,19 +94,21 @@ static void close_idle(struct pool *pool, int64_t now)
 
 /* ---- Connecting ---- */
 
-/* Log the start and the end of an outage; `cause` is NULL after a success. Returns whether it is
- * recent enough to be a restart. */
+/* Log each new cause of an outage, and its end; `cause` is NULL after a success. Returns whether it
+ * is recent enough to be a restart. */
 static bool note_attempt(struct pool *pool, const struct ica_error *cause)
 {
     (void)pthread_mutex_lock(&pool->mutex);
-    if (cause && !pool->outage_start_ms) {
-        pool->outage_start_ms = now_ms();
+    if (!pool->outage.status) {
+        pool->outage_start_s = ica_now_s();
+    }
+    if (cause && strcmp(cause->text, pool->outage.text) != 0) {
         ica_log(ICA_LOG_WARNING, AREA, "%s", cause->text);
-    } else if (!cause && pool->outage_start_ms) {
-        pool->outage_start_ms = 0;
+    } else if (!cause && pool->outage.status) {
         ica_log(ICA_LOG_WARNING, AREA, "reconnected to %s", pool->name);
     }
-    bool is_recent = now_ms() - pool->outage_start_ms < RESTART_MS;
+    pool->outage = cause ? *cause : (struct ica_error){0};
+    bool is_recent = ica_now_s() - pool->outage_start_s < RESTART_S;
     (void)pthread_mutex_unlock(&pool->mutex);
     return is_recent;
 }
@@ -161,9 +157,9 @@ static void release(struct pool *pool, struct slot *slot)
     slot->connection.lock_timeout_ms = 0;
     (void)pthread_mutex_lock(&pool->mutex);
     slot->is_taken = false;
-    slot->released_ms = now_ms();
+    slot->released_s = ica_now_s();
     pool->n_taken--;
-    close_idle(pool, slot->released_ms);
+    close_idle(pool, slot->released_s);
     (void)pthread_cond_signal(&pool->released);
     (void)pthread_mutex_unlock(&pool->mutex);
 }
@@ -235,16 +231,12 @@ enum ica_status ica_postgres_pool_open(struct ica_sql_pool **out, const char *ur
 {
     *out = NULL;
     struct pool *pool = calloc(1, sizeof *pool);
-    if (!pool) {
+    if (!pool || !ica_condition_init(&pool->released)) {
+        free(pool);
         return ica_error_nomem(err, "a database connection");
     }
     pool->base =
         (struct ica_sql_pool){.ops = &ops, .dialect = ICA_SQL_POSTGRES, .path = pool->name};
-    pthread_condattr_t monotonic;
-    (void)pthread_condattr_init(&monotonic);
-    (void)pthread_condattr_setclock(&monotonic, CLOCK_MONOTONIC);
-    (void)pthread_cond_init(&pool->released, &monotonic);
-    (void)pthread_condattr_destroy(&monotonic);
     (void)pthread_mutex_init(&pool->mutex, NULL);
     enum ica_status status = connect_first(pool, url, err);
     if (status) {
