@@ -165,13 +165,19 @@ static enum ica_status add_previews(struct ica_collection_result *out,
                                     const struct ica_snapshot *snapshot, struct ica_error *err)
 {
     struct ica_collection_store *store = config->store;
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < out->result.n_images && !status; i++) {
-        struct ica_buffer *jpeg = &out->result.images[i].thumbnail;
-        status =
-            store->ops->preview(store, snapshot->collection.id, out->images[i]->number, jpeg, err);
-        status = status ? status : ica_preview_resolve(config->blobs, jpeg, err);
+    const size_t n = out->result.n_images;
+    struct ica_buffer **jpegs = ica_array_new(n, sizeof *jpegs);
+    if (!jpegs) {
+        return ica_error_nomem(err, "the previews");
     }
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < n && !status; i++) {
+        jpegs[i] = &out->result.images[i].thumbnail;
+        status = store->ops->preview(store, snapshot->collection.id, out->images[i]->number,
+                                     jpegs[i], err);
+    }
+    status = status ? status : ica_previews_resolve(config->blobs, jpegs, n, err);
+    free(jpegs);
     return status;
 }
 
