@@ -38,6 +38,12 @@ enum ica_status ica_console_append_wrapped(struct ica_buffer *out, const char *w
 /* One line "image-cluster-ai: ..." on stderr, cleaned like the above. */
 void ica_complain(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
+/* The ending of a regular noun after the count `n`. */
+static inline const char *ica_plural(size_t n)
+{
+    return n == 1 ? "" : "s";
+}
+
 /* Report the words that a text search did not understand, if there are any. */
 void ica_warn_of_unknown_words(char *const words[], size_t n);
 

@@ -5,18 +5,14 @@
 #include "cli/interrupt.h"
 #include "cli/models/byte_progress.h"
 
-static const char *plural(size_t n)
-{
-    return n == 1 ? "" : "s";
-}
-
 static void print_summary(const char *action, const struct ica_backup_summary *summary)
 {
     char size[32];
     ica_bytes_format(size, sizeof size, summary->bytes);
     ica_complain("%s %zu collection%s with %zu image%s and %zu uploaded file%s (%s).", action,
-                 summary->n_collections, plural(summary->n_collections), summary->n_images,
-                 plural(summary->n_images), summary->n_files, plural(summary->n_files), size);
+                 summary->n_collections, ica_plural(summary->n_collections), summary->n_images,
+                 ica_plural(summary->n_images), summary->n_files, ica_plural(summary->n_files),
+                 size);
     if (summary->replaced[0]) {
         ica_complain("The previous store is kept in %s; delete it when you no longer need it.",
                      summary->replaced);

@@ -6,11 +6,6 @@
 #include "cli/progress.h"
 #include "cli/store_location.h"
 
-static const char *plural(size_t n)
-{
-    return n == 1 ? "" : "s";
-}
-
 static void print_summary(const struct ica_migration_summary *summary)
 {
     char size[32];
@@ -20,9 +15,9 @@ static void print_summary(const struct ica_migration_summary *summary)
     }
     ica_complain("Migrated and verified %zu collection%s with %zu image%s, %zu file%s (%s) and %zu "
                  "key%s. The source is unchanged.",
-                 summary->n_collections, plural(summary->n_collections), summary->n_images,
-                 plural(summary->n_images), summary->n_files, plural(summary->n_files), size,
-                 summary->n_keys, plural(summary->n_keys));
+                 summary->n_collections, ica_plural(summary->n_collections), summary->n_images,
+                 ica_plural(summary->n_images), summary->n_files, ica_plural(summary->n_files),
+                 size, summary->n_keys, ica_plural(summary->n_keys));
 }
 
 enum ica_status ica_collections_migrate_verb(const struct ica_collection_command *command,

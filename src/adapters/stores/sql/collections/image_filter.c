@@ -106,10 +106,10 @@ static const char *exif_date(const char *iso, char out[ICA_TAKEN_AT_SIZE])
 static void bind_filter(struct ica_statement *statement, const struct ica_image_filter *filter,
                         char dates[2][ICA_TAKEN_AT_SIZE])
 {
-    /* "2019" and "2019/" have 2019/summer/a.jpg, but not 2019.jpg. */
+    /* Both "2019" and "2019/" match 2019/summer/a.jpg, but not 2019.jpg. */
     size_t n_folder = filter->folder ? strlen(filter->folder) : 0;
     n_folder -= n_folder > 0 && filter->folder[n_folder - 1] == '/';
-    /* An empty tag, or a list of several, is no image's tag. */
+    /* An empty tag or a comma-separated list matches no image. */
     bool is_tag = filter->tag && *filter->tag && !strchr(filter->tag, ',');
 
     ica_bind_int(statement, 6, filter->group ? *filter->group : 0);
