@@ -89,8 +89,8 @@ class Server:
         return self.process.returncode
 
     def read_log(self):
-        self.log.seek(0)
-        return self.log.read().decode(errors="replace")
+        descriptor = self.log.fileno()  # no seek: the server writes at the same file offset
+        return os.pread(descriptor, os.fstat(descriptor).st_size, 0).decode(errors="replace")
 
     def rss_kib(self):
         with open(f"/proc/{self.process.pid}/status", encoding="ascii") as status:
