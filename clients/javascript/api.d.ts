@@ -34,9 +34,9 @@ export interface components {
         };
         /** @description Search results. */
         CollectionHits: {
-            /** @description The dates and places in the text. Absent if it has none. */
+            /** @description The dates and places in the text or in `filter`. Absent if there are none. */
             filters?: components["schemas"]["SearchFilter"][];
-            /** @description With `filters`: the other words. If empty, the matching images are listed by date, each with score 1. */
+            /** @description With `filters`: the other words. If empty, a text search lists the matching images by date, each with score 1. */
             content?: string;
             /** @description With `filters`: how many images pass them all. */
             matching?: number;
@@ -1508,6 +1508,8 @@ export interface components {
             language?: "en" | "pt" | "es";
             /** @description Numbers of up to 100 images: `12,15`. */
             images?: string;
+            /** @description With `images`: the dates and places that results must have, written as in `text`: `Portugal 2024`. Other words are refused with 400. */
+            filter?: string;
             /**
              * @description Maximum number of results.
              * @default 20

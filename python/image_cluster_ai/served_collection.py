@@ -111,8 +111,9 @@ class Collection:
         self.update()
 
     def search(self, query: str, *, limit: int = 20, **options: Option) -> Hits:
-        """Images that fit words or are like one of the collection's own images, the best first. Options are `threshold` and,
-        for words, `language`. The server answers at once; while `background` is incomplete, a later answer may be better."""
+        """Images that fit words or are like one of the collection's own images, the best first. Options are `threshold`,
+        `language` and, for an image, `filter`: dates and places.
+        The server answers at once; while `background` is incomplete, a later answer may be better."""
         number = {image["name"]: image["id"] for image in self._list("images", name=query)}.get(query)
         wanted = {"text": query} if number is None else {"images": number}
         answer = self._read("/search", limit=limit, **wanted, **options)

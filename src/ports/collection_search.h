@@ -18,6 +18,7 @@ struct ica_collection_query {
     size_t n_vector;            /* its numbers */
     const int64_t *images;      /* numbers */
     size_t n_images;
+    const char *filter; /* dates and places that results must have; not with words; may be NULL */
     size_t limit;
     double threshold; /* the least score; -1: any, or for words, the search's own cut-off */
 };

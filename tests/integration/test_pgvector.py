@@ -13,9 +13,11 @@ class Indexing(CollectionTest):
         self.addCleanup(postgres.close)
         with self.serve("--blobs", str(self.folder / "blobs"), store=postgres.url) as server:
             shop = server.create("Shop")
-            server.send(shop, photos(("red", 8), ("blue", 8)))
+            server.send(shop, [*photos(("red", 8), ("blue", 6)), *((f"IMG_2024070{n}_120000.png", photo("blue", n)) for n in (6, 7))])
             server.wait()
             exact = server.get(shop + "/search?images=1&limit=3")["images"]
+            filtered = server.get(shop + "/search?images=1&limit=3&filter=2024")["images"]
+            self.assertEqual({image["id"] for image in filtered}, {15, 16})
 
             postgres.sql("UPDATE collections SET n_images = 5000")  # contract/postgres/vector_index has that many
             deadline = time.monotonic() + PATIENCE_S
@@ -27,6 +29,7 @@ class Indexing(CollectionTest):
                 self.assertLess(time.monotonic(), deadline)
                 server.get(shop + "/search?images=1&limit=3")
                 time.sleep(0.1)
+            self.assertEqual(server.get(shop + "/search?images=1&limit=3&filter=2024")["images"], filtered)
 
             server.send(shop, [("green.png", photo("green", 0))])
             server.wait()

@@ -112,6 +112,27 @@ class SearchFilters(CollectionTest):
         self.assertIn("2 of 5 matching images, by date.", done.stdout)
         self.assertIn("Date filter: 2025 (5 images)", done.stderr)
 
+    def test_a_search_by_image_or_embedding_takes_a_filter(self):
+        self.write_roll()
+        with self.serve_both() as (server, _):
+            collection = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
+            number = next(number for number, name in server.names(collection).items() if name == "home.jpg")
+            vector = server.embed((self.photos / "home.jpg").read_bytes())
+            search = f"{collection}/search?images={number}"
+            ranking = [image["name"] for image in server.get(search)["images"]]
+            for text, names in LISTS.items():
+                by_image = server.get(f"{search}&limit=2&filter={urllib.parse.quote(text)}")
+                by_vector = server.send_json("POST", collection + "/search", {"vector": vector, "limit": 2, "filter": text})
+                for answer in (by_image, by_vector.json):
+                    self.assertEqual([image["name"] for image in answer["images"]],
+                                     [name for name in ranking if name in names][:2], text)
+                    self.assertEqual(answer["matching"], len(names))
+            for text in ("mushrooms", "mushrooms+2025", "+"):
+                refusal = server.request("GET", f"{search}&filter={text}")
+                self.assertEqual(refusal.status, 400)
+                self.assertIn("only dates and places", refusal.json["detail"])
+            self.assertEqual(server.request("GET", collection + "/search?text=Lisbon&filter=2025").status, 422)
+
     def test_content_is_ranked_among_the_images_that_pass(self):
         self.model = ("--models-dir", str(self.folder / "models"))
         self.write_roll()

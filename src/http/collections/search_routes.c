@@ -17,6 +17,7 @@
 
 #define N_ROWS(table) (sizeof(table) / sizeof *(table))
 #define MAX_HITS      10000
+#define MAX_FILTER    1024  /* bytes in a JSON body */
 #define MAX_NUMBERS   65536 /* of a vector */
 
 static const char bad_images[] =
@@ -125,6 +126,7 @@ struct search_parameters {
     const char *text;
     enum ica_language language;
     const char *images; /* "12,15" */
+    const char *filter;
     uint64_t limit;
     double threshold;
 };
@@ -136,6 +138,7 @@ static const struct ica_option search_options[] = {
     {.name = "text", .type = ICA_OPTION_TEXT, INTO(text)},
     {.name = "language", .type = ICA_OPTION_CHOICE, INTO(language), .fallback = "en", .choices = ica_languages},
     {.name = "images", .type = ICA_OPTION_TEXT, INTO(images)},
+    {.name = "filter", .type = ICA_OPTION_TEXT, INTO(filter)},
     {.name = "limit", .type = ICA_OPTION_NUMBER, INTO(limit), .fallback = "20", .min = 1, .max = MAX_HITS},
     {.name = "threshold", .type = ICA_OPTION_REAL, INTO(threshold), .fallback = "-1", .min = -1, .max = 1},
 };
@@ -155,6 +158,7 @@ enum MHD_Result ica_http_collection_search_reply(struct ica_http_request *reques
     struct ica_collection_query query = {.words = wanted.text,
                                          .language = wanted.language,
                                          .images = images,
+                                         .filter = wanted.filter,
                                          .limit = (size_t)wanted.limit,
                                          .threshold = wanted.threshold};
     if (!wanted.text == !wanted.images ||
@@ -162,6 +166,12 @@ enum MHD_Result ica_http_collection_search_reply(struct ica_http_request *reques
         ica_http_refuse_field(request, "images",
                               "Give either \"text\" for a text search, or \"images\" with up to "
                               "100 image numbers, such as 12,15, to find similar images.");
+        return ica_http_reply_problem(request);
+    }
+    if (wanted.text && wanted.filter) {
+        ica_http_refuse_field(request, "filter",
+                              "\"filter\" goes with \"images\". In a text search, put dates and "
+                              "places into \"text\".");
         return ica_http_reply_problem(request);
     }
     return reply_hits(request, collection.id, &query);
@@ -193,11 +203,13 @@ static float *read_vector(struct ica_http_members *members, size_t *n)
 enum MHD_Result ica_http_vector_search_reply(struct ica_http_request *request)
 {
     uint64_t limit = 20;
+    char filter[MAX_FILTER + 1];
     struct ica_collection_query query = {.threshold = -1};
     struct ica_http_members members = ica_http_members_of(request);
     ica_http_members_need(&members, "vector");
     (void)ica_http_member_size(&members, "limit", 1, MAX_HITS, &limit);
     (void)ica_http_member_real(&members, "threshold", -1, 1, &query.threshold);
+    query.filter = ica_http_member_text(&members, "filter", filter, sizeof filter) ? filter : NULL;
     float *vector = members.is_refused ? NULL : read_vector(&members, &query.n_vector);
     struct ica_collection collection;
     bool is_good = ica_http_members_end(&members) && ica_http_find_collection(request, &collection);

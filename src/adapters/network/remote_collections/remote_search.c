@@ -8,18 +8,27 @@
 
 #define MAX_PATH_BYTES 8192
 
+static enum ica_status append_escaped(struct ica_buffer *path, const char *name, const char *text,
+                                      struct ica_error *err)
+{
+    enum ica_status status = text ? ica_buffer_printf(path, err, "&%s=", name) : ICA_OK;
+    for (const char *at = text; at && *at && !status; at++) {
+        status = ica_buffer_printf(path, err, "%%%02X", (unsigned char)*at);
+    }
+    return status;
+}
+
 static enum ica_status write_path(struct ica_buffer *path, const char *id,
                                   const struct ica_collection_query *query, struct ica_error *err)
 {
     enum ica_status status = ica_buffer_printf(
-        path, err, "/v1/collections/%s/search?limit=%zu&threshold=%.6f&language=%s&%s=", id,
-        query->limit, query->threshold, ica_language_code(query->language),
-        query->words ? "text" : "images");
-    for (const char *at = query->words; at && *at && !status; at++) {
-        status = ica_buffer_printf(path, err, "%%%02X", (unsigned char)*at);
-    }
+        path, err, "/v1/collections/%s/search?limit=%zu&threshold=%.6f&language=%s", id,
+        query->limit, query->threshold, ica_language_code(query->language));
+    status = status ? status : append_escaped(path, "text", query->words, err);
+    status = status ? status : append_escaped(path, "filter", query->filter, err);
     for (size_t i = 0; !query->words && i < query->n_images && !status; i++) {
-        status = ica_buffer_printf(path, err, "%s%lld", i ? "," : "", (long long)query->images[i]);
+        status = ica_buffer_printf(path, err, "%s%lld",
+                                   i ? "," : "&images=", (long long)query->images[i]);
     }
     return status == ICA_ETOOLARGE ? ica_error_set(err, ICA_EINVALID, "The query is too long.")
                                    : status;

@@ -3,6 +3,8 @@
 
 #include <stdlib.h>
 
+#include "application/collections/lookups.h"
+#include "application/collections/search/image_selection.h"
 #include "application/collections/search/text_search.h"
 #include "base/memory.h"
 #include "domain/vectors/unit_length.h"
@@ -86,14 +88,34 @@ static enum ica_status take_vector(size_t dim, const struct ica_collection_query
     return ICA_OK;
 }
 
-enum ica_status ica_collection_search(struct ica_collections *collections, const char *id,
-                                      const struct ica_collection_query *query,
-                                      const struct ica_search_patience *patience,
-                                      struct ica_collection_hits *hits, struct ica_error *err)
+/* The images that pass the query's filter, ascending. The caller frees them whatever is returned.
+ */
+static enum ica_status apply_filter(struct ica_collections *collections, const char *id,
+                                    const struct ica_collection_query *query,
+                                    struct ica_number_list *out, struct ica_search_filters *filters,
+                                    struct ica_error *err)
 {
-    if (query->words) {
-        return ica_collection_text_search(collections, id, query, patience, hits, err);
+    struct ica_image_selection selection = {0};
+    enum ica_status status =
+        ica_image_selection_make(&selection, collections, id, query->filter, query->language, err);
+    *filters = selection.text.filters;
+    out->items = selection.images;
+    if (status) {
+        return status;
     }
+    if (selection.text.content) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "\"filter\" takes only dates and places, such as \"Portugal 2024\".");
+    }
+    out->n = ica_numbers_sort_unique(out->items, filters->n_passing);
+    return ICA_OK;
+}
+
+static enum ica_status find_nearest(struct ica_collections *collections, const char *id,
+                                    const struct ica_collection_query *query,
+                                    const struct ica_number_list *among,
+                                    struct ica_collection_hits *hits, struct ica_error *err)
+{
     const struct ica_collections_config *config = ica_collections_config(collections);
     const struct ica_model *model = &config->engine->embedder->model;
     struct ica_vector_store *vectors = config->store->vectors;
@@ -109,9 +131,27 @@ enum ica_status ica_collection_search(struct ica_collections *collections, const
         const struct ica_vector_query nearest = {.vector = wanted,
                                                  .limit = query->limit,
                                                  .threshold = query->threshold,
+                                                 .among = among->items,
+                                                 .n_among = among->n,
                                                  .parallel = &config->engine->executor->parallel};
         status = vectors->ops->nearest(vectors, id, model, &nearest, hits->items, &hits->n, err);
     }
     free(wanted);
+    return status;
+}
+
+enum ica_status ica_collection_search(struct ica_collections *collections, const char *id,
+                                      const struct ica_collection_query *query,
+                                      const struct ica_search_patience *patience,
+                                      struct ica_collection_hits *hits, struct ica_error *err)
+{
+    if (query->words) {
+        return ica_collection_text_search(collections, id, query, patience, hits, err);
+    }
+    struct ica_number_list among = {0};
+    enum ica_status status =
+        query->filter ? apply_filter(collections, id, query, &among, &hits->filters, err) : ICA_OK;
+    status = status ? status : find_nearest(collections, id, query, &among, hits, err);
+    free(among.items);
     return status;
 }

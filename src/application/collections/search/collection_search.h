@@ -14,8 +14,8 @@ struct ica_search_patience {
 /* Put up to `limit` hits into the all-zero `hits`, to be cleared whatever is returned. Without
  * `patience`, a text search answers from what is stored and moves its best candidates to the front
  * of the embedding queue. ICA_EINVALID (no words, no model supports text search, a vector of
- * another length), ICA_ENOTFOUND (there is no such image), ICA_ECANCELLED, ICA_EMODEL, ICA_ENOMEM,
- * and what the store fails with. */
+ * another length, other words in the filter), ICA_ENOTFOUND (there is no such image),
+ * ICA_ECANCELLED, ICA_EMODEL, ICA_ENOMEM, and what the store fails with. */
 enum ica_status ica_collection_search(struct ica_collections *collections, const char *id,
                                       const struct ica_collection_query *query,
                                       const struct ica_search_patience *patience,
