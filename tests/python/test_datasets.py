@@ -78,6 +78,25 @@ class Folders(InFolder):
             self.assertEqual(self.paths(**options), expected)
         self.assertEqual(self.paths("a [1] {x,y}.jpg"), ["a [1] {x,y}.jpg"])
 
+    def test_exclude_ignores_how_accents_are_encoded(self):
+        composed, decomposed = "caf\u00e9", "cafe\u0301"
+        for name in (f"{composed}/a.jpg", f"{decomposed}/b.jpg", "c.jpg"):
+            self.write(name, SAMPLES[0].read_bytes())
+        for pattern in (composed, decomposed, f"/{decomposed}/*.jpg"):
+            expected = ica.cluster(self.folder, recursive=True, exclude=[pattern], progress=False).images
+            self.assertEqual((self.paths(exclude=[pattern]), expected), (["c.jpg"], [f"{self.folder}/c.jpg"]))
+
+    def test_exclude_can_be_a_single_pattern(self):
+        self.write("a.jpg")
+        self.write("b.png")
+        self.assertEqual(self.paths(exclude="*.png"), ["a.jpg"])
+
+    def test_patterns_work_below_a_folder_with_brackets(self):
+        self.write("set [1]/0.jpg")
+        self.assertEqual(self.paths("set [1]/*.jpg"), ["set [1]/0.jpg"])
+        self.assertEqual([(row.path, bool(row.error)) for row in self.rows("set [1]/{0..1}.jpg")],
+                         [("set [1]/0.jpg", False), ("set [1]/1.jpg", True)])
+
     def test_odd_files_become_rows(self):
         self.write(os.fsdecode(b"caf\xe9.jpg"))
         os.mkfifo(self.folder / "pipe.jpg")
@@ -97,7 +116,7 @@ class Folders(InFolder):
     def test_nothing_to_read_is_an_error(self):
         self.parquet("labels.parquet", {"label": [1]})
         for source, message in (("missing", "No such file"), ("x-{0..3}.tar", "No such file"), ("*.tar", "No such file"),
-                                ("", "no images or embeddings.*label"), ("labels.parquet", "Its columns are: label")):
+                                ("", "No images or embeddings found.*label"), ("labels.parquet", "Its columns are: label")):
             with self.assertRaisesRegex(ica.Error, message):
                 self.rows(source)
 

@@ -7,7 +7,15 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import IO, Any
 
-from .shard import Entry, Row, Shard, UnsuitableFileError, embedding_row, reason_of
+from .shard import (
+    Entry,
+    Row,
+    Shard,
+    SingleFileShard,
+    UnsuitableFileError,
+    embedding_row,
+    reason_of,
+)
 from .storage import File
 
 BYTES_PER_SHARD = 256 << 20
@@ -36,7 +44,7 @@ def _text(value: object) -> str:
 
 
 @dataclass(frozen=True)
-class JsonLinesShard(Shard):
+class JsonLinesShard(SingleFileShard):
     """The lines that start in a range of bytes. One without a path is called file.jsonl@offset."""
     file: File
     start: int
@@ -51,7 +59,7 @@ class JsonLinesShard(Shard):
         try:
             return embedding_row(path, record["embedding"], self.dimensions)
         except (KeyError, TypeError, ValueError, OverflowError):
-            return Row(path, error='The line has no list of numbers as "embedding".' if record else "The line is not a valid JSON object.")
+            return Row(path, error='"embedding" must be a list of numbers.' if record else "The line is not a valid JSON object.")
 
     def entries(self) -> Iterator[Entry]:
         try:

@@ -39,18 +39,26 @@ def _is_input(file: File) -> bool:
     return file.is_folder or names.has_suffix(file.path, names.IMAGE_SUFFIXES + names.SHARD_SUFFIXES)
 
 
-def _glob(storage: Storage, pattern: str, recursive: bool, exclude: Sequence[str]) -> Iterator[File]:
-    """The files that match, and those in folders that match."""
-    parts = pattern.split("/")
-    n_fixed = next(number for number, part in enumerate(parts) if names.is_glob(part))
-    folder = storage.find("/".join(parts[:n_fixed]) or ("" if storage.prefix else "/"))
+def _split_glob(storage: Storage, path: str) -> tuple[str, str]:
+    """The literal folder, and the glob below it ("" if there is none). An existing folder such as "photos [2020]" is literal."""
+    parts = path.split("/")
+    for number, part in enumerate(parts):
+        if names.is_glob(part) and not storage.find("/".join(parts[:number + 1])):
+            return "/".join(parts[:number]), "/" + "/".join(parts[number:])
+    return path, ""
+
+
+def _glob(storage: Storage, root: str, pattern: str, recursive: bool, exclude: Sequence[str]) -> Iterator[File]:
+    """The files below `root` that match, and those in folders that match."""
+    folder = storage.find(root or ("" if storage.prefix else "/"))
     if not folder or not folder.is_folder:
         return
     is_for_files = names.has_suffix(pattern, names.IMAGE_SUFFIXES + names.SHARD_SUFFIXES)
     is_deep = "**" in pattern or (recursive and not is_for_files)
-    depth = math.inf if is_deep else len(parts) - n_fixed + (not is_for_files)
+    depth = math.inf if is_deep else pattern.count("/") + (not is_for_files)
     for file in _walk(storage, folder.path, depth, exclude):
-        if _is_input(file) and (names.matches(file.path, pattern) or names.matches(file.path, pattern + "/**")):
+        path = file.path.removeprefix(root)
+        if _is_input(file) and (names.matches(path, pattern) or names.matches(path, pattern + "/**")):
             yield file
 
 
@@ -66,13 +74,14 @@ def _find(location: str, recursive: bool, exclude: Sequence[str]) -> Iterator[_F
         files = list(pool.map(storage.find, paths))
     exists = any(files)
     for path, file in zip(paths, files, strict=True):
+        root, glob = (path, "") if file else _split_glob(storage, path)
         if file and file.is_folder:
             inside = _walk(storage, file.path, math.inf if recursive else 1, exclude)
             yield from (_Found(one, False) for one in inside if _is_input(one))
-        elif file or not names.is_glob(path):
+        elif not glob:
             yield _Found(file or File(storage, path), True)
         else:
-            for one in _glob(storage, path, recursive, exclude):
+            for one in _glob(storage, root, glob, recursive, exclude):
                 exists = True
                 yield _Found(one, False)
     if not exists:
@@ -84,18 +93,15 @@ def _once(found: Iterable[_Found]) -> list[_Found]:
     unique: dict[object, _Found] = {}
     for one in found:
         file = one.file
-        identity: object = file.name
-        if not file.storage.prefix and os.path.exists(file.path):
-            facts = os.stat(file.path)
-            identity = (facts.st_dev, facts.st_ino)
-            if identity in unique and os.path.islink(unique[identity].file.path) and not os.path.islink(file.path):
-                del unique[identity]
+        identity = file.identity or file.name
+        if file.identity and identity in unique and os.path.islink(unique[identity].file.path) and not os.path.islink(file.path):
+            del unique[identity]
         unique.setdefault(identity, one)
     return list(unique.values())
 
 
 def _split(found: _Found, column: str | None, images_per_shard: int) -> list[Shard] | UnsuitableFileError:
-    """The shards of one file. Why an unrelated file was skipped is returned, in case nothing else is found."""
+    """The shards of one file. For an unrelated file, the reason for skipping it, to report if nothing else is found."""
     file = found.file
     damage: tuple[type[Exception], ...] = (OSError, ValueError)
     try:
@@ -134,7 +140,7 @@ def _without_sidecars(found: list[_Found]) -> list[_Found]:
 
 
 def _of_one_kind(shards: list[tuple[Shard, _Found]]) -> list[Shard]:
-    """Images, or else embeddings of one size. Embeddings that merely lie in a folder with images are dropped."""
+    """Images, or else embeddings of one size. Embeddings that just happen to share a folder with images are dropped."""
     kinds = {shard.dimensions: found.file.name for shard, found in shards if not isinstance(shard, BrokenShard)}
     if 0 in kinds:
         shards = [(shard, found) for shard, found in shards if found.is_named or not shard.dimensions]
@@ -154,6 +160,7 @@ def list_shards(source: Source, *, column: str | None = None, recursive: bool = 
     packed into shards of about `images_per_shard`; a tar file is always one. Raises if there is nothing to read.
     """
     locations = [os.fspath(one) for one in ([source] if isinstance(source, (str, os.PathLike)) else source)]
+    exclude = [exclude] if isinstance(exclude, str) else exclude
     found = _without_sidecars(_once(one for location in locations for one in _find(location, recursive, exclude)))
     shard_files = [one for one in found if _is_shard_file(one.file)]
     with ThreadPoolExecutor(_THREADS) as pool:
@@ -173,7 +180,7 @@ def list_shards(source: Source, *, column: str | None = None, recursive: bool = 
     if not shards:
         where = ", ".join(File(*locate(location)).name for location in locations[:3]) or "an empty list"
         hint = next((f" {part}" for part in parts.values() if isinstance(part, UnsuitableFileError)), "")
-        raise InvalidInputError(f"There are no images or embeddings in {where}.{hint}")
+        raise InvalidInputError(f"No images or embeddings found in {where}.{hint}")
     return _of_one_kind(shards)
 
 
@@ -191,12 +198,12 @@ def _holds_shards(location: str, recursive: bool) -> bool:
 
 
 def _is_pattern(location: str) -> bool:
-    """Brackets alone make no pattern here: they are common in the names of photos, which may be missing."""
+    """Brackets alone do not count: they are common in photo names, and a missing photo is not a pattern."""
     return ("*" in location or next(names.expand_braces(location)) != location) and not os.path.lexists(location)
 
 
 def is_dataset(locations: Sequence[str], *, recursive: bool) -> bool:
-    """Whether these need list_shards(). Local image files and folders of images do not, whatever lies among them."""
+    """Whether these need list_shards(). Local image files and folders of images do not, even if other files are among them."""
     if any(names.has_suffix(one, names.IMAGE_SUFFIXES) and not is_uri(one) and not _is_pattern(one) for one in locations):
         return False
     return any(_holds_shards(location, recursive) for location in locations)

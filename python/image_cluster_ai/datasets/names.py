@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What a file name says: suffixes, folders to skip, and patterns.
+"""Rules for file names: suffixes, folders to skip, and patterns.
 
 IMAGE_SUFFIXES and SYSTEM_FOLDERS mirror src/domain/image/format.c and src/support/files/system_folder.c; a test compares them.
 """
 
 import functools
 import re
+import unicodedata
 from collections.abc import Iterator
 
 IMAGE_SUFFIXES = (
@@ -83,8 +84,9 @@ def _compile(pattern: str) -> re.Pattern[str]:
 
 
 def matches(path: str, pattern: str) -> bool:
-    """Whether a glob matches the whole path. Only ** matches across slashes."""
-    return _compile(pattern).fullmatch(path) is not None
+    """Whether a glob matches the whole path. Only ** matches across slashes. Both are compared in NFC, because macOS
+    decomposes accents."""
+    return _compile(unicodedata.normalize("NFC", pattern)).fullmatch(unicodedata.normalize("NFC", path)) is not None
 
 
 def is_excluded(path: str, root: str, pattern: str, *, is_folder: bool) -> bool:

@@ -14,6 +14,7 @@ from .shard import (
     Entry,
     Row,
     Shard,
+    SingleFileShard,
     UnsuitableFileError,
     embedding_row,
     reason_of,
@@ -24,7 +25,7 @@ _ROWS_PER_READ = 4096
 
 
 @dataclass(frozen=True)
-class NpyShard(Shard):
+class NpyShard(SingleFileShard):
     """A range of rows. Paths are file.npy#row."""
     file: File
     rows: range

@@ -17,6 +17,7 @@ from .shard import (
     Entry,
     Row,
     Shard,
+    SingleFileShard,
     UnsuitableFileError,
     embedding_row,
     file_row,
@@ -104,7 +105,7 @@ def _count_dimensions(file: File, parquet: Any, column: str) -> int:
 
 
 @dataclass(frozen=True)
-class ParquetShard(Shard):
+class ParquetShard(SingleFileShard):
     """Consecutive row groups. Paths are file.parquet#row, followed by /name if the row has a file name; embeddings keep the
     path or ID that they have."""
     file: File

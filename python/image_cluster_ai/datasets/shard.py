@@ -23,7 +23,7 @@ _READ_AHEAD = 8
 
 
 class Row(NamedTuple):
-    """An image file's content, an embedding, or the reason why there is neither."""
+    """An image file's content, an embedding, or an error."""
     path: str
     content: bytes | None = None
     embedding: npt.NDArray[np.float32] | None = None
@@ -49,6 +49,11 @@ class Shard(ABC):
         return hashlib.sha256(ascii(self).encode()).hexdigest()[:32]
 
     @property
+    @abstractmethod
+    def name(self) -> str:
+        """For error messages."""
+
+    @property
     def has_remote_rows(self) -> bool:
         """Whether each row takes its own request. Such entries stay valid, and several are read at once to hide the latency."""
         return False
@@ -56,6 +61,16 @@ class Shard(ABC):
     @abstractmethod
     def entries(self) -> Iterator[Entry]:
         """Always in the same order. Damaged data gives error rows; only StorageError is raised."""
+
+
+class SingleFileShard(Shard):
+    """All or part of one file."""
+
+    file: File
+
+    @property
+    def name(self) -> str:
+        return self.file.name
 
 
 def _select(entries: Iterator[Entry], numbers: Collection[int]) -> Iterator[Entry]:
@@ -121,6 +136,11 @@ class FileShard(Shard):
     files: tuple[File, ...]
 
     @property
+    def name(self) -> str:
+        first, last = self.files[0].name, self.files[-1].name
+        return first if first == last else f"the files {first} to {last}"
+
+    @property
     def has_remote_rows(self) -> bool:
         return any(file.storage.prefix for file in self.files)
 
@@ -129,7 +149,7 @@ class FileShard(Shard):
 
 
 @dataclass(frozen=True)
-class BrokenShard(Shard):
+class BrokenShard(SingleFileShard):
     """A file that is missing or could not be opened: one error row."""
     file: File
     error: str

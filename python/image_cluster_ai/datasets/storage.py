@@ -10,7 +10,7 @@ import stat
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from typing import Any, NamedTuple
+from typing import Any
 from urllib.parse import unquote
 
 from ..errors import NOT_FOUND, Error, InvalidInputError
@@ -18,7 +18,7 @@ from . import names
 
 BUFFER_BYTES = 4 << 20  # one request to object storage
 
-# A query has a "=", which tells it from the wildcard "?".
+# A query has a "=", which distinguishes it from the wildcard "?".
 _URI = re.compile(r"(?P<scheme>[A-Za-z][\w+.-]*://)(?P<user>[^/]*@)?(?P<host>[^/?]*)(?P<path>.*?)(?P<query>\?\w+=.*)?", re.DOTALL)
 
 Skip = Callable[[str, bool], bool]  # takes a path and whether it is a folder
@@ -39,12 +39,15 @@ def is_uri(location: str) -> bool:
     return _URI.fullmatch(location) is not None
 
 
-class File(NamedTuple):
+@dataclass(frozen=True, slots=True)
+class File:
     storage: "Storage"
     path: str
     size: int = 0
     mtime_ns: int = 0
     is_folder: bool = False
+    # Device and inode of a local file. They differ between mounts, so they stay out of the repr, which Shard.key hashes.
+    identity: tuple[int, int] | None = field(default=None, repr=False, compare=False)
 
     @property
     def name(self) -> str:
@@ -70,7 +73,7 @@ class LocalStorage:
             return None
         except OSError:  # reading it will report why
             return File(self, path)
-        return File(self, path, facts.st_size, facts.st_mtime_ns, stat.S_ISDIR(facts.st_mode))
+        return File(self, path, facts.st_size, facts.st_mtime_ns, stat.S_ISDIR(facts.st_mode), (facts.st_dev, facts.st_ino))
 
     def open(self, path: str) -> io.BufferedReader:
         if not stat.S_ISREG(os.stat(path).st_mode):  # a pipe would block
@@ -115,7 +118,7 @@ def _reaching(name: str) -> Iterator[None]:
 
 
 class _RemoteFile(io.RawIOBase):
-    """Tells failures of the storage from damaged data, for both of which pyarrow raises OSError."""
+    """Distinguishes storage failures from damaged data; pyarrow raises OSError for both."""
 
     def __init__(self, file: Any, name: str) -> None:
         self._file, self._name = file, name

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Tar archives, plain or compressed, such as WebDataset shards. Every image is a row, also if a sample has several."""
+"""Tar archives, plain or compressed, such as WebDataset shards. Every image is a row, even if a sample has several."""
 
 import functools
 import lzma
@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from typing import IO, Any
 
 from . import names
-from .shard import Entry, Row, Shard, image_row, reason_of
+from .shard import Entry, Row, SingleFileShard, image_row, reason_of
 from .storage import File
 
 # tarfile lets the last three escape from malformed extended headers.
@@ -20,7 +20,7 @@ _DAMAGE = (tarfile.TarError, OSError, EOFError, zlib.error, lzma.LZMAError, Valu
 
 
 def _open(stream: IO[bytes]) -> tarfile.TarFile:
-    """tarfile takes a damaged or missing header for the end of the archive, which would lose images silently."""
+    """tarfile mistakes a damaged or missing header for the end of the archive, which would lose images silently."""
     has_end_marker = False
 
     class StrictHeader(tarfile.TarInfo):
@@ -60,7 +60,7 @@ def _read(archive: tarfile.TarFile, member: tarfile.TarInfo, path: str) -> Row:
 
 
 @dataclass(frozen=True)
-class TarShard(Shard):
+class TarShard(SingleFileShard):
     """Paths are shard.tar/member.jpg. A name that occurs again gets #2, #3 and so on."""
     file: File
 
