@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What the program says when something fails, as exceptions."""
+"""Exceptions and warnings."""
 
 INVALID_INPUT = 2
 NO_IMAGE = 3
 NOT_FOUND = 5
+OUT_OF_MEMORY = 6
 
 
 class Error(Exception):
-    """A sentence of the program's. `code` is the exit code that the command line gives for it."""
+    """The base class of this package's errors. `code` is the command line's exit code for the same failure."""
 
     def __init__(self, sentence: str, code: int = INVALID_INPUT) -> None:
         super().__init__(sentence)
@@ -15,14 +16,14 @@ class Error(Exception):
 
 
 class InvalidInputError(Error, ValueError):
-    """An option, a path or another argument is wrong."""
+    """An option, a path or another argument is invalid."""
 
 
 class UnknownWordsWarning(UserWarning):
-    """A text search did not understand `words`, and corrected them or looked for them in names and keywords."""
+    """A text search did not understand `words`, and corrected them or matched them against names and keywords."""
 
     def __init__(self, words: list[str]) -> None:
-        super().__init__("Not understood, so corrected or looked for in names and keywords: " + ", ".join(f'"{word}"' for word in words))
+        super().__init__("Unknown words were corrected, or matched only against names and keywords: " + ", ".join(f'"{word}"' for word in words))
         self.words = words
 
 

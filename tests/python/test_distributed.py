@@ -5,11 +5,17 @@ import io
 import json
 import os
 import pathlib
+import re
+import resource
 import shutil
+import signal
 import subprocess
 import sys
 import tempfile
+import time
 import unittest
+from concurrent.futures import ThreadPoolExecutor
+from unittest import mock
 
 import ray_environment
 
@@ -25,6 +31,16 @@ def stored_dataset():
 
 def contents(folder):
     return {path: path.read_bytes() for path in folder.rglob("*") if path.is_file()}
+
+
+def decoders():
+    """The ids of this process's decoder processes."""
+    found = set()
+    for path in pathlib.Path("/proc").glob("[0-9]*/stat"):
+        with contextlib.suppress(OSError):  # the process has just ended
+            if match := re.match(rb"(\d+) \(decode-image\) . %d " % os.getpid(), path.read_bytes()):
+                found.add(int(match[1]))
+    return found
 
 
 class Case(unittest.TestCase):
@@ -105,7 +121,39 @@ class Runs(Case):
         with self.assertRaisesRegex(ica.InvalidInputError, "No image could be read.*broken.jpg"):
             self.cluster(self.folder / "broken.jpg")
         keys = [path.stem for path in (self.output / "_checkpoint/features").iterdir()]
-        self.assertEqual((len(keys), Output(self.output).finished(keys)), (1, set()))  # it is tried again
+        self.assertEqual((len(keys), Output(self.output).finished(keys)), (1, {}))  # it is tried again
+
+    def test_a_shard_that_kills_its_worker_ends_the_run_and_is_named(self):
+        (shard,) = datasets.list_shards(SAMPLES[0])
+        with (mock.patch.object(datasets, "list_shards", return_value=[FatalShard(shard.files)]),
+              contextlib.redirect_stderr(io.StringIO()) as printed, mock.patch.dict(os.environ),
+              mock.patch("image_cluster_ai.distributed.pipeline._connected", contextlib.nullcontext)):
+            self.assertEqual(main([str(SAMPLES[0]), str(self.output)]), 6)
+        self.assertIn(f"image-cluster-ai: The worker died at least 3 times while embedding {SAMPLES[0]}.", printed.getvalue())
+        self.assertFalse((self.output / "_SUCCESS").exists())
+        self.assertEqual(len(os.listdir(self.output / "_checkpoint/attempts")), 3)
+        Output(self.output).claim({})  # the next run counts from zero
+        self.assertFalse((self.output / "_checkpoint/attempts").exists())
+
+
+class Decoders(unittest.TestCase):
+    def test_a_crash_loses_only_its_image(self):
+        others = decoders()
+        embedder = distributed.Embedder()
+        (decoder,) = decoders() - others
+        idle_limit = resource.prlimit(decoder, resource.RLIMIT_CPU)
+        batch = pa.table({"path": ["a", "b", "c"], "bytes": [path.read_bytes() for path in SAMPLES[:3]]})
+        os.kill(decoder, signal.SIGSTOP)
+        with ThreadPoolExecutor(1) as pool:
+            embedded = pool.submit(embedder, batch)
+            # The engine sets this limit when it hands over an image.
+            while resource.prlimit(decoder, resource.RLIMIT_CPU) == idle_limit and not embedded.done():
+                time.sleep(0.01)
+            os.kill(decoder, signal.SIGABRT)
+            os.kill(decoder, signal.SIGCONT)
+            rows = embedded.result().to_pylist()
+        self.assertEqual([(row["path"], row["error"], row["embedding"] is None) for row in rows],
+                         [("a", "The file is damaged or needs too much memory.", True), ("b", None, False), ("c", None, False)])
 
 
 class Checkpoints(Case):
@@ -120,7 +168,7 @@ class Checkpoints(Case):
         output.claim({})
         with self.assertRaises(KeyboardInterrupt):
             output.write_features("key", interrupted(), rows.schema)
-        self.assertEqual(output.finished(["key"]), set())
+        self.assertEqual(output.finished(["key"]), {})
         for _ in range(2):
             output.write_features("key", [rows, rows], rows.schema)
         self.assertEqual(output.count_features(["key"]), [(2, 0, False)])
@@ -165,8 +213,11 @@ class Refusals(Case):
     def test_bad_inputs_and_options(self):
         self.assert_refused("No such file", source=self.folder / "nowhere", code=5)
         (self.folder / "empty").mkdir()
-        self.assert_refused("no images or embeddings", source=self.folder / "empty")
+        self.assert_refused("No images or embeddings found", source=self.folder / "empty")
         self.assert_refused("is inside the input", source=self.folder)
+        self.assert_refused("is inside the input", source=self.folder / "*")
+        self.assert_refused("--clusters", "--clusters", "many")
+        self.assert_refused("does not support the strategy `events`", "--strategy", "events")
         self.assert_refused("--strategy", "--strategy", "magic")
         with self.assertRaisesRegex(ica.InvalidInputError, "colour is not an option"):
             self.cluster(SAMPLES, colour="red")
@@ -187,7 +238,8 @@ if __name__ == "__main__":
     import pyarrow as pa
     import pyarrow.parquet as pq
     import ray.data
-    from image_cluster_ai import distributed, features, tables
+    from fatal_shard import FatalShard
+    from image_cluster_ai import datasets, distributed, features, tables
     from image_cluster_ai.distributed.__main__ import main
     from image_cluster_ai.distributed.checkpoint import Output
     unittest.main(verbosity=2)

@@ -46,7 +46,8 @@ class Partitions(unittest.TestCase):
         fitted = partitions.fit_partitions(rows, 100)
         self.assertAlmostEqual(len(fitted), 100, delta=10)
         self.assertAlmostEqual(fitted.shares.sum(), 1)
-        np.testing.assert_allclose(fitted.nearest_with_cosines(rows, 3)[1], ica.neighbours(fitted.centres, rows, 3)[1], atol=2e-3)
+        cosines = np.take_along_axis(partitions.unit(rows) @ fitted.centres.T, fitted.nearest(rows, 3), axis=1)
+        np.testing.assert_allclose(cosines, ica.neighbours(fitted.centres, rows, 3)[1], atol=2e-3)
 
     def test_a_tiny_or_uniform_sample_gives_one_partition(self):
         for sample in (np.ones((1, DIM)), np.ones((200, DIM))):
@@ -134,7 +135,7 @@ class Groups(unittest.TestCase):
         for message, arguments in (("events", {"strategy": "events"}), ("at most 5,000", {"clusters": 5001})):
             with self.assertRaisesRegex(ica.InvalidInputError, message):
                 group(rows, **arguments)
-        with self.assertRaisesRegex(ica.InvalidInputError, "no embeddings"):
+        with self.assertRaisesRegex(ica.InvalidInputError, "No embeddings found"):
             group(rows[:0])
 
 

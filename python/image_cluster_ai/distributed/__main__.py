@@ -23,7 +23,7 @@ def _parser() -> argparse.ArgumentParser:
     parser.add_argument("output", metavar="OUTPUT", help="a new or empty folder that every node can write to, or the OUTPUT of an earlier run")
     parser.add_argument("--address", help="the Ray cluster to use: HOST:PORT or auto (default: RAY_ADDRESS, else start Ray on this machine)")
     parser.add_argument("--column", metavar="NAME", help="the Parquet column with the images or embeddings, if several qualify")
-    parser.add_argument("--exclude", metavar="PATTERN", action="append", default=[], help="skip files and folders of this name; can be repeated")
+    parser.add_argument("--exclude", metavar="PATTERN", action="append", default=[], help="skip files and folders that match; can be repeated")
     parser.add_argument("--embeddings", action="store_true", help="add the column `embedding` to OUTPUT/images")
     parser.add_argument("--single-machine-limit", metavar="N", type=int, default=SINGLE_MACHINE_LIMIT,
                         help="group up to N images on the driver, exactly as `image-cluster-ai cluster` does (default: %(default)s)")

@@ -4,6 +4,7 @@
     _checkpoint/run.json              the format and the settings that the features depend on; marks the folder as ours
     _checkpoint/features/KEY.parquet  the features of one finished shard; KEY changes with the shard's data
     _checkpoint/scratch/              unfinished files, removed at the start and the end of a run
+    _checkpoint/attempts/KEY.N        an attempt at a shard that is running or crashed; removed with scratch/
     images/ clusters/ errors/         part-NUMBER.parquet
     report.html
     _SUCCESS                          written last, removed first
@@ -18,7 +19,7 @@ import re
 import uuid
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from typing import NamedTuple
 
 import pyarrow as pa
@@ -36,6 +37,7 @@ _CHECKPOINT = "_checkpoint"
 _MANIFEST = f"{_CHECKPOINT}/run.json"
 _FEATURES = f"{_CHECKPOINT}/features"
 _SCRATCH = f"{_CHECKPOINT}/scratch"
+_ATTEMPTS = f"{_CHECKPOINT}/attempts"
 _PART = re.compile(r"part-\d{8}\.parquet")
 _THREADS = 16  # hide the latency of object storage
 _OBJECT_STORES = ("s3", "gcs", "abfs")  # an upload appears only when it is complete, and a move would copy it
@@ -51,7 +53,7 @@ def checkpoint_key(*parts: bytes) -> str:
 
 
 class Counts(NamedTuple):
-    """Of a finished shard."""
+    """The rows of a finished shard."""
     images: int
     errors: int
     has_pixels: bool  # rather than just embeddings
@@ -104,17 +106,33 @@ class Output:
         if not self._exists(_MANIFEST):
             raise Error(f"A worker cannot see the output {self.location}. It must be on storage that all nodes share.", NOT_FOUND)
 
-    def finished(self, keys: Iterable[str]) -> set[str]:
-        """Those of the shards that are embedded. One without a single readable image is discarded, so that it is tried again:
-        the cause is more likely a missing mount or permission than the data."""
+    def finished(self, keys: Iterable[str]) -> dict[str, Counts]:
+        """The shards among `keys` that are already embedded. One without any readable image is discarded and tried again,
+        because the cause is more likely a missing mount or permission than the data."""
         stored = sorted({name.removesuffix(".parquet") for name in self._names(_FEATURES)}.intersection(keys))
-        failed = {key for key, counts in zip(stored, self.count_features(stored), strict=True) if not counts.images}
-        for key in failed:
-            self.filesystem.delete_file(self._path(f"{_FEATURES}/{key}.parquet"))
-        return set(stored) - failed
+        finished = {}
+        for key, counts in zip(stored, self.count_features(stored), strict=True):
+            if counts.images:
+                finished[key] = counts
+            else:
+                self.filesystem.delete_file(self._path(f"{_FEATURES}/{key}.parquet"))
+        return finished
 
     def is_finished(self, key: str) -> bool:
         return self._exists(f"{_FEATURES}/{key}.parquet")
+
+    @contextmanager
+    def attempt(self, key: str) -> Iterator[int]:
+        """Mark a shard as in progress. Only a killed process leaves its mark behind; yields how many have in this run."""
+        n_crashes = 0
+        while self._exists(mark := f"{_ATTEMPTS}/{key}.{n_crashes}"):
+            n_crashes += 1
+        self.write(mark, b"")
+        try:
+            yield n_crashes
+        finally:
+            with suppress(FileNotFoundError):  # a concurrent attempt had the same number
+                self.filesystem.delete_file(self._path(mark))
 
     def write_features(self, key: str, tables: Iterable[pa.Table], schema: pa.Schema) -> int:
         """Each table becomes a row group, so a shard of any size needs little memory. Returns the number of rows."""
@@ -179,8 +197,9 @@ class Output:
         self.remove_scratch()
 
     def remove_scratch(self) -> None:
-        if self._exists(_SCRATCH):
-            self.filesystem.delete_dir(self._path(_SCRATCH))
+        for folder in (_SCRATCH, _ATTEMPTS):
+            if self._exists(folder):
+                self.filesystem.delete_dir(self._path(folder))
 
     def write(self, name: str, content: bytes) -> None:
         with self._create(name) as file:

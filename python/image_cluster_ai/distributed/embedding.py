@@ -2,6 +2,7 @@
 """Batches of images into feature tables, with one engine per actor."""
 
 import hashlib
+import os
 from collections.abc import Mapping
 from typing import Any
 
@@ -55,7 +56,7 @@ def _image(value: Any) -> tuple[bytes | None, str | None]:
 
 
 def image_rows(table: pa.Table, column: str) -> pa.Table:
-    """The columns `path`, `bytes` and `error`, as datasets.read_shard() gives them. A row without a name is called by its SHA-256."""
+    """The columns `path`, `bytes` and `error`, as datasets.read_shard() gives them. A row without a name is named by its SHA-256."""
     values = values_of(table, column)
     name_column = next((name for name in ("path", "__key__") if name in table.column_names), None)
     names = table[name_column].to_pylist() if name_column else [None] * len(table)
@@ -78,13 +79,14 @@ class Embedder:
             Embedder, batch_size=256, num_cpus=1, compute=ray.data.ActorPoolStrategy())
 
     `column` holds file contents, Hugging Face's {bytes, path} or uint8 pixels; by default it is the first of IMAGE_COLUMNS.
-    A bad image gets an `error` instead of an `embedding`. `threads` should equal `num_cpus`. Other options are the engine's,
-    such as `model`, and go in `fn_constructor_kwargs`."""
+    A bad image gets an `error` instead of an `embedding`, even if it crashes the decoder: `sandbox` defaults to "auto" here.
+    `threads` should equal `num_cpus`. Other options are the engine's, such as `model`, and go in `fn_constructor_kwargs`."""
 
     def __init__(self, column: str | None = None, *, threads: int = 1, **options: Option) -> None:
         settings = Settings.of(options)
         self._column = column
         self._decoding = settings.decoding
+        settings.engine.setdefault("sandbox", os.environ.get("ICA_SANDBOX") or "auto")
         self._engine = Engine(threads=threads, **settings.engine)
 
     def __call__(self, batch: Any) -> pa.Table:

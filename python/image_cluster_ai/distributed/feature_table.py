@@ -12,7 +12,7 @@ import pyarrow as pa
 import ray.data
 
 from .. import features
-from .checkpoint import Output
+from .checkpoint import Counts, Output
 
 _ROWS_PER_PART = 16_384
 
@@ -52,14 +52,14 @@ def unreadable(batch: pa.Table) -> pa.Table:
 
 
 class FeatureTable:
-    def __init__(self, output: Output, keys: Sequence[str]) -> None:
+    def __init__(self, output: Output, shards: Sequence[tuple[str, Counts]]) -> None:
         self.output = output
         self.parts: list[Part] = []
         self.n_images = self.n_errors = 0
         self.has_pixels = False  # rather than just embeddings
         self._with_errors: list[str] = []
         n_rows = _ROWS_PER_PART
-        for number, (key, counts) in enumerate(zip(keys, output.count_features(keys), strict=True)):
+        for number, (key, counts) in enumerate(shards):
             if not counts.images + counts.errors:
                 continue
             if n_rows >= _ROWS_PER_PART:

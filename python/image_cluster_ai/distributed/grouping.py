@@ -41,11 +41,11 @@ Join: TypeAlias = Callable[[pa.Table, Mapping[str, Option]], npt.ArrayLike]
 
 EXEMPLARS = 20_000  # per round
 REPRESENTATIVES = 16  # per group
-MAX_CLUSTERS = EXEMPLARS // 4  # that can be asked for: each needs a few exemplars
+MAX_CLUSTERS = EXEMPLARS // 4  # the most that `clusters` accepts: each needs a few exemplars
 _COMPLETE_LINKAGE_EXEMPLARS = 15_000  # the engine takes 20,000, and small partitions add up to a quarter
 _LEAST_DENSITY_COUNT = 5  # with fewer neighbours, HDBSCAN finds groups in sampling noise
 _MAX_ROUNDS = 4
-_SETTLED = 0.05  # of all rows: if no more are left, or a round placed no more, another is not worth two passes
+_SETTLED = 0.05  # stop when at most this fraction of all rows is left, or was placed by the last round
 _LEAST_QUOTA = 0.25  # of the mean number of exemplars per partition
 _DENSITY_STRATEGIES = ("hdbscan", "poc")
 
@@ -86,7 +86,7 @@ def find_partitions(scan: Scan, n_rows: int) -> Partitions:
     rate = sample_size(n_partitions) / max(n_rows, 1)
     sample = _gather(scan(lambda batch: batch.filter(_draws(batch, 0) < rate), ["id", "embedding"]))
     if sample is None:
-        raise InvalidInputError("There are no embeddings to group.")
+        raise InvalidInputError("No embeddings found to group.")
     return fit_partitions(embeddings_of(sample), n_partitions)
 
 
@@ -156,13 +156,13 @@ def _representatives(candidates: pa.Table, assigner: Assigner) -> tuple[pa.Table
 def check_options(options: Mapping[str, Option]) -> None:
     """Reject what cannot be done from exemplars. Cheap, so that a run can fail before it embeds anything."""
     if options.get("strategy") == "events":
-        raise InvalidInputError("The strategy events needs all images on one machine. Choose another strategy for a distributed run.")
+        raise InvalidInputError("A distributed run does not support the strategy `events`. Choose another strategy.")
     if int(str(options.get("clusters") or 0)) > MAX_CLUSTERS:
-        raise InvalidInputError(f"A distributed run can be asked for at most {MAX_CLUSTERS:,} clusters, not {options['clusters']}.")
+        raise InvalidInputError(f"A distributed run supports at most {MAX_CLUSTERS:,} clusters, not {options['clusters']}.")
 
 
-def find_groups(scan: Scan, n_rows: int, options: Mapping[str, Option] | None = None, *, partitions: Partitions | None = None,
-                join: Join = join_embeddings, join_columns: Sequence[str] = (), n_exemplars: int = EXEMPLARS) -> Model:
+def find_groups(scan: Scan, n_rows: int, options: Mapping[str, Option] | None = None, *, join: Join = join_embeddings,
+                join_columns: Sequence[str] = (), n_exemplars: int = EXEMPLARS) -> Model:
     """Group the `n_rows` rows that `scan` goes through. Each has a unique `id` and a finite `embedding`.
 
     `options` are the engine's options for finding groups. `join` gets `join_columns` besides those two."""
@@ -171,10 +171,10 @@ def find_groups(scan: Scan, n_rows: int, options: Mapping[str, Option] | None = 
     strategy = options.get("strategy") or "auto"
     is_count_given = int(str(options.get("clusters") or 0)) > 0
     keep_outliers = strategy != "kmeans" and options.get("noise") != "assign" and not is_count_given
-    n_rounds = _MAX_ROUNDS if strategy == "auto" and keep_outliers and not options.get("granularity") else 1
+    n_rounds = _MAX_ROUNDS if strategy == "auto" and keep_outliers and not float(str(options.get("granularity") or 0)) else 1
     if options.get("linkage") == "complete":
         n_exemplars = min(n_exemplars, _COMPLETE_LINKAGE_EXEMPLARS)
-    partitions = partitions or find_partitions(scan, n_rows)
+    partitions = find_partitions(scan, n_rows)
 
     profiles: list[Profile] = []
     representatives: list[pa.Table] = []

@@ -1,13 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """The passes of grouping.py as Ray Data stages."""
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Sequence
 
 import pyarrow as pa
 import ray.data
 
-from ..options import Option
-from .grouping import Join, Model, Scan, find_groups, join_embeddings
+from .grouping import Scan
 
 _BATCH_ROWS = 4096
 
@@ -23,11 +22,3 @@ def scanner(features: ray.data.Dataset) -> Scan:
         return (batch for batch in batches if len(batch))
 
     return scan
-
-
-def group(features: ray.data.Dataset, options: Mapping[str, Option] | None = None, *, n_rows: int | None = None,
-          join: Join = join_embeddings, join_columns: Sequence[str] = ()) -> Model:
-    """Find the groups of a feature table without failed rows. It is read at least three times, so it should be stored.
-
-    `n_rows` saves counting them. See find_groups() for the rest."""
-    return find_groups(scanner(features), features.count() if n_rows is None else n_rows, options, join=join, join_columns=join_columns)

@@ -11,7 +11,7 @@ from ..options import Option
 from .grouping import Scan
 
 _COLUMNS = ["id", "path", "embedding", "details"]
-_GROUPS_AT_ONCE = 1000  # groups that are described together get names that tell them apart
+_GROUPS_AT_ONCE = 1000  # groups that are described together get distinct names
 
 
 def name_groups(engine: Engine, scan: Scan, representatives: Sequence[Sequence[int]], **options: Option) -> list[str]:

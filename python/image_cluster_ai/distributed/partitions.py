@@ -56,20 +56,14 @@ class Partitions:
 
     def nearest(self, embeddings: Vectors, k: int = 1) -> Integers:
         """The `k` nearest partitions of each row (all, if there are fewer). The first column is the row's own."""
-        return self.nearest_with_cosines(embeddings, k)[0]
-
-    def nearest_with_cosines(self, embeddings: Vectors, k: int) -> tuple[Integers, Vectors]:
-        """nearest(), and the cosines to those centres."""
-        shape = (len(embeddings), min(k, len(self)))
-        numbers, cosines = np.empty(shape, np.int64), np.empty(shape, np.float32)
+        numbers = np.empty((len(embeddings), min(k, len(self))), np.int64)
         for chunk in chunks(len(embeddings), max(self.centres.shape)):
             products = fixed_point(unit(embeddings[chunk])) @ self.centres.T
             rows = np.arange(len(products))
-            for rank in range(shape[1]):
-                best = products.argmax(axis=1)
-                numbers[chunk, rank], cosines[chunk, rank] = best, products[rows, best]
+            for rank in range(numbers.shape[1]):
+                numbers[chunk, rank] = best = products.argmax(axis=1)
                 products[rows, best] = -np.inf
-        return numbers, cosines
+        return numbers
 
 
 def partition_count(n_rows: int) -> int:

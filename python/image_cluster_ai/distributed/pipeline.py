@@ -13,6 +13,7 @@ import ray
 import ray.data
 
 from .. import datasets
+from ..datasets.names import matches
 from ..datasets.storage import File, locate
 from ..engine import Engine
 from ..errors import NOT_FOUND, Error, InvalidInputError
@@ -29,6 +30,7 @@ from .sources import DatasetSource, FileSource, Source
 _CONTEXT = {
     "enable_progress_bars": False,  # a run has a dozen datasets, and their bars count tasks
     "print_on_execution_start": False,
+    "raise_original_map_exception": True,  # so that callers can catch a worker's Error
     "retried_map_errors": ["StorageError", "OSError"],
     "max_map_retries": 5,
     "execution_no_progress_timeout_s": -1,  # one large shard can take longer than Ray's 30 minutes
@@ -72,11 +74,11 @@ def _connected(address: str | None) -> Iterator[None]:
 
 @contextmanager
 def _configured(context: ray.data.DataContext) -> Iterator[None]:
-    """Apply _CONTEXT and quieten Ray Data's log, then restore the caller's settings."""
+    """Apply _CONTEXT and silence Ray Data's log, then restore the caller's settings."""
     logger = logging.getLogger("ray.data")
     level, before = logger.level, {name: getattr(context, name, None) for name in _CONTEXT}
     try:
-        logger.setLevel(logging.ERROR)
+        logger.setLevel(logging.CRITICAL)  # at ERROR it prints a traceback for each exception that it raises
         for name, value in _CONTEXT.items():
             setattr(context, name, value)
         yield
@@ -88,8 +90,9 @@ def _configured(context: ray.data.DataContext) -> Iterator[None]:
 
 def _list_files(source: datasets.Source, output: Output, column: str | None, exclude: Sequence[str]) -> FileSource:
     locations = [os.fspath(one) for one in ([source] if isinstance(source, (str, os.PathLike)) else source)]
+    result = f"{output.location}/images/part-00000000.parquet"
     for folder in (File(*locate(location)).name for location in locations):
-        if f"{output.location}/".startswith(f"{folder.rstrip('/')}/"):
+        if result.startswith(f"{folder.rstrip('/')}/") or matches(result, folder) or matches(result, f"{folder}/**"):
             raise InvalidInputError(f"The output {output.location} is inside the input {folder}, so a resumed run would read its own "
                                     "results. Choose a folder outside it.")
     return FileSource(locations, column, exclude)
@@ -98,8 +101,8 @@ def _list_files(source: datasets.Source, output: Output, column: str | None, exc
 def _check_readable(table: FeatureTable) -> None:
     if not table.n_images:
         first = next(table.errors(), None)
-        raise InvalidInputError(f"No image could be read ({table.n_errors:,} errors). The first: {first['path']}: {first['error']}"
-                                if first else "There are no images in the input.")
+        raise InvalidInputError(f"No image could be read ({table.n_errors:,} errors). First error: {first['path']}: {first['error']}"
+                                if first else "No images found in the input.")
 
 
 def _report(table: FeatureTable, groups: Groups, source: Source, engine: Engine) -> str:
@@ -121,17 +124,18 @@ def cluster(source: "ray.data.Dataset | datasets.Source", *, output: str | os.Pa
     `embeddings` adds them to the table `images`. Up to `single_machine_limit` images get exactly the single-machine result.
     Without a Ray session, one is opened on the cluster at `address`, or else on this machine. `options` are the engine's."""
     settings = Settings.of(options)
-    check_options(settings.grouping)
     folder = Output(output)
     with closing(Progress(progress)) as status:
         files = None if isinstance(source, ray.data.Dataset) else _list_files(source, folder, column, exclude)
         engine = Engine(**settings.engine)
-        folder.claim(settings.fingerprint(engine))
+        fingerprint = settings.fingerprint(engine)  # first, as it rejects malformed values
+        check_options(settings.grouping)
+        folder.claim(fingerprint)
         with (_connected(address), _configured(ray.data.DataContext.get_current()),
               _configured(source.context) if isinstance(source, ray.data.Dataset) else nullcontext()):
             images: Source = files or DatasetSource(source, column)
-            keys, n_reused = images.embed(folder, {**settings.engine, **settings.decoding}, status)
-            table = FeatureTable(folder, keys)
+            shards, n_reused = images.embed(folder, {**settings.engine, **settings.decoding}, status)
+            table = FeatureTable(folder, shards)
             _check_readable(table)
             group = group_on_driver if table.n_images <= single_machine_limit else group_on_workers
             groups = group(table, engine, settings, status, embeddings=embeddings)
@@ -139,4 +143,4 @@ def cluster(source: "ray.data.Dataset | datasets.Source", *, output: str | os.Pa
             status.stage("Writing the report")
             folder.write(REPORT, _report(table, groups, images, engine).encode())
             folder.finish()
-    return Summary(folder.location, table.n_images, len(groups.clusters), groups.n_duplicate_sets, table.n_errors, len(keys), n_reused)
+    return Summary(folder.location, table.n_images, len(groups.clusters), groups.n_duplicate_sets, table.n_errors, len(shards), n_reused)

@@ -16,7 +16,7 @@ from ..options import Option
 from . import duplicates_stages, grouping_stages, naming
 from .duplicates import NO_SET, DuplicateSets
 from .feature_table import FeatureTable, readable, tasks_over, unreadable
-from .grouping import Model, join_embeddings
+from .grouping import Model, find_groups, join_embeddings
 from .progress import Progress
 from .settings import Settings
 
@@ -63,9 +63,9 @@ def group_on_workers(table: FeatureTable, engine: Engine, settings: Settings, pr
 
     progress.stage(f"Grouping {table.n_images:,} images on the workers")
     described = ["path", "details"] if table.has_pixels else []
-    rows = table.dataset(["embedding", *described])
-    model = grouping_stages.group(rows, settings.grouping, n_rows=table.n_images, join_columns=described,
-                                  join=join_features if table.has_pixels else join_embeddings)
+    scan = grouping_stages.scanner(table.dataset(["embedding", *described]))
+    model = find_groups(scan, table.n_images, settings.grouping, join_columns=described,
+                        join=join_features if table.has_pixels else join_embeddings)
 
     progress.stage("Finding near-duplicates")
     compared = table.dataset(["embedding", "miniature"] if table.has_pixels else ["embedding"])
@@ -74,7 +74,7 @@ def group_on_workers(table: FeatureTable, engine: Engine, settings: Settings, pr
     names = [""] * len(model.sizes)
     if table.has_pixels:
         progress.stage(f"Naming {len(names):,} groups")
-        names = naming.name_groups(engine, grouping_stages.scanner(rows), model.representatives, **settings.naming)
+        names = naming.name_groups(engine, scan, model.representatives, **settings.naming)
 
     progress.stage("Assigning the images")
     table.output.remove_results()

@@ -19,7 +19,7 @@ _GROUPING = ("strategy", "clusters", "granularity", "min_cluster_size", "min_sam
 _DEFAULTS = {"precision": "auto", "pixels": "fast", "max_pixels": "default", "max_file_size": "default"}
 
 NAMES = (*_GROUPING, *_DUPLICATES, *_NAMING, *_DECODING, *_ENGINE)
-SINGLE_MACHINE_LIMIT = 50_000  # images; their features take about 33 KB each on the driver
+SINGLE_MACHINE_LIMIT = 50_000  # images; grouping them takes about 40 KB each on the driver
 
 
 @dataclass(frozen=True)

@@ -2,9 +2,11 @@
 """The first stage: from files or a Ray Dataset to the checkpointed features of each shard."""
 
 import pickle
+import warnings
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from typing import Any, Protocol
+from contextlib import nullcontext
+from typing import Any, NamedTuple, Protocol
 
 import numpy as np
 import pyarrow as pa
@@ -14,21 +16,27 @@ import ray.data
 
 from .. import datasets, features
 from ..datasets.shard import Row, embedding_row
-from ..errors import InvalidInputError
+from ..errors import OUT_OF_MEMORY, Error, InvalidInputError
 from ..options import Option
 from ..tables import conform
-from .checkpoint import Output, checkpoint_key
+from .checkpoint import Counts, Output, checkpoint_key
 from .embedding import IMAGE_COLUMNS, Embedder, image_column, image_rows, values_of
 from .feature_table import locate_row, tasks_over
 from .progress import Progress
 
 _IMAGES_PER_SHARD = 256
 _EMBEDDINGS_PER_SHARD = 16_384
+_MAX_CRASHES = 3  # per shard
+
+
+class Embedded(NamedTuple):
+    shards: list[tuple[str, Counts]]  # the key and counts of every shard, in order
+    n_reused: int  # shards that were already in the checkpoint
 
 
 class Source(Protocol):
-    def embed(self, output: Output, options: Mapping[str, Option], progress: Progress) -> tuple[list[str], int]:
-        """Checkpoint the shards that are missing. Returns the keys of all shards in order, and how many were there before."""
+    def embed(self, output: Output, options: Mapping[str, Option], progress: Progress) -> Embedded:
+        """Checkpoint the shards that are missing."""
 
     def fetch(self, paths: Mapping[int, str]) -> Iterator[Row]:
         """Read a few images again, given their ids and paths."""
@@ -42,12 +50,22 @@ def _cpus_per_node() -> list[int]:
     return [int(node["Resources"]["CPU"]) for node in ray.nodes() if node["Alive"] and node["Resources"].get("CPU", 0) >= 1]
 
 
+def _is_restarted() -> bool:
+    with warnings.catch_warnings():
+        warnings.simplefilter("ignore", DeprecationWarning)  # Ray 2.61 implements this with a deprecated property
+        return bool(ray.get_runtime_context().was_current_actor_reconstructed)
+
+
 class _Checkpointer:
-    """An actor that embeds shards and stores their features itself, so that images never pass through the object store."""
+    """An actor that embeds shards and stores their features itself, so that images never pass through the object store.
+
+    Ray restarts a dead actor and repeats its tasks without limit. Its `max_task_retries` would also count the retries while
+    a node is unreachable, and cannot name the culprit, so a restarted actor counts the crashes of each shard instead."""
 
     def __init__(self, output: Output, options: Mapping[str, Option], threads: int) -> None:
         self._output, self._options, self._threads = output, options, threads
         self._embedder: Embedder | None = None  # made on demand: embeddings need none
+        self._is_restarted = _is_restarted()
 
     def _features(self, rows: pa.Table) -> pa.Table:
         if "bytes" not in rows.column_names:
@@ -55,19 +73,36 @@ class _Checkpointer:
         self._embedder = self._embedder or Embedder(None, threads=self._threads, **self._options)
         return self._embedder.extract(rows)
 
-    def _store(self, key: str, batches: Iterator[pa.Table]) -> int:
+    def _store(self, key: str, name: str, batches: Iterator[pa.Table]) -> int:
         """Returns the number of rows; 0 if an earlier attempt finished the shard."""
         if self._output.is_finished(key):
             return 0
         self._output.check_shared()
-        return self._output.write_features(key, map(self._features, batches), features.schema())
+        with self._output.attempt(key) if self._is_restarted else nullcontext(0) as n_crashes:
+            if n_crashes >= _MAX_CRASHES:
+                raise Error(f"The worker died at least {n_crashes} times while embedding {name}. Give the workers more memory, or "
+                            "exclude this input. Finished shards are kept for the next run.", OUT_OF_MEMORY)
+            return self._output.write_features(key, map(self._features, batches), features.schema())
 
 
 class EmbedShards(_Checkpointer):
     def __call__(self, batch: pa.Table) -> dict[str, list[int]]:
         shards = map(pickle.loads, batch["item"].to_pylist())
-        return {"rows": [self._store(shard.key, (pa.Table.from_batches([rows]) for rows in datasets.read_shard(shard)))
+        return {"rows": [self._store(shard.key, shard.name, (pa.Table.from_batches([rows]) for rows in datasets.read_shard(shard)))
                          for shard in shards]}
+
+
+def _embed_shards(shards: Sequence[datasets.Shard], output: Output, options: Mapping[str, Option], progress: Progress) -> None:
+    cpus = _cpus_per_node() or [1]  # an autoscaling cluster may have no workers yet
+    threads = max(1, min(sum(cpus) // len(shards), *cpus))  # more than 1 if there are fewer shards than CPUs
+    pool = ray.data.ActorPoolStrategy(min_size=1, max_size=len(shards), max_tasks_in_flight_per_actor=2,
+                                      initial_size=min(len(shards), sum(count // threads for count in cpus)))
+    stored = tasks_over(shards).map_batches(EmbedShards, fn_constructor_args=(output, options, threads), batch_format="pyarrow",
+                                            batch_size=None, compute=pool, num_cpus=threads)
+    n_done = n_rows = 0
+    for batch in stored.iter_batches(batch_size=None, prefetch_batches=0):
+        n_done, n_rows = n_done + len(batch["rows"]), n_rows + int(batch["rows"].sum())
+        progress.count(n_rows, n_done, len(shards))
 
 
 class FileSource:
@@ -76,25 +111,16 @@ class FileSource:
     def __init__(self, locations: datasets.Source, column: str | None, exclude: Sequence[str]) -> None:
         self._shards = datasets.list_shards(locations, column=column, exclude=exclude, images_per_shard=_IMAGES_PER_SHARD)
 
-    def embed(self, output: Output, options: Mapping[str, Option], progress: Progress) -> tuple[list[str], int]:
+    def embed(self, output: Output, options: Mapping[str, Option], progress: Progress) -> Embedded:
         keys = [shard.key for shard in self._shards]
-        finished = output.finished(keys)
-        pending = [shard for shard, key in zip(self._shards, keys, strict=True) if key not in finished]
+        counts = output.finished(keys)
+        pending = {key: shard for key, shard in zip(keys, self._shards, strict=True) if key not in counts}
         n_reused = len(keys) - len(pending)
         progress.stage(f"Embedding {len(pending):,} of {len(keys):,} shards" + (f"; {n_reused:,} are in the checkpoint" if n_reused else ""))
-        if not pending:
-            return keys, n_reused
-        cpus = _cpus_per_node() or [1]  # an autoscaling cluster may have no workers yet
-        threads = max(1, min(sum(cpus) // len(pending), *cpus))  # more than 1 if there are fewer shards than CPUs
-        pool = ray.data.ActorPoolStrategy(min_size=1, max_size=len(pending), max_tasks_in_flight_per_actor=2,
-                                          initial_size=min(len(pending), sum(count // threads for count in cpus)))
-        stored = tasks_over(pending).map_batches(EmbedShards, fn_constructor_args=(output, options, threads), batch_format="pyarrow",
-                                                 batch_size=None, compute=pool, num_cpus=threads)
-        n_done = n_rows = 0
-        for batch in stored.iter_batches(batch_size=None, prefetch_batches=0):
-            n_done, n_rows = n_done + len(batch["rows"]), n_rows + int(batch["rows"].sum())
-            progress.count(n_rows, n_done, len(pending))
-        return keys, n_reused
+        if pending:
+            _embed_shards(list(pending.values()), output, options, progress)
+            counts.update(zip(pending, output.count_features(list(pending)), strict=True))
+        return Embedded([(key, counts[key]) for key in keys], n_reused)
 
     def fetch(self, paths: Mapping[int, str]) -> Iterator[Row]:
         wanted: dict[int, list[int]] = defaultdict(list)
@@ -133,7 +159,7 @@ class EmbedBlocks(_Checkpointer):
             rows = prepare(block.slice(start, shard_rows))
             keys.append(_content_key(rows))
             firsts.append(rows["path"][0].as_py())
-            counts.append(self._store(keys[-1], iter([rows])))
+            counts.append(self._store(keys[-1], f"the rows starting at {firsts[-1]}", iter([rows])))
         return {"key": keys, "first": firsts, "rows": counts}
 
 
@@ -156,7 +182,7 @@ class DatasetSource:
             self._prepare = lambda table: conform(table, features.schema())
         elif dimensions := self._dimensions(chosen):
             if "path" not in names and "id" not in names:
-                raise InvalidInputError(f"A dataset of embeddings needs a column path or id. Its columns are: {', '.join(names)}.")
+                raise InvalidInputError(f"A dataset of embeddings needs a `path` or `id` column. Its columns are: {', '.join(names)}.")
             self._shard_rows, self._has_images = _EMBEDDINGS_PER_SHARD, False
             self._prepare = lambda table: _embedding_rows(table, chosen, dimensions)
 
@@ -166,7 +192,7 @@ class DatasetSource:
         first = next((value for value in values if value is not None), None)
         return len(first) if isinstance(first, (list, np.ndarray)) and np.ndim(first) == 1 else 0
 
-    def embed(self, output: Output, options: Mapping[str, Option], progress: Progress) -> tuple[list[str], int]:
+    def embed(self, output: Output, options: Mapping[str, Option], progress: Progress) -> Embedded:
         progress.stage("Embedding the dataset")
         # The pool starts small and Ray grows it, because the dataset's own stages need CPUs too.
         stored = self._dataset.map_batches(
@@ -177,7 +203,8 @@ class DatasetSource:
             shards.append((shard["first"], shard["key"]))
             n_rows, n_reused = n_rows + shard["rows"], n_reused + (not shard["rows"])
             progress.count(n_rows, len(shards), None)
-        return [key for _, key in sorted(shards)], n_reused
+        keys = [key for _, key in sorted(shards)]
+        return Embedded(list(zip(keys, output.count_features(keys), strict=True)), n_reused)
 
     def fetch(self, paths: Mapping[int, str]) -> Iterator[Row]:
         prepare, wanted = self._prepare, pa.array(paths.values(), pa.string())
