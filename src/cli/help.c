@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The texts of --help. What can be made from the tables of options and status codes is made from
- * them. */
+/* The texts of --help. They are generated from the tables of commands and options. */
 #include "cli/help.h"
 
 #include <stdio.h>
@@ -11,11 +10,10 @@
 #include "cli/option.h"
 #include "domain/image/format.h"
 
-#define COLUMNS        96
-#define HELP_INDENT    36
-#define MAX_RANGE      160
-#define MAX_FORMATS    512
-#define LAST_EXIT_CODE 9
+#define COLUMNS     96
+#define HELP_INDENT 36
+#define MAX_RANGE   160
+#define MAX_FORMATS 512
 
 #define USAGE_INDENT      18 /* a command and its arguments */
 #define SUBCOMMAND_INDENT 12
@@ -38,6 +36,20 @@ static const char exclude_text[] =
     "  * matches any part of a name, ? one character, [a-c] one of a set, and ** any number of\n"
     "  folders. raw and 2019/raw match files and folders at any depth, raw/ only folders, and\n"
     "  /raw only at the top of the given folder. Patterns are case-sensitive.\n";
+
+/* For the exit codes of base/status.h. Its own texts are part of the API, and too terse. */
+static const char exit_codes_text[] =
+    "\nExit codes:\n"
+    "  0  success\n"
+    "  1  doctor found a problem\n"
+    "  2  invalid arguments or input\n"
+    "  3  unrecognised or damaged image\n"
+    "  4  limit exceeded\n"
+    "  5  not found, permission denied, I/O error or disk full\n"
+    "  6  out of memory\n"
+    "  7  busy, rate limit or quota exceeded, or conflicting change\n"
+    "  8  cancelled\n"
+    "  9  model failed, or feature not available\n";
 
 /* Append `text` without the backticks around single words: they are for references. */
 static enum ica_status append_plain(const char *text, struct ica_buffer *out, struct ica_error *err)
@@ -243,24 +255,6 @@ static enum ica_status append_usage_line(const char *name, const char *arguments
                              out->size ? "      " : "Usage:", USAGE_INDENT, command, summary);
 }
 
-/* "  3  not a known image, damaged image" for each exit code. */
-static enum ica_status append_exit_codes(struct ica_buffer *out, struct ica_error *err)
-{
-    enum ica_status status = ica_buffer_append_text(out, "\nExit codes:", err);
-    for (int code = 0; code <= LAST_EXIT_CODE; code++) {
-        bool is_first = true;
-        for (int s = ICA_OK; s < ICA_STATUS_COUNT && !status; s++) {
-            const char *text = ica_status_text((enum ica_status)s);
-            if (ica_status_exit((enum ica_status)s) == code) {
-                status = !is_first ? ica_buffer_printf(out, err, ", %s", text)
-                                   : ica_buffer_printf(out, err, "\n  %d  %s", code, text);
-                is_first = false;
-            }
-        }
-    }
-    return status ? status : ica_buffer_append_text(out, "\n", err);
-}
-
 enum ica_status ica_help_usage(struct ica_buffer *out, struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
@@ -319,7 +313,7 @@ static enum ica_status write_program_help(struct ica_buffer *out, struct ica_err
         status = ica_buffer_append_text(out, sources_text, err);
     }
     if (!status) {
-        status = append_exit_codes(out, err);
+        status = ica_buffer_append_text(out, exit_codes_text, err);
     }
     return status ? status
                   : ica_buffer_append_text(
@@ -396,5 +390,5 @@ enum ica_status ica_help_notes(struct ica_buffer *out, struct ica_error *err)
     if (!status) {
         status = ica_buffer_append_text(out, sources_text, err);
     }
-    return status ? status : append_exit_codes(out, err);
+    return status ? status : ica_buffer_append_text(out, exit_codes_text, err);
 }
