@@ -176,6 +176,7 @@ class LibraryTest(unittest.TestCase):
             status = self.wait(server, lambda status: status["missing"])
             self.assertEqual((status["missing"], status["images"]), (10, 10))
             self.assertIn("10 of the 10 files", status["error"])
+            self.assertIn("update it with forget_missing", status["error"])
             self.assertEqual(self.names(server, image_id="candle-1.jpg", limit=1), ["candle-1.jpg"])
             self.assertRegex(server.read_log(), "warning library: 10 of the 10 files")
             time.sleep(2.5)  # two more looks

@@ -136,8 +136,8 @@ static void note_summary(struct ica_job *job, const struct ica_collection_summar
     if (summary->n_missing > 0) {
         (void)snprintf(
             job->message, sizeof job->message,
-            "%zu images, nearly all, are missing from the folder: check that the disk is mounted. "
-            "They stay in the collection until you update it with --forget-missing.",
+            "Nearly all images (%zu) are missing from the folder: check that the disk is mounted. "
+            "They stay in the collection until you update it with forget_missing.",
             summary->n_missing);
     } else if (summary->n_failed > 0) {
         (void)snprintf(job->message, sizeof job->message, "%zu images cannot be read. %.460s",

@@ -44,14 +44,16 @@ static enum ica_status choose_generation(struct work *work, struct ica_error *er
 /* ---- What is gone -----------------------------------------------------------------------------
  */
 
-enum ica_status ica_index_tell_missing(const struct ica_index_summary *summary, const char *folder,
+enum ica_status ica_index_tell_missing(const struct ica_index_update *update,
+                                       const struct ica_index_summary *summary, const char *folder,
                                        struct ica_error *err)
 {
     return ica_error_set(
         err, ICA_ENOTFOUND,
         "%zu of the %zu files in %.200s are missing: check that the disk is mounted. They stay in "
-        "the index until you update it with --forget-missing.",
-        summary->n_missing, summary->n_known, folder);
+        "the index until you update it with %s.",
+        summary->n_missing, summary->n_known, folder,
+        update->is_from_cli ? "--forget-missing" : "forget_missing");
 }
 
 static void note_loss(struct work *work, const struct ica_index_changes *changes)
@@ -87,7 +89,7 @@ static enum ica_status forget_gone(struct work *work, struct ica_error *err)
     struct ica_index_summary *summary = work->summary;
     enum ica_status status = work->update->forgets_missing ? ICA_OK : look_for_loss(work, err);
     if (!status && summary->n_missing > 0 && summary->is_new) {
-        return ica_index_tell_missing(summary, work->update->folder->path, err);
+        return ica_index_tell_missing(work->update, summary, work->update->folder->path, err);
     }
     if (status || summary->n_missing > 0 || work->changes.n_gone == 0) {
         return status;

@@ -29,6 +29,7 @@ struct ica_index_update {
     void (*tell)(void *context, const char *path, const struct ica_error *reason);
     void *tell_context;
     bool forgets_missing; /* also when nearly everything is gone */
+    bool is_from_cli;     /* messages then name the flag instead of the API's field */
     bool verifies;        /* read all vectors, to find and replace damaged ones */
     bool is_background;   /* other work goes first */
     size_t batch_files;   /* written together, at most ICA_BATCH_FILES; 0: that many */
@@ -59,7 +60,8 @@ enum ica_status ica_index_update_run(const struct ica_index_update *update,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
 /* The sentence about files of `folder` that are missing. Returns ICA_ENOTFOUND. */
-enum ica_status ica_index_tell_missing(const struct ica_index_summary *summary, const char *folder,
+enum ica_status ica_index_tell_missing(const struct ica_index_update *update,
+                                       const struct ica_index_summary *summary, const char *folder,
                                        struct ica_error *err);
 
 #endif

@@ -74,7 +74,7 @@ static enum ica_status update(struct ica_library *library, struct ica_index_upda
                 summary->n_embedded, summary->n_gone, summary->n_failed);
     }
     return !status && summary->n_missing > 0
-               ? ica_index_tell_missing(summary, work->folder->path, err)
+               ? ica_index_tell_missing(work, summary, work->folder->path, err)
                : status;
 }
 

@@ -79,12 +79,12 @@ static void tell(const struct warnings *warnings)
     }
 }
 
-/* The sentence is the same as a server's; how to forget is this command's. */
-static void tell_missing(const struct ica_index_summary *summary, const char *folder)
+static void tell_missing(const struct ica_index_update *update,
+                         const struct ica_index_summary *summary)
 {
     struct ica_error error = {0};
     if (summary->n_missing > 0) {
-        (void)ica_index_tell_missing(summary, folder, &error);
+        (void)ica_index_tell_missing(update, summary, update->folder->given, &error);
         ica_complain("%s", error.text);
         ica_complain("  image-cluster-ai index update --forget-missing DIR");
     }
@@ -110,6 +110,7 @@ static enum ica_status update_folder(struct ica_image_folder *folder,
         .tell = warn,
         .tell_context = &warnings,
         .forgets_missing = settings->forget_missing,
+        .is_from_cli = true,
         .verifies = verifies,
     };
     enum ica_status status = ica_index_update_run(&update, &summary, err);
@@ -119,7 +120,7 @@ static enum ica_status update_folder(struct ica_image_folder *folder,
         ica_skipped_tell(&summary.skipped);
     }
     if (!settings->quiet && !status) {
-        tell_missing(&summary, folder->given);
+        tell_missing(&update, &summary);
     }
     if (!settings->quiet && summary.is_new) { /* once is enough */
         ica_skipped_tell_folders(folder->n_left_out, folder->left_out);
