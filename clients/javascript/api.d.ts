@@ -5,13 +5,13 @@ export type paths = Record<string, never>;
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
-        /** @description The progress of a second model in embedding a collection. It changes without a new revision, and is complete when `done` equals `total`. A grouping's `embeddings` setting can then use that model at no extra cost. */
+        /** @description The progress of background embedding with a second model. It changes without a new revision, and is complete when `done` equals `total`. A grouping's `embeddings` setting can then use that model at no extra cost. */
         BackgroundPass: {
             /** @description The model's name. */
             model: string;
             /** @description Images that it has embedded, or cannot read. */
             done: number;
-            /** @description Images of the collection. */
+            /** @description The number of images in the collection. */
             total: number;
             /** @description Images that were readable at the last update, but not for this pass. */
             failed: number;
@@ -42,17 +42,17 @@ export interface components {
             matching?: number;
             /** @description Words of the text that were not understood. They match names and keywords only, unless they are typos of known words. */
             unknown_words: string[];
-            /** @description How many of the best candidates wait for SigLIP. Their scores are estimates. */
+            /** @description How many of the best candidates SigLIP has yet to embed. Their scores are estimates. */
             pending: number;
             /** @description The images, as in the image list, each with its score. */
             images: (components["schemas"]["CollectionImage"] & {
-                /** @description For a text, how likely the image matches, 0 to 1. Otherwise, and where the server's model has its own text encoder, the cosine of the two embeddings. */
+                /** @description In a text search, the probability that the image matches. In a search by image, or if the server's model has a text encoder, the cosine similarity of the two embeddings. */
                 score: number;
             })[];
         };
-        /** @description How far groups and labels agree. */
+        /** @description How well the groups and labels agree. */
         Agreement: {
-            /** @description Adjusted Rand index: 1 where both divide the images alike, about 0 by chance. */
+            /** @description Adjusted Rand index: 1 for identical partitions, about 0 for random ones. */
             rand_index: number;
             /** @description The fraction of same-group pairs that share a label. */
             precision: number;
@@ -155,9 +155,9 @@ export interface components {
             /** @description With `covers`: the cover image numbers of the first groups. */
             covers?: number[];
             role?: components["schemas"]["Role"];
-            /** @description In the list of collections. The key that owns it; null if it was made without one. */
+            /** @description In the list of collections. The key that owns it; null if it was created without one. */
             owner?: components["schemas"]["KeyRole"] | null;
-            /** @description In the list of collections. The keys that it is shared with. Only its owner and admins see other keys than their own. */
+            /** @description In the list of collections. The keys that it is shared with. Only its owner and admins see keys other than their own. */
             shared_with?: components["schemas"]["KeyRole"][];
         };
         /**
@@ -175,9 +175,9 @@ export interface components {
         /** @description Who may use a collection. `role` is the caller's. */
         Access: {
             role: components["schemas"]["Role"];
-            /** @description The key that owns it; null if it was made without one. */
+            /** @description The key that owns it; null if it was created without one. */
             owner: components["schemas"]["KeyRole"] | null;
-            /** @description The keys that it is shared with. Only its owner and admins see other keys than their own. */
+            /** @description The keys that it is shared with. Only its owner and admins see keys other than their own. */
             shared_with: components["schemas"]["KeyRole"][];
         };
         KeyChoice: {
@@ -316,7 +316,7 @@ export interface components {
             height: number;
             /** @description Local time of the camera. */
             taken_at: string | null;
-            /** @description Maker and model. */
+            /** @description Make and model. */
             camera: string | null;
             /** @description Where it was taken, WGS 84. The names are from GeoNames, and null on the open sea. */
             place: {
@@ -371,7 +371,7 @@ export interface components {
             flags: components["schemas"]["QualityFlag"][];
             /** @description Higher is worse. */
             scores: {
-                /** @description Out of focus or shaken. */
+                /** @description Out of focus or motion-blurred. */
                 blurred: number;
                 /** @description Underexposed. */
                 dark: number;
@@ -383,7 +383,7 @@ export interface components {
                 tiny: number;
                 /** @description A narrow strip. */
                 odd_aspect_ratio: number;
-                /** @description Unlike the rest of its set. */
+                /** @description Out of distribution: unlike the other images. */
                 foreign: number;
             };
         } | null;
@@ -423,7 +423,7 @@ export interface components {
             image: number;
         }[];
         CollectionImages: {
-            /** @description Images of the collection. */
+            /** @description The number of images in the collection. */
             total: number;
             /** @description The number of matching images on all pages. */
             found: number;
@@ -441,7 +441,7 @@ export interface components {
                     latitude: number;
                     /** @description Degrees. */
                     longitude: number;
-                    /** @description How many images are from there. */
+                    /** @description The number of images taken there. */
                     images: number;
                     /** @description The number of one of them. */
                     image: number;
@@ -588,9 +588,9 @@ export interface components {
             best: number;
             /** @description Why the other shots are worse; empty if all are equally good. */
             because: ("rating" | "sharpness" | "exposure")[];
-            /** @description To be kept: the files of the best shot, and of starred and edited ones. */
+            /** @description The files to keep: those of the best shot, and of starred and edited ones. */
             suggested: number[];
-            /** @description Those that are not set aside. Empty until a decision `cull` has named each shot. */
+            /** @description Those that are not set aside. Empty until a `cull` decision covers every shot. */
             kept: number[];
             /** @description Those whose files are missing, or have changed since the last update. */
             changed: number[];
@@ -625,9 +625,9 @@ export interface components {
             state: "waiting" | "running" | "done" | "failed" | "cancelled";
             /** @description `finding`, `embedding`, `clustering` or `describing`. */
             stage: string | null;
-            /** @description Steps of the stage. */
+            /** @description Completed steps of the stage. */
             done: number;
-            /** @description 0: not known yet. */
+            /** @description The number of steps in the stage; 0 if not yet known. */
             total: number;
             /** @description The reason for a failure, or a notice. */
             message: string | null;
@@ -815,11 +815,11 @@ export interface components {
             granularity: number;
             /** @description Whether approximate nearest-neighbour search was used, as it is for large inputs. */
             approximate: boolean;
-            /** @description The share of the true nearest neighbours that were found: 1, or an estimate from a sample where `approximate` is true. */
+            /** @description The fraction of the true nearest neighbours that were found: 1, or an estimate from a sample if `approximate` is true. */
             recall: number;
             /** @description The requested maximum cosine distance between near-duplicates; `0` means that detection was disabled. */
             duplicate_threshold: number;
-            /** @description A sentence or two in the `language` asked for: what the strategy chose and why. */
+            /** @description A sentence or two in the requested `language`: what the strategy chose and why. */
             reason: string;
             /**
              * @description The requested describer.
@@ -839,7 +839,7 @@ export interface components {
             name: number | string;
             /** @description The ids of its images, the most central first. */
             image_ids: string[];
-            /** @description A few words on what its images have in common; empty if nothing could be said or no describer ran. */
+            /** @description A few words on what its images have in common; empty if no description was found or no describer ran. */
             description: string;
             /** @description Why the requested describer failed for this group, so that `concepts` was used instead; otherwise `null`. */
             description_note: string | null;
@@ -847,7 +847,7 @@ export interface components {
             size: number;
             /** @description The id of its most central image, which is the cover. */
             medoid: string;
-            /** @description Ids of images that show how varied the group is: the medoid, then those most unlike the ones before. */
+            /** @description Ids of images that show how varied the group is: the medoid, then each time the member farthest from those already listed. */
             representatives: string[];
             /** @description The group's stability, as measured by the strategy; higher is more stable. Comparable only within one response. */
             persistence: number;
@@ -892,7 +892,7 @@ export interface components {
             /** @description Pixels as stored, before its orientation is applied. */
             height: number;
             /**
-             * @description When the photo was taken, in the camera's local time, as the file says; null if it does not.
+             * @description When the photo was taken, in the camera's local time, according to the file; null if unknown.
              * @example 2024-05-01T10:20:30
              */
             taken_at: string | null;
@@ -924,7 +924,7 @@ export interface components {
             duplicate_set: number | null;
             /** @description The SHA-256 of the uploaded file, which identifies it regardless of name. */
             sha256: string;
-            /** @description What it shows, the most certain first, then `person`, `photo`, `drawing`, `document`, `screenshot`, `outdoors` or `indoors`, `day` or `night` where that can be told. English whatever `language` says; empty for models without classes. */
+            /** @description What it shows, the most certain first, then `person`, `photo`, `drawing`, `document`, `screenshot`, `outdoors` or `indoors`, `day` or `night` if recognisable. Always in English; empty for models without classes. */
             tags: {
                 /**
                  * @description In the singular.
@@ -939,7 +939,7 @@ export interface components {
              * @example The file is truncated; the readable part was used.
              */
             note?: string;
-            /** @description Only if asked for: an upright JPEG of at most 320 pixels a side as a `data:` URL. */
+            /** @description Only if requested: an upright JPEG of at most 320 pixels a side as a `data:` URL. */
             thumbnail?: string;
         };
         /** @description The original file name, in base64. Present only if the id differs from it, because the name is not UTF-8 or not unique. */
@@ -966,13 +966,13 @@ export interface components {
                 id: string;
                 /** @description Its embedding, not normalised: compare by cosine similarity. Absent if the file could not be read. */
                 embedding?: number[];
-                /** @description Why it could not be read, a sentence. */
+                /** @description The error message, if it could not be read. */
                 error?: string;
             }[];
         };
         /** @description The merge tree, which lets a client make the groups coarser or finer without another request: replay `merges` from the start, and stop at any point. Null for more than 50,000 images. */
         Hierarchy: {
-            /** @description Rows `[left, right, height, size]` as in SciPy's linkage matrix, one fewer than there are images. Node `i` is `images[i]`; row `i` joins two nodes into node `n + i`, where `n` is the number of images. Heights never fall among the first `chosen` rows, nor among the others. */
+            /** @description Rows `[left, right, height, size]` as in SciPy's linkage matrix, one fewer than there are images. Node `i` is `images[i]`; row `i` joins two nodes into node `n + i`, where `n` is the number of images. Heights are non-decreasing within the first `chosen` rows, and within the rest. */
             merges: [
                 number,
                 number,
@@ -981,7 +981,7 @@ export interface components {
             ][];
             /** @description How many of the first rows give exactly `clusters`. Fewer make finer groups, more make coarser ones. */
             chosen: number;
-            /** @description Numbers of groups that are worth stopping at, ascending; that of `clusters` is among them. */
+            /** @description Useful numbers of groups to cut at, in ascending order. They include the number in `clusters`. */
             levels: number[];
             /** @description Names for the groups of all levels, each listed once. */
             nodes: {
@@ -1022,9 +1022,9 @@ export interface components {
              * @enum {string}
              */
             stage: "embedding" | "clustering" | "describing";
-            /** @description Steps of the stage that are done: images, steps of the strategy, groups. */
+            /** @description Completed steps of the stage: images, steps of the strategy, groups. */
             done: number;
-            /** @description Steps that the stage has. */
+            /** @description The number of steps in the stage. */
             total: number;
             /** @description Seconds since the request arrived. */
             elapsed_s: number;
@@ -1338,7 +1338,7 @@ export interface components {
              */
             status: "ok";
         };
-        /** @description One of the server-sent events: its `event:` line, one `data:` line of JSON, and an empty line. `progress` comes about ten times a second at most, and at the end of each stage; `result` or `error` is the last event. A comment, `: keep-alive`, fills ten seconds of silence. */
+        /** @description One of the server-sent events: its `event:` line, one `data:` line of JSON, and an empty line. `progress` is sent at most about ten times a second, and at the end of each stage; `result` or `error` is the last event. After ten seconds without an event, the comment `: keep-alive` is sent. */
         Event: {
             /** @constant */
             event: "progress";
@@ -1420,13 +1420,13 @@ export interface components {
             max_size?: number;
             /** @description Only those taken at this time or later: `2024-05-01`. */
             taken_from?: string;
-            /** @description Only those taken up to the end of this day or at this time. */
+            /** @description Only those taken at this time or earlier. A date includes the whole day. */
             taken_to?: string;
             /** @description Only those from this camera, as given in an image's `camera`. */
             camera?: string;
-            /** @description Only those whose subject shows this colour. */
+            /** @description Only those whose subject has this colour. */
             colour?: components["schemas"]["Colour"];
-            /** @description Only those taken in this town, region or country: its GeoNames id, or its name in English, Portuguese, Spanish or the local language. A name stands for all places so called; `Lagos, Portugal` narrows it down. An unknown place matches no image. */
+            /** @description Only those taken in this town, region or country: its GeoNames id, or its name in English, Portuguese, Spanish or the local language. A name matches all places with that name; `Lagos, Portugal` narrows it down. An unknown place matches no image. */
             place?: string;
             /**
              * @description The language of place names.
