@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Image Cluster AI: many images in, meaningful groups out, each with a short description.
+"""Image Cluster AI: offline image clustering and semantic search for photo libraries and datasets.
 
     import image_cluster_ai as ica
     result = ica.cluster("photos/")
@@ -39,7 +39,7 @@ _MODULES = {
 
 
 def __getattr__(name: str) -> object:
-    """Load what is asked for: the command line starts at once, and scikit-learn may be missing."""
+    """Import on first use, so that the command line starts quickly and scikit-learn stays optional."""
     if name not in _MODULES:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
     value = getattr(importlib.import_module(f".{_MODULES[name]}", __name__), name)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Bursts: shots of one scene that one camera took seconds apart."""
+"""Bursts: shots of one scene, taken seconds apart with one camera."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -11,12 +11,12 @@ class Burst:
     """Images are named by their paths within the collection."""
 
     shots: list[list[str]]
-    """In the order of taking. A shot's raw file, edits and copies follow the image that stands for it."""
+    """In capture order. Each lists its main image, then its RAW file, edits and copies."""
     best: str
     because: list[str]
-    """What other shots fall short in: "rating", "sharpness", "exposure"."""
+    """Why the other shots are worse: "rating", "sharpness", "exposure"."""
     suggested: list[str]
-    """To be kept: the files of the best shot, and of starred and edited ones."""
+    """The files to keep: those of the best shot, and of starred and edited ones."""
     kept: list[str]
     """Empty until a user has decided."""
 

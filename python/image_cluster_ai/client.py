@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A running server in place of the library: the same names over HTTP.
+"""A client for a running server, with the same functions as the package.
 
     from image_cluster_ai.client import Client
 
@@ -29,7 +29,7 @@ from .searching import Hits, hits_of
 from .served_collection import Collection
 from .watching import Bar, in_notebook
 
-# The exit codes that the command line has for what a status says.
+# The command line's exit code for each HTTP status.
 _CODES = {400: 3, 404: NOT_FOUND, 409: 7, 412: 7, 413: 4, 415: 9, 422: 2, 429: 7, 500: 9, 503: 7}
 _NO_ANSWER = 5
 
@@ -42,7 +42,7 @@ def _error_of(problem: dict[str, Any]) -> Error:
 
 @contextmanager
 def _connected(url: str) -> Iterator[None]:
-    """What a connection fails with is an error of ours."""
+    """Turn connection failures into Error."""
     try:
         yield
     except (ConnectionError, HTTPException) as failure:
@@ -50,7 +50,7 @@ def _connected(url: str) -> Iterator[None]:
 
 
 class ServedResult(Result):
-    """A result of which there is the document alone."""
+    """A result built from the server's JSON response."""
 
     def __init__(self, document: dict[str, Any], names: Iterable[str]) -> None:
         images = {image["id"]: image for image in document["images"]}
@@ -63,7 +63,7 @@ class ServedResult(Result):
         self.outlier_scores = np.array([image["outlier_score"] if image else np.nan for image in given])
 
     def write(self, kind: str) -> str:
-        """Only as json: other formats are made where the images are."""
+        """Only json is supported; the other formats need local access to the images."""
         if kind != "json":
             raise Error(f"A result from a server can only be written as json, not as {kind}.")
         return json.dumps(self.document, ensure_ascii=False)
@@ -73,7 +73,7 @@ class ServedResult(Result):
 
 
 class Client:
-    """A server that was started with `image-cluster-ai serve`. `key` is one of `image-cluster-ai keys create`."""
+    """Connects to a server started with `image-cluster-ai serve`. `key` is an API key from `image-cluster-ai keys create`."""
 
     def __init__(self, url: str = "http://127.0.0.1:8001", *, key: str | None = None) -> None:
         self.url = url.rstrip("/")
@@ -97,7 +97,7 @@ class Client:
 
     def request(self, method: str, path: str, *, query: Mapping[str, object] | None = None, body: Any = None,
                 headers: Mapping[str, str] | None = None) -> HTTPResponse:
-        """Any request of the API. A body that is a dict is sent as JSON. Raises what the server refuses."""
+        """Send any API request. A dict body is sent as JSON. Raises Error if the server returns an error status."""
         given = {name: value for name, value in (query or {}).items() if value is not None}
         headers = {**self._headers, **(headers or {})}
         if isinstance(body, dict):
@@ -114,12 +114,12 @@ class Client:
         raise _error_of(problem)
 
     def read(self, method: str, path: str, **request: Any) -> Any:
-        """The document that a request is answered by."""
+        """Send a request and return its parsed JSON response."""
         with self.request(method, path, **request) as response, _connected(self.url):
             return json.load(response)
 
     def events(self, response: HTTPResponse) -> Iterator[tuple[str, Any]]:
-        """The names and data of an answer's events. Whoever follows them knows the last."""
+        """Yield the name and data of each server-sent event. Stop at the final event: the end of the stream raises Error."""
         event = ""
         with _connected(self.url):
             for line in response:
@@ -131,12 +131,12 @@ class Client:
             raise ConnectionError("the response ended early")
 
     def _suffixes(self) -> tuple[str, ...]:
-        """Of what the server reads."""
+        """The file extensions that the server supports."""
         types = self.read("GET", "/v1/info")["file_types"]
         return tuple(f".{suffix}" for one in types if one["read"] for suffix in one["suffixes"])
 
     def form(self, images: Image | Iterable[Image], fields: Mapping[str, Option]) -> Form:
-        """Images to send; a folder stands for those in it."""
+        """Build an upload form. A folder is expanded to its images."""
         paths, others = split_paths(images)
         files: list[str] = []
         for path in map(os.fsdecode, paths):
@@ -166,7 +166,7 @@ class Client:
 
     def embed(self, images: Image | Iterable[Image], *, errors: Literal["raise", "nan"] = "raise",
               model: str | None = None) -> npt.NDArray[np.float32]:
-        """A row for each image; with `errors="nan"`, one of NaN for an image that cannot be read."""
+        """Return one embedding per image. With `errors="nan"`, an unreadable image gets a row of NaN."""
         form = self.form(images, {"model": model})
         found = self.read("POST", "/v1/embed", body=form, headers=form.headers)["images"]
         failures = [f"{image['id']}: {image['error']}" for image in found if "error" in image]
@@ -176,18 +176,18 @@ class Client:
         return np.array([image.get("embedding") or [np.nan] * dimensions for image in found], np.float32)
 
     def search(self, query: str | os.PathLike[str], *, limit: int = 20, **options: Option) -> Hits:
-        """What fits best in the folder that the server keeps indexed: a text is looked for as words, a path is that of an
-        image in the folder, so say Path("mug.jpg"). Options are `threshold` and, for words, `language`."""
+        """Search the server's library. A str is a text query; to find images similar to one in the library, pass
+        Path("mug.jpg"). Options are `threshold` and, for text, `language`."""
         path, name = ("/v1/search", "text") if isinstance(query, str) else ("/v1/similar", "image_id")
         return hits_of(self.read("GET", path, query={name: os.fspath(query), "limit": limit, **options}))
 
     def rotate_key(self, key: str) -> str:
-        """A new secret for the key of that name or id: the client's own, or any for an admin. The old secret ends at once."""
+        """Replace the secret of a key, given by name or id, and return the new one. Only admins can rotate other keys."""
         return str(self.read("POST", "/v1/keys/rotate", body={"key": key})["secret"])
 
     def open_collection(self, name: str, *, folder: str | None = None, **settings: Option) -> Collection:
-        """The collection of that name. If there is none it is made: of a folder of the server's machine, or for images that
-        are added. Settings are options of grouping."""
+        """Open the collection with this name, or create it: from `folder` on the server, or else empty, for uploads.
+        `settings` are grouping options."""
         listed = self.read("GET", "/v1/collections")["collections"]
         for known in sorted(listed, key=lambda one: one.get("role") != "owner"):  # the key's own before shared ones
             if known["name"] == name:

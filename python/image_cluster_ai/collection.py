@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Collections: folders whose groups are kept, with what was corrected in them."""
+"""Collections: folders whose groups and corrections are stored."""
 
 import html
 import json
@@ -8,19 +8,17 @@ from typing import Any
 
 from . import program
 from .bursts import Burst, bursts_of
-from .errors import Error
+from .errors import NOT_FOUND, Error
 from .options import Option, as_texts
 from .result import Group, Place, Quality, groups_of, places_of, quality_of
 from .searching import Hits, hits_of
 
-_NOT_FOUND = 5
-
 
 class Collection:
-    """A group is named by its number or its description, an image by its path within the folder."""
+    """A local collection. A group is identified by its number or its description, an image by its path within the folder."""
 
     def __init__(self, name: str, **options: Option) -> None:
-        """`name` may also be its folder or its id. Options say where it is: collections, server."""
+        """`name` may also be its folder or id. The options `collections` and `server` select the store."""
         self.name = name
         self._options = [f"--{text}" for text in as_texts({"quiet": True, **options})]
 
@@ -30,7 +28,7 @@ class Collection:
 
     @property
     def document(self) -> dict[str, Any]:
-        """Its groups as they are now; the same as Result.document."""
+        """The current groups, in the format of Result.document."""
         return dict(program.ask("collections", *self._options, "show", self.name))
 
     @property
@@ -39,7 +37,7 @@ class Collection:
 
     @property
     def places(self) -> dict[str, Place]:
-        """Where the images that have a position were taken."""
+        """The place of each image that has a GPS position."""
         return places_of(self.document["images"])
 
     @property
@@ -53,12 +51,12 @@ class Collection:
         return quality_of(self.document["images"])
 
     def update(self) -> None:
-        """Look at what is new in the folder."""
+        """Rescan the folder for new, changed and deleted images."""
         self._run("update")
 
     def search(self, query: str, *, limit: int = 20, **options: Option) -> Hits:
-        """Images that fit words or are like one of the collection's own images, the best first. Options are `threshold` and,
-        for words, `language`."""
+        """Search by text, or by the path of one of the collection's images; best match first. Options are `threshold` and,
+        for text, `language`."""
         return hits_of(json.loads(self._run("search", query, limit=limit, format="json", **options)))
 
     def rename(self, group: int | str, name: str) -> None:
@@ -68,11 +66,11 @@ class Collection:
         self._run("merge", *groups)
 
     def move(self, group: int | str, *images: str) -> None:
-        """Put images into another group."""
+        """Move images to another group."""
         self._run("move", group, *images)
 
     def split(self, *images: str) -> None:
-        """Make a group of these images."""
+        """Move images to a new group."""
         self._run("split", *images)
 
     def undo(self) -> None:
@@ -82,7 +80,7 @@ class Collection:
         self._run("redo")
 
     def remove(self) -> None:
-        """Forget the groups. The images stay where they are."""
+        """Delete the collection. The images in its folder are not touched."""
         self._run("remove")
 
     def _repr_html_(self) -> str:
@@ -91,12 +89,12 @@ class Collection:
 
 
 def open_collection(name: str | os.PathLike[str], **options: Option) -> Collection:
-    """The collection of that name or folder. A folder that is in none becomes one."""
+    """Open the collection with this name or folder. If a folder has no collection yet, one is created."""
     collection = Collection(os.fspath(name), **options)
     try:
         collection._run("show")
     except Error as error:
-        if error.code != _NOT_FOUND or not os.path.isdir(name):
+        if error.code != NOT_FOUND or not os.path.isdir(name):
             raise
         collection._run("add")
     return collection

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Images into vectors and groups."""
+"""Embedding and clustering images."""
 
 import ctypes
 import functools
@@ -36,7 +36,7 @@ class _Purpose(IntEnum):
 
 
 def _close(engine: ctypes.c_void_p, process: int) -> None:
-    if process == os.getpid():  # not in a forked one, where its threads would be waited for in vain
+    if process == os.getpid():  # a forked child has none of its threads, so joining them would hang
         native.library.icai_engine_close(engine)
 
 
@@ -50,9 +50,9 @@ def _add(watching: Watch, run: ctypes.c_void_p, image: Image | Row, number: int)
 
 
 class Engine:
-    """The models and the threads that work with them. Options concern these: model, device, threads, precision, ...
+    """Holds the models and worker threads. Options include `model`, `device`, `threads` and `precision`.
 
-    The functions of the package share one with the defaults; it is for those who want another. Several threads may use it.
+    The module-level functions share a default engine; create your own to use other options. It is thread-safe.
     """
 
     def __init__(self, **options: Option) -> None:
@@ -64,7 +64,7 @@ class Engine:
     @contextmanager
     def _run(self, images: Image | Iterable[Image] | Inputs, purpose: _Purpose, progress: bool,
              options: dict[str, Option]) -> Iterator[tuple[Watch, ctypes.c_void_p]]:
-        """A run that has got the images, and who watches it."""
+        """Open a run and add the images. Yields its watcher and its handle."""
         inputs = images if isinstance(images, Inputs) else Inputs(images, options)
         if inputs.are_embeddings:
             raise InvalidInputError("The input holds embeddings, not images. Pass it to cluster().")
@@ -83,8 +83,8 @@ class Engine:
 
     def embed(self, images: Image | Iterable[Image], *, errors: Literal["raise", "nan"] = "raise", progress: bool = True,
               **options: Option) -> npt.NDArray[np.float32]:
-        """A row for each image: what the model makes of it, not normalised. With `errors="nan"`, an image that cannot
-        be read has a row of NaN. A folder stands for its images in the order of their names."""
+        """Return one embedding per image, not normalised. With `errors="nan"`, an unreadable image gets a row of NaN.
+        A folder is expanded to its images, sorted by name."""
         n_failed = ctypes.c_size_t()
         with self._run(images, _Purpose.EMBED, progress, options) as (watching, run):
             shape = (native.library.icai_run_size(run), native.library.icai_run_dimensions(run))
@@ -96,8 +96,8 @@ class Engine:
 
     def cluster(self, images: Image | Iterable[Image], *, thumbnails: bool | None = None, progress: bool = True,
                 **options: Option) -> Result:
-        """Group images by what they show, and describe the groups. `thumbnails` are for showing the result; unless this is
-        said, they are made in a notebook. Paths may also be datasets: tar, Parquet, stored embeddings, URIs and patterns."""
+        """Group images by content, and name the groups. `thumbnails` are for displaying the result; by default they are
+        made only in a notebook. Paths may also be datasets: tar, Parquet, stored embeddings, URIs and patterns."""
         inputs = Inputs(images, options)
         if inputs.are_embeddings:
             return cluster_embeddings(inputs, progress)
@@ -116,8 +116,8 @@ class Engine:
             return features.extract(watching, run, names, contents)
 
     def cluster_features(self, table: "pa.Table", *, progress: bool = True, **options: Option) -> Result:
-        """What cluster() gives for the images of a table from features(), without decoding or embedding them again.
-        Describers that look at pictures fall back to the stored features."""
+        """Like cluster(), but on a table from features(), so nothing is decoded or embedded again.
+        Describers that need the images fall back to the stored features."""
         from . import features
 
         result = ctypes.c_void_p()
@@ -148,19 +148,19 @@ class Engine:
 
 @functools.cache
 def _engine_of(_process: int) -> Engine:
-    """Threads do not live on in a forked process: it has another number, and opens an engine of its own."""
+    """Threads do not survive a fork, so each process opens its own engine."""
     return Engine()
 
 
 def embed(images: Image | Iterable[Image], *, errors: Literal["raise", "nan"] = "raise", progress: bool = True,
           **options: Option) -> npt.NDArray[np.float32]:
-    """Engine.embed() of the engine with the defaults."""
+    """Engine.embed() on the default engine."""
     return _engine_of(os.getpid()).embed(images, errors=errors, progress=progress, **options)
 
 
 def cluster(images: Image | Iterable[Image] | npt.ArrayLike, *, thumbnails: bool | None = None, progress: bool = True,
             **options: Option) -> Result:
-    """Engine.cluster() of the engine with the defaults. Vectors need none, and take the option `threads` too."""
+    """Engine.cluster() on the default engine. Also clusters a 2D array of embeddings, for which it accepts `threads`."""
     if are_vectors(images):
         return Result(cluster_vectors(images, progress, options))
     return _engine_of(os.getpid()).cluster(images, thumbnails=thumbnails, progress=progress, **options)

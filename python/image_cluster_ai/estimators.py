@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The strategies as estimators of scikit-learn, for vectors of any kind. Distances are cosines."""
+"""scikit-learn estimators for any kind of embedding. They use cosine distance."""
 
 from typing import Any, Literal
 
@@ -18,7 +18,7 @@ except ImportError as error:
 
 
 class _Strategy(ClusterMixin, BaseEstimator):  # type: ignore[misc]
-    """After fit: labels_, -1 for none; probabilities_ and outlier_scores_, 0 to 1."""
+    """After fit: labels_, -1 for noise; probabilities_ and outlier_scores_, 0 to 1."""
 
     labels_: npt.NDArray[np.int32]
     probabilities_: npt.NDArray[np.float64]
@@ -40,7 +40,7 @@ class _Strategy(ClusterMixin, BaseEstimator):  # type: ignore[misc]
 
 
 class HDBSCAN(_Strategy):
-    """Clusters of varying density, with noise. Exact to 150,000 rows, and further with neighbours="exact".
+    """Clusters of varying density, with noise. Exact up to 150,000 rows, and at any size with neighbours="exact".
 
     `min_samples` does not count the row itself, as in the package hdbscan: 8 here is 9 in sklearn.cluster.HDBSCAN."""
 
@@ -67,8 +67,8 @@ class HDBSCAN(_Strategy):
 
 
 class AutoCluster(_Strategy):
-    """Groups without a parameter, as the program makes them of images. `granularity` is from -1, one group, to 1, each row
-    alone; `n_clusters` asks for a number of groups."""
+    """The default strategy, `auto`, which needs no tuning. `granularity` runs from -1 (one cluster) to 1 (one per row);
+    `n_clusters` sets the number of clusters."""
 
     def __init__(self, n_clusters: int | None = None, granularity: float = 0.0, n_jobs: int | None = None) -> None:
         self.n_clusters = n_clusters

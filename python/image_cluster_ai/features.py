@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Feature tables: everything that grouping, naming and deduplication need of an image, as Arrow columns."""
+"""Feature tables: everything that grouping, naming and deduplication need from an image, as Arrow columns."""
 
 import ctypes
 from collections.abc import Iterable, Iterator, Sequence
@@ -103,7 +103,7 @@ def add_to_run(run: ctypes.c_void_p, table: pa.Table) -> None:
 
 
 def near_duplicates(table: pa.Table, **options: Option) -> npt.NDArray[np.int32]:
-    """Each row's set of near-duplicates, from 0 on, or -1. Close embeddings are confirmed by the column `miniature`;
+    """Each row's near-duplicate set, numbered from 0, or -1. Close embeddings are confirmed by the column `miniature`;
     without that column the distance alone decides, as for cluster() of vectors. Options: duplicate_threshold, threads."""
     has_vector = table["embedding"].is_valid().to_numpy()
     readable = table if has_vector.all() else table.filter(has_vector)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What brings images to a server: multipart/form-data."""
+"""Uploads as multipart/form-data."""
 
 import uuid
 from collections.abc import Iterable, Iterator, Mapping
@@ -11,7 +11,7 @@ from .options import Option
 
 
 class Form:
-    """Images and fields, made while they are sent."""
+    """Images and fields, encoded as they are sent."""
 
     def __init__(self, images: Iterable[Image], fields: Mapping[str, Option]) -> None:
         self.names: dict[str, None] = {}  # of the images that were sent, in their order
@@ -25,7 +25,7 @@ class Form:
         return head.encode() + content + b"\r\n"
 
     def _name(self, image: Image) -> str:
-        """One that no other has, and that the server leaves as it is."""
+        """A unique name that the server will not change."""
         number = len(self.names)
         name = "".join(filter(str.isprintable, name_of(image, number).decode(errors="replace")))
         return f"{number} {name}" if name in self.names else name

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What people have images in, as files."""
+"""Converting paths, bytes, Pillow images and arrays to file contents."""
 
 import io
 import os
@@ -12,7 +12,7 @@ from typing import Any, TypeAlias
 
 import numpy as np
 
-# A path, the content of a file, a picture of Pillow's, or an array of height x width (x 1 to 4).
+# A path, the content of a file, a Pillow image, or an array of height x width (x 1 to 4).
 Image: TypeAlias = str | os.PathLike[str] | bytes | Any
 
 _PNG_MODES = {"1", "L", "LA", "I;16", "P", "RGB", "RGBA"}
@@ -28,7 +28,7 @@ def _png_part(kind: bytes, content: bytes) -> bytes:
 
 
 def _png(pixels: Any) -> bytes:
-    """Not compressed: it is read again at once."""
+    """Uncompressed, because it is decoded again immediately."""
     array = np.asarray(pixels)
     if array.ndim == 2:
         array = array[:, :, None]
@@ -75,13 +75,13 @@ def as_file(image: Image) -> bytes:
 
 
 def _is_one(images: object) -> bool:
-    """Whether this is an image rather than several; of arrays, (height, width, 1 to 4) is one."""
+    """Whether this is a single image, such as an array of shape (height, width, 1 to 4), rather than several."""
     return (_is_path(images) or isinstance(images, (bytes, bytearray, memoryview)) or hasattr(images, "mode")
             or (isinstance(images, np.ndarray) and images.ndim == 3 and images.shape[2] in _PNG_COLOURS))
 
 
 def split_paths(images: Image | Iterable[Image]) -> tuple[list[bytes], Iterator[Image]]:
-    """The paths that the images begin with, which the program reads itself, and the others, one at a time."""
+    """The leading paths, which the library reads itself, and an iterator over the remaining images."""
     paths: list[bytes] = []
     others: Iterator[Image] = iter([images] if _is_one(images) else images)  # type: ignore[arg-type]
     for image in others:
@@ -92,6 +92,6 @@ def split_paths(images: Image | Iterable[Image]) -> tuple[list[bytes], Iterator[
 
 
 def name_of(image: Image, number: int) -> bytes:
-    """What the result calls an image that has no path."""
+    """An image's name in the result: its path or file name, else its index."""
     name = image if _is_path(image) else getattr(image, "filename", None)
     return os.fsencode(name or str(number))

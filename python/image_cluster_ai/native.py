@@ -92,7 +92,7 @@ library = _load()
 
 
 def call(name: str, *arguments: object) -> str:
-    """Call a function that can fail. Returns what it says though it did not."""
+    """Call a function that can fail. On success, returns its message, if any."""
     failure = Failure()
     code = getattr(library, name)(*arguments, ctypes.byref(failure))
     sentence = str(failure.text, errors="replace")

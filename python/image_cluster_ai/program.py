@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The program itself: `image-cluster-ai` on the command line, and for what lies on disk."""
+"""Running the `image-cluster-ai` executable: as the command, and for the search index and collections."""
 
 import json
 import os
@@ -15,12 +15,12 @@ _PATH = HOME / "bin" / _PROGRAM
 
 
 def main() -> NoReturn:
-    """Become the program."""
+    """Replace this process with the program."""
     os.execv(_PATH, [_PROGRAM, *sys.argv[1:]])
 
 
 def run(*arguments: str | os.PathLike[str]) -> str:
-    """What the program prints. Ctrl-C reaches it too."""
+    """Run the program and return its output. Ctrl-C reaches it too."""
     done = subprocess.run([_PATH, *arguments], stdin=subprocess.DEVNULL, capture_output=True, check=False)
     if done.returncode:
         sentence = done.stderr.decode(errors="replace").strip().removeprefix(f"{_PROGRAM}: ")
@@ -29,5 +29,5 @@ def run(*arguments: str | os.PathLike[str]) -> str:
 
 
 def ask(command: str, *arguments: str | os.PathLike[str]) -> Any:
-    """The document that a command prints."""
+    """Run a command and return its parsed JSON output."""
     return json.loads(run(command, "--format=json", *arguments))

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What grouping gives."""
+"""Clustering results."""
 
 import ctypes
 import json
@@ -26,7 +26,7 @@ class Group:
     label: int
     description: str
     images: list[str]  # the most central first
-    representatives: list[str]  # a few that show what is in it
+    representatives: list[str]  # a few images that show its variety
     first_taken_at: str | None = None  # of an event or a served group, in local time: "2025-07-12T10:05:00"
     last_taken_at: str | None = None
 
@@ -42,7 +42,7 @@ def groups_of(document: dict[str, Any]) -> list[Group]:
 
 @dataclass(frozen=True)
 class Place:
-    """Where a photo was taken. There is no town far from any."""
+    """Where a photo was taken. `town` is None in remote areas."""
     town: str | None
     region: str | None
     country: str
@@ -56,7 +56,7 @@ def places_of(images: Iterable[dict[str, Any]], name: str = "id") -> dict[str, P
 
 @dataclass(frozen=True)
 class Quality:
-    """What is wrong with an image. Scores run from 0 to 1, and `flags` names those from 0.5 on."""
+    """An image's quality issues. Scores run from 0 to 1, and `flags` lists those of 0.5 or more."""
     flags: list[str]
     scores: dict[str, float]  # blurred, dark, overexposed, blank, tiny, odd_aspect_ratio, foreign
 
@@ -66,11 +66,11 @@ def quality_of(images: Iterable[dict[str, Any]], name: str = "id") -> dict[str, 
 
 
 class Result:
-    """Groups of images or vectors. `labels`, `probabilities` and `outlier_scores` have a number for each of `images`, in
-    the order in which they were given; a label is an index into `groups`, and -1 means none."""
+    """Groups of images or vectors. `labels`, `probabilities` and `outlier_scores` have one entry per item of `images`, in
+    input order. A label is an index into `groups`, or -1 for an ungrouped image."""
 
     def __init__(self, result: ctypes.c_void_p, engine: object = None) -> None:
-        """Takes what the library has made. It points into `engine`, which is kept alive."""
+        """Takes ownership of the library's result. It points into `engine`, which is kept alive."""
         self._engine = engine
         self._result = result
         weakref.finalize(self, native.library.icai_result_close, result)
@@ -91,7 +91,7 @@ class Result:
             native.library.icai_free(text)
 
     def save(self, path: str | os.PathLike[str], kind: str | None = None) -> None:
-        """Write it to a file, whose name says the format if you do not."""
+        """Write the result to a file. By default, the extension selects the format."""
         suffix = os.path.splitext(path)[1].lower()
         text = self.write(kind or _FORMATS.get(suffix, suffix))
         with open(path, "w", encoding="utf-8", newline="") as file:
@@ -99,7 +99,7 @@ class Result:
 
     @cached_property
     def document(self) -> dict[str, Any]:
-        """All that is known, as the API's reference describes the answer of POST /v1/cluster."""
+        """The full result, in the format of the response to POST /v1/cluster."""
         document: dict[str, Any] = json.loads(self.write("json"))
         return document
 
@@ -109,19 +109,19 @@ class Result:
 
     @cached_property
     def images(self) -> list[str]:
-        """What each image is called: its path, or the number of its row."""
+        """The name of each image: its path, or its row number."""
         readable = iter(image["id"] for image in self.document["images"])
         unreadable = iter(error["file"] for error in self.document["errors"])
         return [next(unreadable if is_missing else readable) for is_missing in np.isnan(self.probabilities)]
 
     @property
     def errors(self) -> dict[str, str]:
-        """Why images could not be read."""
+        """The error message of each unreadable image."""
         return {error["file"]: error["reason"] for error in self.document["errors"]}
 
     @property
     def places(self) -> dict[str, Place]:
-        """Where the images that have a position were taken."""
+        """The place of each image that has a GPS position."""
         return places_of(self.document["images"])
 
     @property
@@ -131,22 +131,22 @@ class Result:
 
     @property
     def duplicates(self) -> list[list[str]]:
-        """Sets of images that show the same picture."""
+        """Sets of near-duplicates."""
         return list(self.document["near_duplicates"])
 
     @property
     def hierarchy(self) -> npt.NDArray[np.float64] | None:
-        """How groups join, as SciPy's linkage matrix of the images that could be read; None for more than 50,000."""
+        """The dendrogram of the readable images, as a SciPy linkage matrix; None for more than 50,000."""
         hierarchy = self.document["hierarchy"]
         return np.array(hierarchy["merges"], np.float64).reshape(-1, 4) if hierarchy else None
 
     @property
     def reason(self) -> str:
-        """Why these groups, in a sentence."""
+        """A sentence that explains how the groups were chosen."""
         return str(self.document["reason"])
 
     def to_pandas(self) -> Any:
-        """A row for each image: label, description of its group, probability, and what is known of the file."""
+        """A DataFrame with one row per image: label, group description, scores and file metadata."""
         import pandas as pd
 
         errors = self.errors
@@ -174,7 +174,7 @@ class Result:
 
     @property
     def thumbnails(self) -> dict[str, bytes]:
-        """A JPEG of each image, if cluster() was asked for them."""
+        """A JPEG of each image, if cluster() was called with `thumbnails=True`."""
         return {image["id"]: jpeg for number, image in enumerate(self.document["images"]) if (jpeg := self._thumbnail(number))}
 
     def __len__(self) -> int:

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Searching folders by words or by an image."""
+"""Searching folders by text or by image."""
 
 import os
 import tempfile
@@ -49,8 +49,8 @@ def hits_of(answer: dict[str, Any]) -> Hits:
 
 def search(query: Image, folders: str | os.PathLike[str] | Iterable[str | os.PathLike[str]], *, limit: int = 20,
            **options: Option) -> Hits:
-    """The images in the folders that fit best: a text is looked for as words, anything else as an image, so say
-    Path("mug.jpg") for a file. What is learnt of the folders is kept for the next search."""
+    """Find the best matches in the folders. A str is a text query and anything else an example image, so pass a file as
+    Path("mug.jpg"). The folders' embeddings are indexed for later searches."""
     wanted = [folders] if isinstance(folders, (str, os.PathLike)) else list(folders)
     arguments = [f"--{text}" for text in as_texts({"limit": limit, "quiet": True, **options})]
     if isinstance(query, str):

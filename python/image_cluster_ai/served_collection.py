@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Collections that a running server keeps."""
+"""Collections on a running server."""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -20,7 +20,7 @@ _ALL = 1_000_000
 
 
 class Collection:
-    """Images that a server keeps in groups. A group is named by its label or its description, an image by its name."""
+    """A collection on a server. A group is identified by its label or its description, an image by its name."""
 
     def __init__(self, client: "Client", id: str) -> None:
         self._client = client
@@ -30,7 +30,7 @@ class Collection:
         return self._client.read("GET", self._path + path, query=query)
 
     def _list(self, name: str, /, **query: object) -> Iterator[Any]:
-        """All entries of a list that comes in pages."""
+        """All entries of a paginated list."""
         cursor = None
         while True:
             page = self._read(f"/{name}", limit=_PAGE, cursor=cursor, **query)
@@ -40,7 +40,7 @@ class Collection:
                 return
 
     def _finish(self, job: dict[str, Any]) -> None:
-        """Wait until a job is over."""
+        """Wait for a job to finish."""
         path = f"/v1/jobs/{job['id']}"
         with self._client.request("GET", f"{path}/events") as response:
             events = self._client.events(response)
@@ -65,7 +65,7 @@ class Collection:
 
     @property
     def places(self) -> dict[str, Place]:
-        """Where the images that have a position were taken."""
+        """The place of each image that has a GPS position."""
         return places_of(self._list("images"), "name")
 
     @property
@@ -75,7 +75,7 @@ class Collection:
 
     @property
     def duplicates(self) -> list[list[str]]:
-        """Sets of images that show the same picture."""
+        """Sets of near-duplicates."""
         names = {number: name for name, number in self.images.items()}
         return [[names[image] for image in found["images"]] for found in self._read("/duplicates")["sets"]]
 
@@ -92,7 +92,7 @@ class Collection:
                 for period in self._read("/timeline", by=by, members=_ALL)["periods"]}
 
     def add(self, images: Image | Iterable[Image]) -> dict[str, str]:
-        """Send images, and wait until they are in groups. Returns why some were not taken."""
+        """Upload images and wait until they are grouped. Returns the reason for each rejected file."""
         form = self._client.form(images, {})
         refused: dict[str, str] = {}
         for batch in form.batches(self._client.read("GET", "/v1/info")["limits"]["max_images"]):
@@ -102,18 +102,18 @@ class Collection:
         return refused
 
     def update(self) -> None:
-        """Look at what is new in the folder."""
+        """Rescan the folder for new, changed and deleted images."""
         self._finish(self._client.read("POST", f"{self._path}/update"))
 
     def relocate(self, folder: str) -> None:
-        """Say where the folder is now on the server's machine, and update the collection from there."""
+        """Set the folder's new path on the server, and update the collection."""
         self._change("", {"folder": folder}, "PATCH")
         self.update()
 
     def search(self, query: str, *, limit: int = 20, **options: Option) -> Hits:
-        """Images that fit words or are like one of the collection's own images, the best first. Options are `threshold`,
-        `language` and, for an image, `filter`: dates and places.
-        The server answers at once; while `background` is incomplete, a later answer may be better."""
+        """Search by text, or by the name of one of the collection's images; best match first. Options are `threshold`,
+        `language` and, for an image, `filter` (dates and places). The server responds immediately; results may improve
+        until `background` is complete."""
         number = {image["name"]: image["id"] for image in self._list("images", name=query)}.get(query)
         wanted = {"text": query} if number is None else {"images": number}
         answer = self._read("/search", limit=limit, **wanted, **options)
@@ -122,7 +122,7 @@ class Collection:
 
     @property
     def background(self) -> dict[str, Any] | None:
-        """How far the server is with embedding it with SigLIP: `model`, `done`, `total`, `failed`; None if it does not."""
+        """Progress of background embedding with SigLIP: `model`, `done`, `total`, `failed`. None if that is off."""
         progress: dict[str, Any] | None = self._read("").get("background")
         return progress
 
@@ -151,11 +151,11 @@ class Collection:
         self._change("/decisions", {"kind": "gather", "group": self._label(group), "groups": list(map(self._label, others))})
 
     def move(self, group: int | str, *images: str) -> None:
-        """Put images into another group."""
+        """Move images to another group."""
         self._change("/decisions", {"kind": "gather", "group": self._label(group), "images": self._numbers(images)})
 
     def split(self, *images: str) -> None:
-        """Make a group of these images."""
+        """Move images to a new group."""
         self._change("/decisions", {"kind": "gather", "into": "new", "images": self._numbers(images)})
 
     def undo(self) -> None:
@@ -174,5 +174,5 @@ class Collection:
         self._client.read("POST", f"{self._path}/access", body={"key": key, "role": role})
 
     def remove(self) -> None:
-        """Forget it. The images of a folder stay where they are."""
+        """Delete the collection and its uploads. The images in a folder are not touched."""
         self._client.request("DELETE", self._path).close()

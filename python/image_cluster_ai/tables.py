@@ -20,7 +20,7 @@ _MARK = {b"written_by": b"image-cluster-ai"}
 
 QUALITY_SCORES = ("blurred", "dark", "overexposed", "blank", "tiny", "odd_aspect_ratio", "foreign")
 
-# One row per readable image. If the input was embeddings, what only pixels can tell is null.
+# One row per readable image. If the input was embeddings, the columns that need pixels are null.
 IMAGES = pa.schema([
     ("path", pa.string()),
     ("sha256", pa.string()),  # hexadecimal

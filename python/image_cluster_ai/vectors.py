@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Vectors, whoever has made them."""
+"""Clustering and nearest neighbours for embeddings from any source."""
 
 import ctypes
 from typing import Any
@@ -40,7 +40,7 @@ def cluster_vectors(vectors: npt.ArrayLike, progress: bool, options: dict[str, O
 
 def neighbours(vectors: npt.ArrayLike, queries: npt.ArrayLike, k: int = 10,
                ) -> tuple[npt.NDArray[np.int64], npt.NDArray[np.float64]]:
-    """The `k` rows of `vectors` nearest to each query, exactly: their numbers and cosines, nearest first."""
+    """The exact `k` nearest rows of `vectors` for each query: their indices and cosine similarities, nearest first."""
     rows, wanted = as_rows(vectors), as_rows(queries)
     if rows.shape[1] != wanted.shape[1]:
         raise ValueError(f"Cannot compare embeddings with {rows.shape[1]} and {wanted.shape[1]} dimensions.")

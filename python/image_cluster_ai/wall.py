@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Groups as a piece of a page that needs nothing else."""
+"""Groups as a self-contained HTML fragment, for notebooks."""
 
 import base64
 import html
@@ -29,7 +29,7 @@ def _draw_tile(tile: Tile) -> str:
 
 
 def draw_wall(title: str, reason: str, groups: Iterable[tuple[str, int, list[Tile]]]) -> str:
-    """`groups` have a description, a size, and what shows them. The largest come first, and are all that is drawn."""
+    """Each group has a description, a size and tiles. They come largest first, and only the first _MAX_GROUPS are drawn."""
     parts = [f"<div><p><b>{html.escape(title)}</b><br>{html.escape(reason)}</p>"]
     rest = iter(groups)
     for description, size, tiles in islice(rest, _MAX_GROUPS):

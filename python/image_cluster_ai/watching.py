@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Long calls of the library: Ctrl-C ends them, and a progress bar shows them where tqdm is installed."""
+"""Long library calls: Ctrl-C cancels them, and they show a progress bar if tqdm is installed."""
 
 import contextlib
 import ctypes
@@ -16,7 +16,7 @@ _SHOWN_AFTER_S = 1
 
 
 def in_notebook() -> bool:
-    """Whether what is returned is shown as a page."""
+    """Whether this runs in a Jupyter kernel, which displays results as HTML."""
     shell = getattr(sys.modules.get("IPython"), "get_ipython", lambda: None)()
     return shell is not None and hasattr(shell, "kernel")
 
@@ -28,7 +28,7 @@ def _make_bar() -> Any:
 
 
 class Bar:
-    """Shows work that goes on in stages."""
+    """A progress bar for work in stages."""
 
     def __init__(self, is_wanted: bool) -> None:
         self._stage = ""
@@ -50,8 +50,7 @@ class Bar:
 
 
 class Watch:
-    """Python handles signals between two steps of its own, never within a call: the library works in another thread, so
-    that this one is there for them."""
+    """Python does not handle signals during a native call, so the library runs in another thread while this one waits."""
 
     def __init__(self, progress: bool) -> None:
         self._step = native.STEP(self._hear)  # kept as long as the library may call it
