@@ -1,7 +1,7 @@
 # Image Cluster AI: one native program. `cmake --list-presets` shows the ways to build it.
 cmake_minimum_required(VERSION 3.22)
 project(image-cluster-ai VERSION 0.2.0 LANGUAGES C
-        DESCRIPTION "Many images in, meaningful groups out, each with a short description")
+        DESCRIPTION "Offline image clustering and semantic search for photo libraries and datasets")
 
 set(CMAKE_C_STANDARD 17)
 set(CMAKE_C_STANDARD_REQUIRED ON)

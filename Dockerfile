@@ -41,7 +41,7 @@ RUN mkdir /opt/weights \
 
 FROM debian:${DEBIAN_TAG}
 LABEL org.opencontainers.image.title="Image Cluster AI" \
-      org.opencontainers.image.description="Many images in, meaningful groups out, each with a short description" \
+      org.opencontainers.image.description="Offline image clustering and semantic search for photo libraries and datasets" \
       org.opencontainers.image.version="0.2.0" \
       org.opencontainers.image.licenses="Apache-2.0"
 

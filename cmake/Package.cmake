@@ -60,11 +60,12 @@ ica_bundle(notices "" ${ica_programs})
 
 set(CPACK_PACKAGE_NAME image-cluster-ai)
 set(CPACK_PACKAGE_CONTACT ${ica_contact})
-set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "group images by what they show and describe each group")
+set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "offline image clustering and semantic search")
 set(CPACK_PACKAGE_DESCRIPTION
-"Many images go in, meaningful groups come out, each with a short description.
-One native program is the server, the command line and the web page. It works
-offline; the inference engine and the weights of a model are in the package.")
+"Groups and names the images of photo libraries and datasets, searches them by
+text, and finds near-duplicates, blurred photos and outliers. One program
+provides the command line, a web page and an HTTP API. The package includes the
+inference engine and a model, so it needs no network access and no GPU.")
 set(CPACK_PACKAGE_FILE_NAME
     image-cluster-ai-${PROJECT_VERSION}-linux-${CMAKE_SYSTEM_PROCESSOR})
 set(CPACK_PACKAGE_CHECKSUM SHA256)
