@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """--blobs: uploads and previews in a bucket or another folder, and what keeps stores from harming each other."""
+import base64
 import concurrent.futures
 import contextlib
 import hashlib
@@ -204,6 +205,9 @@ class BucketTest(BlobsTest):
             self.assertTrue(preview.startswith(b"\xff\xd8"))
             self.assertIn(preview, stored)
             self.assertEqual(stored.count(photo("red", 0)), 1)
+        report = self.command("show", "shop", *self.flags, "--format", "html")
+        self.assertEqual({base64.b64decode(text) for text in re.findall(r"data:image/jpeg;base64,([\w+/=]+)", report)},
+                         {content for content in stored if content.startswith(b"\xff\xd8")})
         for _ in range(2):  # the second run finds its own copies
             self.command("show", "shop", *self.flags, "--copy-to", self.folder / "out")
             self.assertEqual(contents(self.folder / "out"), sorted(content for _, content in files))
