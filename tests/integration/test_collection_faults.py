@@ -294,7 +294,8 @@ class Others(FaultTest):
                 client.sendall(head + body[:part])
                 client.close()
             end = time.monotonic() + PATIENCE_S
-            while len(server.names(shop)) < 3:
+            # The server stores the images first and queues their job afterwards.
+            while sum(image["width"] > 0 for image in server.get(shop + "/images")["images"]) < 3:
                 self.assertLess(time.monotonic(), end)
                 time.sleep(0.05)
             server.wait()
