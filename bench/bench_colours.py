@@ -6,8 +6,8 @@ usage: bench_colours.py PROGRAM PHOTOS [--groups N] [--size N] [--seed N] [--ver
 
 PHOTOS is the folder of photos that tests/data/descriptions/clothing-colours.tsv labels. Groups of them are
 described by the program: N of one class each, N that share a colour. A word for a colour is right if at
-least half of the group's photos were labelled with it. A group of which no colour is said is "silent" where
-there is one that at least 70 % of its photos were labelled with, and right otherwise.
+least 80 % of the group's photos were labelled with it, or with one of the two that are named. A group whose
+name has no colour is "silent" if one would have been right, and right otherwise.
 """
 import argparse
 import collections
@@ -20,6 +20,7 @@ import subprocess
 HERE = os.path.dirname(os.path.abspath(__file__))
 LABELS = os.path.join(HERE, "..", "tests", "data", "descriptions", "clothing-colours.tsv")
 COLOURS = ("black", "white", "grey", "red", "orange", "yellow", "green", "blue", "purple", "pink", "brown")
+MOST = 0.8
 
 
 def read_labels():
@@ -40,8 +41,9 @@ def judge(text, photos, labels):
     said = [word for word in re.findall(r"[a-z]+", text) if word in COLOURS]
     counts = collections.Counter(colour for photo in photos for colour in labels[photo])
     if not said:
-        return "silent" if max(counts.values()) >= 0.7 * len(photos) else "right"
-    return "right" if all(counts[word] >= len(photos) / 2 for word in said) else "WRONG"
+        return "silent" if max(counts.values()) >= MOST * len(photos) else "right"
+    covered = sum(any(word in labels[photo] for word in said) for photo in photos)
+    return "right" if covered >= MOST * len(photos) and all(counts[word] for word in said) else "WRONG"
 
 
 def class_groups(labels, n, size, rng):

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A colour is said of a cluster where it prevails in the subjects of all members together and at
- * least half of the members show much of it: folds, prints and what lies beside the subject take
+/* A colour is said of a cluster where it prevails in the subjects of all members together and
+ * nearly all members show some of it: folds, prints and what lies beside the subject take
  * their part of every photo, so that even six blue shirts are hardly ever more than half blue. Two
  * colours are said where they make up most of most members, together or one each. Grey is what
  * shade makes of white and light of black: it is said only alone, and only where there is much of
@@ -11,7 +11,8 @@
 
 #define DOMINANT_MEAN    0.35 /* of the whole cluster */
 #define DOMINANT_GREY    0.55
-#define SHOWN_MEMBERS    0.50
+#define SHOWN_SHARE      0.15 /* of a subject */
+#define SHOWN_MEMBERS    0.80
 #define SHOWN_LEAST      2 /* members, where there are so many: one of two is not the group */
 #define WEAK_SHARE       0.30
 #define WEAK_MEMBERS     0.55
@@ -85,9 +86,8 @@ void ica_colour_words_choose(const struct ica_colour_shares *shares,
     if (at[0] != ICA_COLOUR_GREY && at[1] != ICA_COLOUR_GREY && mean[1] >= PAIR_LEAST_SHARE &&
         part_with(shares, cluster, at[0], at[1], PAIR_SHARE) >= PAIR_MEMBERS) {
         words->n_terms = 2;
-    } else if (mean[0] >= dominant &&
-               part_with(shares, cluster, at[0], at[0], ICA_SHOWN_COLOUR_SHARE) >=
-                   fmax(SHOWN_MEMBERS, least)) {
+    } else if (mean[0] >= dominant && part_with(shares, cluster, at[0], at[0], SHOWN_SHARE) >=
+                                          fmax(SHOWN_MEMBERS, least)) {
         words->n_terms = 1;
     }
 }
