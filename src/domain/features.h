@@ -29,8 +29,14 @@ struct ica_features {
     const struct ica_miniature *miniatures;
     /* n, equal for near-duplicates and negative for other images; NULL: they are to be found. */
     const int32_t *duplicate_sets;
+    const bool *is_blank;               /* n, the quality flag; NULL: no image has it */
     const struct ica_capture *captures; /* n, for the strategy `events`; else NULL */
 };
+
+static inline bool ica_features_is_blank(const struct ica_features *features, size_t row)
+{
+    return features->is_blank && features->is_blank[row];
+}
 
 /* ICA_EINVALID if a value is not finite; the message says which. */
 enum ica_status ica_features_check(const struct ica_features *features,

@@ -65,6 +65,11 @@ class Quality(CollectionTest):
             self.assertEqual((refused.returncode, refused.stdout), (2, ""))
             self.assertIn(message, refused.stderr)
 
+    def test_a_blank_image_is_named_as_such(self):
+        for language, name in (("en", "blank black picture"), ("es", "foto negra vacía")):
+            done = self.run_program("cluster", "=black.png", "-f", "json", "--language", language)
+            self.assertEqual(json.loads(done.stdout)["clusters"][0]["description"], name)
+
     def test_the_samples_have_no_faults(self):
         self.assertEqual(self.run_program("issues", SAMPLES).stdout, "")
 

@@ -54,6 +54,7 @@ static const struct ica_wording english = {
     .article_before_vowel = "an",
     .assorted = SAME("assorted"),
     .similar = SAME("similar"),
+    .blank = SAME("blank"),
     .colours =
         {
 #define FORMS(name, text) [ICA_COLOUR_##name] = SAME(text),
@@ -68,6 +69,7 @@ struct answer {
     struct ica_lexicon lexicon;
     float probabilities[MAX_ROWS * N_CLASSES];
     struct ica_colour_shares colours[MAX_ROWS];
+    bool is_blank[MAX_ROWS];
     size_t members[MAX_ROWS];
     struct ica_cluster clusters[MAX_CLUSTERS];
     size_t n_rows;
@@ -120,6 +122,7 @@ static enum ica_status describe(struct answer *answer, const struct ica_monitor 
         .n = answer->n_rows,
         .n_classes = N_CLASSES,
         .probabilities = answer->probabilities,
+        .is_blank = answer->is_blank,
     };
     struct ica_clustering clustering = {
         .n = answer->n_rows,
@@ -166,6 +169,27 @@ static void test_one_odd_image_does_not_decide(void **state)
     add(answer, 9, TSHIRT, 0.9F, ICA_COLOUR_RED);
     add(answer, 1, HAMMER, 1.0F, ICA_COLOUR_GREY);
     expect_texts(answer, (const char *const[]){"red T-shirts"});
+}
+
+static void test_a_majority_colour_is_not_enough(void **state)
+{
+    struct answer *answer = *state;
+    begin_cluster(answer);
+    add(answer, 7, TSHIRT, 0.9F, ICA_COLOUR_RED);
+    add(answer, 2, TSHIRT, 0.9F, ICA_COLOUR_GREEN);
+    add(answer, 1, TSHIRT, 0.9F, ICA_COLOUR_BLUE);
+    expect_texts(answer, (const char *const[]){"T-shirts"});
+}
+
+static void test_blank_images_have_no_subject(void **state)
+{
+    struct answer *answer = *state;
+    begin_cluster(answer);
+    add(answer, 1, HAMMER, 0.9F, ICA_COLOUR_BLACK);
+    begin_cluster(answer);
+    add(answer, 4, PUG, 0.95F, ICA_COLOUR_BLACK);
+    answer->is_blank[0] = answer->is_blank[1] = true;
+    expect_texts(answer, (const char *const[]){"blank black picture", "pugs"});
 }
 
 static void test_mixed_clusters_say_so(void **state)
@@ -425,7 +449,8 @@ int main(void)
         TEST(test_colour_of_several_things),       TEST(test_another_language),
         TEST(test_breeds_back_off_to_dogs),        TEST(test_one_odd_image_does_not_decide),
         TEST(test_mixed_clusters_say_so),          TEST(test_doubt_within_images_is_not_mixed),
-        TEST(test_no_evidence_no_words),           TEST(test_colour_only_of_coloured_things),
+        TEST(test_no_evidence_no_words),           TEST(test_a_majority_colour_is_not_enough),
+        TEST(test_blank_images_have_no_subject),   TEST(test_colour_only_of_coloured_things),
         TEST(test_equal_texts_are_told_apart),     TEST(test_weak_colours_tell_apart),
         TEST(test_without_classes_colour_remains), TEST(test_cancellation),
     };

@@ -28,9 +28,10 @@ static enum ica_status reserve(struct ica_representative_scores *scores,
     scores->embeddings = ica_array_new(n_most, features->dim * sizeof(float));
     scores->probabilities = ica_array_new(n_most, n_classes * sizeof(float));
     scores->colours = ica_array_new(n_most, sizeof *scores->colours);
+    scores->is_blank = ica_array_new(n_most, sizeof *scores->is_blank);
     scores->captures = ica_array_new(n_most, sizeof *scores->captures);
     if (!scores->place_of_row || !scores->embeddings || !scores->probabilities ||
-        !scores->colours || !scores->captures) {
+        !scores->colours || !scores->is_blank || !scores->captures) {
         return ica_error_nomem(err, "the representatives");
     }
     for (size_t row = 0; row < features->n; row++) {
@@ -62,6 +63,7 @@ static void place(struct ica_representative_scores *scores,
     memcpy(scores->embeddings + scores->n * dim, request->features->embeddings + row * dim,
            dim * sizeof(float));
     scores->colours[scores->n] = request->colours[row];
+    scores->is_blank[scores->n] = ica_features_is_blank(request->features, row);
     if (request->features->captures) {
         scores->captures[scores->n] = request->features->captures[row];
     }
@@ -117,6 +119,7 @@ enum ica_status ica_representative_scores_init(struct ica_representative_scores 
         .embeddings = scores->embeddings,
         .n_classes = n_classes,
         .probabilities = scores->probabilities,
+        .is_blank = scores->is_blank,
         .captures = request->features->captures ? scores->captures : NULL,
     };
     return status;
@@ -179,6 +182,7 @@ void ica_representative_scores_clear(struct ica_representative_scores *scores)
     free(scores->embeddings);
     free(scores->probabilities);
     free(scores->colours);
+    free(scores->is_blank);
     free(scores->captures);
     *scores = (struct ica_representative_scores){0};
 }

@@ -16,6 +16,7 @@ struct ica_representative_scores {
     float *embeddings;    /* n rows, copied from the run's */
     float *probabilities; /* n rows of the classifier */
     struct ica_colour_shares *colours; /* n */
+    bool *is_blank;                    /* n */
     struct ica_capture *captures;      /* n; all zero if the run has none */
     struct ica_features features;      /* of those matrices */
 };

@@ -26,6 +26,7 @@ struct word_evidence {
     /* What those point to; owned */
     float *embeddings;
     float *probabilities;
+    bool *is_blank;
     struct ica_cluster *clusters;
     size_t *members;
 };
@@ -56,10 +57,11 @@ static enum ica_status reserve(struct word_evidence *evidence,
     evidence->embeddings = ica_array_new(n_embeddings, sizeof *evidence->embeddings);
     evidence->probabilities = ica_array_new(n_probabilities, sizeof *evidence->probabilities);
     evidence->colours = ica_array_new(n, sizeof *evidence->colours);
+    evidence->is_blank = ica_array_new(n, sizeof *evidence->is_blank);
     evidence->clusters = ica_array_new(from->n_clusters, sizeof *evidence->clusters);
     evidence->members = ica_array_new(n, sizeof *evidence->members);
     if (!evidence->embeddings || !evidence->probabilities || !evidence->colours ||
-        !evidence->clusters || !evidence->members) {
+        !evidence->is_blank || !evidence->clusters || !evidence->members) {
         return ica_error_nomem(err, "the words");
     }
     evidence->features = (struct ica_features){
@@ -68,6 +70,7 @@ static enum ica_status reserve(struct word_evidence *evidence,
         .embeddings = evidence->embeddings,
         .n_classes = n_phrases,
         .probabilities = evidence->probabilities,
+        .is_blank = evidence->is_blank,
     };
     evidence->clustering = (struct ica_clustering){
         .n = n, .n_clusters = from->n_clusters, .clusters = evidence->clusters};
@@ -110,6 +113,7 @@ static enum ica_status word_evidence_init(struct word_evidence *evidence,
             memcpy(evidence->embeddings + place * dim, features->embeddings + row * dim,
                    dim * sizeof(float));
             evidence->colours[place] = request->colours[row];
+            evidence->is_blank[place] = ica_features_is_blank(features, row);
             compare(features->embeddings + row * dim, dim, phrases, n_phrases, scale, unit,
                     evidence->probabilities + place * n_phrases);
             to->members[i] = place;
@@ -125,6 +129,7 @@ static void word_evidence_clear(struct word_evidence *evidence)
     free(evidence->embeddings);
     free(evidence->probabilities);
     free(evidence->colours);
+    free(evidence->is_blank);
     free(evidence->clusters);
     free(evidence->members);
     *evidence = (struct word_evidence){0};

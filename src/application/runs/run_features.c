@@ -17,6 +17,7 @@ void ica_run_features_clear(struct ica_run_features *features)
     free(features->embeddings);
     free(features->probabilities);
     free(features->colours);
+    free(features->is_blank);
     free(features->captures);
     for (size_t i = 0; features->miniatures && i < features->view.n; i++) {
         ica_miniature_clear(&features->miniatures[i]);
@@ -39,9 +40,10 @@ static enum ica_status init(struct ica_run_features *features, size_t n,
     features->probabilities =
         model->n_classes ? ica_array_new(n_probabilities, sizeof(float)) : NULL;
     features->colours = ica_array_new(n, sizeof *features->colours);
+    features->is_blank = ica_array_new(n, sizeof *features->is_blank);
     features->miniatures =
         context->miniature_pixels ? ica_array_new(n, sizeof *features->miniatures) : NULL;
-    if (!features->embeddings || !features->colours ||
+    if (!features->embeddings || !features->colours || !features->is_blank ||
         (context->miniature_pixels && !features->miniatures) ||
         (model->n_classes && !features->probabilities)) {
         return ica_error_nomem(err, "the embeddings");
@@ -56,6 +58,7 @@ static enum ica_status init(struct ica_run_features *features, size_t n,
         .is_image_text = model->text.input[0] != 0,
         .probabilities = features->probabilities,
         .miniatures = features->miniatures,
+        .is_blank = features->is_blank,
     };
     return ICA_OK;
 }
@@ -98,6 +101,7 @@ static void collect_image(struct ica_run_item *item, size_t row, struct ica_run_
                n_classes * sizeof(float));
     }
     features->colours[row] = item->colours;
+    features->is_blank[row] = ica_quality_has(&item->image.quality, ICA_FAULT_BLANK);
     if (features->miniatures) {
         ica_miniature_file_put(&item->context->miniatures, &item->miniature); /* of a large run */
         features->miniatures[row] = item->miniature;

@@ -12,6 +12,7 @@ struct ica_run_features {
     float *embeddings;
     float *probabilities;
     struct ica_colour_shares *colours;
+    bool *is_blank;
     struct ica_miniature *miniatures; /* NULL if the run makes none */
     struct ica_capture *captures;     /* NULL until they are added */
     struct ica_features view;         /* of the two matrices */

@@ -33,6 +33,15 @@ static void match_own(const struct ica_own_concepts *own, const struct ica_featu
     draft->own = match == ICA_NO_OWN_CONCEPT ? NULL : own->items[match].name;
 }
 
+static bool is_blank(const struct ica_features *features, const struct ica_cluster *cluster)
+{
+    bool all = true;
+    for (size_t m = 0; m < cluster->n_members && all; m++) {
+        all = ica_features_is_blank(features, cluster->members[m]);
+    }
+    return all;
+}
+
 /* Working memory for the evidence of one cluster after another. */
 struct evidence {
     struct ica_concept_pool pool;
@@ -83,7 +92,10 @@ static enum ica_status begin_drafts(struct ica_draft *drafts, const struct ica_t
         const struct ica_cluster *cluster = &clustering->clusters[i];
         match_own(own, features, cluster, &drafts[i]);
         bool uses_phrases = phrases && (!phrases->is_wanted || phrases->is_wanted[i]);
-        find_concepts(&evidence, features, cluster, uses_phrases, &drafts[i]);
+        drafts[i].is_blank = is_blank(features, cluster);
+        if (!drafts[i].is_blank) {
+            find_concepts(&evidence, features, cluster, uses_phrases, &drafts[i]);
+        }
         ica_draft_begin(&drafts[i], taxonomy, cluster, colours);
         status = look_at_monitor(monitor, i, clustering->n_clusters, err);
     }

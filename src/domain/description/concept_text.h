@@ -16,9 +16,9 @@
 /* Fill `out`, one description per cluster, in their order. No two texts are equal, unless
  * `features` has captures: events get a subject and an occasion instead. `colours` has
  * one entry per row of `features`. `own`, which may be NULL, comes before the lexicon. Without
- * class probabilities or `phrases` the texts rest on colour alone. `phrases` may be NULL; otherwise
- * the lexicon must have phrase classes. `monitor` may be NULL. ICA_ECANCELLED, ICA_ENOMEM,
- * ICA_EMODEL (the classes are not those of the lexicon). */
+ * class probabilities or `phrases`, and for clusters of blank images, the texts rest on colour
+ * alone. `phrases` may be NULL; otherwise the lexicon must have phrase classes. `monitor` may be
+ * NULL. ICA_ECANCELLED, ICA_ENOMEM, ICA_EMODEL (the classes are not those of the lexicon). */
 enum ica_status ica_concept_text_describe(
     const struct ica_lexicon *lexicon, const struct ica_own_concepts *own,
     const struct ica_phrase_source *phrases, const struct ica_features *features,

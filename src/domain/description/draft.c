@@ -115,14 +115,15 @@ static void put_described(struct line *line, const struct ica_noun *noun,
     put_attribute(line, noun, false);
 }
 
-/* "assorted black items", "similar pictures", "picture". */
+/* "assorted black items", "similar pictures", "blank black picture", "picture". */
 static void put_unnamed(struct line *line)
 {
     const struct ica_wording *wording = &line->lexicon->wording;
     const struct ica_draft *draft = line->draft;
     bool items = draft->has_classes && !draft->single;
     put_described(line, items ? &wording->item : &wording->picture,
-                  draft->single        ? NULL
+                  draft->is_blank      ? &wording->blank
+                  : draft->single      ? NULL
                   : draft->has_classes ? &wording->assorted
                                        : &wording->similar);
 }
@@ -255,7 +256,7 @@ void ica_draft_explain(const struct ica_draft *draft, const struct ica_taxonomy 
     const struct ica_concept *listed[ICA_MAX_EVIDENCE];
     size_t n_listed = 0;
     out->score = draft->own ? draft->own_share : draft->concepts.support;
-    out->is_certain = draft->own || draft->concepts.is_certain;
+    out->is_certain = draft->own || draft->is_blank || draft->concepts.is_certain;
     if (draft->own) {
         list_evidence(out, draft->own, draft->own_share);
     }

@@ -29,6 +29,7 @@ struct ica_draft {
     double own_share;               /* of the members that it fits */
     struct ica_occasion_guess occasion; /* of an event */
     bool single;                        /* one image: singular */
+    bool is_blank;                      /* all members are: there is no subject to name */
     bool has_classes;                   /* concepts were looked for */
 };
 

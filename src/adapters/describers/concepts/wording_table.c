@@ -30,6 +30,7 @@ static const struct place {
               {"article", "a before a vowel", ROW_WORD, true, INTO(article_before_vowel)},
               {"adjective", "assorted", ROW_FORMS, false, INTO(assorted)},
               {"adjective", "similar", ROW_FORMS, false, INTO(similar)},
+              {"adjective", "blank", ROW_FORMS, false, INTO(blank)},
               {"name", "item", ROW_NOUN, false, INTO(item)},
               {"name", "picture", ROW_NOUN, false, INTO(picture)},
 #define ICA_COLOUR_PLACE(name, text)                                                               \

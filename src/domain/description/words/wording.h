@@ -44,6 +44,7 @@ struct ica_wording {
     char article_before_vowel[ICA_MAX_WORD]; /* "" = as everywhere */
     struct ica_forms assorted;
     struct ica_forms similar;
+    struct ica_forms blank;
     struct ica_forms colours[ICA_COLOUR_COUNT];
     struct ica_noun item;
     struct ica_noun picture;
