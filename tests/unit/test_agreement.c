@@ -123,6 +123,22 @@ static void test_merges(void **state)
     ica_regrouped_clear(&r);
 }
 
+static void test_all_groups_of_an_even_merge_are_merged(void **state)
+{
+    (void)state;
+    const int64_t before[] = {0, 0, 0, 1, 1, 2, 2, 3, 3};
+    const int64_t after[] = {5, 5, 5, 5, 5, 5, 5, 6, 6};
+    struct ica_regrouped r;
+    assert_int_equal(ica_regrouped_find(before, after, 9, &r, NULL), ICA_OK);
+    assert_int_equal(r.n_matches, 4);
+    for (size_t i = 0; i < r.n_matches; i++) {
+        static const size_t n_merged[] = {3, 2, 2, 0};
+        assert_int_equal(r.matches[i].merged_into, r.matches[i].before == 3 ? NONE : 5);
+        assert_int_equal(r.matches[i].n_merged, n_merged[r.matches[i].before]);
+    }
+    ica_regrouped_clear(&r);
+}
+
 static void test_new_numbers_move_nobody(void **state)
 {
     (void)state;
@@ -146,6 +162,7 @@ int main(void)
         cmocka_unit_test(test_all_pairs),
         cmocka_unit_test(test_what_moved),
         cmocka_unit_test(test_merges),
+        cmocka_unit_test(test_all_groups_of_an_even_merge_are_merged),
         cmocka_unit_test(test_new_numbers_move_nobody),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
