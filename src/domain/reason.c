@@ -31,8 +31,6 @@ enum phrase {
     MANY_ASKED,
     ONE_GIVEN_UP,
     MANY_GIVEN_UP,
-    ONE_EVENT,
-    MANY_EVENTS,
     ONE_UNDATED,
     MANY_UNDATED,
     ONE_RETIMED,
@@ -92,8 +90,6 @@ static const char *const phrases[N_PHRASES][ICA_LANGUAGE_COUNT] = {
     [MANY_GIVEN_UP] = IN(" {n} were not compared with all others.",
                          " {n} não foram comparadas com todas as outras.",
                          " {n} no se compararon con todas las demás."),
-    [ONE_EVENT] = IN("{n} event", "{n} evento", "{n} evento"),
-    [MANY_EVENTS] = IN("{n} events", "{n} eventos", "{n} eventos"),
     [ONE_UNDATED] =
         IN(" {n} image is undated.", " {n} imagem não tem data.", " {n} imagen no tiene fecha."),
     [MANY_UNDATED] = IN(" {n} images are undated.", " {n} imagens não têm data.",
@@ -173,12 +169,12 @@ static const char *const phrases[N_PHRASES][ICA_LANGUAGE_COUNT] = {
                        "k elegido por la mejor silueta media, {n}"),
     [NO_NUMBER] = IN("no k has a silhouette above 0", "nenhum k tem uma silhueta acima de 0",
                      "ningún k tiene una silueta mayor que 0"),
-    [EVENTS] = IN("{events} found in {images} by time, place and content; everyday snapshots are "
+    [EVENTS] = IN("Events are based on time, place and content; everyday snapshots are "
                   "grouped by month or week.",
-                  "{events} em {images}, por data, local e conteúdo; as fotos do dia a dia são "
+                  "Os eventos se baseiam em data, local e conteúdo; as fotos do dia a dia são "
                   "agrupadas por mês ou semana.",
-                  "{events} en {images}, por fecha, lugar y contenido; las fotos del día a día se "
-                  "agrupan por mes o semana."),
+                  "Los eventos se basan en la fecha, el lugar y el contenido; las fotos del día a "
+                  "día se agrupan por mes o semana."),
     [NO_DATES] = IN("No events were found, because no image has a date.",
                     "Nenhum evento foi encontrado, porque nenhuma imagem tem data.",
                     "No se encontró ningún evento, porque ninguna imagen tiene fecha."),
@@ -360,13 +356,6 @@ static enum phrase explain_kmeans(struct writer *writer)
     return KMEANS;
 }
 
-static enum phrase explain_events(struct writer *writer)
-{
-    size_t n_events = writer->clustering->findings.found.n_clusters;
-    set_count(writer, "events", ONE_EVENT, n_events);
-    return n_events > 0 ? EVENTS : NO_DATES;
-}
-
 static enum phrase explain(struct writer *writer)
 {
     switch (writer->options->strategy) {
@@ -377,7 +366,7 @@ static enum phrase explain(struct writer *writer)
     case ICA_STRATEGY_KMEANS:
         return explain_kmeans(writer);
     case ICA_STRATEGY_EVENTS:
-        return explain_events(writer);
+        return writer->clustering->findings.found.n_clusters > 0 ? EVENTS : NO_DATES;
     case ICA_STRATEGY_HDBSCAN:
     case ICA_STRATEGY_POC:
     case ICA_STRATEGY_UNSET:

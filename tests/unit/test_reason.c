@@ -184,13 +184,13 @@ static void test_events(void **state)
     static const struct example examples[] = {
         {.options = {.strategy = ICA_STRATEGY_EVENTS},
          .clustering = {.n = 90, .findings = {.found = {12, 1}, .n_retimed = 30}},
-         .texts = {"12 events found in 90 images by time, place and content; everyday snapshots "
+         .texts = {"Events are based on time, place and content; everyday snapshots "
                    "are grouped by month or week. 1 image is undated. The times of 30 images were "
                    "adjusted for a wrong camera clock.",
-                   "12 eventos em 90 imagens, por data, local e conteúdo; as fotos do dia a dia "
+                   "Os eventos se baseiam em data, local e conteúdo; as fotos do dia a dia "
                    "são agrupadas por mês ou semana. 1 imagem não tem data. O relógio errado de "
                    "uma câmera foi compensado em 30 imagens.",
-                   "12 eventos en 90 imágenes, por fecha, lugar y contenido; las fotos del día a "
+                   "Los eventos se basan en la fecha, el lugar y el contenido; las fotos del día a "
                    "día se agrupan por mes o semana. 1 imagen no tiene fecha. Se compensó el reloj "
                    "desajustado de una cámara en 30 imágenes."}},
         {.options = {.strategy = ICA_STRATEGY_EVENTS},
