@@ -72,7 +72,7 @@ class TextSearch(CollectionTest):
             self.assertEqual(self.ranking("mushrooms", *remote), ranking)
             self.assertEqual(self.ranking("3.jpg", *remote), self.ranking("3.jpg"))
             notes = self.run_program("collections", "search", "photos", "xqzt & é", *remote).stderr
-            self.assertRegex(notes, r"(?s)Unknown words.*xqzt.*no image matches")
+            self.assertRegex(notes, r"(?s)Unknown words.*xqzt.*no results")
             for parameters in ("text=+", "text=dog&language=xx"):
                 self.assertIn(server.request("GET", f"{self.address(server)}/search?{parameters}").status, (400, 422))
 

@@ -156,8 +156,11 @@ class Guides(unittest.TestCase):
         shutil.copy(data / "balloon/balloon-1.jpg", data / "balloon/balloon-1 (1).jpg")
         (data / "candle/black.png").write_bytes(BLACK)
 
-        self.step("collections add")
+        groups = self.step("collections add")
+        self.assertNotIn("balloon-1 (1).jpg", groups)
         self.assertIn("clock/mug-1.jpg", self.step("labels"))
+        self.assertRegex(self.shell("image-cluster-ai collections labels dataset 2>&1"),
+                         r"blank or unlike all others: see `collections outliers dataset`")
         self.assertIn("clock/mug-1.jpg", self.table("mislabelled.csv")[0].values())
         self.assertEqual(re.findall(r"\S+\.(?:jpg|png)", self.step("outliers"))[0], "candle/black.png")
         self.assertIn("candle/black.png", self.table("issues.csv")[0].values())

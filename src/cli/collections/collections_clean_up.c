@@ -130,9 +130,8 @@ static void print_next_steps(const struct ica_collection_command *command,
         n_suggested += summary->suggested[i].n;
     }
     if (n_suggested > 0) {
-        ica_complain("review the suggestions on the web page (`image-cluster-ai serve`, "
-                     "#/c/%s/clean-up), or accept them with --accept",
-                     snapshot->collection.id);
+        ica_complain("review the suggestions under \"Clean up\" on the web page "
+                     "(`image-cluster-ai serve`), or accept them with --accept all");
     }
     if (summary->aside.n > 0 && *snapshot->collection.folder) {
         ica_complain(

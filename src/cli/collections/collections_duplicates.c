@@ -76,6 +76,9 @@ static enum ica_status append_sets(struct ica_buffer *out, const struct ica_coll
                                    struct ica_error *err)
 {
     size_t n = made->result.clustering.near_duplicates.n_sets;
+    if (n == 0) {
+        return ica_buffer_append_text(out, "No near-duplicates found\n", err);
+    }
     enum ica_status status = ICA_OK;
     for (size_t s = 0; s < n && !status; s++) {
         status = append_set(out, made, s, err);

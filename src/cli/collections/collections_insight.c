@@ -101,7 +101,7 @@ static void print_notes(const struct ica_collection_query *query,
                      "shortly for better results",
                      hits->n_pending, hits->n_pending == 1 ? "" : "s");
     } else if (query->words && hits->n == 0) {
-        ica_complain("no image matches");
+        ica_complain("no results");
     } else if (hits->n < hits->filters.n_passing && !*hits->filters.content) {
         ica_complain("%zu of %zu matching images, by date: --limit shows more", hits->n,
                      hits->filters.n_passing);
@@ -172,6 +172,20 @@ static enum ica_status append_labels(struct ica_buffer *out, const struct ica_sn
     return status;
 }
 
+/* An image that resembles no label at all is not among the doubts. */
+static void mention_junk(const struct ica_collection_command *command,
+                         const struct ica_snapshot *snapshot)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < snapshot->images->n; i++) {
+        n += ica_quality_is_junk(&snapshot->images->items[i].quality);
+    }
+    if (n > 0 && ica_junk_stands_out(n, snapshot->images->n)) {
+        ica_complain("%zu %s blank or unlike all others: see `collections outliers %s`", n,
+                     n == 1 ? "image is" : "images are", command->arguments[0]);
+    }
+}
+
 /* Programs get every image, unless --limit is given. */
 static json_t *labels_json(const struct ica_snapshot *snapshot,
                            const struct ica_folder_labels *labels,
@@ -213,6 +227,9 @@ enum ica_status ica_collections_labels_verb(const struct ica_collection_command 
     } else if (!status) {
         status = print(&text, append_labels(&text, snapshot, &labels, (size_t)settings->limit, err),
                        err);
+    }
+    if (!status && labels.n_names > 0 && !settings->quiet) {
+        mention_junk(command, snapshot);
     }
     ica_folder_labels_clear(&labels);
     ica_snapshot_release(snapshot);

@@ -24,6 +24,21 @@
 
 /* ---- The table of groups --------------------------------------------------------------------- */
 
+/* The shortest path among member `*m` and the identical files that follow it, so that a copy is not
+ * shown next to its original. Advances `*m` to the last of them. */
+static const char *example_path(const struct ica_snapshot *snapshot,
+                                const struct ica_decided_group *group, size_t *m)
+{
+    const struct ica_collection_image *images = snapshot->images->items;
+    const struct ica_collection_image *best = &images[group->members[*m]];
+    while (*m + 1 < group->n_members &&
+           strcmp(images[group->members[*m + 1]].sha256, best->sha256) == 0) {
+        const struct ica_collection_image *copy = &images[group->members[++*m]];
+        best = strlen(copy->path) < strlen(best->path) ? copy : best;
+    }
+    return best->path;
+}
+
 /* As many paths as fit on the line. */
 static enum ica_status append_members(struct ica_buffer *out, const struct ica_snapshot *snapshot,
                                       const struct ica_decided_group *group, size_t room,
@@ -31,12 +46,13 @@ static enum ica_status append_members(struct ica_buffer *out, const struct ica_s
 {
     enum ica_status status = ICA_OK;
     for (size_t m = 0; m < group->n_members && !status; m++) {
-        const char *path = snapshot->images->items[group->members[m]].path;
+        bool is_first = m == 0;
+        const char *path = example_path(snapshot, group, &m);
         size_t columns = ica_text_columns(path) + 2;
-        if (m > 0 && columns > room) {
+        if (!is_first && columns > room) {
             return ica_buffer_append_text(out, " ...", err);
         }
-        status = ica_buffer_append_text(out, m > 0 ? ", " : "", err);
+        status = ica_buffer_append_text(out, is_first ? "" : ", ", err);
         status = status ? status : ica_console_append(out, path, room, err);
         room -= ica_size_min(columns, room);
     }
@@ -228,9 +244,8 @@ enum ica_status ica_collection_print_now(const struct ica_collection_command *co
     status = ica_collection_print_groups(settings, snapshot, found, NULL, err);
     if (!status && snapshot->groupings->n > 1 && !settings->quiet) {
         const struct ica_grouping *shown = &snapshot->groupings->items[found];
-        ica_complain("this is grouping %lld, \"%s\"; `collections groupings` lists all %zu",
-                     (long long)shown->id, ica_collection_grouping_name(shown),
-                     snapshot->groupings->n);
+        ica_complain("showing grouping %lld, \"%s\"; `collections groupings` lists the others",
+                     (long long)shown->id, ica_collection_grouping_name(shown));
     }
     complain(snapshot, settings);
     ica_snapshot_release(snapshot);
