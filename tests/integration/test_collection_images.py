@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """What narrows the images of a collection down, with how many are left, and the map with its groups."""
+import os
 import struct
 
 import server as support
@@ -49,6 +50,15 @@ class Images(CollectionTest):
             self.assertEqual({place[0]: place[3] for place in places}, groups)
             self.assertEqual(server.request("GET", f"{collection}/map?grouping=99").status, 404)
 
+
+    def test_images_have_the_date_of_their_file(self):
+        self.write([("a.png", photo("red", 0))])
+        os.utime(self.photos / "a.png", (0, 1559347200))
+        with self.serve() as server:
+            collection = server.create("all", folder=str(self.photos))
+            server.wait()
+            [image] = server.get(f"{collection}/images")["images"]
+            self.assertEqual((image["taken_at"], image["modified_at"]), (None, "2019-06-01T00:00:00Z"))
 
     def test_pictures_are_asked_for_once(self):
         """Until the file is another one."""

@@ -44,7 +44,7 @@ class SmallServer {
     }
     if (path.includes("/images")) {
       const images = path.includes("problem") ? [{ id: 7, name: "torn.jpg", problem: "It is torn." }]
-        : [{ id: 6, name: "tree.jpg", problem: null }];
+        : [{ id: 6, name: "tree.jpg", problem: null, modified_at: "2019-06-01T00:00:00Z" }];
       return { total: 7, images, next: null };
     }
     return path.endsWith("/decisions") ? { decisions: this.decisions }
@@ -130,11 +130,11 @@ test("a finer stop that yields fewer groups is given up, and the slider ends bef
   assert.equal(collection.finestLevelIndex, collection.levelIndex);
 });
 
-test("archives number folders by group id, and date photos by capture time or else by the export", async () => {
+test("archives number folders by group id, and date photos by capture time or else by their files", async () => {
   const { collection } = await open();
-  collection.images.learn([{ id: 4, name: "dog.jpg", taken_at: "2024-05-06T10:20:30" }]);
+  collection.images.learn([{ id: 4, name: "dog.jpg", taken_at: "2024-05-06T10:20:30",
+    modified_at: "2025-06-01T00:00:00Z" }]);
   globalThis.fetch = async () => new Response("bytes");
-  const start = new Date().getFullYear();
   const years = {};
   for await (const part of exportZipParts(collection, collection.images)) {
     const view = part instanceof Uint8Array && new DataView(part.buffer, part.byteOffset);
@@ -144,7 +144,7 @@ test("archives number folders by group id, and date photos by capture time or el
     }
   }
   assert.equal(years["04 dogs/dog.jpg"], 2024);
-  assert.ok(years["unclustered/tree.jpg"] >= start, JSON.stringify(years));
+  assert.equal(years["unclustered/tree.jpg"], 2019);
 });
 
 test("exports have the names of files", async () => {

@@ -5,11 +5,11 @@ import { originalUrl, previewUrl, sidecarUrl } from "../api/collections.js";
 
 /** A file on the server, which is fetched only by who wants its bytes. */
 class RemoteFile {
-  /** @param {string} url @param {number} size @param {string|null} [takenAt] local time, ISO 8601 */
-  constructor(url, size, takenAt) {
+  /** @param {string} url @param {number} size @param {string} [date] ISO 8601 */
+  constructor(url, size, date) {
     this.url = url;
     this.size = size;
-    this.lastModified = Date.parse(takenAt ?? ""); // the API has no file dates; NaN if unknown
+    this.lastModified = Date.parse(date ?? ""); // NaN if unknown
   }
 
   /** @returns {Promise<Blob>} */
@@ -49,14 +49,18 @@ export class KeptImage {
     return this.record?.height ?? 0;
   }
 
+  get #date() {
+    return this.record?.taken_at ?? this.record?.modified_at;
+  }
+
   get file() {
-    return new RemoteFile(this.original, this.record?.size ?? 0, this.record?.taken_at);
+    return new RemoteFile(this.original, this.record?.size ?? 0, this.#date);
   }
 
   /** What exports bring along. */
   get companions() {
     const path = this.record?.sidecar;
-    return path ? [{ file: new RemoteFile(this.sidecar, 0, this.record?.taken_at), path }] : [];
+    return path ? [{ file: new RemoteFile(this.sidecar, 0, this.#date), path }] : [];
   }
 
   /** The small picture's bytes, or null where there is none. @returns {Promise<Blob|null>} */
