@@ -108,6 +108,22 @@ test("the slider ends where finer levels start to have fewer groups, also after 
   }
 });
 
+test("the slider skips coarser levels that have more groups", () => {
+  let skipped = 0;
+  for (let seed = 1; seed <= 20; seed++) {
+    const collection = fresh({ n: 120, alone: 90, seed });
+    const counts = [...collection.levels.keys()].slice(0, collection.chosenLevelIndex + 1)
+      .filter((level) => !collection.skippedLevels.has(level)).map((level) => {
+        collection.setLevel(level);
+        return collection.clusters.length;
+      });
+    assert.deepEqual(counts, counts.toSorted((a, b) => a - b), `seed ${seed}`);
+    assert.ok(!collection.skippedLevels.has(collection.chosenLevelIndex));
+    skipped += collection.skippedLevels.size;
+  }
+  assert.ok(skipped > 0);
+});
+
 test("without a hierarchy there is one level", () => {
   const collection = new Collection({ ...makeAnswer({ n: 20, alone: 2 }), hierarchy: null });
   assert.deepEqual(collection.levels, [collection.answer.clusters.length]);

@@ -121,6 +121,11 @@ export class Collection extends EventTarget {
     return index;
   }
 
+  /** Levels that the slider leaves out, so that a coarser stop never has more groups. */
+  get skippedLevels() {
+    return this.#cutter.crowdedLevels;
+  }
+
   /** The slider's last stop: finer levels have fewer groups. */
   get finestLevelIndex() {
     const { corrections, level } = this.#state;

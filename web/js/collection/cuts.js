@@ -21,6 +21,7 @@ export class Cutter {
   #central; // rows: the clusters' members one cluster after the other, most central first
   #flagged; // ids
   #clusterOfNode = new Map();
+  #crowded = null;
   #byEvent; // a single photo is a group then, in its place in time
 
   /** @param {import("./answer.js").Answer} answer */
@@ -46,6 +47,21 @@ export class Cutter {
     const { groups, unclustered } = index === this.chosenIndex
       ? this.#chosen() : this.#other(this.levels[index]);
     return { groups: largestFirst(groups), unclustered };
+  }
+
+  /** @returns {Set<number>} coarser levels with more groups than a finer one, as ungrouped images pair up */
+  get crowdedLevels() {
+    if (!this.#crowded) {
+      this.#crowded = new Set();
+      for (let index = this.chosenIndex, most = Infinity; index >= 0; index--) {
+        const count = this.cut(index).groups.length;
+        if (count > most) {
+          this.#crowded.add(index);
+        }
+        most = Math.min(most, count);
+      }
+    }
+    return this.#crowded;
   }
 
   /** @returns {number} the node that has exactly these images, or -1 */

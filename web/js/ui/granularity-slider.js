@@ -9,6 +9,7 @@ export class GranularitySlider extends HTMLElement {
   #words = element("output", { className: "granularity-count" });
   #suggested = element("span", { className: "hint" }, t("wall.suggested"));
   #back;
+  #stops = []; // level indices, by position
   #frame = 0;
   #continued = false; // within one pull of the slider
 
@@ -56,7 +57,7 @@ export class GranularitySlider extends HTMLElement {
   #apply() {
     cancelAnimationFrame(this.#frame);
     this.#frame = 0;
-    const level = Number(this.#range.value);
+    const level = this.#stops[Number(this.#range.value)];
     if (level !== this.#collection.levelIndex) {
       this.#collection.setLevel(level, { continued: this.#continued });
       this.#continued = true;
@@ -65,13 +66,16 @@ export class GranularitySlider extends HTMLElement {
 
   /** Write what the collection says now. */
   draw() {
-    const { levelIndex, chosenLevelIndex, finestLevelIndex, clusters, byEvent } = this.#collection;
+    const { levelIndex, chosenLevelIndex, finestLevelIndex, skippedLevels, clusters, byEvent } = this.#collection;
     const words = plural(byEvent ? "byEvent.count" : "wall.groupCount", clusters.length);
     const suggested = levelIndex === chosenLevelIndex;
     this.#suggested.hidden = !suggested || this.#collection.rearranged;
-    this.#range.max = finestLevelIndex;
-    this.#range.value = levelIndex;
-    this.style.setProperty("--mark", byEvent ? 0 : chosenLevelIndex / Math.max(1, finestLevelIndex));
+    this.#stops = Array.from({ length: finestLevelIndex + 1 }, (_, level) => level)
+      .filter((level) => byEvent || level === levelIndex || !skippedLevels?.has(level));
+    const last = this.#stops.length - 1;
+    this.#range.max = last;
+    this.#range.value = this.#stops.indexOf(levelIndex);
+    this.style.setProperty("--mark", byEvent ? 0 : this.#stops.indexOf(chosenLevelIndex) / Math.max(1, last));
     this.#range.setAttribute("aria-valuetext",
       this.#suggested.hidden ? words : `${words}, ${t("wall.suggested")}`);
     this.#words.value = words;
