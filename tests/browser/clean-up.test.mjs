@@ -78,6 +78,10 @@ pageTest("a camera roll is cleaned up by keyboard", () => `${server.url}#/c/${co
   await assertGood("how to free the space");
 
   await page.reload();
+  await page.getByRole("link", { name: t("wall.groups"), exact: true }).click();
+  await page.getByRole("button", { name: "4 set aside" }).click(); // the groups say where the missing photos are
+  await setAside(4);
+  await page.reload();
   await setAside(4);
   for (const [count, name] of [[2, roll.dark], [2, roll.blurred], [1, roll.burst_blurred], [0, roll.copy]]) {
     await page.keyboard.press("u");

@@ -339,6 +339,7 @@ export default {
     hide: "Hide",
     unhide: "Unhide",
     hiddenCount: { one: "{count} hidden group", other: "{count} hidden groups" },
+    asideCount: { one: "{count} set aside", other: "{count} set aside" },
     did: {
       pin: "Pinned “{title}”",
       unpin: "Unpinned “{title}”",

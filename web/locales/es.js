@@ -346,6 +346,7 @@ export default {
     hide: "Ocultar",
     unhide: "Mostrar de nuevo",
     hiddenCount: { one: "{count} grupo oculto", other: "{count} grupos ocultos" },
+    asideCount: { one: "{count} apartada", other: "{count} apartadas" },
     did: {
       pin: "«{title}» está fijado",
       unpin: "«{title}» ya no está fijado",

@@ -347,6 +347,7 @@ export default {
     hide: "Ocultar",
     unhide: "Mostrar de novo",
     hiddenCount: { one: "{count} grupo oculto", other: "{count} grupos ocultos" },
+    asideCount: { one: "{count} separada", other: "{count} separadas" },
     did: {
       pin: "“{title}” está fixado",
       unpin: "“{title}” não está mais fixado",

@@ -5,19 +5,16 @@
 import * as api from "../api/collections.js";
 import { ApiError } from "../api/client.js";
 import { KeptImages } from "./kept-images.js";
-import { actionOf, groupingBy, lastDone, marksOf, narrowGroups, nextToRedo, placesOf, readGroup }
-  from "./kept-state.js";
+import { readState } from "./kept-reading.js";
+import { actionOf, groupingBy, lastDone, nextToRedo, placesOf } from "./kept-state.js";
 
 /**
  * @typedef {import("./kept-state.js").KeptGroup} KeptGroup
  * @typedef {import("./kept-state.js").Action} Action
- * @typedef {{collection: api.Collection, grouping: api.Grouping, groups: KeptGroup[], loose: string[],
- *   problems: {file: string, reason: string}[], decisions: api.MadeDecision[], role: api.Role}} State
- *   all of one revision
+ * @typedef {import("./kept-reading.js").State} State
  */
 
 const NAMED_LOOSE = 100; // images in no group that the wall shows with their names
-const READINGS = 5; // attempts to read all at one revision while somebody else changes it
 const SETTLE_MS = 350; // after the slider's last move
 const REGROUPING = ["move", "merge", "undo", "redo"];
 const AFTER_GROUPING = ["describing", "mapping"]; // stages of a job in which its groups may be stored
@@ -161,6 +158,11 @@ export class KeptCollection extends EventTarget {
 
   get hiddenCount() {
     return this.#state.groups.filter(({ hidden }) => hidden).length;
+  }
+
+  /** How many images Clean up has set aside; no group shows them. */
+  get asideCount() {
+    return this.#state.asideCount;
   }
 
   get unclustered() {
@@ -692,31 +694,5 @@ export class KeptCollection extends EventTarget {
         ({ ...this.image(id), cluster, group, nearest: undefined, copies: undefined, description: undefined }))),
       errors: this.errors.map(({ file, reason }) => ({ file: nameOf(file), reason })),
     };
-  }
-}
-
-/**
- * Read everything that the page shows, at one revision.
- * @param {string} id
- * @param {number} [wanted] a grouping; the first one is read if there is no such grouping
- * @param {api.How} [how]
- * @returns {Promise<State & {records: api.Image[]}>}
- */
-async function readState(id, wanted, how) {
-  for (let attempt = 1; ; attempt++) {
-    const collection = await api.collection(id, how);
-    const grouping = collection.groupings.find((one) => one.id === wanted) ?? collection.groupings[0];
-    const [{ groups, ungrouped, revision }, unread, decisions, role] = await Promise.all([
-      api.allGroups(id, { ...how, grouping: grouping.id }),
-      api.allImages(id, { problem: true }, how), api.decisions(id, how), api.role(id, how)]);
-    if (revision === collection.revision || attempt === READINGS) {
-      const marks = marksOf(decisions);
-      const isShown = (/** @type {number} */ image) => !marks.get(image)?.aside;
-      const shown = narrowGroups(groups, isShown).map(readGroup);
-      const problems = unread.filter(({ problem }) => problem) // others are no images at all
-        .map((image) => ({ file: String(image.id), reason: image.problem ?? "" }));
-      const loose = ungrouped.filter(isShown).map(String);
-      return { collection, grouping, groups: shown, loose, problems, decisions, role, records: unread };
-    }
   }
 }

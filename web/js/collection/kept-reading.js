@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+// Reads a consistent state of a collection from the server.
+
+import * as api from "../api/collections.js";
+import { marksOf, narrowGroups, readGroup } from "./kept-state.js";
+
+/**
+ * @typedef {{collection: api.Collection, grouping: api.Grouping, groups: import("./kept-state.js").KeptGroup[],
+ *   loose: string[], asideCount: number, problems: {file: string, reason: string}[],
+ *   decisions: api.MadeDecision[], role: api.Role}} State  all of one revision
+ */
+
+const READINGS = 5; // attempts to read all at one revision while somebody else changes it
+
+/**
+ * Read everything that the page shows, at one revision.
+ * @param {string} id
+ * @param {number} [wanted] a grouping; the first one is read if there is no such grouping
+ * @param {api.How} [how]
+ * @returns {Promise<State & {records: api.Image[]}>}
+ */
+export async function readState(id, wanted, how) {
+  for (let attempt = 1; ; attempt++) {
+    const collection = await api.collection(id, how);
+    const grouping = collection.groupings.find((one) => one.id === wanted) ?? collection.groupings[0];
+    const [{ groups, ungrouped, revision }, unread, decisions, role] = await Promise.all([
+      api.allGroups(id, { ...how, grouping: grouping.id }),
+      api.allImages(id, { problem: true }, how), api.decisions(id, how), api.role(id, how)]);
+    if (revision === collection.revision || attempt === READINGS) {
+      const marks = marksOf(decisions);
+      const isShown = (/** @type {number} */ image) => !marks.get(image)?.aside;
+      const shown = narrowGroups(groups, isShown).map(readGroup);
+      const problems = unread.filter(({ problem }) => problem) // others are no images at all
+        .map((image) => ({ file: String(image.id), reason: image.problem ?? "" }));
+      const loose = ungrouped.filter(isShown).map(String);
+      const asideCount = [...groups.flatMap(({ members }) => members), ...ungrouped]
+        .filter((image) => !isShown(image)).length;
+      return { collection, grouping, groups: shown, loose, asideCount, problems, decisions, role, records: unread };
+    }
+  }
+}
