@@ -96,7 +96,7 @@ export interface components {
             agreement: components["schemas"]["Agreement"];
             /** @description Corresponding groups; null if a group has no counterpart. */
             groups: {
-                /** @description If `after` is null: the group that took more than half of this group's images, if any. */
+                /** @description The group that took more than half of this group's images in a merge. It equals `after` if other groups brought at least as many images as this one. */
                 merged_into: number | null;
                 /** @description The number of images that went to `merged_into`. */
                 merged_images: number;
@@ -316,6 +316,8 @@ export interface components {
             height: number;
             /** @description Local time of the camera. */
             taken_at: string | null;
+            /** @description When the file was last modified, or uploaded; ISO 8601 in UTC. */
+            modified_at: string;
             /** @description Make and model. */
             camera: string | null;
             /** @description Where it was taken, WGS 84. The names are from GeoNames, and null on the open sea. */

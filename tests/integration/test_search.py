@@ -97,7 +97,7 @@ class SearchTest(unittest.TestCase):
         query = ("search", "--image", SAMPLES / "mug-2.jpg", "photos", "-n", "2")
         table = self.works(*query).decode()
         self.assertRegex(table, r"^ 1\.000  photos/mug-2\.jpg\n")
-        self.assertIn(f"The nearest 2 of 10 images, by {MODEL}@1.", table)
+        self.assertIn(f"Top 2 of 10 images, ranked by {MODEL}@1.", table)
         lines = [json.loads(l) for l in self.works(*query, "-f", "ndjson").splitlines()]
         self.assertEqual(lines[0]["image_id"], "photos/mug-2.jpg")
         self.assertEqual(len(lines), 2)

@@ -101,7 +101,7 @@ class WithoutDownload(TextSearch):
         self.assertEqual(self.found("champiñones"), ["mushroom"] * 5)
         self.assertEqual(sorted(self.found("mugs or mushrooms")), ["mug"] * 5 + ["mushroom"] * 5)
         self.assertEqual(self.found("giraffe"), [])
-        self.assertIn("None of 10 images matches", self.run_search("giraffe").stdout)
+        self.assertIn("None of the 10 images matches", self.run_search("giraffe").stdout)
         self.assertEqual(len(self.found("giraffe", "--threshold", "0")), 10)
         self.assertEqual(self.found("mug", "--threshold", "1"), [])
 

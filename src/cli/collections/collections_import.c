@@ -49,7 +49,7 @@ static enum ica_status put_images(struct listing *listing, const struct ica_name
         size_t image = found->items[i];
         const char *before = ica_grouping_import_group_of(listing->import, image);
         if (before && strcmp(before, group) != 0 && listing->n_relabelled++ < MAX_NAMED) {
-            ica_complain("%s is listed as \"%s\" and as \"%s\"; the last one counts",
+            ica_complain("%s is listed as \"%s\" and as \"%s\"; using the last one",
                          images->items[image].path, before, group);
         }
         status = ica_grouping_import_put(listing->import, images->numbers[image], group, name, err);

@@ -127,7 +127,7 @@ static enum ica_status append_summary(const struct ica_search_answer *answer,
     const struct ica_model *model = answer->refiner ? answer->refiner : answer->model;
     const struct ica_search_filters *filters = answer->filters;
     if (filters->n > 0 && filters->n_passing == 0) {
-        return ica_buffer_printf(out, err, "None of %zu images passes the filters.\n",
+        return ica_buffer_printf(out, err, "None of the %zu images matches the filters.\n",
                                  answer->n_searched);
     }
     if (filters->n > 0 && !*filters->content) {
@@ -139,9 +139,10 @@ static enum ica_status append_summary(const struct ica_search_answer *answer,
     size_t n_compared = filters->n > 0 ? filters->n_passing : answer->n_searched;
     if (answer->n_results == 0 && answer->words) {
         return ica_buffer_printf(
-            out, err, "None of %zu images matches. --threshold 0 shows the nearest.\n", n_compared);
+            out, err, "None of the %zu images matches. --threshold 0 shows the closest.\n",
+            n_compared);
     }
-    return ica_buffer_printf(out, err, "\nThe nearest %zu of %zu images, by %s@%s.\n",
+    return ica_buffer_printf(out, err, "\nTop %zu of %zu images, ranked by %s@%s.\n",
                              answer->n_results, n_compared, model->name, model->version);
 }
 

@@ -27,7 +27,7 @@ static enum ica_status read_file(struct ica_file_source *self, size_t file, stru
         size_t wanted = rest < (off_t)sizeof chunk ? (size_t)rest : sizeof chunk;
         ssize_t got = pread(spool->fd, chunk, wanted, at);
         if (got == 0 || (got < 0 && errno != EINTR)) {
-            return ica_error_set(err, ICA_EIO, "The file cannot be read again.");
+            return ica_error_set(err, ICA_EIO, "Cannot read the uploaded file back.");
         }
         if (got > 0) {
             status = ica_buffer_append(out, chunk, (size_t)got, err);

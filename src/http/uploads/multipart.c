@@ -31,11 +31,11 @@ enum ica_status ica_multipart_init(struct ica_multipart *parser, struct ica_slic
     enum ica_status status = ica_header_param(content_type, "boundary", &boundary, &found, err);
     if (!status && (!found || boundary.size == 0)) {
         status = ica_error_set(err, ICA_EINVALID,
-                               "The Content-Type names no boundary between the parts.");
+                               "The multipart Content-Type has no boundary parameter.");
     } else if (!status && (boundary.size > ICA_MAX_MULTIPART_BOUNDARY ||
                            memchr(boundary.data, '\r', boundary.size))) {
         status = ica_error_set(err, ICA_EINVALID,
-                               "The boundary between the parts may have %d characters at most.",
+                               "The multipart boundary must be at most %d characters long.",
                                ICA_MAX_MULTIPART_BOUNDARY);
     }
     if (!status) {
@@ -198,7 +198,7 @@ static enum ica_status feed_boundary(struct ica_multipart *parser, uint8_t byte,
         parser->state = ICA_MULTIPART_HEADERS;
     } else if (dash ? line->size > 1 : byte != ' ' && byte != '\t' && byte != '\r') {
         return ica_error_set(err, ICA_EINVALID,
-                             "The form is not well formed: a boundary is followed by other text.");
+                             "Malformed multipart body: unexpected text after a boundary.");
     }
     return ICA_OK;
 }
@@ -295,5 +295,5 @@ enum ica_status ica_multipart_end(const struct ica_multipart *parser, struct ica
         return ICA_OK;
     }
     return ica_error_set(err, ICA_EINVALID,
-                         "The form ends early: its closing boundary did not come.");
+                         "The multipart body is truncated: its closing boundary is missing.");
 }

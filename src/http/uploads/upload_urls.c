@@ -25,7 +25,7 @@ static enum ica_status take(void *context, const char *url, struct ica_buffer *c
     if (fetching->taken_bytes > limit) {
         upload->limit = limit;
         return ica_error_set(err, ICA_ETOOLARGE,
-                             "The images are larger together than the limit of %s.",
+                             "The total size of the images exceeds the limit of %s.",
                              ica_size_text(limit).text);
     }
     upload->refusal = *failure;
