@@ -17,7 +17,7 @@ static void top(struct ica_page *page, const struct ica_search_answer *answer)
     ica_page_head(page);
     title(page, answer);
     ica_page_html(page, "</h1></header>\n<main>\n<section class=\"wide\"><div class=\"title\">"
-                        "<h2>The nearest ");
+                        "<h2>Top ");
     ica_page_number(page, answer->n_results);
     ica_page_html(page, " of ");
     ica_page_number(page, answer->n_searched);
