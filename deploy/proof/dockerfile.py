@@ -26,7 +26,11 @@ class Instruction:
         return self.exec_form() or self.text.split()
 
     def exec_form(self):
-        return json.loads(self.text) if self.text.startswith("[") else None
+        """As in Docker, invalid JSON is the shell form: RUN [ -f x ] || make"""
+        try:
+            return json.loads(self.text) if self.text.startswith("[") else None
+        except json.JSONDecodeError:
+            return None
 
     def argv(self):
         """What is to be executed, in either form."""

@@ -98,6 +98,10 @@ class DockerTest(unittest.TestCase):
         self.assertEqual(list(theirs), list(self.service))
         self.assertEqual(theirs["tmpfs"], self.service["tmpfs"])
 
+    def test_a_command_that_starts_with_a_bracket_goes_to_the_shell(self):
+        for text, argv in (('[ "$A" = 1 ] || b', ["/bin/sh", "-c", '[ "$A" = 1 ] || b']), ('["a", "b"]', ["a", "b"])):
+            self.assertEqual(dockerfile.Instruction(1, "RUN", {}, text).argv(), argv)
+
     def test_readers_refuse_what_they_do_not_know(self):
         with self.assertRaises(dockerfile.DockerfileError):
             dockerfile.parse("FROM debian:12\nONBUILD RUN x\n")
