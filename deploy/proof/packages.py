@@ -75,6 +75,7 @@ def check_packages_of_image(report, stage, deb):
     depends = roots.call("dpkg-deb", "-f", deb, "Depends")
     wanted = {word.split()[0] for word in depends.split(",")}
     wanted -= {"libc6", "libgcc-s1", "libstdc++6", "zlib1g"}  # part of every Debian
+    wanted -= {"procps"}  # not linked: the systemd service reloads with its kill
     listed = {word for step in stage.instructions if step.keyword == "RUN"
               for word in step.text.split() if re.fullmatch(r"lib[\w.+-]+", word)}
     report.check("the image has the packages that the program is linked with", listed == wanted,

@@ -5,10 +5,9 @@
 //   ICA_TEST_PHOTOS=DIR        the JPEG files that they show, else the project's samples
 //   ICA_MODELS_DIR=DIR         a model store with SigLIP
 //   ICA_TEST_SCREENSHOTS=DIR   where they go, else docs/images/
-//   ICA_DEPLOY_LOG=FILE        what deploy/prove.py printed: makes the picture of the deployment too
 
 import { execFileSync } from "node:child_process";
-import { readFileSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 
@@ -157,32 +156,7 @@ async function search(name) {
   scratch.remove();
 }
 
-/** A terminal with the lines of a log that say how a check went, and its headings. */
-async function terminal(name, log) {
-  const shown = readFileSync(log, "utf8").split("\n")
-    .filter((line) => /^(ok|skip|FAIL|==|\d+ passed)/.test(line));
-  const page = await (await browser()).newPage({ viewport: { width: 1000, height: 1000 } });
-  await page.setContent(`<style>
-    body { margin: 0; display: inline-block; background: #fff; padding: 20px; }
-    pre { margin: 0; padding: 18px 24px; border-radius: 14px; background: #14181a; color: #e9ecea;
-          font: 13px/1.5 "DejaVu Sans Mono", monospace; max-width: 900px; white-space: pre-wrap; }
-    b { color: #7fcabd; }
-  </style><pre></pre>`);
-  await page.locator("pre").evaluate((pre, lines) => {
-    for (const line of ["$ sudo deploy/prove.py", ...lines]) {
-      const node = document.createElement(/^(==|\$|\d)/.test(line) ? "b" : "span");
-      node.textContent = `${line}\n`;
-      pre.append(node);
-    }
-  }, shown);
-  await page.locator("body").screenshot({ path: join(OUT, name) });
-  await page.close();
-}
-
 try {
-  if (process.env.ICA_DEPLOY_LOG) {
-    await terminal("deployment.png", process.env.ICA_DEPLOY_LOG);
-  }
   await compose("web-results.png", [await atResults(DESK, wall)], { scale: 0.6, colour: "#fff" });
   await compose("web-phone.png", [await chosen(), await working(), await atResults(PHONE, wall)],
     { scale: 0.8, colour: "#fff" });
