@@ -96,7 +96,7 @@ export interface components {
             agreement: components["schemas"]["Agreement"];
             /** @description Corresponding groups; null if a group has no counterpart. */
             groups: {
-                /** @description The group that took more than half of this group's images in a merge. It equals `after` if other groups brought at least as many images as this one. */
+                /** @description The group that took more than half of this group's images in a merge. It equals `after` if other groups brought more than half as many images as this one. */
                 merged_into: number | null;
                 /** @description The number of images that went to `merged_into`. */
                 merged_images: number;

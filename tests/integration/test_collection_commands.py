@@ -66,13 +66,15 @@ class CollectionCommands(CollectionTest):
     def test_merges_are_reported_as_merges(self):
         self.command("regroup", "photos", "--name", "one", "--strategy", "kmeans", "--clusters", 1)
         self.assertRegex(self.command("compare", "photos", 1, "one"),
-                         r"(?s)1 group merged; 0 of \d+ images moved.* 5  .+ \(5\)  merged into  .+ \(11\)\n")
+                         r"(?s)2 groups merged; 0 of \d+ images moved.* 6  .+ \(6\)  merged into  .+ \(11\)\n"
+                         r" +5  .+ \(5\)  merged into  .+ \(11\)\n")
         compared = json.loads(self.command("compare", "photos", 1, "one", "-f", "json"))
         with self.serve() as server:
             collection = server.get("/v1/collections")["collections"][0]["id"]
             response = server.get(f"/v1/collections/{collection}/comparison?before=1&after=2")
         for found in (compared, response):
             kept, merged = found["groups"]
+            self.assertEqual((kept["merged_into"], kept["merged_images"]), (kept["after"], 6))
             self.assertEqual((merged["before"], merged["after"], merged["merged_into"], merged["merged_images"]),
                              (1, None, kept["after"], 5))
             self.assertEqual((found["merged"], len(found["moved"])), (found["moved"], 5))

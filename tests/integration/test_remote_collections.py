@@ -43,7 +43,7 @@ class RemoteCollections(CollectionTest):
         self.ask("add", self.photos, "--strategy", "kmeans", "--clusters", "1")
         self.assertIn("in 2 groups", self.ask("regroup", "photos", "--strategy", "kmeans", "--clusters", "2"))
         self.ask("regroup", "photos", "--name", "one", "--strategy", "kmeans", "--clusters", "1")
-        self.assertIn("1 group merged; 0 of 7 images moved", self.ask("compare", "photos", 1, 2))
+        self.assertIn("2 groups merged; 0 of 7 images moved", self.ask("compare", "photos", 1, 2))
         split = self.ask("split", "photos", "red-0.png", "--grouping", 2)
         only = re.search(r"(\d+) +6 ", split).group(1)
         self.assertRegex(self.ask("rename", "photos", only, "Rest", "--grouping", 2), r" 6  Rest ")

@@ -147,8 +147,8 @@ static void list_moved(struct ica_regrouped *regrouped, const struct numbered *b
     }
 }
 
-/* Which of the groups in a merge of equals continues is chance, so all count as merged. */
-static void mark_outnumbered(struct ica_regrouped *regrouped, const struct numbered *before,
+/* Which of the groups of similar size continues in a merge is chance, so all count as merged. */
+static void mark_even_merges(struct ica_regrouped *regrouped, const struct numbered *before,
                              const struct numbered *after, const int64_t *ids,
                              const struct fate *fates)
 {
@@ -160,10 +160,10 @@ static void mark_outnumbered(struct ica_regrouped *regrouped, const struct numbe
     }
     for (size_t a = 0; a < after->n_groups; a++) {
         struct ica_group_match *match = &matches[a];
-        bool is_outnumbered = match->before >= 0 && match->n_merged >= match->n_shared &&
-                              2 * match->n_shared > fates[ids[a]].n_images;
-        match->merged_into = is_outnumbered ? match->after : ICA_NO_CLUSTER;
-        match->n_merged = is_outnumbered ? match->n_shared : 0;
+        bool is_even = match->before >= 0 && 2 * match->n_merged > match->n_shared &&
+                       2 * match->n_shared > fates[ids[a]].n_images;
+        match->merged_into = is_even ? match->after : ICA_NO_CLUSTER;
+        match->n_merged = is_even ? match->n_shared : 0;
     }
 }
 
@@ -192,7 +192,7 @@ enum ica_status ica_regrouped_find(const int64_t *before, const int64_t *after, 
         find_targets(&old, &new, n, fates);
         list_matches(regrouped, &old, &new, ids, fates);
         list_moved(regrouped, &old, &new, ids, fates, n);
-        mark_outnumbered(regrouped, &old, &new, ids, fates);
+        mark_even_merges(regrouped, &old, &new, ids, fates);
     } else {
         ica_regrouped_clear(regrouped);
     }

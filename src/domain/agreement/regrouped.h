@@ -14,8 +14,8 @@ struct ica_group_match {
     int64_t after;
     size_t n_shared; /* images in both */
     /* Of a merged group: the one that took more than half of its images, and how many. Otherwise
-     * negative, and 0. A group that is continued counts as merged only if other groups brought at
-     * least as many images as it did. */
+     * negative, and 0. A group that is continued counts as merged only if other groups brought
+     * more than half as many images as it did. */
     int64_t merged_into;
     size_t n_merged;
 };
