@@ -95,11 +95,10 @@ static enum ica_merit compare(const struct ica_result_image *a, const struct ica
 
 /* ---- Names ---- */
 
-static const char *name_of(const struct ica_result_image *image)
+static const char *name_of(const char *path)
 {
-    const char *path = image->id ? image->id : "";
-    const char *slash = strrchr(path, '/');
-    return slash ? slash + 1 : path;
+    const char *slash = path ? strrchr(path, '/') : NULL;
+    return slash ? slash + 1 : path ? path : "";
 }
 
 /* "IMG (1).jpg", "IMG - Copy.jpg", "Copy of IMG.jpg" */
@@ -123,7 +122,7 @@ static bool is_derived(const char *longer, const char *name)
            strchr(" -_(~", longer[stem]);
 }
 
-static bool is_plainer(const struct ica_result_image *a, const struct ica_result_image *b)
+bool ica_has_simpler_name(const char *a, const char *b)
 {
     const char *x = name_of(a);
     const char *y = name_of(b);
@@ -154,7 +153,8 @@ static bool is_preferred(const struct ica_result_image *a, const struct ica_resu
     if (compare(a, b, &better) < ICA_N_MERITS) {
         return better;
     }
-    return is_plainer(a, b) != is_plainer(b, a) ? is_plainer(a, b) : a < b;
+    bool is_simpler = ica_has_simpler_name(a->id, b->id);
+    return is_simpler != ica_has_simpler_name(b->id, a->id) ? is_simpler : a < b;
 }
 
 struct ica_best_copy ica_best_copy(const struct ica_result *result, size_t s)

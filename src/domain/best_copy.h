@@ -54,4 +54,8 @@ void ica_copy_fates(const struct ica_result *result, size_t s, bool follows_choi
 struct ica_best_copy ica_copy_to_keep(const struct ica_result *result, size_t s,
                                       const struct ica_copy_fate fates[]);
 
+/* Whether the path `b` is named like a copy of `a`: "IMG (1).jpg" of "IMG.jpg". Either may be NULL.
+ */
+bool ica_has_simpler_name(const char *a, const char *b);
+
 #endif

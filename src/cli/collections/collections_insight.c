@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "application/collections/derived/folder_labels.h"
+#include "application/collections/derived/outliers.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "cli/collections/collection_verbs.h"
@@ -172,15 +173,12 @@ static enum ica_status append_labels(struct ica_buffer *out, const struct ica_sn
     return status;
 }
 
-/* An image that resembles no label at all is not among the doubts. */
+/* The list of mislabelled images omits those that resemble no label at all. */
 static void mention_junk(const struct ica_collection_command *command,
                          const struct ica_snapshot *snapshot)
 {
-    size_t n = 0;
-    for (size_t i = 0; i < snapshot->images->n; i++) {
-        n += ica_quality_is_junk(&snapshot->images->items[i].quality);
-    }
-    if (n > 0 && ica_junk_stands_out(n, snapshot->images->n)) {
+    size_t n = ica_outliers_count_junk(snapshot->images);
+    if (n > 0) {
         ica_complain("%zu %s blank or unlike all others: see `collections outliers %s`", n,
                      n == 1 ? "image is" : "images are", command->arguments[0]);
     }

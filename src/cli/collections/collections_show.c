@@ -14,6 +14,7 @@
 #include "cli/folders.h"
 #include "cli/interrupt.h"
 #include "cli/listing.h"
+#include "domain/best_copy.h"
 
 #define MAX_TABLE_BYTES  ((size_t)64 << 20)
 #define MIN_NAME_COLUMNS 36
@@ -24,7 +25,7 @@
 
 /* ---- The table of groups --------------------------------------------------------------------- */
 
-/* The shortest path among member `*m` and the identical files that follow it, so that a copy is not
+/* The simplest name among member `*m` and the identical files that follow it, so that a copy is not
  * shown next to its original. Advances `*m` to the last of them. */
 static const char *example_path(const struct ica_snapshot *snapshot,
                                 const struct ica_decided_group *group, size_t *m)
@@ -34,7 +35,7 @@ static const char *example_path(const struct ica_snapshot *snapshot,
     while (*m + 1 < group->n_members &&
            strcmp(images[group->members[*m + 1]].sha256, best->sha256) == 0) {
         const struct ica_collection_image *copy = &images[group->members[++*m]];
-        best = strlen(copy->path) < strlen(best->path) ? copy : best;
+        best = ica_has_simpler_name(copy->path, best->path) ? copy : best;
     }
     return best->path;
 }

@@ -30,7 +30,7 @@ export async function readState(id, wanted, how) {
       const marks = marksOf(decisions);
       const isShown = (/** @type {number} */ image) => !marks.get(image)?.aside;
       const shown = narrowGroups(groups, isShown).map(readGroup);
-      const problems = unread.filter(({ problem }) => problem) // others are no images at all
+      const problems = unread.filter(({ problem }) => problem) // the rest are not image files
         .map((image) => ({ file: String(image.id), reason: image.problem ?? "" }));
       const loose = ungrouped.filter(isShown).map(String);
       const asideCount = [...groups.flatMap(({ members }) => members), ...ungrouped]

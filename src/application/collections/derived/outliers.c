@@ -178,13 +178,13 @@ static double score_of(const struct finder *finder, size_t image)
     return is_junk(finder, image) ? 1 : finder->ratings[image].score;
 }
 
-static bool junk_stands_out(const struct ica_snapshot_images *images)
+size_t ica_outliers_count_junk(const struct ica_snapshot_images *images)
 {
     size_t n_junk = 0;
     for (size_t i = 0; i < images->n; i++) {
         n_junk += ica_quality_is_junk(&images->items[i].quality);
     }
-    return ica_junk_stands_out(n_junk, images->n);
+    return ica_junk_stands_out(n_junk, images->n) ? n_junk : 0;
 }
 
 static bool is_wanted(const struct finder *finder, size_t image)
@@ -248,7 +248,7 @@ enum ica_status ica_outliers_find(struct ica_collections *collections,
     struct finder finder = {.collections = collections,
                             .snapshot = snapshot,
                             .query = query,
-                            .junk_stands_out = junk_stands_out(snapshot->images),
+                            .junk_stands_out = ica_outliers_count_junk(snapshot->images) > 0,
                             .fit.groups = &snapshot->groups[query->grouping]};
     *n = 0;
     if (finder.fit.groups->n_groups == 0) {

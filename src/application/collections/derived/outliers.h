@@ -33,4 +33,7 @@ enum ica_status ica_outliers_find(struct ica_collections *collections,
                                   const struct ica_outlier_query *query, struct ica_outlier out[],
                                   size_t *n, struct ica_error *err) ICA_MUST_CHECK;
 
+/* The number of foreign and blank images; 0 if they are too many to be outliers. */
+size_t ica_outliers_count_junk(const struct ica_snapshot_images *images);
+
 #endif
