@@ -105,7 +105,8 @@ static enum ica_status apply_filter(struct ica_collections *collections, const c
     }
     if (selection.text.content) {
         return ica_error_set(err, ICA_EINVALID,
-                             "\"filter\" takes only dates and places, such as \"Portugal 2024\".");
+                             "\"filter\" takes only dates and places, such as \"Portugal 2024\". A "
+                             "place is recognised only if the collection has a photo from there.");
     }
     out->n = ica_numbers_sort_unique(out->items, filters->n_passing);
     return ICA_OK;
