@@ -98,21 +98,15 @@ static bool are_equal(struct ica_note a, struct ica_note b)
     return a.size == b.size && memcmp(a.text, b.text, b.size) == 0;
 }
 
-static bool has_keyword(const char *notes, struct ica_note wanted)
-{
-    struct ica_note note = ica_notes_next(ica_notes_title(notes));
-    while (note.text && !are_equal(note, wanted)) {
-        note = ica_notes_next(note);
-    }
-    return note.text != NULL;
-}
-
+/* Whether `a` has the title and every further line of `b`. */
 static bool has_notes(const char *a, const char *b)
 {
-    struct ica_note note = ica_notes_title(b);
-    bool has_all = note.size == 0 || are_equal(ica_notes_title(a), note);
-    for (note = ica_notes_next(note); note.text && has_all; note = ica_notes_next(note)) {
-        has_all = has_keyword(a, note);
+    const struct ica_note title = ica_notes_title(b);
+    bool has_all = title.size == 0 || are_equal(ica_notes_title(a), title);
+    for (const char *end = b ? b + title.size : ""; has_all && *end && end[1];) {
+        size_t length = 1 + strcspn(end + 1, "\n");
+        has_all = a && memmem(a, strlen(a), end, length + 1); /* with both line feeds */
+        end += length;
     }
     return has_all;
 }
@@ -132,7 +126,7 @@ bool ica_copy_has_metadata_of(const struct ica_result_image *a, const struct ica
     return has_date(&a->info, &b->info) && has_text(x->camera, y->camera) &&
            has_text(x->lens, y->lens) && (y->rating == 0 || x->rating == y->rating) &&
            (!y->has_place || ica_photo_distance_km(x, y->latitude, y->longitude) < SAME_PLACE_KM) &&
-           has_notes(a->notes, b->notes);
+           (y->traits & ~x->traits) == 0 && has_notes(a->notes, b->notes);
 }
 
 bool ica_copy_has_companions_of(const struct ica_result_image *a, const struct ica_result_image *b)
@@ -171,11 +165,13 @@ static bool has_format_for(const struct ica_result_image *a, const struct ica_re
            !is_format(b, "svg") && !is_format(b, "gif");
 }
 
-/* A larger file may be less compressed, or hold what is not read, such as a motion photo's film. */
+/* A larger file may be less compressed, or hold what is not read, such as a depth map. Embedded
+ * videos are not compared, so they give way only to identical files. */
 static bool has_picture_of(const struct ica_result_image *a, const struct ica_result_image *b)
 {
     return !ica_copies_are_versions(a, b) && !a->info.incomplete && pixels_of(a) >= pixels_of(b) &&
-           !ica_copy_is_sharper(b, a) && has_format_for(a, b) && a->file_bytes >= b->file_bytes;
+           !ica_copy_is_sharper(b, a) && has_format_for(a, b) && a->file_bytes >= b->file_bytes &&
+           !(b->info.facts.traits & ICA_TRAIT_VIDEO);
 }
 
 bool ica_copy_replaces(const struct ica_result_image *a, const struct ica_result_image *b)

@@ -22,7 +22,7 @@ bool ica_copies_are_versions(const struct ica_result_image *a, const struct ica_
 /* Whether `b` is blurred compared with `a`, or has more pixels only because it was enlarged. */
 bool ica_copy_is_sharper(const struct ica_result_image *a, const struct ica_result_image *b);
 
-/* Whether `a` has the date, camera, lens, place, stars, title and keywords that `b` has. */
+/* Whether `a` has the date, camera, lens, place, stars, traits and notes that `b` has. */
 bool ica_copy_has_metadata_of(const struct ica_result_image *a, const struct ica_result_image *b);
 
 /* Whether `a` has an identical related file for each one of `b`. */

@@ -28,6 +28,7 @@ struct ica_decode_request {
     size_t size_bytes;
     bool header_only; /* fill `info` alone, without XMP, of raw photos and drawings just the format;
                          the file's beginning may be enough for that */
+    bool metadata_only;        /* fill `info` and `notes` from the whole file, without its pixels */
     struct ica_crop crop;      /* the model's resize rule */
     bool exact;                /* decode at full size and resize once, as PyTorch's transforms do;
                                   else what is large may be shrunk while it is read, in less time */

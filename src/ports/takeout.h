@@ -17,6 +17,8 @@ struct ica_takeout_facts {
     double longitude;
     char file_name[ICA_MAX_NOTE_BYTES]; /* of the photo, before Takeout shortened it */
     char description[ICA_MAX_NOTE_BYTES];
+    struct ica_note_lines people; /* their names, as remarks */
+    unsigned traits;              /* enum ica_photo_trait */
 };
 
 /* False if the bytes are too many, no JSON, or do not describe a photo. */

@@ -66,7 +66,7 @@ static void test_reads_what_programs_write(void **state)
         int rating;
         const char *notes;
     } expected[] = {
-        {"2023:07:01 18:30:00", "+02:00", "", 47.37, 5, "\nZürich\nAnna & Ben\n"},
+        {"2023:07:01 18:30:00", "+02:00", "", 47.37, 5, "\n Am See\nZürich\nAnna & Ben\n"},
         {"2021:03:04 05:06:07", "", "Panasonic DMC-FZ8", 47.37, 3,
          "Am See\ncolours\nVierecke <4>\nZürich\nAnna\n"},
         {"2022:08:14 07:15:02", "", "NIKON Z 6", 0, -1, "\nanimals\nheron\n"},
@@ -98,7 +98,7 @@ static void test_counts_more_than_the_photo(void **state)
     assert_string_equal(info.taken_at, "2023:07:01 18:30:00");
     assert_string_equal(info.facts.camera, "Canon EOS 80D");
     assert_int_equal(info.facts.rating, 5);
-    assert_string_equal(notes, "\nZürich\nAnna & Ben\n");
+    assert_string_equal(notes, "\n Am See\nZürich\nAnna & Ben\n");
     free(notes);
     ica_buffer_clear(&sidecar);
 }

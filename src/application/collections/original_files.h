@@ -26,6 +26,14 @@ enum ica_status ica_original_files_read(const struct ica_original_files *files,
                                         struct ica_buffer *out,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
+/* Read an image's file and decode it. The request gets its bytes and the model's crop. `out` starts
+ * all zero, and is to be cleared whatever is returned. */
+enum ica_status ica_original_files_decode(const struct ica_original_files *files,
+                                          const struct ica_collection_image *image,
+                                          struct ica_decode_request request,
+                                          struct ica_decoded *out,
+                                          struct ica_error *err) ICA_MUST_CHECK;
+
 /* Accepts an all-zero struct. */
 void ica_original_files_close(struct ica_original_files *files);
 

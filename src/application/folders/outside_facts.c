@@ -21,17 +21,6 @@ static bool is_title_of(const char *title, const char *path, size_t n_bytes)
     return true;
 }
 
-static void take_title(const char *title, char **notes)
-{
-    if (*title && ica_notes_title(*notes).size == 0) {
-        char *with_title = ica_notes_new(title, *notes ? *notes + 1 : "");
-        if (with_title) {
-            free(*notes);
-            *notes = with_title;
-        }
-    }
-}
-
 static void take_takeout(const struct ica_takeout_facts *facts, struct ica_image_info *info,
                          char **notes)
 {
@@ -43,7 +32,10 @@ static void take_takeout(const struct ica_takeout_facts *facts, struct ica_image
     if (!info->facts.has_place) {
         ica_photo_take_place(&info->facts, facts->latitude, facts->longitude);
     }
-    take_title(facts->description, notes);
+    info->facts.traits |= facts->traits;
+    char *more = ica_notes_new(facts->description, facts->people.text);
+    ica_notes_complete(notes, more);
+    free(more);
 }
 
 void ica_outside_facts_take_xmp(const struct ica_sidecar *sidecar, const struct ica_buffer *content,

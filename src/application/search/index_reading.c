@@ -52,6 +52,7 @@ static bool decode(const struct ica_index_update *update, const char *path, size
             .bytes = content.data,
             .size_bytes = content.size,
             .header_only = header_only,
+            .metadata_only = true,
             .crop = update->engine->embedder->model.crop,
         };
         good = ica_decoder_decode(update->engine->decoder, &request, out, NULL) == ICA_OK;

@@ -47,6 +47,9 @@ struct ica_sent_sidecar {
     enum ica_sidecar_naming naming;
 };
 
+/* The `facts_stamp` of an image whose metadata an earlier version read only in part. */
+#define ICA_OUTDATED_FACTS (-1)
+
 /* Texts are borrowed. */
 struct ica_collection_image {
     int64_t number;   /* > 0 */

@@ -12,6 +12,12 @@
 #define TAG_EXIF_DIRECTORY 0x8769
 #define TAG_GPS_DIRECTORY  0x8825
 #define TAG_RATING         0x4746
+#define TAG_RENDERING      0xa401
+#define TAG_EXPOSURE_MODE  0xa402
+
+#define AUTO_BRACKET       2 /* an exposure mode */
+#define APPLE_HDR          3 /* renderings: the two files of an HDR shot whose original is kept */
+#define APPLE_HDR_ORIGINAL 4
 
 #define CR3_HEAD_BYTES 65536 /* the boxes stand before the pictures */
 
@@ -19,6 +25,7 @@ enum text {
     MAKE,
     MODEL,
     LENS,
+    CAPTION,
     CHANGED,
     DIGITIZED,
     TAKEN,
@@ -33,7 +40,7 @@ static const uint16_t text_tags[N_TEXTS] = {
     [LENS] = 0xa434,           [CHANGED] = 0x0132,
     [DIGITIZED] = 0x9004,      [TAKEN] = 0x9003,
     [CHANGED_OFFSET] = 0x9010, [DIGITIZED_OFFSET] = 0x9012,
-    [TAKEN_OFFSET] = 0x9011,
+    [TAKEN_OFFSET] = 0x9011,   [CAPTION] = 0x010e,
 };
 
 struct span {
@@ -46,6 +53,8 @@ struct findings {
     struct span inner_block;
     uint32_t orientation; /* these are 0 where they are missing */
     uint32_t rating;
+    uint32_t rendering;
+    uint32_t exposure_mode;
     uint32_t exif_directory;
     uint32_t gps_directory;
 };
@@ -78,6 +87,10 @@ static void gather_entry(const struct ica_tiff_block *block, const struct ica_ti
         (void)ica_tiff_entry_uint(block, entry, 0, &found->orientation);
     } else if (entry->tag == TAG_RATING) {
         (void)ica_tiff_entry_uint(block, entry, 0, &found->rating);
+    } else if (entry->tag == TAG_RENDERING) {
+        (void)ica_tiff_entry_uint(block, entry, 0, &found->rendering);
+    } else if (entry->tag == TAG_EXPOSURE_MODE) {
+        (void)ica_tiff_entry_uint(block, entry, 0, &found->exposure_mode);
     } else if (entry->tag == TAG_EXIF_DIRECTORY) {
         (void)ica_tiff_entry_uint(block, entry, 0, &found->exif_directory);
     } else if (entry->tag == TAG_GPS_DIRECTORY) {
@@ -159,6 +172,17 @@ static void take_texts(const struct span texts[N_TEXTS], struct ica_image_info *
     ica_photo_take_lens(&info->facts, texts[LENS].bytes, texts[LENS].size);
 }
 
+static unsigned traits_of(const struct findings *found)
+{
+    char caption[64];
+    ica_photo_text(found->texts[CAPTION].bytes, found->texts[CAPTION].size, caption,
+                   sizeof caption);
+    bool is_series = found->exposure_mode == AUTO_BRACKET || found->rendering == APPLE_HDR ||
+                     found->rendering == APPLE_HDR_ORIGINAL;
+    return (is_series ? ICA_TRAIT_SERIES : 0U) |
+           (ica_photo_caption_is_personal(caption) ? ICA_TRAIT_DESCRIBED : 0U);
+}
+
 /* Returns the block within this one, if there is one. */
 static struct span read_block(const uint8_t *bytes, size_t size, struct ica_image_info *info)
 {
@@ -185,6 +209,7 @@ static struct span read_block(const uint8_t *bytes, size_t size, struct ica_imag
         info->facts.rating = (int)found.rating;
     }
     take_texts(found.texts, info);
+    info->facts.traits |= traits_of(&found);
     if (found.gps_directory) {
         read_place(&block, found.gps_directory, &info->facts);
     }
@@ -226,6 +251,7 @@ void ica_exif_read_cr3(const uint8_t *bytes, size_t size, struct ica_image_info 
         gather(&block, directory, &found);
     }
     take_texts(found.texts, info);
+    info->facts.traits |= traits_of(&found);
     if (open_box(bytes, size, "CMT4", &block, &directory)) {
         read_place(&block, directory, &info->facts);
     }

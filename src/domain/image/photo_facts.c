@@ -8,6 +8,7 @@
 
 #include "base/text.h"
 #include "domain/image/image.h"
+#include "domain/image/photo_name.h"
 
 #define EARTH_KM 6371 /* radius */
 
@@ -146,6 +147,23 @@ double ica_photo_distance_km(const struct ica_photo_facts *facts, double latitud
     return 2 * EARTH_KM * asin(fmin(1, sqrt(chord))); /* haversines */
 }
 
+bool ica_photo_caption_is_personal(const char *caption)
+{
+    static const char *const boilerplate[] = {" CAMERA", "SONY DSC", "SAMSUNG", "DCIM",
+                                              "Exif_JPEG"};
+    bool is_personal = *caption && strcmp(caption, "default") != 0;
+    for (size_t i = 0; i < sizeof boilerplate / sizeof *boilerplate; i++) {
+        is_personal = is_personal && !strstr(caption, boilerplate[i]);
+    }
+    return is_personal;
+}
+
+unsigned ica_photo_traits(const struct ica_photo_facts *facts, const char *path)
+{
+    return facts->traits | (facts->rating > 0 ? ICA_TRAIT_CHOSEN : 0U) |
+           (ica_photo_name_is_edit(path) ? ICA_TRAIT_EDITED : 0U);
+}
+
 void ica_photo_complete(struct ica_image_info *info, const struct ica_image_info *more)
 {
     struct ica_photo_facts *facts = &info->facts;
@@ -163,4 +181,5 @@ void ica_photo_complete(struct ica_image_info *info, const struct ica_image_info
     complete_text(facts->camera, others->camera, sizeof facts->camera);
     complete_text(facts->lens, others->lens, sizeof facts->lens);
     facts->rating = facts->rating ? facts->rating : others->rating;
+    facts->traits |= others->traits;
 }

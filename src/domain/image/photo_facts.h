@@ -23,6 +23,18 @@ enum ica_date_kind {
     ICA_DATE_TAKEN,
 };
 
+/* Signs that a photo is worth more than its pixels; a bit each. The values are stored. */
+enum ica_photo_trait {
+    ICA_TRAIT_CHOSEN = 1,    /* a favourite, or given a rating, label or pick flag */
+    ICA_TRAIT_DESCRIBED = 2, /* has a title, caption, keyword or named face */
+    ICA_TRAIT_EDITED = 4,    /* an edit, or has development settings */
+    ICA_TRAIT_SERIES = 8,    /* belongs with other frames, as in an exposure bracket */
+    ICA_TRAIT_VIDEO = 16,    /* a Live Photo or motion photo */
+    ICA_ALL_TRAITS = 31,
+    /* Clean-up never suggests removing a photo that has one of these. */
+    ICA_PROTECTING_TRAITS = ICA_ALL_TRAITS & ~ICA_TRAIT_VIDEO,
+};
+
 /* All texts are valid UTF-8 without control characters; "" where nothing is known. */
 struct ica_photo_facts {
     enum ica_date_kind date_kind;
@@ -33,6 +45,7 @@ struct ica_photo_facts {
     double latitude;  /* degrees, WGS 84; north is positive */
     double longitude; /* degrees; east is positive */
     int rating;       /* 1 to 5 stars; -1 = rejected, 0 = not rated */
+    unsigned traits;  /* enum ica_photo_trait, from metadata; see ica_photo_traits() */
 };
 
 struct ica_image_info;
@@ -60,6 +73,12 @@ void ica_photo_take_place(struct ica_photo_facts *facts, double latitude, double
 /* Kilometres from where the photo was taken; infinity if that is not known. */
 double ica_photo_distance_km(const struct ica_photo_facts *facts, double latitude,
                              double longitude);
+
+/* False for an empty caption, and for those that cameras write into every file. */
+bool ica_photo_caption_is_personal(const char *caption);
+
+/* The traits of the metadata, together with those that the rating and the file name imply. */
+unsigned ica_photo_traits(const struct ica_photo_facts *facts, const char *path);
 
 /* Add to the date and the facts of `info` those of `more` that it lacks. */
 void ica_photo_complete(struct ica_image_info *info, const struct ica_image_info *more);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "domain/image/photo_name.h"
 
+#include <fnmatch.h>
 #include <string.h>
 #include <strings.h>
 
@@ -12,6 +13,15 @@ static bool is_apple_edit(const char *name)
     return strncasecmp(name, "IMG_E", 5) == 0 && strspn(name + 5, DIGITS) > 0;
 }
 
+/* Pixel phones call the finished photo NAME.COVER.jpg, and Google Photos an edit NAME~2.jpg.
+ * Epson's photo scanners call the corrected scan NAME_0001_a.jpg, and the back of the print
+ * NAME_0001_b.jpg. */
+static bool is_device_version(const char *name)
+{
+    return strstr(name, ".COVER") || fnmatch("*_[0-9][0-9][0-9][0-9]_[ab].*", name, 0) == 0 ||
+           fnmatch("*~[2-9].*", name, 0) == 0;
+}
+
 const char *ica_photo_name(const char *path)
 {
     const char *slash = strrchr(path, '/');
@@ -21,8 +31,9 @@ const char *ica_photo_name(const char *path)
 bool ica_photo_name_is_edit(const char *path)
 {
     /* Beginnings of words, as Google Photos, Lightroom and people write them. */
-    static const char *const words[] = {"edit",      "bearbeitet", "modifi", "bewerkt", "redigera",
-                                        "edytowane", "effects",    "crop",   "retouch"};
+    static const char *const words[] = {"edit",     "bearbeitet", "modifi",  "bewerkt",
+                                        "redigera", "edytowane",  "effects", "crop",
+                                        "retouch",  "enhanced",   "bokeh",   "編集済み"};
     const char *name = ica_photo_name(path);
     for (const char *at = name; (at = strpbrk(at, SEPARATORS)) != NULL;) {
         at++;
@@ -32,7 +43,7 @@ bool ica_photo_name_is_edit(const char *path)
             }
         }
     }
-    return is_apple_edit(name);
+    return is_apple_edit(name) || is_device_version(name);
 }
 
 /* The name without its extension, and without the prefix that Apple changes in an edit. */
@@ -58,7 +69,11 @@ static bool is_version_of(const char *version, const char *original)
 
 bool ica_photo_names_are_versions(const char *a, const char *b)
 {
-    return is_version_of(a, b) || is_version_of(b, a);
+    const char *name =
+        ica_photo_name(a); /* a Pixel's files of one shot agree up to the first dot */
+    bool is_pixel_shot = strncmp(name, "PXL_", 4) == 0 &&
+                         strncmp(name, ica_photo_name(b), strcspn(name, ".") + 1) == 0;
+    return is_pixel_shot || is_version_of(a, b) || is_version_of(b, a);
 }
 
 bool ica_photo_names_are_serial(const char *a, const char *b)

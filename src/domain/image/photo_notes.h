@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What people have noted in a photo, as one text of lines: its title, which may be empty, then each
- * keyword. Valid UTF-8, without control characters but the line feed that ends each line. NULL
- * stands for no notes. */
+ * keyword and remark. A remark is a caption or a person's name, and begins with a space. Valid
+ * UTF-8, without control characters but the line feed that ends each line. NULL stands for no
+ * notes. */
 #ifndef ICA_DOMAIN_IMAGE_PHOTO_NOTES_H
 #define ICA_DOMAIN_IMAGE_PHOTO_NOTES_H
 
@@ -23,8 +24,21 @@ struct ica_note ica_notes_title(const char *notes);
 /* The keyword after the `previous` note: the title, or another keyword. */
 struct ica_note ica_notes_next(struct ica_note previous);
 
-/* Make notes of a title and keywords, each ended by a line feed. NULL if both are empty, or memory
- * is short. */
-char *ica_notes_new(const char *title, const char *keywords);
+/* The keywords and remarks of notes that are being put together. Starts all zero. */
+struct ica_note_lines {
+    char text[ICA_MAX_NOTES_BYTES];
+    size_t size;
+};
+
+/* Tidy `text` like ica_photo_text() and add it, unless it is empty, repeated or does not fit. */
+void ica_note_lines_add(struct ica_note_lines *lines, const char *text, size_t size,
+                        bool is_remark);
+
+/* Make notes of a title and further lines. NULL if both are empty, or memory is short. */
+char *ica_notes_new(const char *title, const char *lines);
+
+/* Give the owned `*notes` the remarks of `more`, its title if they have none, and its keywords if
+ * they have none. They stay unchanged when memory is short. */
+void ica_notes_complete(char **notes, const char *more);
 
 #endif

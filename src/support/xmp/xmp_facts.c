@@ -5,7 +5,9 @@
 
 #include <ctype.h>
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/text.h"
 #include "domain/image/photo_notes.h"
@@ -18,8 +20,49 @@ struct findings {
     double latitude;
     double longitude;
     char title[ICA_MAX_NOTE_BYTES];
-    char keywords[ICA_MAX_NOTES_BYTES];
-    size_t n_keywords; /* bytes */
+    struct ica_note_lines lines;
+    struct ica_note_lines own_keywords; /* those that this program added */
+};
+
+#define ADOBE         "http://ns.adobe.com/"
+#define DIGIKAM       "http://www.digikam.org/ns/1.0/ "
+#define ACDSEE        "http://ns.acdsee.com/iptc/1.0/ "
+#define GOOGLE_CAMERA "http://ns.google.com/photos/1.0/camera/ "
+
+/* Properties that give a photo a trait when they are set. An entry that ends in a space stands for
+ * a whole namespace. Phones record faces by themselves, so only a region's name counts. */
+static const struct sign {
+    const char *name;
+    enum ica_photo_trait trait;
+} signs[] = {
+    {ADOBE "xap/1.0/ Label", ICA_TRAIT_CHOSEN},
+    {ADOBE "photoshop/1.0/ Urgency", ICA_TRAIT_CHOSEN},
+    {ADOBE "xmp/1.0/DynamicMedia/ good", ICA_TRAIT_CHOSEN},
+    {ADOBE "xmp/1.0/DynamicMedia/ pick", ICA_TRAIT_CHOSEN},
+    {DIGIKAM "PickLabel", ICA_TRAIT_CHOSEN},
+    {DIGIKAM "ColorLabel", ICA_TRAIT_CHOSEN},
+    {ACDSEE "tagged", ICA_TRAIT_CHOSEN},
+    {ACDSEE "rating", ICA_TRAIT_CHOSEN},
+    {"http://ns.camerabits.com/photomechanic/1.0/ Tagged", ICA_TRAIT_CHOSEN},
+    {"http://ns.camerabits.com/photomechanic/1.0/ ColorClass", ICA_TRAIT_CHOSEN},
+    {"http://ns.microsoft.com/photo/1.0/ Rating", ICA_TRAIT_CHOSEN},
+    {"http://ns.microsoft.com/photo/1.0 Rating", ICA_TRAIT_CHOSEN},
+    {"http://purl.org/dc/elements/1.1/ description", ICA_TRAIT_DESCRIBED},
+    {ADOBE "photoshop/1.0/ Headline", ICA_TRAIT_DESCRIBED},
+    {ACDSEE "caption", ICA_TRAIT_DESCRIBED},
+    {ACDSEE "notes", ICA_TRAIT_DESCRIBED},
+    {"http://iptc.org/std/Iptc4xmpExt/2008-02-29/ PersonInImage", ICA_TRAIT_DESCRIBED},
+    {"http://www.metadataworkinggroup.com/schemas/regions/ Name", ICA_TRAIT_DESCRIBED},
+    {"http://ns.microsoft.com/photo/1.2/t/Region# PersonDisplayName", ICA_TRAIT_DESCRIBED},
+    {"http://ns.acdsee.com/regions/ Name", ICA_TRAIT_DESCRIBED},
+    {ADOBE "camera-raw-settings/1.0/ ", ICA_TRAIT_EDITED},
+    {"http://darktable.sf.net/ ", ICA_TRAIT_EDITED},
+    {ADOBE "xap/1.0/sType/ResourceEvent# action", ICA_TRAIT_EDITED},
+    {DIGIKAM "ImageHistory", ICA_TRAIT_EDITED},
+    {ACDSEE "dpp", ICA_TRAIT_EDITED},
+    {ACDSEE "rpp", ICA_TRAIT_EDITED},
+    {GOOGLE_CAMERA "MicroVideo", ICA_TRAIT_VIDEO},
+    {GOOGLE_CAMERA "MotionPhoto", ICA_TRAIT_VIDEO},
 };
 
 /* "48,12.5N" or "48,12,30N" as degrees; NAN for anything else. */
@@ -48,33 +91,12 @@ static double read_degrees(const char *text, size_t size, const char *sides)
     return NAN;
 }
 
-static bool has_keyword(const struct findings *found, const char *keyword, size_t length)
+/* Add the last level of a keyword. */
+static void add_keyword(struct ica_note_lines *lines, const char *text, size_t size, char separator)
 {
-    const char *at = found->keywords;
-    while (*at) {
-        size_t other = strcspn(at, "\n");
-        if (other == length && memcmp(at, keyword, length) == 0) {
-            return true;
-        }
-        at += other + 1;
-    }
-    return false;
-}
-
-/* Add the last level of a keyword, unless it is there already. */
-static void add_keyword(struct findings *found, const char *text, size_t size, char separator)
-{
-    char keyword[ICA_MAX_NOTE_BYTES];
     const char *last = separator ? memrchr(text, separator, size) : NULL;
     const char *begin = last ? last + 1 : text;
-    ica_photo_text(begin, (size_t)(text + size - begin), keyword, sizeof keyword);
-    size_t length = strlen(keyword);
-    if (length && found->n_keywords + length + 2 <= sizeof found->keywords &&
-        !has_keyword(found, keyword, length)) {
-        memcpy(found->keywords + found->n_keywords, keyword, length);
-        memcpy(found->keywords + found->n_keywords + length, "\n", 2);
-        found->n_keywords += length + 1;
-    }
+    ica_note_lines_add(lines, begin, (size_t)(text + size - begin), false);
 }
 
 static void read_rating(struct findings *found, const char *text, size_t size)
@@ -124,29 +146,64 @@ static void on_text(void *context, enum ica_xmp_property property, const char *t
         }
         break;
     case ICA_XMP_SUBJECT:
-        add_keyword(found, text, size, 0);
+        add_keyword(&found->lines, text, size, 0);
         break;
     case ICA_XMP_HIERARCHICAL_SUBJECT:
-        add_keyword(found, text, size, '|');
+        add_keyword(&found->lines, text, size, '|');
         break;
     case ICA_XMP_TAGS_LIST:
-        add_keyword(found, text, size, '/');
+        add_keyword(&found->lines, text, size, '/');
+        break;
+    case ICA_XMP_ADDED_KEYWORDS:
+        add_keyword(&found->own_keywords, text, size, '|');
         break;
     default:
         break;
     }
 }
 
+static unsigned trait_of(const char *name)
+{
+    for (const struct sign *sign = signs; sign < signs + sizeof signs / sizeof *signs; sign++) {
+        size_t length = strlen(sign->name);
+        if (strncmp(name, sign->name, length) == 0 && (!name[length] || name[length - 1] == ' ')) {
+            return sign->trait;
+        }
+    }
+    return 0;
+}
+
+static void on_value(void *context, const char *name, const char *text, size_t size)
+{
+    struct findings *found = context;
+    unsigned trait = trait_of(name);
+    char value[ICA_MAX_NOTE_BYTES];
+    ica_photo_text(text, trait ? size : 0, value, sizeof value);
+    if (trait != ICA_TRAIT_DESCRIBED) {
+        bool is_set = *value && strcmp(value, "0") != 0 && strcasecmp(value, "False") != 0;
+        found->info.facts.traits |= is_set ? trait : 0;
+    } else if (ica_photo_caption_is_personal(value)) {
+        ica_note_lines_add(&found->lines, text, size, true);
+    }
+}
+
+/* The group names that this program exports are no sign that a person cared. */
+static bool is_described(const struct findings *found)
+{
+    return *found->title || strcmp(found->lines.text, found->own_keywords.text) != 0;
+}
+
 void ica_xmp_read(const uint8_t *packet, size_t size, struct ica_image_info *info, char **notes)
 {
     struct findings found = {.latitude = NAN, .longitude = NAN};
-    const struct ica_xmp_visitor visitor = {.context = &found, .text = on_text};
+    const struct ica_xmp_visitor visitor = {.context = &found, .text = on_text, .value = on_value};
     (void)ica_xmp_visit(packet, size, &visitor);
     ica_photo_take_camera(&found.info.facts, found.make, strlen(found.make), found.model,
                           strlen(found.model));
     ica_photo_take_place(&found.info.facts, found.latitude, found.longitude);
+    found.info.facts.traits |= is_described(&found) ? ICA_TRAIT_DESCRIBED : 0U;
     ica_photo_complete(info, &found.info);
-    if (!*notes) {
-        *notes = ica_notes_new(found.title, found.keywords);
-    }
+    char *more = ica_notes_new(found.title, found.lines.text);
+    ica_notes_complete(notes, more);
+    free(more);
 }

@@ -8,8 +8,8 @@
 
 #include "domain/image/image.h"
 
-/* Add what `info` lacks of date and facts, and put the notes of people (photo_notes.h) into
- * `*notes`, which is the caller's, if that is NULL. A packet that is damaged or larger than
+/* Add what `info` lacks of date and facts, and what the caller's `*notes` lack
+ * (ica_notes_complete()). A packet that is damaged or larger than
  * ICA_MAX_XMP_BYTES tells what stands before the fault, or nothing. */
 void ica_xmp_read(const uint8_t *packet, size_t size, struct ica_image_info *info, char **notes);
 

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Properties stand directly in the rdf:Descriptions of rdf:RDF, as elements or attributes; what is
- * deeper belongs to lists, whose items are texts, or to structures, which are passed over. */
+ * deeper belongs to lists, whose items are texts, or to structures, which only `value` sees. */
 #include "support/xmp/xmp_visit.h"
 
 #include <ctype.h>
+#include <stdio.h>
 #include <string.h>
 
 #include <expat.h>
@@ -57,6 +58,8 @@ struct walk {
     bool has_children;
     char text[ICA_MAX_XMP_TEXT_BYTES];
     size_t n_text;
+    bool is_leaf;     /* no element has ended since the last one began */
+    char holder[160]; /* the last element that began, apart from those of RDF */
 };
 
 const char *ica_xmp_namespace(enum ica_xmp_property property)
@@ -108,6 +111,19 @@ static void visit_attributes(const struct walk *walk, const char **attributes)
     }
 }
 
+static void start_values(struct walk *walk, const char *name, const char **attributes)
+{
+    if (strncmp(name, RDF, strlen(RDF)) != 0) {
+        (void)snprintf(walk->holder, sizeof walk->holder, "%s", name);
+    }
+    for (; *attributes && walk->visitor->value; attributes += 2) {
+        walk->visitor->value(walk->visitor->context, attributes[0], attributes[1],
+                             strlen(attributes[1]));
+    }
+    walk->is_leaf = true;
+    walk->n_text = 0;
+}
+
 static void on_start(void *context, const char *name, const char **attributes)
 {
     struct walk *walk = context;
@@ -128,19 +144,15 @@ static void on_start(void *context, const char *name, const char **attributes)
     } else if (walk->depth > PROPERTY) {
         walk->has_children = true;
     }
-    if (walk->depth == PROPERTY || walk->depth == ITEM) {
-        walk->n_text = 0;
-    }
+    start_values(walk, name, attributes);
 }
 
 static void on_text(void *context, const char *text, int size)
 {
     struct walk *walk = context;
-    bool is_wanted =
-        walk->property && (walk->depth == ITEM || (walk->depth == PROPERTY && !walk->has_children));
     size_t room = sizeof walk->text - walk->n_text;
     size_t n = (size_t)size < room ? (size_t)size : room;
-    if (is_wanted) {
+    if (walk->is_leaf) {
         memcpy(walk->text + walk->n_text, text, n);
         walk->n_text += n;
     }
@@ -174,6 +186,11 @@ static void on_end(void *context, const char *name)
     } else if (walk->property && walk->depth == PROPERTY) {
         end_property(walk);
     }
+    if (walk->is_leaf && walk->visitor->value) {
+        walk->visitor->value(walk->visitor->context, walk->holder, walk->text, walk->n_text);
+    }
+    walk->is_leaf = false;
+    walk->n_text = 0;
     walk->depth--;
 }
 

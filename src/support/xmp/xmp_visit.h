@@ -41,6 +41,10 @@ struct ica_xmp_visitor {
     /* Where in the packet the element of the property is, after its texts; NULL: not wanted. A
      * property that is written as an attribute has none. */
     void (*element)(void *context, enum ica_xmp_property property, size_t begin, size_t end);
+
+    /* Every text at any depth, known or not, under the name of the innermost property or field that
+     * holds it: the namespace, a space, and the local name. NULL: not wanted. */
+    void (*value)(void *context, const char *name, const char *text, size_t size);
 };
 
 /* What there is to know of a packet as a whole. */

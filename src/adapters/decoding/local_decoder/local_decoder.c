@@ -17,6 +17,7 @@
 #include "domain/image/raster_sink.h"
 #include "domain/image/resize.h"
 #include "domain/quality/assessment.h"
+#include "support/xmp/iptc.h"
 #include "support/xmp/xmp_facts.h"
 #include "support/xmp/xmp_visit.h"
 
@@ -230,9 +231,18 @@ static void adopt(struct ica_image_info *info, const struct ica_image_info *oute
     ica_photo_complete(info, &inner);
 }
 
-/* What XMP tells beside EXIF. */
-static void read_xmp(const struct ica_codec *codec, const uint8_t *bytes, size_t size,
-                     struct ica_decoded *out)
+/* Samsung appends the video, followed by a directory that ends the file with "SEFT". Older models
+ * do not mention it in XMP. */
+static bool has_samsung_video(const uint8_t *bytes, size_t size)
+{
+    static const char name[] = "MotionPhoto_Data";
+    return size > 4 && memcmp(bytes + size - 4, "SEFT", 4) == 0 &&
+           memmem(bytes, size, name, sizeof name - 1);
+}
+
+/* What XMP and IPTC tell beside EXIF. */
+static void read_metadata(const struct ica_codec *codec, const uint8_t *bytes, size_t size,
+                          struct ica_decoded *out)
 {
     struct ica_buffer packet;
     ica_buffer_init(&packet, ICA_MAX_XMP_BYTES);
@@ -243,6 +253,11 @@ static void read_xmp(const struct ica_codec *codec, const uint8_t *bytes, size_t
         ica_xmp_read(packet.data, packet.size, &out->info, &out->notes);
     }
     ica_buffer_clear(&packet);
+    if (!ica_iptc_to_xmp(bytes, size, &packet, NULL) && packet.size) {
+        ica_xmp_read(packet.data, packet.size, &out->info, &out->notes);
+    }
+    ica_buffer_clear(&packet);
+    out->info.facts.traits |= has_samsung_video(bytes, size) ? ICA_TRAIT_VIDEO : 0U;
 }
 
 /* Fill the sink from an embedded preview, if one will do. Otherwise it stays empty. */
@@ -301,7 +316,10 @@ static enum ica_status decode_picture(struct local_decoder *decoder, const struc
     if (outer) {
         adopt(&out->info, outer);
     }
-    read_xmp(codec, request->bytes, request->size_bytes, out);
+    read_metadata(codec, request->bytes, request->size_bytes, out);
+    if (request->metadata_only) {
+        return ICA_OK;
+    }
     uint32_t thumbnail_side = choose_thumbnail_side(request, &out->info);
     uint32_t wanted = wanted_short_side(request, thumbnail_side, &out->info);
     if ((status = check_limits(&decoder->limits, &out->info, wanted, err))) {
@@ -353,7 +371,7 @@ static enum ica_status decode_inner(struct local_decoder *decoder, const struct 
                      ? decode_picture(decoder, inner_codec, &inner_request, &outer, out, err)
                      : ica_error_set(err, ICA_ECORRUPT, "The embedded image is damaged.");
     }
-    read_xmp(codec, request->bytes, request->size_bytes, out);
+    read_metadata(codec, request->bytes, request->size_bytes, out);
     if (outer.width) {
         out->info.width = outer.width;
         out->info.height = outer.height;

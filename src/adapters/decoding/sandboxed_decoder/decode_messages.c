@@ -82,6 +82,7 @@ static void flatten_info(const struct ica_image_info *info, struct ica_flat_deco
     flat->latitude = facts->has_place ? facts->latitude : 0;
     flat->longitude = facts->has_place ? facts->longitude : 0;
     flat->rating = facts->rating;
+    flat->traits = facts->traits;
     (void)snprintf(flat->format, sizeof flat->format, "%s", info->format ? info->format : "");
     memcpy(flat->taken_at, info->taken_at, sizeof flat->taken_at);
     memcpy(flat->utc_offset, facts->utc_offset, sizeof flat->utc_offset);
@@ -129,6 +130,7 @@ static void take_info(const struct ica_flat_decoded *flat, struct ica_image_info
     ica_photo_text(flat->lens, sizeof flat->lens, info->facts.lens, sizeof info->facts.lens);
     ica_photo_take_place(&info->facts, flat->latitude, flat->longitude);
     info->facts.rating = flat->rating >= -1 && flat->rating <= ICA_MAX_RATING ? flat->rating : 0;
+    info->facts.traits = flat->traits & ICA_ALL_TRAITS;
 }
 
 static enum ica_status fail_forged(struct ica_error *err)
@@ -255,8 +257,9 @@ enum ica_status ica_decoded_take(const struct ica_worker_message *message,
                    ? ica_error_set(err, (enum ica_status)message->status, "%s", reason)
                    : fail_forged(err);
     }
-    enum ica_status status =
-        request->header_only ? ICA_OK : take_pictures(flat, request, &room, out, err);
+    enum ica_status status = request->header_only || request->metadata_only
+                                 ? ICA_OK
+                                 : take_pictures(flat, request, &room, out, err);
     if (!status && flat->notes_bytes) {
         status = take_notes(&room, flat->notes_bytes, &out->notes, err);
     }

@@ -46,6 +46,7 @@ struct ica_flat_decoded {
     double latitude; /* both 0: not known */
     double longitude;
     int32_t rating;
+    uint32_t traits;
     struct ica_side_lengths model;
     struct ica_side_lengths thumbnail;
     struct ica_side_lengths miniature;

@@ -39,9 +39,18 @@ bool ica_takeout_json_read(const uint8_t *bytes, size_t size, struct ica_takeout
     *out = (struct ica_takeout_facts){.taken_s = seconds_of(json_object_get(taken, "timestamp"))};
     bool has_place = take_place(json_object_get(root, "geoData"), out) ||
                      take_place(json_object_get(root, "geoDataExif"), out);
-    bool is_of_photo = taken || has_place;
+    const json_t *people = json_object_get(root, "people");
+    for (size_t i = 0; i < json_array_size(people); i++) {
+        const json_t *name = json_object_get(json_array_get(people, i), "name");
+        ica_note_lines_add(&out->people, json_string_value(name), json_string_length(name), true);
+    }
+    bool is_favourite = json_is_true(json_object_get(root, "favorited"));
+    bool is_of_photo = taken || has_place || is_favourite;
     take_text(json_object_get(root, "title"), out->file_name);
     take_text(json_object_get(root, "description"), out->description);
+    bool is_described = ica_photo_caption_is_personal(out->description) || out->people.size > 0;
+    out->traits =
+        (is_favourite ? ICA_TRAIT_CHOSEN : 0U) | (is_described ? ICA_TRAIT_DESCRIBED : 0U);
     json_decref(root);
     return is_of_photo;
 }

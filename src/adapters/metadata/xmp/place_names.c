@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "adapters/metadata/xmp/xml_text.h"
+#include "support/xmp/xml_text.h"
 
 #define PHOTOSHOP "http://ns.adobe.com/photoshop/1.0/"
 #define IPTC_CORE "http://iptc.org/std/Iptc4xmpCore/1.0/xmlns/"

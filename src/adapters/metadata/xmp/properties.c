@@ -8,7 +8,7 @@
 
 #include <expat.h>
 
-#include "adapters/metadata/xmp/xml_text.h"
+#include "support/xmp/xml_text.h"
 
 #define SEPARATOR      ' '
 #define RDF            "http://www.w3.org/1999/02/22-rdf-syntax-ns#"

@@ -7,12 +7,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/metadata/xmp/iptc.h"
 #include "adapters/metadata/xmp/keywords.h"
 #include "adapters/metadata/xmp/place_names.h"
 #include "adapters/metadata/xmp/properties.h"
-#include "adapters/metadata/xmp/xml_text.h"
 #include "domain/image/photo_facts.h"
+#include "domain/image/photo_notes.h"
+#include "support/xmp/iptc.h"
+#include "support/xmp/xml_text.h"
 #include "support/xmp/xmp_facts.h"
 #include "support/xmp/xmp_visit.h"
 
@@ -60,6 +61,7 @@ static void read(const uint8_t *bytes, size_t size, struct ica_image_info *info,
     memcpy(info->taken_at, said.taken_at, sizeof info->taken_at);
     info->facts = said.facts;
     if (said_notes) {
+        ica_notes_complete(&said_notes, *notes);
         free(*notes);
         *notes = said_notes;
     }

@@ -389,8 +389,12 @@ static const char themes[] = "ALTER TABLE group_texts ADD theme" TEXT " NOT NULL
                              "ALTER TABLE groups ADD theme" TEXT ";"
                              "ALTER TABLE decisions ADD theme" TEXT ";";
 
+/* ICA_OUTDATED_FACTS makes the next update read them. */
+static const char traits[] = "ALTER TABLE images ADD traits bigint NOT NULL DEFAULT 0;"
+                             "UPDATE images SET facts_stamp = -1;";
+
 const struct ica_postgres_migration ica_postgres_migrations[] = {
-    {1, images},      {1, embeddings},     {1, groupings},       {1, assignments},
-    {1, jobs},        {1, events},         {1, embedding_queue}, {1, server_state},
-    {1, access_keys}, {1, vector_indexes}, {2, themes},          {0, NULL},
+    {1, images}, {1, embeddings},      {1, groupings},    {1, assignments}, {1, jobs},
+    {1, events}, {1, embedding_queue}, {1, server_state}, {1, access_keys}, {1, vector_indexes},
+    {2, themes}, {3, traits},          {0, NULL},
 };

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/collections/original_files.h"
 #include "application/collections/previews.h"
 #include "application/folders/outside_facts.h"
 #include "base/memory.h"
@@ -220,16 +221,29 @@ static struct ica_image_entry *add_entry(struct chunk *chunk, const struct ica_i
     return entry;
 }
 
-/* Whether what is stored suffices. Facts that older sidecars have overridden are in the file alone.
- */
 static bool needs_no_look(const struct ica_image_task *task)
 {
-    const struct ica_collection_image *known = task->known;
-    if (!task->is_same || known->problem) {
-        return task->is_same;
+    return task->is_same && (task->known->problem || task->known->is_embedded);
+}
+
+/* Facts that sidecars have overridden are in the file alone. False if it cannot be read. */
+static bool read_own_facts(const struct chunk *chunk, struct slot *slot)
+{
+    const struct ica_original_files files = {.config =
+                                                 ica_collections_config(chunk->intake->collections),
+                                             .folder = chunk->intake->folder};
+    struct ica_collection_image *image = &slot->entry->image;
+    struct ica_decoded decoded = {0};
+    bool is_read = !ica_original_files_decode(
+        &files, image, (struct ica_decode_request){.metadata_only = true}, &decoded, NULL);
+    if (is_read) {
+        memcpy(image->info.taken_at, decoded.info.taken_at, sizeof image->info.taken_at);
+        image->info.facts = decoded.info.facts;
+        slot->features.notes = decoded.notes;
+        decoded.notes = NULL;
     }
-    return known->is_embedded &&
-           (known->facts_stamp == task->facts_stamp || known->facts_stamp == 0);
+    ica_decoded_clear(&decoded);
+    return is_read;
 }
 
 static enum ica_status add_unchanged(struct chunk *chunk, const struct ica_image_task *task,
@@ -239,6 +253,9 @@ static enum ica_status add_unchanged(struct chunk *chunk, const struct ica_image
     struct ica_image_entry *entry = add_entry(chunk, task);
     if (entry->image.problem || entry->image.facts_stamp == task->facts_stamp) {
         return ICA_OK;
+    }
+    if (entry->image.facts_stamp != 0) { /* after a failure, the next update tries again */
+        return read_own_facts(chunk, slot) ? add_outside_facts(chunk, entry, slot, err) : ICA_OK;
     }
     slot->features.notes = entry->image.notes ? ica_text_copy(entry->image.notes) : NULL;
     if (entry->image.notes && !slot->features.notes) {

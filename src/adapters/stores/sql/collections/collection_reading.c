@@ -68,6 +68,7 @@ static void read_facts(struct ica_statement *row, struct ica_photo_facts *facts)
     facts->latitude = ica_column_double(row, 18);
     facts->longitude = ica_column_double(row, 19);
     facts->rating = ica_column_int(row, 20);
+    facts->traits = (unsigned)ica_column_int(row, 28);
 }
 
 static struct ica_quality read_quality(struct ica_statement *row, int column)
@@ -103,7 +104,7 @@ bool ica_collection_read_image(struct ica_statement *row, struct ica_image_row *
         .ctime_ns = ica_column_int64(row, 25),
         .facts_stamp = ica_column_int64(row, 26),
         .quality = read_quality(row, 27),
-        .is_embedded = ica_column_int(row, 28) != 0,
+        .is_embedded = ica_column_int(row, 29) != 0,
     };
     read_facts(row, &image.info.facts);
     ica_row_copy_text(row, 2, image.sha256, sizeof image.sha256);

@@ -398,7 +398,12 @@ static const struct ica_upgrade upgrades[] = {
     /* Themes: the program's, the one in effect, and the one that a decision renames. */
     {.version = 11,
      .sql = "ALTER TABLE group_texts ADD COLUMN theme TEXT NOT NULL DEFAULT '';" ADD_GROUP_THEME
-            "ALTER TABLE decisions ADD COLUMN theme TEXT;",
+            "ALTER TABLE decisions ADD COLUMN theme TEXT;"},
+
+    /* Traits, captions and people. ICA_OUTDATED_FACTS makes the next update read them. */
+    {.version = 12,
+     .sql = "ALTER TABLE images ADD COLUMN traits INTEGER NOT NULL DEFAULT 0;"
+            "UPDATE images SET facts_stamp = -1;",
      .run = ica_assignments_build}, /* it reads images and groupings in the newest format */
 };
 
@@ -419,14 +424,14 @@ static bool can_run(const struct ica_database *database, const char *sql)
     return sqlite3_exec(database->handle, sql, NULL, NULL, NULL) == SQLITE_OK;
 }
 
-#define NO_QUALITY "NULL AS quality, 0 AS flags"
+#define NEWER_COLUMNS "NULL AS quality, 0 AS flags, 0 AS traits"
 
 /* Formats 5 and 6 have the same tables; views add what format 7 has. */
 static enum ica_status adapt_to_format_7(const struct ica_database *database, struct ica_error *err)
 {
     static const char views[] =
         "DROP VIEW temp.images;"
-        "CREATE TEMP VIEW images AS SELECT *, 0 AS ctime_ns, 0 AS facts_stamp, " NO_QUALITY
+        "CREATE TEMP VIEW images AS SELECT *, 0 AS ctime_ns, 0 AS facts_stamp, " NEWER_COLUMNS
         "  FROM main.images;"
         "CREATE TEMP VIEW grants (collection, key, can_write) AS SELECT '', '', 0 WHERE 0;";
     if (can_run(database, "SELECT ctime_ns FROM main.images LIMIT 0")) {
@@ -477,7 +482,8 @@ static enum ica_status adapt_to_format_10(const struct ica_database *database,
         "CREATE TEMP VIEW groupings AS SELECT *, 0 AS captures_stamp FROM main.groupings;"
         "CREATE TEMP VIEW decisions AS SELECT *, 0 AS is_by_event, NULL AS theme"
         "  FROM main.decisions;"
-        "CREATE TEMP VIEW images AS SELECT *, " NO_QUALITY " FROM main.images;";
+        "DROP VIEW temp.images;"
+        "CREATE TEMP VIEW images AS SELECT *, " NEWER_COLUMNS " FROM main.images;";
     static const char groups_view[] =
         "CREATE TEMP VIEW groups AS SELECT *, (SELECT ifnull(min(nullif(taken_at, '')), '')"
         "  FROM main.assignments a JOIN main.images i ON i.collection = a.collection"
@@ -490,21 +496,32 @@ static enum ica_status adapt_to_format_10(const struct ica_database *database,
     return status ? status : adapt_to_format_9(database, err);
 }
 
-static enum ica_status adapt(const struct ica_database *database, struct ica_error *err)
+static enum ica_status adapt_to_format_11(const struct ica_database *database,
+                                          struct ica_error *err)
 {
-    static const char for_all_formats[] =
-        "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = OFF;"
+    static const char texts_view[] =
         "CREATE TEMP VIEW group_texts AS SELECT *, '' AS theme FROM main.group_texts;";
     static const char format_11_views[] =
         "CREATE TEMP VIEW groups AS SELECT *, NULL AS theme FROM main.groups;"
         "CREATE TEMP VIEW decisions AS SELECT *, NULL AS theme FROM main.decisions;";
-    enum ica_status status = ica_database_run(database, for_all_formats, err);
+    enum ica_status status = ica_database_run(database, texts_view, err);
     if (status) {
         return status;
     }
     return can_run(database, "SELECT is_by_event FROM main.decisions LIMIT 0")
                ? ica_database_run(database, format_11_views, err)
                : adapt_to_format_10(database, err);
+}
+
+static enum ica_status adapt(const struct ica_database *database, struct ica_error *err)
+{
+    static const char for_all_formats[] =
+        "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = OFF;"
+        "CREATE TEMP VIEW images AS SELECT *, 0 AS traits FROM main.images;";
+    enum ica_status status = ica_database_run(database, for_all_formats, err);
+    return status || can_run(database, "SELECT theme FROM main.decisions LIMIT 0")
+               ? status
+               : adapt_to_format_11(database, err);
 }
 
 const struct ica_schema ica_collection_schema = {
@@ -514,7 +531,7 @@ const struct ica_schema ica_collection_schema = {
     .settings = settings,
     .upgrades = upgrades,
     .n_upgrades = sizeof upgrades / sizeof *upgrades,
-    .version = 11,
+    .version = 12,
     .adapt = adapt,
     .check_write = ica_job_lease_check,
 };

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* IPTC-IIM, in which older programs keep keywords and captions inside JPEG, TIFF and PSD files. */
-#ifndef ICA_ADAPTERS_METADATA_XMP_IPTC_H
-#define ICA_ADAPTERS_METADATA_XMP_IPTC_H
+#ifndef ICA_SUPPORT_XMP_IPTC_H
+#define ICA_SUPPORT_XMP_IPTC_H
 
 #include "base/buffer.h"
 #include "base/error.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/metadata/xmp/xml_text.h"
+#include "support/xmp/xml_text.h"
 
 #include <stdbool.h>
 #include <string.h>

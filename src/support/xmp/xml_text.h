@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Writing texts into XML. */
-#ifndef ICA_ADAPTERS_METADATA_XMP_XML_TEXT_H
-#define ICA_ADAPTERS_METADATA_XMP_XML_TEXT_H
+#ifndef ICA_SUPPORT_XMP_XML_TEXT_H
+#define ICA_SUPPORT_XMP_XML_TEXT_H
 
 #include "base/buffer.h"
 #include "base/error.h"

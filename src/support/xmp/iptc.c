@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Datasets are those of IIM 4.2, mapped as the IPTC Photo Metadata Standard does. Photoshop's image
  * resources hold them in JPEG and PSD; a TIFF has a tag for either. */
-#include "adapters/metadata/xmp/iptc.h"
+#include "support/xmp/iptc.h"
 
 #include <string.h>
 
-#include "adapters/metadata/xmp/xml_text.h"
 #include "base/text.h"
 #include "domain/image/tiff_block.h"
+#include "support/xmp/xml_text.h"
 
 #define JPEG_APP13         0xed
 #define JPEG_START_OF_SCAN 0xda
