@@ -20,6 +20,7 @@
 #define POCKET_GLOW    60.0
 #define POCKET_EDGE    1.5
 #define VISIBLE_EDGE   2.5
+#define VISIBLE_POINT  8.0 /* more than a hot pixel leaves after shrinking */
 
 /* Scores of an enlarged preview between these do not settle whether the image is blurred (ADR 3).
  */
@@ -71,8 +72,11 @@ enum ica_status ica_quality_assess(const struct ica_pixels *picture,
     }
     *out = (struct ica_quality){.is_measured = true};
     score_size(info, out);
-    ica_quality_set(out, ICA_FAULT_BLANK, blankness(&m));
-    if (!ica_quality_has(out, ICA_FAULT_BLANK)) {
+    /* Stars on an empty sky are no fault. Noise stays within six standard deviations. */
+    double blank = blankness(&m);
+    ica_quality_set(out, ICA_FAULT_BLANK,
+                    fmin(blank, below(m.brightest_point - 6 * m.grain, VISIBLE_POINT)));
+    if (blank < 0.5 && !ica_quality_has(out, ICA_FAULT_BLANK)) {
         ica_quality_set(out, ICA_FAULT_BLURRED, blurriness(&m));
         ica_quality_set(out, ICA_FAULT_DARK, ica_fault_classify(&ica_dark_classifier, m.tones));
         ica_quality_set(out, ICA_FAULT_OVEREXPOSED,

@@ -45,6 +45,7 @@ enum ica_status ica_quality_measure(const struct ica_pixels *picture,
         struct extremes areas = extremes_of(&rest);
         out->grain = root_mean_square(&bands[0]);
         out->strongest_edge = fmax(-edges.lowest, edges.highest);
+        out->brightest_point = extremes_of(&bands[0]).highest;
         out->darkest = areas.lowest;
         out->brightest = areas.highest;
         out->colour_range = ica_tones_measure(picture, out->tones);

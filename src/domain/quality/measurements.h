@@ -15,7 +15,8 @@ struct ica_quality_measurements {
     double grain; /* root mean square of the finest detail */
     double
         strongest_edge; /* largest detail at a quarter of the size, where noise has averaged out */
-    double darkest;     /* of areas of about 8 x 8 pixels */
+    double brightest_point; /* how far a pixel stands out from its neighbours */
+    double darkest;         /* of areas of about 8 x 8 pixels */
     double brightest;
     double colour_range; /* how much the colour differs between parts of the picture */
     bool has_focus;      /* false: it is too small to judge */
