@@ -595,6 +595,57 @@ export interface components {
             /** @description The group's number. */
             group: number | null;
         };
+        CleanUpTally: {
+            images: number;
+            size_bytes: number;
+        };
+        CleanUpSections: {
+            duplicates: components["schemas"]["CleanUpTally"];
+            bursts: components["schemas"]["CleanUpTally"];
+            bad_shots: components["schemas"]["CleanUpTally"];
+        };
+        /** @description `suggested` includes `certain`; the rest is worth a look. */
+        CleanUp: {
+            aside: components["schemas"]["CleanUpTally"];
+            suggested: components["schemas"]["CleanUpSections"];
+            certain: components["schemas"]["CleanUpSections"];
+        };
+        /** @description In a section that is true, the photos that are only worth a look are set aside too. */
+        CleanUpChoice: {
+            duplicates?: boolean;
+            bursts?: boolean;
+            bad_shots?: boolean;
+        };
+        CleanUpReview: {
+            questions: components["schemas"]["CleanUpQuestion"][];
+            /** @description All images suggested for setting aside. A spare copy in a burst may appear twice. */
+            suggested: number[];
+            /** @description The set-aside images whose files, and those kept in their place, are unchanged. */
+            removable: {
+                image: number;
+                /** @description The image kept in its place, or 0. */
+                instead: number;
+            }[];
+        };
+        CleanUpQuestion: {
+            /** @enum {string} */
+            section: "duplicates" | "bursts" | "bad_shots";
+            shots: {
+                /** @description Files that stay or go together. */
+                images: number[];
+                /** @description The user's decision, or else the suggestion. */
+                keep: boolean;
+                /** @description A file is missing, or has changed since the last update. */
+                changed: boolean;
+                /** @description All but `video` protect a shot from being suggested. */
+                traits: ("chosen" | "described" | "edited" | "series" | "video")[];
+            }[];
+            /** @description The first image of the best shot; 0 for a bad shot. */
+            best: number;
+            /** @description The merits of the best shot, or the flags of a bad one. */
+            because: string[];
+            decided: boolean;
+        };
         Bursts: {
             /** @description By camera and time. */
             bursts: components["schemas"]["Burst"][];
@@ -608,7 +659,7 @@ export interface components {
             best: number;
             /** @description Why the other shots are worse; empty if all are equally good. */
             because: ("rating" | "sharpness" | "exposure")[];
-            /** @description The files to keep: those of the best shot, and of starred and edited ones. */
+            /** @description The files to keep: those of the best shot, and of shots that are marked or part of a series. */
             suggested: number[];
             /** @description Those that are not set aside. Empty until a `cull` decision covers every shot. */
             kept: number[];
@@ -1723,6 +1774,12 @@ export type DecisionKind = components['schemas']['DecisionKind'];
 export type Decisions = components['schemas']['Decisions'];
 export type NewDecision = components['schemas']['NewDecision'];
 export type Decided = components['schemas']['Decided'];
+export type CleanUpTally = components['schemas']['CleanUpTally'];
+export type CleanUpSections = components['schemas']['CleanUpSections'];
+export type CleanUp = components['schemas']['CleanUp'];
+export type CleanUpChoice = components['schemas']['CleanUpChoice'];
+export type CleanUpReview = components['schemas']['CleanUpReview'];
+export type CleanUpQuestion = components['schemas']['CleanUpQuestion'];
 export type Bursts = components['schemas']['Bursts'];
 export type Burst = components['schemas']['Burst'];
 export type DuplicateSets = components['schemas']['DuplicateSets'];

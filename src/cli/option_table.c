@@ -173,8 +173,8 @@ const struct ica_option ica_options[] = {
              "photo's existing sidecar, or else uses full"},
     {.name = "accept", .type = ICA_OPTION_TEXT, INTO(accept), .commands = COLLECTIONS,
      .group = "Collections", .argument = "LIST",
-     .help = "accept the clean-up suggestions for duplicates,bursts,bad_shots or all; no file is "
-             "moved"},
+     .help = "set suggested photos aside: all takes those that are certain; a list of "
+             "duplicates,bursts,bad_shots also takes those worth a look. No file is moved"},
     {.name = "move-to", .type = ICA_OPTION_TEXT, INTO(move_to), .commands = COLLECTIONS,
      .group = "Collections", .argument = "DIR",
      .help = "move the photos that you set aside, and their related files, to the same paths under "

@@ -93,6 +93,7 @@ static enum ica_status open_store(struct program *program, const struct ica_sett
         .takeout = ica_takeout_json_read,
         .open_folder = open_folder,
         .inspect_copies = ica_copies_inspect,
+        .inspect_related = ica_related_files_inspect,
         .context = (void *)(uintptr_t)settings, /* open_folder() does not change them */
     };
     return status ? status : ica_collections_open(&program->collections, &config, err);

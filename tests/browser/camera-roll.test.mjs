@@ -128,7 +128,7 @@ pageTest("a camera roll becomes events, is searched, cleaned up and exported", (
       assert.ok((await undone).ok());
     });
 
-    await context.test("all suggestions of the clean-up are accepted, undone and accepted again", async () => {
+    await context.test("the certain suggestions of the clean-up are accepted, undone and accepted again", async () => {
       const view = page.locator("ic-clean-up");
       const nothingAside = view.getByText(plural("cleanUp.aside", 0, { size: "" }).split(",")[0]);
       const acceptAll = async () => {
@@ -152,7 +152,7 @@ pageTest("a camera roll becomes events, is searched, cleaned up and exported", (
       const [bestShot, ...otherShots] = roll.burst.filter((name) => exported.includes(name));
       assert.deepEqual(otherShots, []);
       assert.notEqual(bestShot, roll.burst_blurred);
-      const aside = [roll.copy, roll.blurred, roll.dark, roll.black, ...roll.burst.filter((name) => name !== bestShot)];
+      const aside = [roll.copy, ...roll.burst.filter((name) => name !== bestShot)];
       assert.deepEqual(all.filter((name) => !exported.includes(name)).sort(), aside.sort());
       assert.deepEqual(filesOf(/^2025-07-12 .*Lisbon$/), roll.events.lisbon.filter((name) => !aside.includes(name)).sort());
       assert.deepEqual(filesOf(/^2025-05-03 .*Sintra$/), roll.events.sintra);

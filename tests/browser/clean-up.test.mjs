@@ -72,6 +72,10 @@ pageTest("a camera roll is cleaned up by keyboard", () => `${server.url}#/c/${co
   await page.keyboard.press("a");
   await page.getByRole("dialog").waitFor();
   await assertGood("the confirmation");
+  await page.getByRole("dialog").getByText(t("cleanUp.noneCertain")).waitFor();
+  await page.getByRole("dialog").getByRole("checkbox", { checked: false }).press("Space");
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
   await setAside(4); // the dark and the black photo
 

@@ -73,13 +73,13 @@ def directory(entries, start):
     return struct.pack("<H", len(entries)) + table + b"\0\0\0\0" + values
 
 
-def with_exif(jpeg, time, camera, position=None):
+def with_exif(jpeg, time, camera, position=None, tags=None):
     """`jpeg` with a capture time, its UTC offset if it has one, a (make, model) and a (latitude, longitude)."""
     def sexagesimal(degrees):
         seconds = round(abs(degrees) * 360_000)
         return [(seconds // 360_000, 1), (seconds // 6000 % 60, 1), (seconds % 6000, 100)]
 
-    children = {0x8769: {0x9003: time.strftime("%Y:%m:%d %H:%M:%S")}}
+    children = {0x8769: {0x9003: time.strftime("%Y:%m:%d %H:%M:%S"), **(tags or {})}}
     if time.tzinfo:
         children[0x8769][0x9011] = time.isoformat()[-6:]
     if position:
@@ -121,12 +121,13 @@ class Roll:
         self.unused.remove(scene)
         return scene
 
-    def render(self, scene, **changes):
+    def render(self, scene, grey=None, **changes):
+        """`grey` are pixels to use in place of the scene's sample."""
         kind, number, framing = scene
         settings = {"width": 640, "height": 480, "zoom": 1, "degrees": 0, "shift": 0, "channel_shift": 0,
-                    "blur": 0, "gain": 1, **framing, **changes}
+                    "blur": 0, "gain": 1, "sharp_row": -1, **framing, **changes}
         return subprocess.run([self.reframe, *map(str, settings.values())], stdout=subprocess.PIPE, check=True,
-                              input=(SAMPLES / f"{kind}-{number}.jpg").read_bytes()).stdout
+                              input=b"G" + grey if grey else (SAMPLES / f"{kind}-{number}.jpg").read_bytes()).stdout
 
     def save(self, name, data, kind, event=None, taken=None, town=None):
         (self.folder / name).write_bytes(data)

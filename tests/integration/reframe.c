@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Makes a new photo from a JPEG file, for camera_roll.py: the tests' Python has no imaging library.
 //
-// usage: reframe WIDTH HEIGHT ZOOM DEGREES SHIFT CHANNEL_SHIFT BLUR GAIN < IN.jpg > OUT.jpg
+// usage: reframe WIDTH HEIGHT ZOOM DEGREES SHIFT CHANNEL_SHIFT BLUR GAIN SHARP_ROW < IN > OUT.jpg
+// A quarter of the rows, from SHARP_ROW on, escape the blur unless that is negative. IN may also be
+// the letter G followed by WIDTH x HEIGHT grey pixels.
 
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include <jpeglib.h>
 
-enum { WIDTH = 1, HEIGHT, ZOOM, DEGREES, SHIFT, CHANNEL_SHIFT, BLUR, GAIN, ARGUMENTS };
+enum { WIDTH = 1, HEIGHT, ZOOM, DEGREES, SHIFT, CHANNEL_SHIFT, BLUR, GAIN, SHARP_ROW, ARGUMENTS };
 
 struct picture {
     long width, height;
@@ -49,6 +52,16 @@ static struct picture read_jpeg(void)
         jpeg_read_scanlines(&jpeg, (JSAMPROW[]){pixel(picture, 0, y)}, 1);
     }
     jpeg_destroy_decompress(&jpeg);
+    return picture;
+}
+
+static struct picture read_grey(long width, long height)
+{
+    struct picture picture = new_picture(width, height);
+    (void)getchar();
+    for (long at = 0; at < width * height; at++) {
+        memset(picture.rgb + 3 * at, getchar(), 3);
+    }
     return picture;
 }
 
@@ -126,10 +139,19 @@ int main(int argc, char **argv)
     for (int i = 1; i < argc; i++) {
         setting[i] = strtod(argv[i], NULL);
     }
-    struct picture source = read_jpeg();
+    struct picture source = ungetc(getchar(), stdin) == 'G'
+                                ? read_grey((long)setting[WIDTH], (long)setting[HEIGHT])
+                                : read_jpeg();
     struct picture result = reframe(source, setting);
     for (long pass = 0; setting[BLUR] > 0 && pass < 4; pass++) {
         result = blur(result, (long)setting[BLUR], pass % 2, 1 - pass % 2);
+    }
+    if (setting[SHARP_ROW] >= 0) {
+        struct picture sharp = reframe(source, setting);
+        long top = (long)setting[SHARP_ROW];
+        memcpy(pixel(result, 0, top), pixel(sharp, 0, top),
+               (size_t)(result.height / 4 * result.width * 3));
+        free(sharp.rgb);
     }
     write_jpeg(result);
     free(source.rgb);

@@ -178,15 +178,29 @@ class CleanUp(CollectionTest):
 
         self.command("add", self.photos)
         everything = self.exported()
-        self.assertEqual(accept("duplicates"), (0, [0, 2, 1]))  # the copy waits for its burst
-        self.assertEqual(accept("bursts,bad_shots"), (3, [1, 0, 0]))
-        self.assertEqual(accept("all"), (4, [0, 0, 0]))
+        self.assertEqual(accept("duplicates"), (1, [0, 2, 1]))  # the copy's burst stays open
+        self.assertEqual(accept("bursts,bad_shots"), (4, [0, 0, 0]))
         self.assertEqual(self.exported(), {SHARP, OTHER})
         self.command("undo", "photos")
         self.command("undo", "photos")
         self.assertEqual(self.exported(), everything)
         (self.photos / SHARP).unlink()
         self.assertEqual(accept("bursts")[0], 0)
+
+    def test_the_api_and_the_command_line_agree(self):
+        self.start()
+        summary = self.ask("clean-up")
+        self.assertEqual(self.server.get(self.path + "/clean-up"), summary)
+        self.assertEqual((summary["certain"]["duplicates"]["images"], summary["certain"]["bad_shots"]["images"]), (1, 0))
+        review = self.server.get(self.path + "/clean-up/review")
+        self.assertEqual([question["section"] for question in review["questions"]], ["bursts", "bad_shots"])
+        self.assertEqual(len(review["suggested"]), sum(tally["images"] for tally in summary["suggested"].values()))
+        self.cull_burst()
+        review = self.server.get(self.path + "/clean-up/review")
+        self.assertEqual([question["decided"] for question in review["questions"]], [False, True, False])
+        self.assertEqual([row["instead"] for row in review["removable"]], [self.ids[SHARP]] * 2)
+        (self.photos / SHARP).write_bytes(b"damaged")
+        self.assertEqual(self.server.get(self.path + "/clean-up/review")["removable"], [])
 
     def test_a_dark_raw_file_is_flagged_but_not_suggested(self):
         self.write([("DSCF1.RAF", b"FUJIFILMCCD-RAW 0201".ljust(84, b"\0") + struct.pack(">II", 92, len(self.dark)) + self.dark)])

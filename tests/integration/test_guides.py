@@ -94,9 +94,9 @@ class Guides(unittest.TestCase):
         self.assertEqual([one["name"] for one in self.server.get("/v1/collections")["collections"]], ["family"])
 
         self.step("--move-to")
-        self.assertLessEqual({truth["copy"], truth["black"], truth["burst_blurred"]},
+        self.assertLessEqual({truth["copy"], truth["burst_blurred"]},
                              files_in(self.home / "set-aside").keys())
-        self.assertTrue((pictures / truth["original"]).exists())
+        self.assertTrue(all((pictures / truth[kept]).exists() for kept in ("original", "black", "blurred")))
         self.step("--move-back")
         self.assertEqual(files_in(pictures), originals)
 

@@ -34,7 +34,7 @@ class Quality(CollectionTest):
             subprocess.run([shutil.which("cc") or "clang", "-O1", HERE / "reframe.c", "-o", reframe, "-ljpeg", "-lm"], check=True)
 
             def render(sample, size=(640, 480), blur=0, gain=1):
-                return subprocess.run([reframe, *map(str, (*size, 1, 0, 0, 0, blur, gain))], check=True,
+                return subprocess.run([reframe, *map(str, (*size, 1, 0, 0, 0, blur, gain, -1))], check=True,
                                       input=(SAMPLES / sample).read_bytes(), stdout=subprocess.PIPE).stdout
 
             cls.files = {"sharp.jpg": render("clock-1.jpg"), "blurred.jpg": render("clock-1.jpg", blur=4),

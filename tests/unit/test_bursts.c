@@ -197,7 +197,7 @@ static void walks_and_time_lapses_are_not_one_burst(void **state)
     for (int i = 0; i < 8; i++) {
         shoot(&roll, (struct shot){.second = 3 * i, .shift = 0.15 * i, .rating = i % 4 == 0});
     }
-    assert_bursts(&roll, "[1* 2 3 4][5* 6 7 8]");
+    assert_bursts(&roll, "[1* 2! 3! 4!][5* 6! 7! 8!]"); /* a pan keeps all its frames */
 }
 
 static void a_long_session_is_cut_at_its_longest_pause(void **state)

@@ -508,17 +508,17 @@ export default {
     sections: {
       duplicates: "Duplicates",
       bursts: "Bursts",
-      faults: "Bad shots",
+      bad_shots: "Bad shots",
     },
     position: {
       duplicates: "Set {index} of {count}",
       bursts: "Burst {index} of {count}",
-      faults: "Photo {index} of {count}",
+      bad_shots: "Photo {index} of {count}",
     },
     none: {
       duplicates: "No duplicates to review.",
       bursts: "No bursts to review.",
-      faults: "No bad shots to review.",
+      bad_shots: "No bad shots to review.",
     },
     aside: {
       one: "{count} photo set aside, {size}.",
@@ -544,9 +544,13 @@ export default {
     },
     asGood: "as good as the others",
     identical: "the files are identical",
-    starred: "Suggested: keep (starred)",
-    edited: "Also suggested: you edited it",
-    suggestedAside: "Suggested: set aside ({why})",
+    traits: {
+      chosen: "Keep: you rated or marked it",
+      described: "Keep: it has a title, caption or tags",
+      edited: "Keep: it was edited",
+      series: "Keep: part of a bracket, panorama or stack",
+      video: "Has a video",
+    },
     yourCall: "Worth a look: {why}",
     faults: "Quality issues",
     flags: {
@@ -562,8 +566,12 @@ export default {
       one: "{size}, {count} file",
       other: "{size}, {count} files",
     },
-    acceptAll: "Accept all suggestions",
-    acceptTitle: "Accept all suggestions?",
+    acceptAll: "Accept what is certain",
+    acceptTitle: "Set these photos aside?",
+    verifying: "Comparing the photos closely…",
+    certain: "Certain: you keep the same picture",
+    noneCertain: "Nothing is certain",
+    uncertain: "Worth a look: tick to accept without review",
     offer: {
       one: "set aside {count} photo, {size}",
       other: "set aside {count} photos, {size}",

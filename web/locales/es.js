@@ -521,17 +521,17 @@ export default {
     sections: {
       duplicates: "Duplicados",
       bursts: "Ráfagas",
-      faults: "Fotos fallidas",
+      bad_shots: "Fotos fallidas",
     },
     position: {
       duplicates: "Conjunto {index} de {count}",
       bursts: "Ráfaga {index} de {count}",
-      faults: "Foto {index} de {count}",
+      bad_shots: "Foto {index} de {count}",
     },
     none: {
       duplicates: "No hay duplicados que revisar.",
       bursts: "No hay ráfagas que revisar.",
-      faults: "No hay fotos fallidas que revisar.",
+      bad_shots: "No hay fotos fallidas que revisar.",
     },
     aside: {
       one: "{count} foto apartada, {size}.",
@@ -557,9 +557,13 @@ export default {
     },
     asGood: "tan buena como las demás",
     identical: "los archivos son idénticos",
-    starred: "Sugerencia: conservar, tiene estrellas",
-    edited: "También sugerida: la has editado",
-    suggestedAside: "Sugerencia: apartar ({why})",
+    traits: {
+      chosen: "Conservar: está valorada o marcada",
+      described: "Conservar: tiene título, descripción o etiquetas",
+      edited: "Conservar: está editada",
+      series: "Conservar: parte de un horquillado, panorama o apilado",
+      video: "Tiene un vídeo",
+    },
     yourCall: "Conviene revisarla: {why}",
     faults: "Problemas de calidad",
     flags: {
@@ -575,8 +579,12 @@ export default {
       one: "{size}, {count} archivo",
       other: "{size}, {count} archivos",
     },
-    acceptAll: "Aceptar las sugerencias",
-    acceptTitle: "¿Aceptar todas las sugerencias?",
+    acceptAll: "Aceptar lo seguro",
+    acceptTitle: "¿Apartar estas fotos?",
+    verifying: "Comparando las fotos en detalle…",
+    certain: "Seguro: se conserva la misma imagen",
+    noneCertain: "No hay nada seguro",
+    uncertain: "Merecen un vistazo: marca para aceptar sin revisar",
     offer: {
       one: "apartar {count} foto, {size}",
       other: "apartar {count} fotos, {size}",

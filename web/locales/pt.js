@@ -522,17 +522,17 @@ export default {
     sections: {
       duplicates: "Duplicados",
       bursts: "Rajadas",
-      faults: "Fotos ruins",
+      bad_shots: "Fotos ruins",
     },
     position: {
       duplicates: "Conjunto {index} de {count}",
       bursts: "Rajada {index} de {count}",
-      faults: "Foto {index} de {count}",
+      bad_shots: "Foto {index} de {count}",
     },
     none: {
       duplicates: "Nenhum duplicado para revisar.",
       bursts: "Nenhuma rajada para revisar.",
-      faults: "Nenhuma foto ruim para revisar.",
+      bad_shots: "Nenhuma foto ruim para revisar.",
     },
     aside: {
       one: "{count} foto separada, {size}.",
@@ -558,9 +558,13 @@ export default {
     },
     asGood: "tão boa quanto as outras",
     identical: "os arquivos são idênticos",
-    starred: "Sugestão: manter, tem estrelas",
-    edited: "Também sugerida: você a editou",
-    suggestedAside: "Sugestão: separar ({why})",
+    traits: {
+      chosen: "Manter: foi avaliada ou marcada",
+      described: "Manter: tem título, legenda ou etiquetas",
+      edited: "Manter: foi editada",
+      series: "Manter: parte de um bracketing, panorama ou empilhamento",
+      video: "Tem um vídeo",
+    },
     yourCall: "Vale conferir: {why}",
     faults: "Problemas de qualidade",
     flags: {
@@ -576,8 +580,12 @@ export default {
       one: "{size}, {count} arquivo",
       other: "{size}, {count} arquivos",
     },
-    acceptAll: "Aceitar as sugestões",
-    acceptTitle: "Aceitar todas as sugestões?",
+    acceptAll: "Aceitar o que é seguro",
+    acceptTitle: "Separar estas fotos?",
+    verifying: "Comparando as fotos em detalhe…",
+    certain: "Seguro: a mesma imagem é mantida",
+    noneCertain: "Não há sugestões seguras",
+    uncertain: "Vale conferir: marque para aceitar sem revisar",
     offer: {
       one: "separar {count} foto, {size}",
       other: "separar {count} fotos, {size}",

@@ -9,6 +9,7 @@
 
 #include "application/collections/snapshot.h"
 #include "application/collections/vector_table.h"
+#include "application/folders/outside_facts.h"
 #include "application/runs/cluster_images.h"
 #include "ports/blob_store.h"
 #include "ports/collection_store.h"
@@ -36,6 +37,10 @@ struct ica_collections_config {
      * paths are indexed by `source`. NULL: it cannot be asked, and no copy in a folder can go. */
     enum ica_status (*inspect_copies)(struct ica_result *result, const char *const paths[],
                                       bool verifies, struct ica_error *err);
+    /* Add the traits that their related files give the wanted ones of `n` images. May be NULL. */
+    enum ica_status (*inspect_related)(const struct ica_fact_readers *readers,
+                                       const char *const paths[], const bool is_wanted[], size_t n,
+                                       unsigned traits[], struct ica_error *err);
 };
 
 struct ica_collections;

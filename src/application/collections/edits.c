@@ -105,7 +105,8 @@ static enum ica_status sort_replacements(struct edit_maker *maker, struct ica_er
     for (size_t i = 0; i < images->n; i++) {
         int64_t keeper = maker->instead[i];
         size_t at = ica_number_find(images->items, images->n, keeper);
-        if (keeper != 0 && (at == SIZE_MAX || maker->instead[at] != keeper)) {
+        if (keeper != 0 &&
+            (at == SIZE_MAX ? !edit->may_omit_keepers : maker->instead[at] != keeper)) {
             return ica_error_set(err, ICA_EINVALID,
                                  "Image %lld replaces another, so the same decision must keep it.",
                                  (long long)keeper);

@@ -100,7 +100,7 @@ static enum ica_status write_line(void *context, const struct row *row, struct i
     if (!status && file->begins_shot && file->is_best) {
         status = append_merits(out, file->because, err);
     } else if (!status && file->begins_shot && file->is_suggested) {
-        status = ica_buffer_append_text(out, " (starred or edited)", err);
+        status = ica_buffer_append_text(out, " (marked, or part of a series)", err);
     }
     return status ? status : ica_buffer_append_text(out, "\n", err);
 }

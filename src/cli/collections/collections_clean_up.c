@@ -2,9 +2,8 @@
 /* `collections clean-up`: setting photos aside, and moving them out of the folder. */
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
-#include "application/collections/derived/clean_up_suggestions.h"
+#include "application/collections/derived/clean_up.h"
 #include "base/choice_list.h"
 #include "base/memory.h"
 #include "cli/collections/copy_moves.h"
@@ -12,128 +11,85 @@
 #include "cli/json_text.h"
 #include "cli/listing.h"
 #include "cli/progress.h"
+#include "support/json/quality_json.h"
 
 #define MAX_TEXT_BYTES 4096
 #define MB             1e6
-#define NS_PER_S       1000000000
 
-static const struct ica_choice sections[] = {
-    {"duplicates", ICA_CLEAN_UP_DUPLICATES},
-    {"bursts", ICA_CLEAN_UP_BURSTS},
-    {"bad_shots", ICA_CLEAN_UP_BAD_SHOTS},
-    {0},
-};
-
-static enum ica_status suggest(struct ica_suggestions *out,
-                               const struct ica_collection_command *command,
-                               const struct ica_snapshot *snapshot, struct ica_error *err)
+static enum ica_status make_plan(struct ica_clean_up *out,
+                                 const struct ica_collection_command *command,
+                                 const struct ica_snapshot *snapshot, bool verifies,
+                                 struct ica_error *err)
 {
     struct ica_progress progress;
     ica_progress_init(&progress, command->tools.clock, snapshot->images->n,
                       command->settings->quiet);
     enum ica_status status =
-        ica_clean_up_suggest(out, command->tools.collections, snapshot, &progress.monitor, err);
+        ica_clean_up_plan(out, command->tools.collections, snapshot, &progress.monitor, err);
+    if (!status && verifies) {
+        status = ica_clean_up_verify(out, &progress.monitor, err);
+    }
     ica_progress_erase(&progress);
     return status;
 }
 
 /* ---- The summary ---- */
 
-struct tally {
-    size_t n;
-    uint64_t bytes;
-};
-
-struct summary {
-    struct tally aside;
-    struct tally suggested[ICA_N_CLEAN_UP_SECTIONS];
-};
-
-static void count(struct tally *tally, const struct ica_collection_image *image)
-{
-    tally->n++;
-    tally->bytes += image->size_bytes;
-}
-
-static struct summary summary_of(const struct ica_snapshot *snapshot,
-                                 const struct ica_suggestions *suggestions)
-{
-    struct summary summary = {0};
-    for (size_t i = 0; i < snapshot->images->n; i++) {
-        if (snapshot->marks[i].is_aside) {
-            count(&summary.aside, &snapshot->images->items[i]);
-        }
-    }
-    for (size_t i = 0; i < suggestions->n; i++) {
-        const struct ica_suggestion *one = &suggestions->items[i];
-        if (one->keeper != one->image) {
-            count(&summary.suggested[one->section], &snapshot->images->items[one->image]);
-        }
-    }
-    return summary;
-}
-
-static enum ica_status append_table(struct ica_buffer *out, const struct summary *summary,
+static enum ica_status append_table(struct ica_buffer *out,
+                                    const struct ica_clean_up_summary *summary,
                                     struct ica_error *err)
 {
-    const struct {
-        const char *title;
-        struct tally tally;
-    } rows[] = {{"set aside", summary->aside},
-                {"suggested: duplicates", summary->suggested[ICA_CLEAN_UP_DUPLICATES]},
-                {"suggested: burst shots", summary->suggested[ICA_CLEAN_UP_BURSTS]},
-                {"suggested: bad shots", summary->suggested[ICA_CLEAN_UP_BAD_SHOTS]}};
-    enum ica_status status = ica_buffer_printf(out, err, "%-22s %8s %10s\n", "", "photos", "MB");
-    for (size_t i = 0; i < sizeof rows / sizeof *rows && !status; i++) {
-        status = ica_buffer_printf(out, err, "%-22s %8zu %10.1f\n", rows[i].title, rows[i].tally.n,
-                                   (double)rows[i].tally.bytes / MB);
+    static const char *const titles[] = {"duplicates", "burst shots", "bad shots"};
+    enum ica_status status =
+        ica_buffer_printf(out, err, "%-22s %8s %10s %9s %14s\n%-22s %8zu %10.1f\n", "", "photos",
+                          "MB", "certain", "worth a look", "set aside", summary->aside.n_images,
+                          (double)summary->aside.size_bytes / MB);
+    for (size_t i = 0; i < ICA_N_CLEAN_UP_SECTIONS && !status; i++) {
+        const struct ica_clean_up_tally all = summary->suggested[i];
+        size_t n_certain = summary->certain[i].n_images;
+        status = ica_buffer_printf(out, err, "suggested: %-11s %8zu %10.1f %9zu %14zu\n", titles[i],
+                                   all.n_images, (double)all.size_bytes / MB, n_certain,
+                                   all.n_images - n_certain);
     }
     return status;
 }
 
-static json_t *tally_json(struct tally tally)
+static json_t *tally_row(const char *section, struct ica_clean_up_tally tally, size_t n_certain)
 {
-    return json_pack("{s:I, s:I}", "images", (json_int_t)tally.n, "size_bytes",
-                     (json_int_t)tally.bytes);
+    return json_pack("{s:s, s:I, s:I, s:I}", "section", section, "images",
+                     (json_int_t)tally.n_images, "size_bytes", (json_int_t)tally.size_bytes,
+                     "certain", (json_int_t)n_certain);
 }
 
-static json_t *summary_json(const struct summary *summary)
-{
-    const struct tally *suggested = summary->suggested;
-    return json_pack("{s:o, s:{s:o, s:o, s:o}}", "aside", tally_json(summary->aside), "suggested",
-                     "duplicates", tally_json(suggested[ICA_CLEAN_UP_DUPLICATES]), "bursts",
-                     tally_json(suggested[ICA_CLEAN_UP_BURSTS]), "bad_shots",
-                     tally_json(suggested[ICA_CLEAN_UP_BAD_SHOTS]));
-}
-
-static json_t *tally_row(const char *section, struct tally tally)
-{
-    return json_pack("{s:s, s:I, s:I}", "section", section, "images", (json_int_t)tally.n,
-                     "size_bytes", (json_int_t)tally.bytes);
-}
-
-static json_t *summary_rows(const struct summary *summary)
+static json_t *summary_rows(const struct ica_clean_up_summary *summary)
 {
     json_t *rows = json_array();
-    ica_listing_add(&rows, tally_row("aside", summary->aside));
-    for (const struct ica_choice *section = sections; section->name; section++) {
-        ica_listing_add(&rows, tally_row(section->name, summary->suggested[section->value]));
+    ica_listing_add(&rows, tally_row("aside", summary->aside, 0));
+    for (size_t i = 0; i < ICA_N_CLEAN_UP_SECTIONS; i++) {
+        ica_listing_add(&rows, tally_row(ica_clean_up_sections[i].name, summary->suggested[i],
+                                         summary->certain[i].n_images));
     }
     return rows;
 }
 
 static void print_next_steps(const struct ica_collection_command *command,
-                             const struct ica_snapshot *snapshot, const struct summary *summary)
+                             const struct ica_snapshot *snapshot,
+                             const struct ica_clean_up_summary *summary)
 {
     size_t n_suggested = 0;
+    size_t n_certain = 0;
     for (size_t i = 0; i < ICA_N_CLEAN_UP_SECTIONS; i++) {
-        n_suggested += summary->suggested[i].n;
+        n_suggested += summary->suggested[i].n_images;
+        n_certain += summary->certain[i].n_images;
     }
-    if (n_suggested > 0) {
-        ica_complain("review the suggestions under \"Clean up\" on the web page "
-                     "(`image-cluster-ai serve`), or accept them with --accept all");
+    if (n_certain > 0) {
+        ica_complain("--accept all sets aside those that are certain");
     }
-    if (summary->aside.n > 0 && *snapshot->collection.folder) {
+    if (n_suggested > n_certain) {
+        ica_complain("review those worth a look under \"Clean up\" on the web page "
+                     "(`image-cluster-ai serve`)");
+    }
+    if (summary->aside.n_images > 0 && *snapshot->collection.folder) {
         ica_complain(
             "`collections clean-up %s --move-to DIR` moves the set-aside photos out of the folder",
             command->arguments[0]);
@@ -144,17 +100,18 @@ static enum ica_status summarize(const struct ica_collection_command *command,
                                  const struct ica_snapshot *snapshot, struct ica_error *err)
 {
     const struct ica_settings *settings = command->settings;
-    struct ica_suggestions suggestions = {0};
+    struct ica_clean_up plan;
+    struct ica_clean_up_summary summary = {0};
     struct ica_buffer text;
     ica_buffer_init(&text, MAX_TEXT_BYTES);
-    enum ica_status status = suggest(&suggestions, command, snapshot, err);
-    const struct summary summary = summary_of(snapshot, &suggestions);
+    enum ica_status status = make_plan(&plan, command, snapshot, true, err);
+    status = status ? status : ica_clean_up_summarize(&plan, &summary, err);
     if (!status && strcmp(settings->format, "csv") == 0) {
         status = ica_listing_print_rows(settings, summary_rows(&summary), "sections",
-                                        "section,images,size_bytes", err);
+                                        "section,images,size_bytes,certain", err);
     } else if (!status) {
         status = strcmp(settings->format, "json") == 0
-                     ? ica_json_text_append(summary_json(&summary), &text, err)
+                     ? ica_json_text_append(ica_json_clean_up_summary(&summary), &text, err)
                      : append_table(&text, &summary, err);
         status = status ? status : ica_console_print(&text, err);
     }
@@ -162,87 +119,41 @@ static enum ica_status summarize(const struct ica_collection_command *command,
         print_next_steps(command, snapshot, &summary);
     }
     ica_buffer_clear(&text);
-    free(suggestions.items);
+    ica_clean_up_clear(&plan);
     return status;
 }
 
 /* ---- Accepting suggestions ---- */
 
-/* One decision for the suggestions of the sections that have a bit in `wanted`. */
-static enum ica_status cull(const struct ica_collection_command *command,
-                            const struct ica_snapshot *snapshot,
-                            const struct ica_suggestions *suggestions, unsigned wanted,
-                            struct ica_error *err)
-{
-    struct ica_collection_client *client = command->tools.client;
-    int64_t *images = ica_array_new(suggestions->n, sizeof *images);
-    int64_t *instead = ica_array_new(suggestions->n, sizeof *instead);
-    struct ica_edit edit = {.kind = ICA_DECISION_CULL, .images = images, .instead = instead};
-    enum ica_status status = images && instead ? ICA_OK : ica_error_nomem(err, "a decision");
-    for (size_t i = 0; images && instead && i < suggestions->n; i++) {
-        const struct ica_suggestion *one = &suggestions->items[i];
-        if (wanted & 1U << one->section) {
-            images[edit.n_images] = snapshot->images->numbers[one->image];
-            instead[edit.n_images++] =
-                one->keeper == SIZE_MAX ? 0 : snapshot->images->numbers[one->keeper];
-        }
-    }
-    if (edit.n_images > 0) {
-        status = client->ops->edit(client, snapshot->collection.id, snapshot->collection.revision,
-                                   &edit, err);
-    }
-    if (!status && !command->settings->quiet) {
-        if (edit.n_images > 0) {
-            ica_complain("`collections undo %s` undoes this", command->arguments[0]);
-        } else {
-            ica_complain("there are no such suggestions");
-        }
-    }
-    free(images);
-    free(instead);
-    return status;
-}
-
+/* "all" takes what is certain. Naming sections takes all of their suggestions. */
 static enum ica_status accept_suggestions(const struct ica_collection_command *command,
-                                          const struct ica_snapshot *snapshot, unsigned wanted,
+                                          const struct ica_snapshot *snapshot, unsigned sections,
                                           struct ica_error *err)
 {
-    struct ica_suggestions suggestions = {0};
+    bool only_certain = strcmp(command->settings->accept, "all") == 0;
+    bool is_decided = false;
+    struct ica_clean_up plan;
     struct ica_snapshot *now = NULL;
-    enum ica_status status = suggest(&suggestions, command, snapshot, err);
-    status = status ? status : cull(command, snapshot, &suggestions, wanted, err);
+    enum ica_status status = make_plan(&plan, command, snapshot, only_certain, err);
+    status =
+        status ? status : ica_clean_up_accept(&plan, only_certain ? 0 : sections, &is_decided, err);
+    if (!status && !command->settings->quiet) {
+        if (is_decided) {
+            ica_complain("%s`collections undo %s` undoes this",
+                         only_certain ? "" : "this includes photos that are only worth a look; ",
+                         command->arguments[0]);
+        } else {
+            ica_complain("there are no %s suggestions", only_certain ? "certain" : "such");
+        }
+    }
     status = status ? status : ica_collection_load(command, snapshot->collection.id, &now, err);
     status = status ? status : summarize(command, now, err);
     ica_snapshot_release(now);
-    free(suggestions.items);
+    ica_clean_up_clear(&plan);
     return status;
 }
 
 /* ---- Moving ---- */
-
-/* An image keeps its number when its file is edited or damaged, and an update records the new
- * hash. So the hashes that the move checks do not show what has happened since the decision. */
-static enum ica_status check_decision(const struct ica_snapshot *snapshot,
-                                      struct ica_spare_photo *spare, struct ica_error *err)
-{
-    const struct ica_snapshot_images *images = snapshot->images;
-    const struct ica_collection_image *image = &images->items[spare->image];
-    int64_t modified_s = image->mtime_ns / NS_PER_S; /* a time in the future says nothing */
-    if (modified_s > snapshot->marks[spare->image].decided_s && modified_s <= time(NULL)) {
-        return ica_error_set(err, ICA_ECONFLICT, "It was modified after it was set aside.");
-    }
-    if (!ica_cull_find_keeper(snapshot->marks, images->numbers, images->n, spare->image,
-                              &spare->keeper)) {
-        return ica_error_set(err, ICA_ECONFLICT,
-                             "The photo that was kept in its place has left the collection.");
-    }
-    const struct ica_collection_image *keeper =
-        spare->keeper == SIZE_MAX ? NULL : &images->items[spare->keeper];
-    return keeper && (keeper->problem || (keeper->info.incomplete && !image->info.incomplete))
-               ? ica_error_set(err, ICA_ECONFLICT,
-                               "%.300s, which is kept in its place, is damaged.", keeper->path)
-               : ICA_OK;
-}
 
 static enum ica_status move_aside(const struct ica_collection_command *command,
                                   const struct ica_snapshot *snapshot, struct ica_error *err)
@@ -260,7 +171,7 @@ static enum ica_status move_aside(const struct ica_collection_command *command,
         }
         struct ica_error failure = {0};
         spare[n].image = i;
-        if (check_decision(snapshot, &spare[n], &failure)) {
+        if (ica_clean_up_check_removal(snapshot, i, &spare[n].keeper, &failure)) {
             ica_move_tally_fail(&held_back, images->items[i].path, &failure);
         } else {
             n++;
@@ -296,7 +207,8 @@ static enum ica_status check_options(const struct ica_settings *settings, unsign
     if (status) {
         return status;
     }
-    return !*settings->accept || ica_choice_list_read(sections, "all", settings->accept, accepted)
+    return !*settings->accept ||
+                   ica_choice_list_read(ica_clean_up_sections, "all", settings->accept, accepted)
                ? ICA_OK
                : ica_error_set(err, ICA_EINVALID,
                                "--accept must be all, or a comma-separated list of duplicates, "

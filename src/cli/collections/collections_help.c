@@ -94,8 +94,8 @@ const struct ica_command_info ica_collections_subcommands[] = {
      .text = "Summarises the photos that you set aside, on the web page or with --accept.\n"
              "Files stay in place until you use --move-to, and nothing is ever deleted.\n",
      .examples = "  image-cluster-ai collections clean-up family\n"
-                 "  # Accept suggestions, move the photos out of the folder, then undo the move\n"
-                 "  image-cluster-ai collections clean-up family --accept duplicates,bursts\n"
+                 "  # Accept what is certain, move it out of the folder, then undo the move\n"
+                 "  image-cluster-ai collections clean-up family --accept all\n"
                  "  image-cluster-ai collections clean-up family --move-to ~/set-aside\n"
                  "  image-cluster-ai collections clean-up family --move-back ~/set-aside\n",
      .options = {{.name = "accept"}, {.name = "move-to"}, {.name = "move-back"},

@@ -30,11 +30,11 @@ static size_t stem_of(const char *path)
     return dot && dot != name ? (size_t)(dot - path) : strlen(path);
 }
 
-/* Whether files of that suffix say what was done to a photo. */
-static bool is_sidecar(const char *suffix)
+bool ica_suffix_is_of_sidecar(const char *suffix)
 {
-    static const char *const known[] = {".xmp", ".aae", ".json", ".pp3", ".dop",
-                                        ".on1", ".acr", ".arp",  ".thm", ".wav"};
+    static const char *const known[] = {".xmp", ".aae", ".json", ".pp3",  ".dop",
+                                        ".on1", ".acr", ".arp",  ".thm",  ".wav",
+                                        ".cos", ".dr4", ".vrd",  ".nksc", ".rrdata"};
     for (size_t i = 0; i < sizeof known / sizeof *known; i++) {
         if (strcasecmp(suffix, known[i]) == 0) {
             return true;
@@ -43,7 +43,7 @@ static bool is_sidecar(const char *suffix)
     return false;
 }
 
-static bool is_film(const char *path)
+bool ica_companion_is_video(const char *path)
 {
     const struct ica_format *format = ica_format_by_suffix(path);
     return strcasecmp(path + stem_of(path), ".mp") == 0 ||
@@ -54,7 +54,7 @@ static bool is_film(const char *path)
 static bool may_belong(const char *path)
 {
     const struct ica_format *format = ica_format_by_suffix(path);
-    return is_sidecar(path + stem_of(path)) || is_film(path) ||
+    return ica_suffix_is_of_sidecar(path + stem_of(path)) || ica_companion_is_video(path) ||
            (format && strcmp(format->name, "raw") == 0);
 }
 
@@ -184,7 +184,7 @@ static bool is_sidecar_of_member(const struct ica_photo_set *set, const char *su
     for (size_t i = 0; i < set->n && last && last > suffix && last[-1] != ')'; i++) {
         size_t length = strlen(set->suffixes[i]);
         if (length > 0 && strncasecmp(suffix, set->suffixes[i], length) == 0 &&
-            suffix[length] == '.' && is_sidecar(last) &&
+            suffix[length] == '.' && ica_suffix_is_of_sidecar(last) &&
             (suffix + length == last || strcasecmp(last, ".xmp") != 0)) {
             return true;
         }
@@ -213,7 +213,7 @@ static bool belongs(const struct ica_photo_set *set, const struct ica_beside *it
                (strcasecmp(suffix, "_HEVC.MOV") == 0 || is_version_sidecar(set, item->path));
     }
     if (!*suffix) { /* PXL_1.MP beside PXL_1.MP.jpg */
-        return !item->is_image && is_film(item->path);
+        return !item->is_image && ica_companion_is_video(item->path);
     }
     return !strchr(suffix + 1, '.') || is_sidecar_of_member(set, suffix);
 }

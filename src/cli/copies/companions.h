@@ -36,6 +36,11 @@ struct ica_photo_set {
     bool has_siblings; /* others of the images belong to it as well */
 };
 
+/* Whether files with that suffix, such as ".pp3", say what was done to a photo. */
+bool ica_suffix_is_of_sidecar(const char *suffix);
+
+bool ica_companion_is_video(const char *path);
+
 /* Look at the folders of the images at `paths` for what belongs to them; a folder that cannot be
  * read has nothing. ICA_ENOMEM. To be cleared whatever is returned. */
 enum ica_status ica_companions_find(struct ica_companions *companions, const char *const paths[],

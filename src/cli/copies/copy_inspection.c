@@ -1,14 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "cli/copies/copy_inspection.h"
 
+#include <dirent.h>
 #include <limits.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "cli/copies/companions.h"
+#include "domain/image/photo_name.h"
 
 static bool is_link(const char *path)
 {
@@ -74,5 +79,82 @@ enum ica_status ica_copies_inspect(struct ica_result *result, const char *const 
     }
     ica_companions_clear(&companions);
     free(images);
+    return status;
+}
+
+/* ---- Traits ---- */
+
+/* A sidecar that is not understood is taken for an editor's. */
+static unsigned traits_of_sidecar(const struct ica_fact_readers *readers, const char *path,
+                                  const char *suffix)
+{
+    bool is_xmp = strcasecmp(suffix, ".xmp") == 0;
+    unsigned traits = ICA_TRAIT_EDITED;
+    struct ica_takeout_facts takeout;
+    struct ica_buffer content;
+    ica_buffer_init(&content, ICA_MAX_SIDECAR_BYTES);
+    bool is_read =
+        (is_xmp || strcasecmp(suffix, ".json") == 0) && !ica_file_read(path, &content, NULL);
+    if (is_read && is_xmp) {
+        struct ica_image_info info = {0};
+        char *notes = NULL;
+        readers->sidecar->read(content.data, content.size, &info, &notes);
+        traits = ica_photo_traits(&info.facts, "");
+        free(notes);
+    } else if (is_read && readers->takeout(content.data, content.size, &takeout)) {
+        traits = takeout.traits;
+    }
+    ica_buffer_clear(&content);
+    return traits;
+}
+
+/* NX Studio writes NKSC_PARAM/NAME.nksc, and Capture One CaptureOne/SettingsNNN/NAME.cos. */
+static bool has_settings_in_subfolder(const char *photo)
+{
+    const char *name = ica_photo_name(photo);
+    int n_folder = (int)(name - photo);
+    char path[PATH_MAX];
+    (void)snprintf(path, sizeof path, "%.*sNKSC_PARAM/%s.nksc", n_folder, photo, name);
+    bool found = access(path, F_OK) == 0;
+    (void)snprintf(path, sizeof path, "%.*sCaptureOne", n_folder, photo);
+    DIR *versions = opendir(path);
+    for (const struct dirent *entry; versions && !found && (entry = readdir(versions));) {
+        (void)snprintf(path, sizeof path, "%s/%s.cos", entry->d_name, name);
+        found = faccessat(dirfd(versions), path, F_OK, 0) == 0;
+    }
+    if (versions) {
+        (void)closedir(versions);
+    }
+    return found;
+}
+
+static unsigned traits_of_set(const struct ica_fact_readers *readers,
+                              const struct ica_photo_set *set)
+{
+    unsigned traits = has_settings_in_subfolder(set->paths[0]) ? ICA_TRAIT_EDITED : 0;
+    for (size_t i = 1; i < set->n; i++) {
+        const char *suffix = strrchr(set->paths[i], '.');
+        if (ica_companion_is_video(set->paths[i])) {
+            traits |= ICA_TRAIT_VIDEO;
+        } else if (suffix && ica_suffix_is_of_sidecar(suffix)) {
+            traits |= traits_of_sidecar(readers, set->paths[i], suffix);
+        }
+    }
+    return traits;
+}
+
+enum ica_status ica_related_files_inspect(const struct ica_fact_readers *readers,
+                                          const char *const paths[], const bool is_wanted[],
+                                          size_t n, unsigned traits[], struct ica_error *err)
+{
+    struct ica_companions companions = {0};
+    enum ica_status status = ica_companions_find(&companions, paths, n, err);
+    for (size_t i = 0; i < n && !status; i++) {
+        if (is_wanted[i]) {
+            const struct ica_photo_set set = ica_related_files_of(&companions, paths[i]);
+            traits[i] |= traits_of_set(readers, &set);
+        }
+    }
+    ica_companions_clear(&companions);
     return status;
 }

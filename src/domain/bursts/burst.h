@@ -20,14 +20,16 @@ enum ica_shot_merit {
 /* "rating", ...: as reports call them. */
 extern const struct ica_choice ica_shot_merits[];
 
-/* Has no padding, so that it can be stored. The last three members are those of its shot. */
+/* Has no padding, so that it can be stored. The members from `is_best` on describe its shot. */
 struct ica_burst_file {
     int64_t image;
     bool begins_burst;
     bool begins_shot; /* this file stands for the shot */
     bool is_best;
-    bool is_suggested; /* to be kept: the best shot, and those that are starred or edited */
-    uint32_t because;  /* of the best shot: enum ica_shot_merit; 0 if all are as good */
+    bool is_suggested; /* to be kept: the best shot, and those that are marked or in a series */
+    bool is_series;    /* the burst steps through exposures, views or focus distances */
+    bool is_rapid;     /* taken in one go, of a scene in which nothing seems to move */
+    uint16_t because;  /* of the best shot: enum ica_shot_merit; 0 if all are as good */
 };
 
 struct ica_bursts {

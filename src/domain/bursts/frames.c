@@ -4,6 +4,7 @@
  * come from the half `tune` of bench/bench_bursts.py. */
 #include "domain/bursts/frames.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "domain/bursts/best_shot.h"
@@ -16,6 +17,12 @@
 #define COPY_DISTANCE 0.2 /* cosine distance */
 #define MIN_OVERLAP   0.7 /* correlation */
 #define MAX_DISTANCE  0.7
+
+/* The least that a series changes from one frame to the next. */
+#define BRACKET_STEP 1.15 /* ratio of brightness: half a stop */
+#define PAN_STEP     0.12 /* share of the frame; more than a hand shakes */
+#define FOCUS_STEP   1.5  /* ratio of detail; hand-held frames of a still scene gave up to 1.4 */
+#define STILL        0.93 /* correlation of frames from a tripod */
 
 /* How two shots differ. */
 struct difference {
@@ -100,8 +107,14 @@ static struct difference compare(const struct ica_frame *a, const struct ica_fra
 bool ica_frames_show_one_scene(const struct ica_frame *a, const struct ica_frame *b,
                                int64_t pause_s)
 {
+    if (a->clock_s == b->clock_s && pixels_of(a) != pixels_of(b)) {
+        return false; /* two crops of one photo */
+    }
     const struct difference found = compare(a, b);
     bool fits = false;
+    if (found.match.is_paper) {
+        return false; /* miniatures cannot tell two pages of text apart */
+    }
     for (const struct rule *rule = rules; rule < rules + sizeof rules / sizeof *rules; rule++) {
         fits |= pause_s <= rule->max_pause_s && found.distance < rule->max_distance &&
                 found.match.correlation > rule->min_correlation &&
@@ -114,4 +127,52 @@ bool ica_frames_show_one_scene(const struct ica_frame *a, const struct ica_frame
 bool ica_frames_overlap(const struct ica_frame *a, const struct ica_frame *b)
 {
     return compare(a, b).match.correlation > MIN_OVERLAP;
+}
+
+/* ---- Series ---- */
+
+/* No two frames are equally bright. Not every camera marks its brackets in EXIF. */
+static bool is_bracket(const struct ica_shot_measures measures[], size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        for (size_t k = 0; k < i; k++) {
+            if (fabs(log(measures[i].brightness / measures[k].brightness)) < log(BRACKET_STEP)) {
+                return false;
+            }
+        }
+    }
+    return true;
+}
+
+/* Each frame has moved on in the same direction. */
+static bool is_pan(const struct ica_frame *const frames[], size_t n)
+{
+    struct ica_scene_match last = {0};
+    for (size_t i = 1; i < n; i++) {
+        const struct ica_scene_match step = compare(frames[i - 1], frames[i]).match;
+        if (hypot(step.shift_x, step.shift_y) < PAN_STEP ||
+            step.shift_x * last.shift_x + step.shift_y * last.shift_y < 0) {
+            return false;
+        }
+        last = step;
+    }
+    return true;
+}
+
+/* In a still scene, one part gets sharper while another gets softer. */
+static bool is_focus_stack(const struct ica_frame *const frames[], size_t n)
+{
+    for (size_t i = 2; i < n; i++) {
+        const struct ica_scene_match step = compare(frames[i - 2], frames[i]).match;
+        if (step.correlation > STILL && step.focus_change > FOCUS_STEP) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool ica_frames_are_series(const struct ica_frame *const frames[],
+                           const struct ica_shot_measures measures[], size_t n)
+{
+    return is_pan(frames, n) || (n > 2 && (is_bracket(measures, n) || is_focus_stack(frames, n)));
 }

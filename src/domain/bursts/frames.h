@@ -3,6 +3,7 @@
 #ifndef ICA_DOMAIN_BURSTS_FRAMES_H
 #define ICA_DOMAIN_BURSTS_FRAMES_H
 
+#include "domain/bursts/best_shot.h"
 #include "domain/image/image.h"
 #include "domain/image/miniature.h"
 
@@ -37,5 +38,10 @@ bool ica_frames_show_one_scene(const struct ica_frame *a, const struct ica_frame
 
 /* Whether they have roughly the same view, whatever has happened in it. */
 bool ica_frames_overlap(const struct ica_frame *a, const struct ica_frame *b);
+
+/* Whether the `n` shots of a burst, in order, belong together: an exposure bracket, the frames of a
+ * panorama, or a focus stack. */
+bool ica_frames_are_series(const struct ica_frame *const frames[],
+                           const struct ica_shot_measures measures[], size_t n);
 
 #endif

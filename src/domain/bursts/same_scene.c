@@ -6,15 +6,19 @@
 
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
 #define MAX_SHIFT   5 /* 1 / this of a side */
 #define TILES       5 /* a side */
 #define N_TILES     25
 #define TILE_REACH  3    /* pixels */
 #define NOISE       2    /* variance that is not detail */
+#define EDGE_NOISE  20   /* edge energy that is not detail */
+#define ALIKE       0.9  /* correlation of a tile in which nothing has moved */
 #define WORST_SHARE 0.17 /* of the detail */
 #define MAX_STRETCH 1.15 /* of one's side against the other's */
 #define BLOWN       240  /* mean brightness of a tile whose detail is clipped */
+#define PAPER       128  /* least brightness of a page, with its text averaged in */
 #define GREY        6    /* chroma of a cell that has no colour to speak of */
 
 struct pair {
@@ -33,7 +37,9 @@ struct fit {
     int dx;
     int dy;
     double correlation;
-    double detail; /* the standard deviations of both */
+    double detail;  /* the standard deviations of both */
+    double light_a; /* mean brightness */
+    double light_b;
 };
 
 static int larger(int a, int b)
@@ -86,8 +92,12 @@ static struct fit correlate(const struct pair *pair, struct box box, int dx, int
     bool is_blown = sum_a > BLOWN * n || sum_b > BLOWN * n;
     double detail =
         is_blown ? 2 * sqrt(fmin(variance_a, variance_b)) : sqrt(variance_a) + sqrt(variance_b);
-    return (struct fit){dx, dy, covariance / sqrt((variance_a + NOISE) * (variance_b + NOISE)),
-                        detail};
+    return (struct fit){dx,
+                        dy,
+                        covariance / sqrt((variance_a + NOISE) * (variance_b + NOISE)),
+                        detail,
+                        (double)sum_a / (double)n,
+                        (double)sum_b / (double)n};
 }
 
 /* The best shift within `reach` of that of `around`, of those that keep half of the box in sight.
@@ -182,6 +192,50 @@ static struct box tile_of(const struct pair *pair, struct fit shift, int i)
                         shared.top + height * (y + 1) / TILES};
 }
 
+static struct box shifted(struct box box, struct fit shift)
+{
+    return (struct box){box.left + shift.dx, box.top + shift.dy, box.right + shift.dx,
+                        box.bottom + shift.dy};
+}
+
+/* The mean squared difference between neighbouring pixels, which blur lowers. */
+static double edge_energy(const struct ica_miniature_level *level, struct box box)
+{
+    int64_t sum = 0;
+    for (int y = box.top + 1; y < box.bottom; y++) {
+        for (int x = box.left + 1; x < box.right; x++) {
+            const uint8_t *p = &level->samples[y * level->width + x];
+            sum += (p[0] - p[-1]) * (p[0] - p[-1]) +
+                   (p[0] - p[-level->width]) * (p[0] - p[-level->width]);
+        }
+    }
+    return (double)sum / (area_of(box) + 1);
+}
+
+/* How many times the detail of `a` the same place of `b` has. */
+static double detail_ratio(const struct pair *pair, struct box box, struct fit fit)
+{
+    const struct box shared = overlap(box, &pair->b, fit.dx, fit.dy);
+    return (edge_energy(&pair->b, shifted(shared, fit)) + EDGE_NOISE) /
+           (edge_energy(&pair->a, shared) + EDGE_NOISE);
+}
+
+/* Whether the middle is nearly all light and colourless. */
+static bool is_paper(const struct ica_miniature *miniature)
+{
+    const struct ica_miniature_level level = ica_miniature_level(miniature, 2);
+    const struct box middle = {level.width / 4, level.height / 4, 3 * level.width / 4,
+                               3 * level.height / 4};
+    int n_light = 0;
+    for (int y = middle.top; y < middle.bottom; y++) {
+        for (int x = middle.left; x < middle.right; x++) {
+            n_light += level.samples[y * level.width + x] > PAPER;
+        }
+    }
+    return 10 * n_light > 9 * area_of(middle) &&
+           hypot(miniature->colours[0][2][2], miniature->colours[1][2][2]) < 2 * GREY;
+}
+
 struct ica_scene_match ica_scene_match(const struct ica_miniature *a, const struct ica_miniature *b)
 {
     if (!is_about(a->width, b->width) || !is_about(a->height, b->height)) {
@@ -195,14 +249,134 @@ struct ica_scene_match ica_scene_match(const struct ica_miniature *a, const stru
                        coarse.a.height / MAX_SHIFT));
     struct fit tiles[N_TILES];
     struct fit details[N_TILES];
+    double sharper_a = 1;
+    double sharper_b = 1;
     for (int i = 0; i < N_TILES; i++) {
         tiles[i] = search(&medium, tile_of(&medium, shift, i), shift, TILE_REACH, TILE_REACH);
         details[i] = search(&fine, tile_of(&fine, doubled(shift), i), doubled(tiles[i]), 1, 1);
+        if (details[i].correlation > ALIKE) {
+            double ratio = detail_ratio(&fine, tile_of(&fine, doubled(shift), i), details[i]);
+            sharper_a = fmax(sharper_a, 1 / ratio);
+            sharper_b = fmax(sharper_b, ratio);
+        }
     }
     qsort(details, N_TILES, sizeof *details, compare_fits);
     return (struct ica_scene_match){
         .correlation = mean_correlation(tiles, 1),
         .local_change = mean_correlation(details, 1) - mean_correlation(details, WORST_SHARE),
         .colour_gap = colour_gap(a, b),
+        .shift_x = (double)shift.dx / medium.a.width,
+        .shift_y = (double)shift.dy / medium.a.height,
+        .is_paper = is_paper(a) && is_paper(b),
+        .focus_change = fmin(sharper_a, sharper_b),
     };
+}
+
+/* ---- Close-ups ---- */
+
+#define SPOT            16   /* pixels a side: an eye in a portrait, or a face in a group */
+#define MAX_SHAKE       0.05 /* share of a side */
+#define MAX_GAIN        1.1  /* ratio of brightness: a third of a stop */
+#define MAX_COLOUR_GAP  0.25
+#define MAX_BLUR_PASSES 50    /* a Gaussian with a sigma of 5 pixels */
+#define SPOT_NOISE      100   /* variance below which a change hardly shows */
+#define OFFSET_WEIGHT   0.125 /* a plain spot may be about 13 levels lighter or darker */
+/* Share of a spot's variance. Among 68 real pairs of frames, a changed pose gave 0.39 or more. */
+#define MAX_SPOT_CHANGE 0.2
+#define MIN_SPOT_DETAIL 0.5 /* the keeper's, as a share of the frame's */
+
+/* One pass of the filter 1 2 1 in both directions. */
+static void blur(uint8_t *samples, int width, int height)
+{
+    for (int across = 0; across < 2; across++) {
+        ptrdiff_t step = across ? 1 : width;
+        int length = across ? width : height;
+        for (ptrdiff_t line = 0; line < (across ? height : width); line++) {
+            uint8_t *p = samples + line * (across ? width : 1);
+            for (int i = 0, before = *p; i < length; i++, p += step) {
+                int here = *p; /* rounding up and down in turn keeps the brightness */
+                *p = (uint8_t)((before + 2 * here + p[i + 1 < length ? step : 0] + 1 + across) / 4);
+                before = here;
+            }
+        }
+    }
+}
+
+/* Both pictures in `room`, blurred a little, so that whole pixels align them well enough. `b` is
+ * blurred further until it is as soft as `a`. */
+static struct pair soften(struct pair pair, struct fit shift, uint8_t *room)
+{
+    size_t size_a = (size_t)area_of(all_of(&pair.a));
+    pair.a.samples = memcpy(room, pair.a.samples, size_a);
+    pair.b.samples = memcpy(room + size_a, pair.b.samples, (size_t)area_of(all_of(&pair.b)));
+    blur(room, pair.a.width, pair.a.height);
+    const struct box shared = overlap(all_of(&pair.a), &pair.b, shift.dx, shift.dy);
+    double enough = MAX_GAIN * MAX_GAIN * edge_energy(&pair.a, shared);
+    int passes = 0;
+    do {
+        blur(room + size_a, pair.b.width, pair.b.height);
+    } while (++passes < MAX_BLUR_PASSES && edge_energy(&pair.b, shifted(shared, shift)) > enough);
+    return pair;
+}
+
+static struct box spot_at(const struct ica_miniature_level *level, int x, int y)
+{
+    return overlap((struct box){x - SPOT / 2, y - SPOT / 2, x + SPOT / 2, y + SPOT / 2}, level, 0,
+                   0);
+}
+
+/* Follow the spot around (x, y) from the coarsest level to the finest. */
+static struct fit track(const struct pair levels[ICA_MINIATURE_LEVELS], struct fit fit, int x,
+                        int y)
+{
+    for (int level = ICA_MINIATURE_LEVELS - 1; level > 0; level--) {
+        fit = doubled(
+            search(&levels[level], spot_at(&levels[level].a, x >> level, y >> level), fit, 1, 1));
+    }
+    return search(&levels[0], spot_at(&levels[0].a, x, y), fit, 2, 2);
+}
+
+static bool spot_is_covered(const struct pair *sharp, struct box spot, struct fit fit, double gain)
+{
+    double variance = fit.detail * fit.detail / 4;
+    double offset = fit.light_a - gain * fit.light_b;
+    double unexplained = (1 - fit.correlation) * variance + OFFSET_WEIGHT * offset * offset;
+    return unexplained < MAX_SPOT_CHANGE * (variance + SPOT_NOISE) &&
+           detail_ratio(sharp, spot, fit) > MIN_SPOT_DETAIL;
+}
+
+bool ica_close_up_covers(const struct ica_miniature *keeper, const struct ica_miniature *frame)
+{
+    struct pair levels[ICA_MINIATURE_LEVELS];
+    for (unsigned level = 0; level < ICA_MINIATURE_LEVELS; level++) {
+        levels[level] = pair_at(frame, keeper, level);
+    }
+    const struct pair sharp = levels[0];
+    const struct pair *coarse = &levels[ICA_MINIATURE_LEVELS - 1];
+    const struct fit whole = search(coarse, all_of(&coarse->a), (struct fit){0},
+                                    coarse->a.width / MAX_SHIFT, coarse->a.height / MAX_SHIFT);
+    const struct fit shift = doubled(doubled(doubled(whole)));
+    const struct box shared = overlap(all_of(&sharp.a), &sharp.b, shift.dx, shift.dy);
+    double gain = (whole.light_a + 1) / (whole.light_b + 1);
+    bool covers = frame->width == keeper->width && frame->height == keeper->height &&
+                  smaller(frame->width, frame->height) > 4 * SPOT &&
+                  abs(shift.dx) <= MAX_SHAKE * frame->width &&
+                  abs(shift.dy) <= MAX_SHAKE * frame->height && fabs(log(gain)) < log(MAX_GAIN) &&
+                  colour_gap(frame, keeper) < MAX_COLOUR_GAP;
+    uint8_t *room = covers ? malloc(2 * (size_t)frame->width * frame->height) : NULL;
+    if (!room) {
+        return false;
+    }
+    levels[0] = soften(sharp, shift, room);
+    for (int y = shared.top + SPOT; y <= shared.bottom - SPOT && covers; y += SPOT / 2) {
+        for (int x = shared.left + SPOT; x <= shared.right - SPOT && covers; x += SPOT / 2) {
+            const struct box spot = spot_at(&sharp.a, x, y);
+            /* A straight edge can lead the tracking astray, so a plain search gets a second try. */
+            covers = spot_is_covered(&sharp, spot, track(levels, whole, x, y), gain) ||
+                     spot_is_covered(&sharp, spot, search(levels, spot, shift, SPOT / 2, SPOT / 2),
+                                     gain);
+        }
+    }
+    free(room);
+    return covers;
 }

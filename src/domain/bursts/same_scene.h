@@ -11,6 +11,11 @@ struct ica_scene_match {
      * lower both; another item on the same table, or other words on a form, only the first. */
     double local_change;
     double colour_gap; /* in the middle, as a share of the stronger colour */
+    double shift_x;    /* as a share of the width */
+    double shift_y;
+    /* Each has at least this many times the other's detail in some tile that both show alike. */
+    double focus_change;
+    bool is_paper; /* both look like pages */
 };
 
 /* Both have their samples at hand. Tolerates a shift of a fifth of the picture, a few degrees of
@@ -18,5 +23,13 @@ struct ica_scene_match {
  * the correlation for those without detail. */
 struct ica_scene_match ica_scene_match(const struct ica_miniature *a,
                                        const struct ica_miniature *b);
+
+/* The size of the miniatures for ica_close_up_covers(): 640 x 480. */
+#define ICA_CLOSE_UP_PIXELS 307200
+
+/* Whether `keeper` shows everything that `frame` does: the same view but for a shaking hand, the
+ * same exposure, nothing has moved, and no part is less sharp. `frame` may be blurred. False when
+ * memory is short. */
+bool ica_close_up_covers(const struct ica_miniature *keeper, const struct ica_miniature *frame);
 
 #endif

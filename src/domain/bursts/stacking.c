@@ -16,13 +16,15 @@
 #include "domain/clustering/cancellation.h"
 #include "domain/image/photo_name.h"
 
-#define NONE            SIZE_MAX
-#define ANCHORS         3   /* first shots of a stack that others are compared with */
-#define OPEN_STACKS     3   /* so that a stray shot or two do not end a burst */
-#define SAME_SECOND     64  /* files that are searched for the others of a shot */
-#define MAX_FILES_PER_S 250 /* the fastest cameras take 120 shots, as raw files and JPEGs */
-#define MIN_LAPSE_SHOTS 8
-#define RUNS_PER_STEP   256
+#define NONE              SIZE_MAX
+#define ANCHORS           3   /* first shots of a stack that others are compared with */
+#define OPEN_STACKS       3   /* so that a stray shot or two do not end a burst */
+#define SAME_SECOND       64  /* files that are searched for the others of a shot */
+#define MAX_FILES_PER_S   250 /* the fastest cameras take 120 shots, as raw files and JPEGs */
+#define MIN_LAPSE_SHOTS   8
+#define MAX_RAPID_PAUSE_S 3
+#define MAX_RAPID_SPAN_S  10
+#define RUNS_PER_STEP     256
 
 /* Per frame. Links are indices of frames; a shot is known by its first file. */
 struct links {
@@ -38,6 +40,7 @@ struct finder {
     const size_t *runs; /* where each begins, and the last one ends */
     /* For one stack at a time: */
     size_t *shots;
+    const struct ica_frame **faces;
     struct ica_shot_measures *measures;
     double *scratch;
 };
@@ -165,17 +168,41 @@ static int64_t seconds_between(const struct finder *f, size_t earlier, size_t la
     return f->frames[later].clock_s - f->frames[earlier].clock_s;
 }
 
-/* Dates have whole seconds, so even a steady interval varies by one. */
+/* Four in five pauses are within a second of one interval: dates have whole seconds, and cameras
+ * delay or drop frames. */
 static bool is_time_lapse(const struct finder *f, const size_t shots[], size_t n)
 {
-    int64_t span_s = seconds_between(f, shots[0], shots[n - 1]);
-    int64_t n_pauses = (int64_t)n - 1;
-    size_t n_steady = 0;
-    for (size_t i = 1; i < n; i++) {
-        int64_t error = seconds_between(f, shots[i - 1], shots[i]) * n_pauses - span_s;
-        n_steady += error > -n_pauses && error < n_pauses;
+    if (n < MIN_LAPSE_SHOTS || seconds_between(f, shots[0], shots[n - 1]) <= ICA_MAX_BURST_SPAN_S) {
+        return false;
     }
-    return span_s > ICA_MAX_BURST_SPAN_S && n >= MIN_LAPSE_SHOTS && 10 * n_steady >= 9 * (n - 1);
+    for (int64_t interval_s = 1; interval_s <= ICA_MAX_BURST_PAUSE_S; interval_s++) {
+        size_t n_steady = 0;
+        for (size_t i = 1; i < n; i++) {
+            n_steady += llabs(seconds_between(f, shots[i - 1], shots[i]) - interval_s) <= 1;
+        }
+        /* Several bursts in a row also have mostly short pauses, so those allow no exception. */
+        if (interval_s == 1 ? n_steady == n - 1 : 5 * n_steady >= 4 * (n - 1)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Files of the same second that are not numbered alike may be versions of one shot, such as
+ * IMG_1.jpg and IMG_1_HDR.jpg. */
+static bool is_taken_in_one_go(const struct finder *f, const size_t shots[], size_t n)
+{
+    bool is_rapid = seconds_between(f, shots[0], shots[n - 1]) <= MAX_RAPID_SPAN_S;
+    for (size_t i = 1; i < n && is_rapid; i++) {
+        int64_t pause_s = seconds_between(f, shots[i - 1], shots[i]);
+        is_rapid = pause_s > 0 ? pause_s <= MAX_RAPID_PAUSE_S
+                               : ica_photo_names_are_serial(face_of(f, shots[i - 1])->path,
+                                                            face_of(f, shots[i])->path);
+        /* After such a pause, no subject may have moved. This spares most close-up comparisons. */
+        is_rapid = is_rapid && ica_frames_show_one_scene(face_of(f, shots[i - 1]),
+                                                         face_of(f, shots[i]), MAX_RAPID_PAUSE_S);
+    }
+    return is_rapid;
 }
 
 /* How many of the shots make the first burst: all, or those before the longest pause in its span.
@@ -219,7 +246,8 @@ static void add_shot(const struct finder *f, size_t shot, struct ica_burst_file 
 {
     const struct ica_frame *face = face_of(f, shot);
     for (size_t i = shot; i != NONE; i = f->links[i].next_file) {
-        file.is_suggested |= &f->frames[i] != face && ica_photo_name_is_edit(f->frames[i].path);
+        file.is_suggested |= (ica_photo_traits(&f->frames[i].info->facts, f->frames[i].path) &
+                              ICA_PROTECTING_TRAITS) != 0;
     }
     file.image = face->image;
     out->files[out->n++] = file;
@@ -232,22 +260,26 @@ static void add_shot(const struct finder *f, size_t shot, struct ica_burst_file 
     }
 }
 
-static void add_burst(const struct finder *f, const size_t shots[], size_t n,
+static void add_burst(const struct finder *f, const size_t shots[], size_t n, bool is_rapid,
                       struct ica_bursts *out)
 {
     for (size_t i = 0; i < n; i++) {
+        f->faces[i] = face_of(f, shots[i]);
         if (!measure(f, shots[i], &f->measures[i])) {
             return;
         }
     }
+    bool is_series = ica_frames_are_series(f->faces, f->measures, n);
     const struct ica_best_shot best = ica_best_shot(f->measures, n, f->scratch);
     for (size_t i = 0; i < n; i++) {
         const struct ica_burst_file file = {
             .begins_burst = i == 0,
             .begins_shot = true,
             .is_best = i == best.index,
-            .is_suggested = i == best.index || f->measures[i].rating > 0,
-            .because = i == best.index ? best.because : 0,
+            .is_suggested = i == best.index || is_series,
+            .is_series = is_series,
+            .is_rapid = is_rapid,
+            .because = i == best.index ? (uint16_t)best.because : 0,
         };
         add_shot(f, shots[i], file, out);
     }
@@ -262,10 +294,29 @@ static void add_stack(const struct finder *f, size_t first, struct ica_bursts *o
     if (is_time_lapse(f, f->shots, n)) {
         return;
     }
+    bool is_rapid = is_taken_in_one_go(f, f->shots, n);
     for (size_t at = 0, length; at < n; at += length) {
         length = burst_length(f, f->shots + at, n - at);
         if (length > 1) {
-            add_burst(f, f->shots + at, length, out);
+            add_burst(f, f->shots + at, length, is_rapid, out);
+        }
+    }
+}
+
+/* A time-lapse of a changing scene falls into many short stacks, so the whole run is tested too. */
+static void add_run(const struct finder *f, size_t first, size_t end, struct ica_bursts *out)
+{
+    size_t n = 0;
+    for (size_t i = first; i < end; i++) {
+        f->shots[n] = i;
+        n += f->links[i].begins_shot;
+    }
+    if (is_time_lapse(f, f->shots, n)) {
+        return;
+    }
+    for (size_t i = first; i < end; i++) {
+        if (f->links[i].begins_stack) {
+            add_stack(f, i, out);
         }
     }
 }
@@ -278,6 +329,7 @@ enum ica_status ica_bursts_find(struct ica_bursts *out, struct ica_frame frames[
     struct finder f = {.frames = frames};
     f.links = ica_scratch_array(&scratch, n, sizeof *f.links);
     f.shots = ica_scratch_array(&scratch, n, sizeof *f.shots);
+    f.faces = ica_scratch_array(&scratch, n, sizeof *f.faces);
     f.measures = ica_scratch_array(&scratch, n, sizeof *f.measures);
     f.scratch = ica_scratch_array(&scratch, n + 1, sizeof *f.scratch);
     *out = (struct ica_bursts){.files = ica_array_new(n, sizeof *out->files)};
@@ -292,10 +344,8 @@ enum ica_status ica_bursts_find(struct ica_bursts *out, struct ica_frame frames[
         size_t count = ica_size_min(RUNS_PER_STEP, n_runs - run);
         f.runs = runs + run;
         ica_parallel_run(work.parallel, count, stack_run, &f);
-        for (size_t i = runs[run]; i < runs[run + count]; i++) {
-            if (f.links[i].begins_stack) {
-                add_stack(&f, i, out);
-            }
+        for (size_t i = 0; i < count; i++) {
+            add_run(&f, f.runs[i], f.runs[i + 1], out);
         }
         status = ica_clustering_look(work.monitor, runs[run + count], n, err);
     }

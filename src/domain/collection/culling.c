@@ -5,6 +5,13 @@
 
 #include "domain/collection/collection.h"
 
+const struct ica_choice ica_clean_up_sections[] = {
+    {"duplicates", ICA_CLEAN_UP_DUPLICATES},
+    {"bursts", ICA_CLEAN_UP_BURSTS},
+    {"bad_shots", ICA_CLEAN_UP_BAD_SHOTS},
+    {0},
+};
+
 bool ica_decision_marks_images(const struct ica_decision *decision)
 {
     return !decision->is_undone &&
@@ -40,7 +47,7 @@ void ica_cull_marks_make(const struct ica_decisions *decisions, const int64_t nu
     }
 }
 
-/* A replacement stays in the decision that names it, so each step leads to a later decision. */
+/* A replacement is not aside when it is named, so each step leads to a later decision. */
 bool ica_cull_find_keeper(const struct ica_cull_mark marks[], const int64_t numbers[], size_t n,
                           size_t image, size_t *keeper)
 {

@@ -5,6 +5,27 @@
 
 #include "domain/collection/decision.h"
 
+enum ica_clean_up_section {
+    ICA_CLEAN_UP_DUPLICATES,
+    ICA_CLEAN_UP_BURSTS,
+    ICA_CLEAN_UP_BAD_SHOTS,
+    ICA_N_CLEAN_UP_SECTIONS,
+};
+
+extern const struct ica_choice ica_clean_up_sections[];
+
+struct ica_clean_up_tally {
+    size_t n_images;
+    uint64_t size_bytes;
+};
+
+/* Each image counts once. The suggested ones include the certain ones. */
+struct ica_clean_up_summary {
+    struct ica_clean_up_tally aside;
+    struct ica_clean_up_tally suggested[ICA_N_CLEAN_UP_SECTIONS];
+    struct ica_clean_up_tally certain[ICA_N_CLEAN_UP_SECTIONS];
+};
+
 /* All zero: nothing was decided. */
 struct ica_cull_mark {
     int64_t decision;  /* the number of the cull that counts for it; 0: none does */

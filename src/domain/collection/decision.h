@@ -70,6 +70,7 @@ struct ica_edit {
     const int64_t *images; /* gathered, the cover, or what is distinct */
     size_t n_images;
     const int64_t *instead; /* per image, as in a decision; NULL: all 0 */
+    bool may_omit_keepers;  /* the caller has checked that they exist and are not set aside */
     const int64_t *groups;  /* whose images are gathered as well */
     size_t n_groups;
     const char *text;  /* see decision.h; NULL = "" */

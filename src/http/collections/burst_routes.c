@@ -9,17 +9,6 @@
 #include "http/replies/json_reply.h"
 #include "http/server/client_monitor.h"
 
-static json_t *merits_json(unsigned because)
-{
-    json_t *names = json_array();
-    for (const struct ica_choice *merit = ica_shot_merits; merit->name; merit++) {
-        if (because & (unsigned)merit->value) {
-            names = ica_http_json_append(names, json_string(merit->name));
-        }
-    }
-    return names;
-}
-
 static json_t *append_if(json_t *numbers, bool condition, int64_t number)
 {
     return condition ? ica_http_json_append(numbers, json_integer(number)) : numbers;
@@ -67,8 +56,8 @@ static json_t *burst_json(const struct ica_collections_config *config,
     }
     return json_pack("{s:o, s:o, s:I, s:o, s:o, s:o, s:o}", "images", images, "shots",
                      shots_json(&bursts->files[first], end), "best", (json_int_t)best->image,
-                     "because", merits_json(best->because), "suggested", suggested, "kept", kept,
-                     "changed", changed);
+                     "because", ica_http_json_bit_names(ica_shot_merits, best->because),
+                     "suggested", suggested, "kept", kept, "changed", changed);
 }
 
 static json_t *list_json(const struct ica_collections_config *config,

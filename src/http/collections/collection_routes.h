@@ -34,6 +34,9 @@ enum MHD_Result ica_http_grouping_create_reply(struct ica_http_request *request)
 enum MHD_Result ica_http_grouping_change_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_grouping_remove_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_duplicates_reply(struct ica_http_request *request);
+enum MHD_Result ica_http_clean_up_reply(struct ica_http_request *request);
+enum MHD_Result ica_http_clean_up_accept_reply(struct ica_http_request *request);
+enum MHD_Result ica_http_clean_up_review_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_bursts_reply(struct ica_http_request *request);
 
 /* search_routes.c */

@@ -69,3 +69,14 @@ json_t *ica_http_json_append(json_t *list, json_t *value)
     }
     return list;
 }
+
+json_t *ica_http_json_bit_names(const struct ica_choice *choices, unsigned bits)
+{
+    json_t *names = json_array();
+    for (; choices->name; choices++) {
+        if (bits & (unsigned)choices->value) {
+            names = ica_http_json_append(names, json_string(choices->name));
+        }
+    }
+    return names;
+}

@@ -5,6 +5,7 @@
 
 #include <jansson.h>
 
+#include "base/choice.h"
 #include "http/replies/reply.h"
 
 /* Answer 200 with `json`, which is taken; NULL stands for a lack of memory. */
@@ -24,5 +25,8 @@ enum MHD_Result ica_http_reply_made(struct ica_http_request *request, unsigned s
 /* Append `value`, which is taken, to `list`. When memory is short, the list is released and NULL
  * returned; NULL for either is passed on so. */
 json_t *ica_http_json_append(json_t *list, json_t *value);
+
+/* The names of the choices whose values are bits of `bits`; NULL when memory is short. */
+json_t *ica_http_json_bit_names(const struct ica_choice *choices, unsigned bits);
 
 #endif

@@ -30,3 +30,22 @@ struct ica_quality ica_json_read_quality(const json_t *json)
     }
     return quality;
 }
+
+static json_t *tally_json(struct ica_clean_up_tally tally)
+{
+    return json_pack("{s:I, s:I}", "images", (json_int_t)tally.n_images, "size_bytes",
+                     (json_int_t)tally.size_bytes);
+}
+
+static json_t *sections_json(const struct ica_clean_up_tally tallies[])
+{
+    return json_pack("{s:o, s:o, s:o}", "duplicates", tally_json(tallies[ICA_CLEAN_UP_DUPLICATES]),
+                     "bursts", tally_json(tallies[ICA_CLEAN_UP_BURSTS]), "bad_shots",
+                     tally_json(tallies[ICA_CLEAN_UP_BAD_SHOTS]));
+}
+
+json_t *ica_json_clean_up_summary(const struct ica_clean_up_summary *summary)
+{
+    return json_pack("{s:o, s:o, s:o}", "aside", tally_json(summary->aside), "suggested",
+                     sections_json(summary->suggested), "certain", sections_json(summary->certain));
+}

@@ -96,18 +96,18 @@ function readAnswer(text, etag) {
 
 /**
  * @param {string} path
- * @param {How & {method?: string, revision?: Revision, body?: object, cache?: RequestCache}} [how]
+ * @param {How & {method?: string, revision?: Revision, body?: object}} [how]
  *   `body` is sent as JSON unless it is a form
  * @returns {Promise<any>}
  */
-export async function ask(path, { method = "GET", revision, body, signal, cache = "no-cache" } = {}) {
+export async function ask(path, { method = "GET", revision, body, signal } = {}) {
   const isForm = body instanceof FormData; // the browser says of which type it is
   const headers = {
     ...(revision && { "if-match": revision }),
     ...(body && !isForm && { "content-type": "application/json" }),
   };
   try {
-    const response = await fetch(path, { method, headers, signal, cache,
+    const response = await fetch(path, { method, headers, signal, cache: "no-cache",
       body: isForm ? body : body && JSON.stringify(body) });
     const text = await response.text();
     if (!response.ok) {
@@ -454,16 +454,26 @@ export const outliers = (id, which, how) => ask(withQuery(pathOf(id, "outliers")
  *   changed: number[]}} CopySet
  */
 
-/**
- * With `cache: "reload"` the server checks the files even if it knows of no change.
- * @type {(id: string, how?: How & {cache?: RequestCache}) => Promise<{sets: CopySet[], revision: Revision}>}
- */
+/** @type {(id: string, how?: How) => Promise<{sets: CopySet[], revision: Revision}>} */
 export const duplicates = (id, how) => ask(pathOf(id, "duplicates"), how);
 
-/** @typedef {CopySet & {shots: number[][]}} Burst a shot lists its files, first the one that stands for it */
+/**
+ * @typedef {"duplicates"|"bursts"|"bad_shots"} Section
+ * @typedef {{images: number[], keep: boolean, changed: boolean, traits: string[]}} Shot known by its first image
+ * @typedef {{section: Section, shots: Shot[], best: number, because: string[], decided: boolean}} Question
+ * @typedef {{questions: Question[], suggested: number[], removable: {image: number, instead: number}[]}} Review
+ * @typedef {Record<"suggested"|"certain", Record<Section, {images: number, size_bytes: number}>>} CleanUp
+ */
 
-/** @type {(id: string, how?: How) => Promise<Burst[]>} */
-export const bursts = async (id, how) => (await ask(pathOf(id, "bursts"), how)).bursts;
+/** @type {(id: string, how?: How) => Promise<Review>} */
+export const cleanUpReview = (id, how) => ask(pathOf(id, "clean-up", "review"), how);
+
+/** @type {(id: string, how?: How) => Promise<CleanUp>} */
+export const cleanUp = (id, how) => ask(pathOf(id, "clean-up"), how);
+
+/** Accept what is certain, and all suggestions of `sections`. @type {(id: string, revision: Revision, sections: Section[]) => Promise<Decided>} */
+export const acceptCleanUp = (id, revision, sections) => ask(pathOf(id, "clean-up"),
+  { method: "POST", revision, body: Object.fromEntries(sections.map((section) => [section, true])) });
 
 /** The images of all sets of duplicates, set by set. @type {(id: string, how?: How) => Promise<Image[]>} */
 export async function imagesWithCopies(id, how) {

@@ -2,7 +2,7 @@
 // Reads a consistent state of a collection from the server.
 
 import * as api from "../api/collections.js";
-import { marksOf, narrowGroups, readGroup } from "./kept-state.js";
+import { asideOf, narrowGroups, readGroup } from "./kept-state.js";
 
 /**
  * @typedef {{collection: api.Collection, grouping: api.Grouping, groups: import("./kept-state.js").KeptGroup[],
@@ -27,8 +27,8 @@ export async function readState(id, wanted, how) {
       api.allGroups(id, { ...how, grouping: grouping.id }),
       api.allImages(id, { problem: true }, how), api.decisions(id, how), api.role(id, how)]);
     if (revision === collection.revision || attempt === READINGS) {
-      const marks = marksOf(decisions);
-      const isShown = (/** @type {number} */ image) => !marks.get(image)?.aside;
+      const aside = asideOf(decisions);
+      const isShown = (/** @type {number} */ image) => !aside.has(image);
       const shown = narrowGroups(groups, isShown).map(readGroup);
       const problems = unread.filter(({ problem }) => problem) // the rest are not image files
         .map((image) => ({ file: String(image.id), reason: image.problem ?? "" }));

@@ -67,26 +67,14 @@ export function actionOf(decision, titleOf) {
   return { ...known, kind: kind === "name" ? "rename" : taken ? `un${kind}` : kind };
 }
 
-/**
- * What was decided about an image while cleaning up, as in the server's culling.h. `chosen`: a `keep`
- * decision names it.
- * @typedef {{culled: boolean, aside: boolean, instead: number, fine: boolean, chosen: boolean}} Mark
- */
-
-/** @type {(decisions: MadeDecision[]) => Map<number, Mark>} */
-export function marksOf(decisions) {
-  /** @type {Map<number, Mark>} */
-  const marks = new Map();
+/** The images that are set aside; the last decision about each counts. @type {(decisions: MadeDecision[]) => Set<number>} */
+export function asideOf(decisions) {
+  const aside = new Set();
   for (const { kind, images, instead = [], undone } of decisions) {
-    (undone || !["cull", "fine", "keep"].includes(kind) ? [] : images).forEach((image, i) => {
-      const before = marks.get(image);
-      const aside = kind === "cull" && instead[i] !== image;
-      marks.set(image, { aside, instead: aside ? instead[i] : 0, chosen: kind === "keep",
-        culled: kind === "cull" || (kind === "fine" && Boolean(before?.culled)),
-        fine: kind === "fine" || Boolean(before?.fine) });
-    });
+    (undone || !["cull", "fine", "keep"].includes(kind) ? [] : images).forEach((image, i) =>
+      (kind === "cull" && instead[i] !== image ? aside.add(image) : aside.delete(image)));
   }
-  return marks;
+  return aside;
 }
 
 /**

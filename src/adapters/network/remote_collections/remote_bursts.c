@@ -13,14 +13,14 @@ static bool has_number(const json_t *list, int64_t number)
     return i < json_array_size(list);
 }
 
-static uint32_t read_merits(const json_t *names)
+static uint16_t read_merits(const json_t *names)
 {
-    uint32_t merits = 0;
+    uint16_t merits = 0;
     for (size_t i = 0; i < json_array_size(names); i++) {
         const char *name = json_string_value(json_array_get(names, i));
         int merit = 0;
         (void)ica_choice_find(ica_shot_merits, name ? name : "", &merit);
-        merits |= (uint32_t)merit;
+        merits |= (uint16_t)merit;
     }
     return merits;
 }

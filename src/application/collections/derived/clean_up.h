@@ -1,37 +1,80 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What to keep and what to set aside of a collection's undecided duplicates, bursts and bad shots.
- * The page follows the same rules (web/js/insight/clean-up.js). */
-#ifndef ICA_APPLICATION_COLLECTIONS_DERIVED_CLEAN_UP_SUGGESTIONS_H
-#define ICA_APPLICATION_COLLECTIONS_DERIVED_CLEAN_UP_SUGGESTIONS_H
+/* Use case: what to set aside of a collection's duplicates, bursts and bad shots. The command line,
+ * the API and the page all show this plan. Images are indices into the snapshot. */
+#ifndef ICA_APPLICATION_COLLECTIONS_DERIVED_CLEAN_UP_H
+#define ICA_APPLICATION_COLLECTIONS_DERIVED_CLEAN_UP_H
 
 #include "application/collections/collections.h"
 
-enum ica_clean_up_section {
-    ICA_CLEAN_UP_DUPLICATES,
-    ICA_CLEAN_UP_BURSTS,
-    ICA_CLEAN_UP_BAD_SHOTS,
-    ICA_N_CLEAN_UP_SECTIONS,
-};
+#define ICA_NO_KEEPER SIZE_MAX
 
-/* Indices of the snapshot's images. */
-struct ica_suggestion {
+struct ica_question_file {
     size_t image;
-    size_t keeper; /* `image` if it stays; else the one that stays in its place, or SIZE_MAX */
+    size_t keeper;    /* `image` if it is to stay; else the one that stays in its place, or
+                         ICA_NO_KEEPER */
+    unsigned traits;  /* enum ica_photo_trait, of any file of its shot */
+    bool begins_shot; /* the files of a shot stay or go together */
+    bool is_changed;  /* missing, or different from the last update */
+    bool is_certain;  /* nothing is lost if it goes; set by ica_clean_up_verify() */
+};
+
+/* One set of copies, burst or bad shot. Nothing is suggested if it is decided or a file has
+ * changed. */
+struct ica_question {
     enum ica_clean_up_section section;
+    struct ica_question_file *files;
+    size_t n_files;
+    size_t best;      /* ICA_NO_KEEPER for a bad shot */
+    unsigned because; /* by section, bits of enum ica_merit, ica_shot_merit or ica_fault */
+    bool is_decided;
+    bool is_hidden; /* a set of copies that the user meets in a burst instead */
+    bool is_rapid;  /* as in struct ica_burst_file */
 };
 
-struct ica_suggestions {
-    struct ica_suggestion *items; /* owned; no image twice, and each keeper in its own section */
-    size_t n;
+struct ica_clean_up {
+    struct ica_collections *collections; /* borrowed */
+    const struct ica_snapshot *snapshot; /* borrowed */
+    struct ica_question *questions;      /* by section */
+    size_t n_questions;
+    struct ica_question_file *files; /* of all questions; an image may be in a set and in a burst */
+    size_t n_files;
 };
 
-/* Starred images stay, as do those that a user has kept before. A burst or set with a missing or
- * changed file gets no suggestion. `out->items` is to be freed whatever is returned.
- * ICA_ECANCELLED, ICA_ENOMEM, and what the store fails with. */
-enum ica_status ica_clean_up_suggest(struct ica_suggestions *out,
-                                     struct ica_collections *collections,
-                                     const struct ica_snapshot *snapshot,
-                                     const struct ica_monitor *monitor,
-                                     struct ica_error *err) ICA_MUST_CHECK;
+static inline bool ica_question_file_goes(const struct ica_question_file *file)
+{
+    return file->keeper != file->image;
+}
+
+/* Reads sidecars from the disk, so marks count even if they are newer than the last update. `out`
+ * is to be cleared whatever is returned. ICA_ECANCELLED, ICA_ENOMEM, and what the store fails with.
+ */
+enum ica_status ica_clean_up_plan(struct ica_clean_up *out, struct ica_collections *collections,
+                                  const struct ica_snapshot *snapshot,
+                                  const struct ica_monitor *monitor,
+                                  struct ica_error *err) ICA_MUST_CHECK;
+
+/* Find out which suggestions are certain. The first time, this decodes the candidates again. Fails
+ * like ica_clean_up_plan(). */
+enum ica_status ica_clean_up_verify(struct ica_clean_up *plan, const struct ica_monitor *monitor,
+                                    struct ica_error *err) ICA_MUST_CHECK;
+
+/* ICA_ENOMEM. */
+enum ica_status ica_clean_up_summarize(const struct ica_clean_up *plan,
+                                       struct ica_clean_up_summary *out,
+                                       struct ica_error *err) ICA_MUST_CHECK;
+
+/* Set aside, in one decision, what has been verified as certain, and all that is suggested in the
+ * sections that have a bit in `whole_sections`. `*is_decided` is false if there was nothing to
+ * decide. Fails like ica_collections_edit(). */
+enum ica_status ica_clean_up_accept(const struct ica_clean_up *plan, unsigned whole_sections,
+                                    bool *is_decided, struct ica_error *err) ICA_MUST_CHECK;
+
+/* Whether a set-aside image may still be removed, by what the last update found; `*keeper` is then
+ * the one that stays in its place, or ICA_NO_KEEPER. ICA_ECONFLICT says why not. */
+enum ica_status ica_clean_up_check_removal(const struct ica_snapshot *snapshot, size_t image,
+                                           size_t *keeper, struct ica_error *err) ICA_MUST_CHECK;
+
+/* Accepts an all-zero struct. */
+void ica_clean_up_clear(struct ica_clean_up *plan);
 
 #endif

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* An image is in one open question at a time: its burst, then its copies, then its faults. */
-#include "application/collections/derived/clean_up_suggestions.h"
+/* The user meets an image in one open question at a time: its burst, then its copies, then its
+ * faults. */
+#include "application/collections/derived/clean_up.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -11,155 +12,190 @@
 #include "base/memory.h"
 #include "base/scratch.h"
 
-/* Per image. */
 struct role {
     int64_t shot; /* the number of the file that stands for its shot; 0 outside of bursts */
+    bool is_spare_copy;
     bool is_in_open_burst;
     bool is_in_open_set;
 };
 
-struct adviser {
-    const struct ica_collections_config *config;
+struct planner {
+    struct ica_clean_up *plan;
     const struct ica_snapshot *snapshot;
-    struct role *roles;
-    size_t *keepers; /* scratch */
-    struct ica_suggestions *out;
-    size_t n_settled; /* the items after these are those of the current question */
+    struct role *roles; /* per image */
+    unsigned *traits;   /* per image */
 };
 
-static const struct ica_collection_image *image_at(const struct adviser *adviser, size_t image)
+static const struct ica_collection_image *image_at(const struct planner *planner, size_t image)
 {
-    return &adviser->snapshot->images->items[image];
+    return &planner->snapshot->images->items[image];
 }
 
-static bool is_starred(const struct adviser *adviser, size_t image)
+static struct ica_question *add_question(struct ica_clean_up *plan,
+                                         enum ica_clean_up_section section)
 {
-    return image_at(adviser, image)->info.facts.rating > 0;
+    plan->questions[plan->n_questions] = (struct ica_question){.section = section,
+                                                               .files = plan->files + plan->n_files,
+                                                               .best = ICA_NO_KEEPER,
+                                                               .is_decided = true};
+    return &plan->questions[plan->n_questions++];
 }
 
-static bool is_intact(const struct adviser *adviser, size_t image)
+/* Add a file that stays to the last question. */
+static struct ica_question_file *add_file(const struct planner *planner, size_t image)
 {
-    return ica_copy_is_intact(adviser->config, &adviser->snapshot->collection,
-                              image_at(adviser, image));
+    struct ica_clean_up *plan = planner->plan;
+    plan->questions[plan->n_questions - 1].n_files++;
+    plan->files[plan->n_files] = (struct ica_question_file){
+        .image = image,
+        .keeper = image,
+        .traits = planner->traits[image],
+        .begins_shot = true,
+        .is_changed = !ica_copy_is_intact(ica_collections_config(plan->collections),
+                                          &planner->snapshot->collection, image_at(planner, image)),
+    };
+    return &plan->files[plan->n_files++];
 }
 
-static void propose(struct adviser *adviser, enum ica_clean_up_section section, size_t image,
-                    bool stays)
+/* Withdraw the suggestions of a question that is decided or has a changed file. */
+static void settle(struct ica_question *question)
 {
-    adviser->out->items[adviser->out->n++] =
-        (struct ica_suggestion){image, stays ? image : SIZE_MAX, section};
-}
-
-/* Of the `n` that stay: an identical one, else one of the same format, else the first. */
-static size_t keeper_of(const struct adviser *adviser, size_t image, size_t n)
-{
-    const struct ica_collection_image *goes = image_at(adviser, image);
-    size_t found = 0;
-    for (size_t k = n; k-- > 0;) {
-        const struct ica_collection_image *stays = image_at(adviser, adviser->keepers[k]);
-        if (strcmp(stays->sha256, goes->sha256) == 0) {
-            return adviser->keepers[k];
-        }
-        bool is_alike = stays->info.format && goes->info.format &&
-                        strcmp(stays->info.format, goes->info.format) == 0;
-        found = is_alike ? k : found;
+    bool is_void = question->is_decided;
+    for (size_t i = 0; i < question->n_files; i++) {
+        is_void |= question->files[i].is_changed;
     }
-    return adviser->keepers[found];
-}
-
-/* Give the proposals of a burst or set their keepers, or withdraw them. */
-static void settle(struct adviser *adviser)
-{
-    struct ica_suggestions *out = adviser->out;
-    size_t n_keepers = 0;
-    bool are_intact = true;
-    for (size_t i = adviser->n_settled; i < out->n; i++) {
-        are_intact = are_intact && is_intact(adviser, out->items[i].image);
-        if (out->items[i].keeper != SIZE_MAX) {
-            adviser->keepers[n_keepers++] = out->items[i].image;
-        }
-    }
-    out->n = are_intact && n_keepers > 0 ? out->n : adviser->n_settled;
-    for (; adviser->n_settled < out->n; adviser->n_settled++) {
-        struct ica_suggestion *one = &out->items[adviser->n_settled];
-        if (one->keeper == SIZE_MAX) {
-            one->keeper = keeper_of(adviser, one->image, n_keepers);
-        }
+    for (size_t i = 0; i < question->n_files && is_void; i++) {
+        question->files[i].keeper = question->files[i].image;
     }
 }
 
-/* Further files of a kept shot are left undecided: they may be spare copies. */
-static void advise_burst(struct adviser *adviser, const struct ica_bursts *bursts, size_t first)
+static bool are_one_shot(const struct planner *planner, size_t image, size_t other)
 {
-    const struct ica_snapshot *snapshot = adviser->snapshot;
-    bool is_open = !ica_burst_is_decided(snapshot, bursts, first);
-    int64_t shot = 0;
-    for (size_t i = first, end = ica_burst_end(bursts, first); i < end; i++) {
-        const struct ica_burst_file *file = &bursts->files[i];
-        size_t image = ica_snapshot_find_image(snapshot, file->image);
-        shot = file->begins_shot ? file->image : shot;
-        if (image == SIZE_MAX) {
+    return other != SIZE_MAX && planner->roles[image].shot &&
+           planner->roles[image].shot == planner->roles[other].shot;
+}
+
+/* ---- Duplicates ---- */
+
+static void ask_about_set(const struct planner *planner, const struct ica_listed_copy copies[],
+                          size_t n)
+{
+    const struct ica_snapshot *snapshot = planner->snapshot;
+    struct ica_question *set = add_question(planner->plan, ICA_CLEAN_UP_DUPLICATES);
+    for (const struct ica_listed_copy *copy = copies; copy < copies + n; copy++) {
+        size_t image = ica_snapshot_find_image(snapshot, copy->image);
+        size_t keeper = ica_snapshot_find_image(snapshot, copy->instead);
+        if (image == SIZE_MAX) { /* the list is newer than the snapshot */
             continue;
         }
-        const struct ica_cull_mark mark = ica_snapshot_mark(snapshot, shot);
-        bool stays = mark.decision ? !mark.is_aside : file->is_suggested;
-        adviser->roles[image] = (struct role){.shot = shot, .is_in_open_burst = is_open};
-        if (is_open && !snapshot->marks[image].is_aside && (file->begins_shot || !stays)) {
-            propose(adviser, ICA_CLEAN_UP_BURSTS, image, stays);
-        }
+        struct ica_question_file *file = add_file(planner, image);
+        /* Keeping a shot of a burst says nothing about which of its copies to keep. */
+        bool was_kept = snapshot->marks[image].decision && !are_one_shot(planner, image, keeper);
+        bool goes = keeper != SIZE_MAX && !was_kept && !(file->traits & ICA_PROTECTING_TRAITS);
+        file->keeper = goes ? keeper : image;
+        set->is_decided &= snapshot->marks[image].decision != 0;
+        set->best = copy->is_best ? image : set->best;
+        set->because |= copy->because;
     }
-    settle(adviser);
+    settle(set);
+    for (size_t i = 0; i < set->n_files; i++) {
+        struct role *role = &planner->roles[set->files[i].image];
+        role->is_spare_copy = ica_question_file_goes(&set->files[i]);
+        role->is_in_open_set = !set->is_decided;
+    }
 }
 
-struct set_facts {
-    bool is_open;
-    bool waits;      /* for a burst */
-    bool has_choice; /* of a `keep` decision */
-    bool spans_shots;
-};
-
-static struct set_facts facts_of(const struct adviser *adviser,
-                                 const struct ica_listed_copy copies[], size_t n)
+static bool is_met_in_burst(const struct planner *planner, const struct ica_question *set)
 {
-    struct set_facts facts = {0};
-    int64_t shot = 0;
+    bool waits = false;
+    bool has_only_frames = true;
+    for (size_t i = 0; i < set->n_files; i++) {
+        const struct role *role = &planner->roles[set->files[i].image];
+        waits |= role->is_in_open_burst;
+        has_only_frames &= role->shot == image_at(planner, set->files[i].image)->number;
+    }
+    return waits || has_only_frames;
+}
+
+/* ---- Bursts ---- */
+
+/* Add the `n` files of a shot; those that are to go get no keeper yet. When a decided burst has
+ * grown, the earlier choices stand. */
+static void add_shot(const struct planner *planner, struct ica_question *burst,
+                     const struct ica_burst_file files[], size_t n)
+{
+    const struct ica_snapshot *snapshot = planner->snapshot;
+    size_t first = burst->n_files;
+    unsigned traits = files->is_series ? ICA_TRAIT_SERIES : 0;
+    bool is_decided = false;
     for (size_t i = 0; i < n; i++) {
-        size_t image = ica_snapshot_find_image(adviser->snapshot, copies[i].image);
-        if (image == SIZE_MAX) { /* the list is newer than the snapshot */
-            return (struct set_facts){0};
+        size_t image = ica_snapshot_find_image(snapshot, files[i].image);
+        const struct ica_cull_mark *mark = &snapshot->marks[image];
+        /* A spare copy that is set aside does not decide its shot. */
+        if (!are_one_shot(planner, image, ica_snapshot_find_image(snapshot, mark->instead))) {
+            traits |= add_file(planner, image)->traits;
+            is_decided |= mark->decision != 0;
         }
-        const struct role *role = &adviser->roles[image];
-        facts.is_open |= !adviser->snapshot->marks[image].decision;
-        facts.waits |= role->is_in_open_burst;
-        facts.has_choice |= copies[i].is_kept;
-        facts.spans_shots |= shot && role->shot && role->shot != shot;
-        shot = shot ? shot : role->shot;
     }
-    return facts;
+    bool stays = is_decided || files->is_best || (traits & ICA_PROTECTING_TRAITS);
+    for (size_t i = first; i < burst->n_files; i++) {
+        struct ica_question_file *file = &burst->files[i];
+        file->keeper = stays ? file->image : ICA_NO_KEEPER;
+        file->traits = traits;
+        file->begins_shot = i == first;
+        burst->best = files->is_best && i == first ? file->image : burst->best;
+    }
+    burst->is_decided &= is_decided;
+    burst->because |= files->because;
 }
 
-/* Keeping a shot of a burst says nothing about which of its copies to keep. */
-static void advise_set(struct adviser *adviser, const struct ica_listed_copy copies[], size_t n)
+/* A file that stays, preferably of the same format, then of the best shot; `image` if none does. */
+static size_t find_keeper(const struct planner *planner, const struct ica_question *burst,
+                          size_t image)
 {
-    const struct set_facts facts = facts_of(adviser, copies, n);
-    for (size_t i = 0; i < n && (facts.is_open || facts.waits); i++) {
-        size_t image = ica_snapshot_find_image(adviser->snapshot, copies[i].image);
-        const struct ica_cull_mark *mark = &adviser->snapshot->marks[image];
-        struct role *role = &adviser->roles[image];
-        bool was_kept =
-            role->shot ? facts.spans_shots && role->shot == copies[i].image : mark->decision != 0;
-        bool is_wanted = facts.has_choice ? copies[i].is_kept : copies[i].is_suggested;
-        role->is_in_open_set = true;
-        if (!facts.waits && !mark->is_aside) {
-            propose(adviser, ICA_CLEAN_UP_DUPLICATES, image,
-                    is_wanted || was_kept || is_starred(adviser, image));
+    size_t keeper = image;
+    int highest = -1;
+    for (size_t i = 0; i < burst->n_files; i++) {
+        size_t other = burst->files[i].image;
+        bool stays = !ica_question_file_goes(&burst->files[i]) &&
+                     !planner->snapshot->marks[other].is_aside &&
+                     !planner->roles[other].is_spare_copy;
+        bool is_alike = strcmp(image_at(planner, other)->info.format,
+                               image_at(planner, image)->info.format) == 0;
+        int rank = 2 * is_alike + are_one_shot(planner, other, burst->best);
+        if (stays && rank > highest) {
+            keeper = other;
+            highest = rank;
         }
     }
-    settle(adviser);
+    return keeper;
 }
 
-/* The other flags may be just what the user wanted, and a raw file's exposure can be corrected. */
-static bool has_sure_fault(const struct ica_collection_image *image)
+static void ask_about_burst(const struct planner *planner, const struct ica_burst_file files[],
+                            size_t n)
+{
+    struct ica_question *burst = add_question(planner->plan, ICA_CLEAN_UP_BURSTS);
+    burst->is_rapid = files->is_rapid;
+    for (size_t first = 0, end = 1; first < n; end++) {
+        if (end == n || files[end].begins_shot) {
+            add_shot(planner, burst, files + first, end - first);
+            first = end;
+        }
+    }
+    for (size_t i = 0; i < burst->n_files; i++) {
+        struct ica_question_file *file = &burst->files[i];
+        planner->roles[file->image].is_in_open_burst = !burst->is_decided;
+        if (ica_question_file_goes(file)) {
+            file->keeper = find_keeper(planner, burst, file->image);
+        }
+    }
+    settle(burst);
+}
+
+/* ---- Bad shots ---- */
+
+/* An unusual size, shape or subject is no fault, and a raw file's exposure can be corrected. */
+static unsigned faults_of(const struct ica_collection_image *image)
 {
     const unsigned lost = 1U << ICA_FAULT_BLURRED | 1U << ICA_FAULT_BLANK;
     const unsigned exposure = 1U << ICA_FAULT_DARK | 1U << ICA_FAULT_OVEREXPOSED;
@@ -167,62 +203,118 @@ static bool has_sure_fault(const struct ica_collection_image *image)
     return ica_quality_flags(&image->quality) & (is_raw ? lost : lost | exposure);
 }
 
-static bool is_bad_shot(const struct adviser *adviser, size_t image)
+/* A photo that is set aside stays listed without a fault, so that it can be restored. */
+static void ask_about_faults(const struct planner *planner, size_t image)
 {
-    const struct ica_cull_mark *mark = &adviser->snapshot->marks[image];
-    const struct role *role = &adviser->roles[image];
-    return has_sure_fault(image_at(adviser, image)) && !role->shot && !role->is_in_open_set &&
-           !mark->is_aside && !mark->is_fine && !is_starred(adviser, image) &&
-           is_intact(adviser, image);
+    const struct ica_cull_mark *mark = &planner->snapshot->marks[image];
+    const struct role *role = &planner->roles[image];
+    unsigned faults = faults_of(image_at(planner, image));
+    bool is_bad = faults && !(planner->traits[image] & ICA_PROTECTING_TRAITS);
+    if ((is_bad || mark->is_aside) && !mark->instead && !role->shot && !role->is_in_open_set) {
+        struct ica_question *question = add_question(planner->plan, ICA_CLEAN_UP_BAD_SHOTS);
+        question->because = faults;
+        question->is_decided = mark->is_aside || mark->is_fine;
+        add_file(planner, image)->keeper = ICA_NO_KEEPER;
+        settle(question);
+    }
 }
 
-static void advise(struct adviser *adviser, const struct ica_bursts *bursts,
-                   const struct ica_duplicate_list *list)
+/* ---- The plan ---- */
+
+/* Note the shot of each image, and which images any question can be about. */
+static void find_candidates(const struct planner *planner, const struct ica_bursts *bursts,
+                            const struct ica_duplicate_list *list, bool is_candidate[])
 {
-    for (size_t first = 0; first < bursts->n; first = ica_burst_end(bursts, first)) {
-        advise_burst(adviser, bursts, first);
+    const struct ica_snapshot *snapshot = planner->snapshot;
+    int64_t shot = 0;
+    for (size_t i = 0; i < bursts->n; i++) {
+        shot = bursts->files[i].begins_shot ? bursts->files[i].image : shot;
+        planner->roles[ica_snapshot_find_image(snapshot, bursts->files[i].image)].shot = shot;
     }
+    for (size_t i = 0; i < snapshot->images->n; i++) {
+        is_candidate[i] = planner->roles[i].shot || faults_of(image_at(planner, i));
+    }
+    for (size_t i = 0; i < list->n; i++) {
+        size_t image = ica_snapshot_find_image(snapshot, list->copies[i].image);
+        if (image != SIZE_MAX) {
+            is_candidate[image] = true;
+        }
+    }
+}
+
+static void ask(const struct planner *planner, const struct ica_bursts *bursts,
+                const struct ica_duplicate_list *list)
+{
+    struct ica_clean_up *plan = planner->plan;
     for (size_t first = 0, end = 1; first < list->n; end++) {
         if (end == list->n || list->copies[end].begins_set) {
-            advise_set(adviser, list->copies + first, end - first);
+            ask_about_set(planner, list->copies + first, end - first);
             first = end;
         }
     }
-    for (size_t image = 0; image < adviser->snapshot->images->n; image++) {
-        if (is_bad_shot(adviser, image)) {
-            propose(adviser, ICA_CLEAN_UP_BAD_SHOTS, image, false);
-        }
+    size_t n_sets = plan->n_questions;
+    for (size_t first = 0; first < bursts->n; first = ica_burst_end(bursts, first)) {
+        ask_about_burst(planner, bursts->files + first, ica_burst_end(bursts, first) - first);
+    }
+    for (size_t i = 0; i < n_sets; i++) {
+        plan->questions[i].is_hidden = is_met_in_burst(planner, &plan->questions[i]);
+    }
+    for (size_t image = 0; image < planner->snapshot->images->n; image++) {
+        ask_about_faults(planner, image);
     }
 }
 
-enum ica_status ica_clean_up_suggest(struct ica_suggestions *out,
-                                     struct ica_collections *collections,
-                                     const struct ica_snapshot *snapshot,
-                                     const struct ica_monitor *monitor, struct ica_error *err)
+static enum ica_status fill(struct ica_clean_up *plan, const struct ica_bursts *bursts,
+                            const struct ica_duplicate_list *list, struct ica_error *err)
 {
-    size_t n = snapshot->images->n;
+    size_t n = plan->snapshot->images->n;
     struct ica_scratch scratch = {0};
-    struct ica_bursts bursts = {0};
-    struct ica_duplicate_list copies = {0};
-    struct adviser adviser = {
-        .config = ica_collections_config(collections), .snapshot = snapshot, .out = out};
-    adviser.roles = ica_scratch_array(&scratch, n, sizeof *adviser.roles);
-    adviser.keepers = ica_scratch_array(&scratch, n, sizeof *adviser.keepers);
-    *out = (struct ica_suggestions){.items = ica_array_new(n, sizeof *out->items)};
-    if (scratch.failed || !out->items) {
+    struct planner planner = {.plan = plan, .snapshot = plan->snapshot};
+    planner.roles = ica_scratch_array(&scratch, n, sizeof *planner.roles);
+    planner.traits = ica_scratch_array(&scratch, n, sizeof *planner.traits);
+    bool *is_candidate = ica_scratch_array(&scratch, n, sizeof *is_candidate);
+    plan->questions = ica_array_new(n + list->n, sizeof *plan->questions);
+    plan->files = ica_array_new(n + list->n, sizeof *plan->files);
+    if (scratch.failed || !plan->questions || !plan->files) {
         ica_scratch_clear(&scratch);
         return ica_error_nomem(err, "the suggestions");
     }
-    enum ica_status status = ica_burst_list_get(&bursts, collections, snapshot, monitor, err);
+    find_candidates(&planner, bursts, list, is_candidate);
+    enum ica_status status =
+        ica_current_traits(plan->collections, plan->snapshot, is_candidate, planner.traits, err);
     if (!status) {
-        status =
-            ica_duplicate_list_get(&copies, collections, snapshot->collection.id, monitor, err);
+        ask(&planner, bursts, list);
     }
-    if (!status) {
-        advise(&adviser, &bursts, &copies);
-    }
-    free(copies.copies);
-    free(bursts.files);
     ica_scratch_clear(&scratch);
     return status;
+}
+
+enum ica_status ica_clean_up_plan(struct ica_clean_up *out, struct ica_collections *collections,
+                                  const struct ica_snapshot *snapshot,
+                                  const struct ica_monitor *monitor, struct ica_error *err)
+{
+    struct ica_bursts bursts = {0};
+    struct ica_duplicate_list list = {0};
+    *out = (struct ica_clean_up){.collections = collections, .snapshot = snapshot};
+    enum ica_status status = ica_burst_list_get(&bursts, collections, snapshot, monitor, err);
+    for (size_t i = 0; i < bursts.n && !status; i++) {
+        if (ica_snapshot_find_image(snapshot, bursts.files[i].image) == SIZE_MAX) {
+            status =
+                ica_error_set(err, ICA_ECONFLICT, "The collection has just changed. Try again.");
+        }
+    }
+    status =
+        status ? status
+               : ica_duplicate_list_get(&list, collections, snapshot->collection.id, monitor, err);
+    status = status ? status : fill(out, &bursts, &list, err);
+    free(list.copies);
+    free(bursts.files);
+    return status;
+}
+
+void ica_clean_up_clear(struct ica_clean_up *plan)
+{
+    free(plan->questions);
+    free(plan->files);
+    *plan = (struct ica_clean_up){0};
 }

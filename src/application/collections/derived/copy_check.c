@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/collections/original_files.h"
 #include "base/file_io.h"
 #include "base/memory.h"
 
@@ -149,5 +150,52 @@ enum ica_status ica_copies_check(const struct ica_collections_config *config,
                 *collection->folder ? ICA_OK : check_upload(config->blobs, images[row], copy, err);
         }
     }
+    return status;
+}
+
+/* An image that an earlier version stored has no traits until the next update. */
+static unsigned own_traits(const struct ica_original_files *files,
+                           const struct ica_collection_image *image)
+{
+    unsigned traits = ica_photo_traits(&image->info.facts, image->path);
+    if (image->facts_stamp == ICA_OUTDATED_FACTS) {
+        struct ica_decoded decoded = {0};
+        bool is_read =
+            !*image->sidecar.sha256 &&
+            !ica_original_files_decode(
+                files, image, (struct ica_decode_request){.metadata_only = true}, &decoded, NULL);
+        traits |= is_read ? decoded.info.facts.traits : ICA_TRAIT_EDITED;
+        ica_decoded_clear(&decoded);
+    }
+    return traits;
+}
+
+enum ica_status ica_current_traits(const struct ica_collections *collections,
+                                   const struct ica_snapshot *snapshot, const bool is_wanted[],
+                                   unsigned traits[], struct ica_error *err)
+{
+    const struct ica_snapshot_images *images = snapshot->images;
+    struct ica_original_files files;
+    if (ica_original_files_open(&files, collections, &snapshot->collection, NULL)) {
+        return ICA_OK; /* the folder is not mounted, so every file counts as changed */
+    }
+    char **paths = ica_array_new(images->n, sizeof *paths);
+    bool has_paths = paths != NULL;
+    for (size_t i = 0; i < images->n && has_paths; i++) {
+        traits[i] = is_wanted[i] ? own_traits(&files, &images->items[i]) : 0;
+        paths[i] = ica_file_path(snapshot->collection.folder, images->items[i].path);
+        has_paths = paths[i] != NULL;
+    }
+    enum ica_status status = has_paths ? ICA_OK : ica_error_nomem(err, "the images' paths");
+    if (!status && files.folder && files.config->inspect_related) {
+        const struct ica_fact_readers readers = {files.config->sidecar, files.config->takeout};
+        status = files.config->inspect_related(&readers, (const char *const *)paths, is_wanted,
+                                               images->n, traits, err);
+    }
+    for (size_t i = 0; paths && i < images->n; i++) {
+        free(paths[i]);
+    }
+    free(paths);
+    ica_original_files_close(&files);
     return status;
 }

@@ -26,6 +26,12 @@ bool ica_copy_is_intact(const struct ica_collections_config *config,
                         const struct ica_collection *collection,
                         const struct ica_collection_image *image);
 
+/* Fill `traits` (enum ica_photo_trait) for the snapshot's images that are wanted, from what is
+ * stored and from their related files as they are now. ICA_ENOMEM. */
+enum ica_status ica_current_traits(const struct ica_collections *collections,
+                                   const struct ica_snapshot *snapshot, const bool is_wanted[],
+                                   unsigned traits[], struct ica_error *err) ICA_MUST_CHECK;
+
 /* Where the image's file is, or "" if it is in a bucket; owned. NULL when memory is short. */
 char *ica_copy_path(const struct ica_collections_config *config,
                     const struct ica_collection *collection,

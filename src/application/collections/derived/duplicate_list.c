@@ -15,7 +15,7 @@
 
 #define MAX_PATH_BYTES ((size_t)256 << 20)
 
-_Static_assert(ICA_N_MERITS <= 16 && sizeof(struct ica_listed_copy) == 16, "the stored layout");
+_Static_assert(ICA_N_MERITS <= 16 && sizeof(struct ica_listed_copy) == 24, "the stored layout");
 
 static struct ica_derived_result stored_as(struct ica_collections *collections,
                                            const struct ica_collection *collection,
@@ -112,6 +112,9 @@ static void list_set(struct ica_duplicate_list *out, const struct ica_collection
         size_t row = set->members[m];
         out->copies[out->n++] = (struct ica_listed_copy){
             .image = made->images[row]->number,
+            .instead = made->fates[row].verdict == ICA_COPY_SPARE
+                           ? made->images[made->fates[row].instead]->number
+                           : 0,
             .because = row == best.row ? (uint16_t)because : 0,
             .begins_set = m == 0,
             .is_best = row == best.row,

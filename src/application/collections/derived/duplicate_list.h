@@ -9,6 +9,7 @@
 /* Has no padding, so that it can be stored. */
 struct ica_listed_copy {
     int64_t image;
+    int64_t instead;  /* the copy that makes this one spare, or 0 */
     uint16_t because; /* of the best copy: a bit per enum ica_merit */
     bool begins_set;
     bool is_best;

@@ -2,33 +2,41 @@
 // The dialogs of the clean-up view: accepting all suggestions, and how to free the space.
 
 import { formatSize, plural, t } from "../../i18n.js";
+import { SECTIONS } from "../../insight/clean-up.js";
 import { button, element } from "../element.js";
 import { icon } from "../icons.js";
 import { openSheet } from "../sheet.js";
 
-/** @typedef {import("../../insight/clean-up.js").Section} Section */
+/** @typedef {import("../../api/collections.js").Section} Section */
 
 /** A word for a POSIX shell. @type {(text: string) => string} */
 const quoted = (text) => (/^[\w./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
 
 /**
- * Ask in which sections to accept the suggestions.
- * @param {{section: Section, count: number, bytes: number}[]} offers what each would set aside
- * @returns {Promise<Section[]>} none if the user cancels
+ * Confirm the certain suggestions, and ask in which sections to accept the others too.
+ * @param {import("../../api/collections.js").CleanUp} counts
+ * @returns {Promise<Section[]|null>} null if the user cancels
  */
-export function askAcceptAll(offers) {
-  /** @type {Section[]} */
-  let accepted = [];
-  const boxes = offers.map(() =>
-    /** @type {HTMLInputElement} */ (element("input", { type: "checkbox", checked: true })));
+export function askAcceptAll({ suggested, certain }) {
+  /** @type {Section[]|null} */
+  let accepted = null;
+  /** @type {(section: Section, count: number, bytes: number) => string} */
+  const offer = (section, count, bytes) =>
+    `${t(`cleanUp.sections.${section}`)}: ${plural("cleanUp.offer", count, { size: formatSize(bytes) })}`;
+  const sure = SECTIONS.filter((section) => certain[section].images > 0);
+  const unsure = SECTIONS.filter((section) => suggested[section].images > certain[section].images);
+  const boxes = unsure.map(() => /** @type {HTMLInputElement} */ (element("input", { type: "checkbox" })));
   const accept = button("button primary", t("cleanUp.accept"), () => {
-    accepted = offers.filter((_, i) => boxes[i].checked).map(({ section }) => section);
+    accepted = unsure.filter((_, i) => boxes[i].checked);
     dialog.close();
   });
   const dialog = openSheet(t("cleanUp.acceptTitle"), [
-    element("div", { className: "clean-up-offers" }, ...offers.map(({ section, count, bytes }, i) =>
-      element("label", { className: "check" }, boxes[i], element("span", {}, `${t(`cleanUp.sections.${section}`)}: ${
-        plural("cleanUp.offer", count, { size: formatSize(bytes) })}`)))),
+    element("div", { className: "clean-up-offers" },
+      element("b", {}, t(sure.length > 0 ? "cleanUp.certain" : "cleanUp.noneCertain")),
+      ...sure.map((section) => element("span", {}, offer(section, certain[section].images, certain[section].size_bytes))),
+      unsure.length > 0 && element("b", {}, t("cleanUp.uncertain")),
+      ...unsure.map((section, i) => element("label", { className: "check" }, boxes[i], element("span", {}, offer(section,
+        suggested[section].images - certain[section].images, suggested[section].size_bytes - certain[section].size_bytes))))),
     element("p", { className: "hint" }, t("cleanUp.acceptWhy")),
     element("p", { className: "sheet-buttons" }, button("button", t("edit.cancel"), () => dialog.close()), accept)]);
   accept.focus();

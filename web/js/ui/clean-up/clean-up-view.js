@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // <ic-clean-up>: duplicates, bursts and bad shots, decided one after the other by key or by click.
 
-import { lastDone, marksOf } from "../../collection/kept-state.js";
+import { asideOf, lastDone } from "../../collection/kept-state.js";
 import { download } from "../../export/download.js";
 import { formatNumber, formatSize, plural, t } from "../../i18n.js";
-import { asideOf, bytesOf, choiceOf, cullOf, fatesOf, itemsOf, leaving, removable, SECTIONS, suggestedFates,
-  unflaggedAside } from "../../insight/clean-up.js";
+import { cullOf, decisionOf, imagesOf, SECTIONS } from "../../insight/clean-up.js";
 import { pathOf, toLines, toTable } from "../../insight/lists.js";
 import { CollectionView, viewOf } from "../collection/collection-view.js";
 import { button, element } from "../element.js";
@@ -17,21 +16,21 @@ import { ItemPanel } from "./item-panel.js";
 import { keyCap } from "./shot-cards.js";
 
 /**
- * @typedef {import("../../insight/clean-up.js").Section} Section
- * @typedef {import("../../api/collections.js").Decision & {images: number[]}} Decision
+ * @typedef {import("../../api/collections.js").Section} Section
+ * @typedef {import("../../api/collections.js").Question} Question
  */
 
 const SHOWN_BY_BROWSERS = new Set(["jpeg", "png", "webp", "gif", "avif", "bmp"]);
 const OWN_KINDS = ["cull", "fine", "distinct", "keep"]; // of the decisions that Undo takes back here
 
 export class CleanUpView extends CollectionView {
-  /** @type {import("../../insight/clean-up.js").Findings} */
-  #findings = { sets: [], bursts: [], flagged: [] };
+  /** @type {Record<Section, Question[]>} */
+  #items = { duplicates: [], bursts: [], bad_shots: [] };
   /** @type {import("../../api/collections.js").MadeDecision[]} */
   #decisions = [];
-  #marks = marksOf([]);
-  #items = itemsOf(this.#findings, this.#marks);
-  /** @type {import("../../insight/clean-up.js").Records} */
+  /** @type {Set<number>} the images that are suggested for setting aside, and not decided yet */
+  #suggested = new Set();
+  /** @type {Map<number, import("../../api/collections.js").Image>} */
   #records = new Map();
   /** @type {Promise<boolean|undefined>} true once the records of all images in question are there */
   #learnt = Promise.resolve(false);
@@ -40,7 +39,6 @@ export class CleanUpView extends CollectionView {
   #index = 0;
   /** Keys may come faster than the server answers. */
   #isDeciding = false;
-  #isSetsCurrent = false;
   #summary = element("div", { className: "view-lead" });
   #tools = element("div", { className: "view-tools" });
   #tabs = element("div", { className: "clean-up-tabs", role: "group" });
@@ -50,11 +48,11 @@ export class CleanUpView extends CollectionView {
     keep: (stay) => this.#keep(stay),
     tellDistinct: () => this.#tellDistinct(),
     preview: (image) => this.preview(image),
-    pictureOf: (image) => (SHOWN_BY_BROWSERS.has(image.format ?? "") && !this.#item?.changed.includes(image.id)
+    pictureOf: (image) => (SHOWN_BY_BROWSERS.has(image.format ?? "") && !this.#item?.shots.some(({ changed }) => changed)
       ? this.photo(image) : this.preview(image.id, { alt: image.name })),
   });
 
-  /** @returns {import("../../insight/clean-up.js").Item|undefined} */
+  /** @returns {import("../../api/collections.js").Question|undefined} */
   get #item() {
     return this.#items[this.#section][this.#index];
   }
@@ -71,27 +69,27 @@ export class CleanUpView extends CollectionView {
   }
 
   async load() {
-    const { id } = this.collection;
-    const how = { signal: this.life };
     const undone = lastDone(this.#decisions);
-    const [{ sets, bursts }, flagged, decisions, { revision }] = await Promise.all([
-      this.#isSetsCurrent ? this.#findings : this.#readSets(), this.client.allImages(id, { flag: "any" }, how),
-      this.client.decisions(id, how), this.client.collection(id, how)]);
-    this.collection.revision = revision;
-    this.#findings = { sets, bursts, flagged: [...flagged, ...await this.imagesOf(unflaggedAside(flagged, marksOf(decisions)))] };
-    this.#take(decisions);
-    flagged.forEach((image) => this.#records.set(image.id, image));
-    const asked = [...[...sets, ...bursts].flatMap(({ images }) => images), ...this.#marks.keys()];
-    this.#learnt = this.attempt(() => this.#learn(asked));
+    await this.#read();
     this.#resume(new Set(undone?.images));
   }
 
-  /** The server checks the files for these. */
-  async #readSets() {
+  /** The server checks the files each time. */
+  async #read() {
     const { id } = this.collection;
-    const [{ sets }, bursts] = await Promise.all([
-      this.client.duplicates(id, { signal: this.life, cache: "reload" }), this.client.bursts(id, { signal: this.life })]);
-    return { sets, bursts };
+    const how = { signal: this.life };
+    const [review, decisions, { revision }] = await Promise.all([
+      this.client.cleanUpReview(id, how), this.client.decisions(id, how), this.client.collection(id, how)]);
+    this.collection.revision = revision;
+    this.#decisions = decisions;
+    this.#suggested = new Set(review.suggested);
+    this.#items = { duplicates: [], bursts: [], bad_shots: [] };
+    for (const question of review.questions) { // the best shot first, so that it is in sight however many there are
+      question.shots.sort((a, b) => Number(b.images[0] === question.best) - Number(a.images[0] === question.best));
+      this.#items[question.section].push(question);
+    }
+    this.#learnt = this.attempt(() => this.#learn([...review.suggested, ...asideOf(decisions)]));
+    return review;
   }
 
   /** @param {number[]} numbers */
@@ -101,18 +99,11 @@ export class CleanUpView extends CollectionView {
     return true;
   }
 
-  /** @param {import("../../api/collections.js").MadeDecision[]} decisions all of the collection */
-  #take(decisions) {
-    this.#decisions = decisions;
-    this.#marks = marksOf(decisions);
-    this.#items = itemsOf(this.#findings, this.#marks);
-  }
-
   /** Go to the item that has one of these images, or else to the first open one. @param {Set<number>} images */
   #resume(images) {
-    /** @type {((item: import("../../insight/clean-up.js").Item) => boolean)[]} */
-    const tests = [({ decided, shots }) => !decided && images.has(shots[0][0]),
-      ({ shots }) => images.has(shots[0][0]), ({ decided }) => !decided, () => true];
+    /** @type {((item: import("../../api/collections.js").Question) => boolean)[]} */
+    const tests = [({ decided, shots }) => !decided && images.has(shots[0].images[0]),
+      ({ shots }) => images.has(shots[0].images[0]), ({ decided }) => !decided, () => true];
     for (const isWanted of tests) {
       for (const section of [this.#section, ...SECTIONS]) {
         const index = this.#items[section].findIndex(isWanted);
@@ -150,20 +141,25 @@ export class CleanUpView extends CollectionView {
     this.#drawItem();
   }
 
-  /** What the suggestions for the open items of a section come to. @param {Section} section */
-  #suggested(section) {
-    return this.#items[section].flatMap((item) => suggestedFates(item, this.#marks, this.#records));
+  /** Those that are set aside and still in the collection. */
+  get #asideImages() {
+    return [...asideOf(this.#decisions)].filter((image) => this.#records.has(image));
+  }
+
+  /** @param {Iterable<number>} images */
+  #bytesOf(images) {
+    return [...images].reduce((sum, image) => sum + (this.#records.get(image)?.size ?? 0), 0);
   }
 
   #asideText() {
-    const aside = asideOf(this.#marks, this.#records);
-    return plural("cleanUp.aside", aside.length, { size: formatSize(bytesOf(aside, this.#records)) });
+    const aside = this.#asideImages;
+    return plural("cleanUp.aside", aside.length, { size: formatSize(this.#bytesOf(aside)) });
   }
 
   async #summarize() {
     if (await this.#learnt) {
-      const gained = bytesOf(asideOf(this.#marks, this.#records), this.#records);
-      const total = gained + bytesOf(leaving(SECTIONS.flatMap((section) => this.#suggested(section))), this.#records);
+      const gained = this.#bytesOf(this.#asideImages);
+      const total = gained + this.#bytesOf(this.#suggested);
       this.#summary.replaceChildren(
         element("p", {}, element("b", {}, this.#asideText()), " ", t("cleanUp.total", { size: formatSize(total) })),
         element("progress", { max: total || 1, value: gained, "aria-label": t("cleanUp.progress") }));
@@ -174,10 +170,10 @@ export class CleanUpView extends CollectionView {
     const item = this.#item;
     if (!item) {
       this.#panel.showNone(t(`cleanUp.none.${this.#section}`));
-    } else if (await this.attempt(() => this.#learn(item.shots.flat())) && item === this.#item) {
-      const shots = item.shots.map((shot) => shot.flatMap((image) => this.#records.get(image) ?? []));
+    } else if (await this.attempt(() => this.#learn(imagesOf(item))) && item === this.#item) {
+      const shots = item.shots.map(({ images }) => images.flatMap((image) => this.#records.get(image) ?? []));
       this.#panel.show(this.#items[this.#section], this.#index, shots.filter(({ length }) => length > 0),
-        choiceOf(item, this.#marks, this.#records));
+        new Set(item.shots.filter(({ keep }) => keep).map(({ images }) => images[0])));
     }
   }
 
@@ -217,20 +213,43 @@ export class CleanUpView extends CollectionView {
 
   // ---- Deciding: each decision is one step for Undo ----
 
-  /** @param {Decision} decision @param {() => void} [then] once the server has it */
-  async #send(decision, then) {
+  /** @param {() => Promise<unknown>} work sends a decision */
+  async #step(work) {
     if (this.#isDeciding) {
       return;
     }
     this.#isDeciding = true;
     await this.attempt(async () => {
-      await this.decide(decision);
-      then?.();
-      this.#take([...this.#decisions,
-        { id: 0, text: null, undone: false, redoable: false, holds: true, ...decision, group: null }]);
+      await work();
       this.#goOn();
     });
     this.#isDeciding = false;
+  }
+
+  /** @param {() => Promise<unknown>} decide changes many questions at once */
+  #decideAndRead(decide) {
+    return this.#step(() => decide().then(() => this.#read()));
+  }
+
+  /**
+   * An answer can reveal further questions. They are fetched at the end of a section, so that keys stay quick.
+   * @param {Question} item @param {import("../../insight/clean-up.js").Decision} decision
+   */
+  async #answer(item, decision) {
+    await this.decide(decision);
+    this.#decisions.push({ id: 0, text: null, undone: false, redoable: false, holds: true, ...decision, group: null });
+    const aside = asideOf(this.#decisions);
+    item.decided = true;
+    for (const shot of item.shots) {
+      shot.keep = !aside.has(shot.images[0]);
+    }
+    decision.images.forEach((image) => this.#suggested.delete(image));
+    if (decision.kind === "distinct") {
+      this.#items.duplicates = this.#items.duplicates.filter((other) => other !== item);
+    }
+    if (this.#items[item.section].every(({ decided }) => decided)) {
+      await this.#read();
+    }
   }
 
   /** @param {Set<number>} stay shots of the item in sight */
@@ -242,64 +261,63 @@ export class CleanUpView extends CollectionView {
     if (item.section === "duplicates" && stay.size === 0) {
       return this.tell(t("copies.keepOne"));
     }
-    return this.#send(item.section === "faults" && stay.size > 0 ? { kind: "fine", images: [item.key] }
-      : cullOf(fatesOf(item, stay, this.#marks, this.#records)));
+    return this.#step(() => this.#answer(item, decisionOf(item, stay, asideOf(this.#decisions))));
   }
 
   #tellDistinct() {
     const item = this.#item;
-    if (item?.decided && item.shots.some(([image]) => this.#marks.get(image)?.aside)) {
+    if (item?.decided && item.shots.some(({ keep }) => !keep)) {
       return this.tell(t("cleanUp.keepAllFirst"));
     }
-    return item && item === this.#panel.item && this.#send({ kind: "distinct", images: item.shots.flat() }, () => {
-      this.#findings.sets = this.#findings.sets.filter(({ images }) => images[0] !== item.key);
-    });
+    return item && item === this.#panel.item
+      && this.#step(() => this.#answer(item, { kind: "distinct", images: imagesOf(item) }));
   }
 
   async #acceptAll() {
-    const sections = await this.#learnt ? SECTIONS.filter((section) => this.#suggested(section).length > 0) : [];
-    if (sections.length === 0) {
+    if (this.#isDeciding) {
+      return;
+    }
+    this.#isDeciding = true;
+    this.#summary.append(element("p", { className: "hint", role: "status" }, t("cleanUp.verifying")));
+    const counts = await this.attempt(() => this.client.cleanUp(this.collection.id, { signal: this.life }));
+    this.#isDeciding = false;
+    this.#summarize();
+    if (counts && SECTIONS.every((section) => counts.suggested[section].images === 0)) {
       this.tell(t("cleanUp.noSuggestions"));
       return;
     }
-    const accepted = await askAcceptAll(sections.map((section) => {
-      const images = leaving(this.#suggested(section));
-      return { section, count: images.length, bytes: bytesOf(images, this.#records) };
-    }));
-    if (accepted.length > 0) {
-      await this.#send(cullOf(accepted.flatMap((section) => this.#suggested(section))));
+    const sections = counts && await askAcceptAll(counts);
+    if (sections) {
+      await this.#decideAndRead(() => this.change((id, revision) => this.client.acceptCleanUp(id, revision, sections)));
     }
   }
 
   async #undo() {
     if (this.#canUndo && !this.#isDeciding) {
       this.#isDeciding = true;
-      this.#isSetsCurrent = lastDone(this.#decisions)?.kind !== "distinct";
       await this.undo();
-      this.#isDeciding = this.#isSetsCurrent = false;
+      this.#isDeciding = false;
     }
   }
 
   // ---- Gaining the space ----
 
   async #showFreeSpace() {
-    const aside = await this.#learnt ? asideOf(this.#marks, this.#records) : [];
+    const aside = await this.#learnt ? this.#asideImages : [];
     if (aside.length === 0) {
       this.tell(t("cleanUp.nothingAside"));
       return;
     }
     showFreeSpace(this.collection, { summary: this.#asideText(), save: (kind) => this.attempt(() => this.#save(kind)),
-      restore: () => this.#send(cullOf(aside.map((image) => [image, image]))) });
+      restore: () => this.#decideAndRead(() => this.decide(cullOf(aside.map((image) => [image, image])))) });
   }
 
   /** Export what is set aside, as far as the files are still as they were. @param {"csv"|"txt"|"zip"} kind */
   async #save(kind) {
-    this.#findings = { ...this.#findings, ...await this.#readSets() };
-    this.#take(this.#decisions);
-    const rows = removable(this.#findings, this.#marks, this.#records);
-    const heldBack = asideOf(this.#marks, this.#records).length - rows.length;
-    this.#resume(new Set([...this.#findings.sets, ...this.#findings.bursts]
-      .flatMap(({ images, changed }) => (changed.length > 0 ? images : []))));
+    const { questions, removable: rows } = await this.#read();
+    await this.#learn(rows.flatMap(({ image, instead }) => [image, instead || image]));
+    const heldBack = this.#asideImages.length - rows.length;
+    this.#resume(new Set(questions.filter(({ shots }) => shots.some(({ changed }) => changed)).flatMap(imagesOf)));
     this.#refresh();
     if (heldBack > 0) {
       this.tell(plural("cleanUp.heldBack", heldBack), { bad: true });
@@ -315,7 +333,7 @@ export class CleanUpView extends CollectionView {
     const path = (id) => (id ? pathOf(this.collection, this.#records.get(id) ?? { name: "" }) : "");
     const text = kind === "txt" ? toLines(rows.map(({ image }) => path(image)))
       : toTable(["path", "size_bytes", "kept_instead"],
-        rows.map(({ image, instead }) => [path(image), bytesOf([image], this.#records), path(instead)]));
+        rows.map(({ image, instead }) => [path(image), this.#bytesOf([image]), path(instead)]));
     download(new Blob([text], { type: kind === "txt" ? "text/plain" : "text/csv" }), `${t("cleanUp.fileName")}.${kind}`);
   }
 }

@@ -9,7 +9,7 @@ import { keyCap, shotCards } from "./shot-cards.js";
 
 /**
  * @typedef {import("../../api/collections.js").Image} Image
- * @typedef {import("../../insight/clean-up.js").Item} Item
+ * @typedef {import("../../api/collections.js").Question} Item
  * @typedef {{go: (index: number) => unknown, keep: (stay: Set<number>) => unknown, tellDistinct: () => unknown,
  *   pictureOf: (image: Image) => HTMLImageElement, preview: (image: number) => HTMLElement}} Actions
  */
@@ -90,7 +90,7 @@ export class ItemPanel {
   /** @param {Item} item @param {number} count */
   #bar({ section, decided }, count) {
     const index = this.#index;
-    const outcome = section !== "faults" ? "copies.done" : this.#stay.size > 0 ? "cleanUp.isKept" : "cleanUp.isAside";
+    const outcome = section !== "bad_shots" ? "copies.done" : this.#stay.size > 0 ? "cleanUp.isKept" : "cleanUp.isAside";
     this.#out = /** @type {HTMLButtonElement} */ (button("icon-button", icon("zoomOut"),
       () => this.#zoom.by(1 / STEP), named("lightbox.zoomOut")));
     return element("div", { className: "copies-bar" },
@@ -116,7 +116,7 @@ export class ItemPanel {
       distinct: ["copies.distinct", "N", () => this.#actions.tellDistinct()],
     };
     const offered = { duplicates: [ticked, all, distinct], bursts: [ticked, all, none],
-      faults: this.#stay.size > 0 ? [fine, aside] : [aside, fine] }[section];
+      bad_shots: this.#stay.size > 0 ? [fine, aside] : [aside, fine] }[section];
     return element("div", { className: "copies-verdict edits" }, ...offered.map(([words, key, act], i) =>
       button(i === 0 ? "button primary" : "button", [t(words), i === 0 && keyCap("Enter"), key && keyCap(key)], act)));
   }
@@ -126,13 +126,13 @@ export class ItemPanel {
     const first = this.#index - this.#index % STRIP;
     return items.length > 1 ? element("div", { className: "clean-up-strip" },
       ...items.slice(first, first + STRIP).map(({ section, shots, decided }, i) =>
-        button("", [this.#actions.preview(shots[0][0]), decided && icon("check", 16)], () => this.#actions.go(first + i), {
+        button("", [this.#actions.preview(shots[0].images[0]), decided && icon("check", 16)], () => this.#actions.go(first + i), {
           tabIndex: -1, "aria-current": String(first + i === this.#index),
           "aria-label": t(`cleanUp.position.${section}`, { index: first + i + 1, count: items.length }) }))) : "";
   }
 
   #keepAll() {
-    return this.#actions.keep(new Set(this.#item?.shots.map(([image]) => image)));
+    return this.#actions.keep(new Set(this.#item?.shots.map(({ images }) => images[0])));
   }
 
   /** @param {number} index of a shot */

@@ -9,7 +9,7 @@ import { icon } from "../icons.js";
 
 /**
  * @typedef {import("../../api/collections.js").Image} Image
- * @typedef {import("../../insight/clean-up.js").Item} Item
+ * @typedef {import("../../api/collections.js").Question} Item
  */
 
 const KEYED_SHOTS = 9;
@@ -25,26 +25,24 @@ const dateText = (date, isBurst) => (date ? new Date(`${date.slice(0, 19)}Z`).to
 const flagsText = (flags) => flags.map(nameOfFlag).join(", ");
 
 /** Why a shot is suggested, or left alone. @type {(item: Item, shot: Image[], shots: Image[][]) => string|false} */
-function noteOn({ section, best, because, suggested, changed }, shot, shots) {
-  const ids = shot.map(({ id }) => id);
-  const isStarred = shot.some(({ rating }) => rating > 0);
-  const isSuggested = ids.some((id) => suggested.includes(id));
-  if (ids.some((id) => changed.includes(id))) {
+function noteOn({ section, best, because, decided, shots: advice }, shot, shots) {
+  const { images, keep, changed, traits } = advice.find((one) => one.images.includes(shot[0].id)) ?? advice[0];
+  if (changed) {
     return t("copies.changed");
   }
-  if (ids.includes(best) && isSuggested) {
+  if (images.includes(best) && keep) {
     const words = section === "bursts" ? "cleanUp.merits" : "lightbox.merits";
     const areIdentical = shots.length > 1 && shots.flat().every(({ sha256 }) => sha256 === shot[0].sha256);
     const tie = t(areIdentical ? "cleanUp.identical" : "cleanUp.asGood");
     return t("copies.suggested", { why: because.map((merit) => t(`${words}.${merit}`)).join(", ") || tie });
   }
-  if (isStarred) {
-    return t("cleanUp.starred");
+  if (section === "bad_shots") {
+    return because.length > 0 && t("cleanUp.yourCall", { why: flagsText(because) });
   }
-  if (section === "faults") {
-    return because.length > 0 && t(isSuggested ? "cleanUp.yourCall" : "cleanUp.suggestedAside", { why: flagsText(because) });
+  if (traits.length > 0) {
+    return t(`cleanUp.traits.${traits[0]}`);
   }
-  return isSuggested && t(section === "bursts" ? "cleanUp.edited" : "copies.suggestedToo");
+  return keep && !decided && section === "duplicates" && t("copies.suggestedToo");
 }
 
 /** @type {(words: string, value: string, isBest?: boolean) => HTMLElement} */
@@ -62,7 +60,7 @@ function factsOf({ section }, shot, compared) {
     section !== "bursts" && fact("lightbox.pixels", `${width} × ${height}`, compared?.best.pixels),
     fact("lightbox.size", shot.length > 1 ? plural("cleanUp.files", shot.length, { size }) : size, compared?.best.size),
     fact("lightbox.taken", dateText(date, section === "bursts"), compared?.best.date),
-    section !== "faults" && flags.size > 0 && fact("cleanUp.faults", flagsText([...flags])));
+    section !== "bad_shots" && flags.size > 0 && fact("cleanUp.faults", flagsText([...flags])));
 }
 
 /**

@@ -17,6 +17,8 @@ import { Selection } from "../selection.js";
  * @typedef {{bad?: boolean, label?: string, act?: () => unknown}} Telling
  */
 
+/** @typedef {(id: string, revision: Shown["revision"]) => Promise<Decided>} Change */
+
 /** What a group is called on the page. @type {(group: import("../../api/collections.js").Group|undefined) => string} */
 export const titleOf = (group) => (group?.named_by_user ? group.name : capitalised(group?.name ?? ""))
   || t("cluster.untitled");
@@ -172,15 +174,20 @@ export class CollectionView extends HTMLElement {
    * @param {import("../../api/collections.js").Decision} decision
    */
   decide(decision) {
-    const answer = this.#queue.then(() => this.#send(decision));
+    return this.change((id, revision) => this.client.decide(id, revision, decision));
+  }
+
+  /** The same for any request that makes a decision. @param {Change} request */
+  change(request) {
+    const answer = this.#queue.then(() => this.#send(request));
     this.#queue = answer.catch(() => {});
     return answer;
   }
 
-  /** @param {import("../../api/collections.js").Decision} decision */
-  async #send(decision) {
+  /** @param {Change} request */
+  async #send(request) {
     const { id } = this.collection;
-    const send = () => this.client.decide(id, this.collection.revision, decision);
+    const send = () => request(id, this.collection.revision);
     const answer = await send().catch(async (error) => {
       if (error.code !== "changed") {
         throw error;

@@ -1,0 +1,175 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A suggestion is certain if the file that stays shows everything that the other does. The stored
+ * miniatures cannot tell two faces' expressions or two pages apart, so both files are decoded again
+ * at a larger size. The verdicts are stored by the files' hashes. */
+#include "application/collections/derived/clean_up.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "application/collections/derived/derived_result.h"
+#include "application/collections/original_files.h"
+#include "base/memory.h"
+#include "domain/bursts/same_scene.h"
+#include "domain/clustering/cancellation.h"
+
+#define QUESTIONS_PER_STEP 16
+
+/* Has no padding, so that it can be stored. */
+struct verdict {
+    char pair[31]; /* the beginnings of both hashes; "" if the files were not compared */
+    bool is_same;
+};
+
+struct verifier {
+    const struct ica_clean_up *plan;
+    struct ica_original_files files;
+    const struct verdict *stored; /* sorted */
+    size_t n_stored;
+    struct verdict *verdicts; /* per file of the plan */
+    size_t first_question;    /* of the current step */
+};
+
+/* The keeper that was decoded last; the frames of a burst share one. */
+struct decoded_keeper {
+    size_t image;
+    struct ica_decoded decoded;
+};
+
+static int compare_verdicts(const void *a, const void *b)
+{
+    const struct verdict *x = a;
+    const struct verdict *y = b;
+    return memcmp(x->pair, y->pair, sizeof x->pair);
+}
+
+static const struct ica_collection_image *image_at(const struct verifier *verifier, size_t image)
+{
+    return &verifier->plan->snapshot->images->items[image];
+}
+
+static bool decode(const struct verifier *verifier, size_t image, struct ica_decoded *out)
+{
+    const struct ica_decode_request request = {.main_image_only = true,
+                                               .miniature_pixels = ICA_CLOSE_UP_PIXELS};
+    ica_decoded_clear(out);
+    *out = (struct ica_decoded){0};
+    return !ica_original_files_decode(&verifier->files, image_at(verifier, image), request, out,
+                                      NULL) &&
+           !out->info.incomplete;
+}
+
+static bool is_same_up_close(const struct verifier *verifier, const struct ica_question_file *file,
+                             struct decoded_keeper *keeper)
+{
+    struct verdict *out = &verifier->verdicts[file - verifier->plan->files];
+    struct verdict verdict = {0};
+    size_t half = sizeof verdict.pair / 2;
+    memcpy(verdict.pair, image_at(verifier, file->image)->sha256, half);
+    memcpy(verdict.pair + half, image_at(verifier, file->keeper)->sha256, half);
+    const struct verdict *known = verifier->n_stored
+                                      ? bsearch(&verdict, verifier->stored, verifier->n_stored,
+                                                sizeof verdict, compare_verdicts)
+                                      : NULL;
+    if (known) {
+        *out = *known;
+        return out->is_same;
+    }
+    if (keeper->image != file->keeper) {
+        keeper->image = decode(verifier, file->keeper, &keeper->decoded) ? file->keeper : SIZE_MAX;
+    }
+    struct ica_decoded frame = {0};
+    if (keeper->image == file->keeper && decode(verifier, file->image, &frame)) {
+        verdict.is_same = ica_close_up_covers(&keeper->decoded.miniature, &frame.miniature);
+        *out = verdict;
+    }
+    ica_decoded_clear(&frame);
+    return out->is_same;
+}
+
+static bool is_certain(const struct verifier *verifier, const struct ica_question *question,
+                       const struct ica_question_file *file, struct decoded_keeper *keeper)
+{
+    if (file->keeper == ICA_NO_KEEPER) {
+        return false;
+    }
+    const struct ica_collection_image *goes = image_at(verifier, file->image);
+    const struct ica_collection_image *stays = image_at(verifier, file->keeper);
+    if (question->section == ICA_CLEAN_UP_DUPLICATES) {
+        /* A smaller copy is an export; one of the same size could be another page or screenshot. */
+        bool is_smaller = (uint64_t)goes->info.width * goes->info.height <
+                          (uint64_t)stays->info.width * stays->info.height;
+        return strcmp(goes->sha256, stays->sha256) == 0 || is_smaller ||
+               is_same_up_close(verifier, file, keeper);
+    }
+    return question->is_rapid && !(file->traits & ICA_TRAIT_VIDEO) &&
+           strcmp(goes->info.format, stays->info.format) == 0 &&
+           is_same_up_close(verifier, file, keeper);
+}
+
+/* A burst is certain as a whole or not at all: in a focus stack or a slow pan, the neighbours of
+ * the best frame look just like it. */
+static void verify_question(void *context, size_t offset)
+{
+    const struct verifier *verifier = context;
+    const struct ica_question *question =
+        &verifier->plan->questions[verifier->first_question + offset];
+    struct decoded_keeper keeper = {.image = SIZE_MAX};
+    bool is_refuted = false;
+    for (size_t i = 0; i < question->n_files && !is_refuted; i++) {
+        struct ica_question_file *file = &question->files[i];
+        if (ica_question_file_goes(file)) {
+            file->is_certain = is_certain(verifier, question, file, &keeper);
+            is_refuted = !file->is_certain && question->section == ICA_CLEAN_UP_BURSTS;
+        }
+    }
+    for (size_t i = 0; i < question->n_files && is_refuted; i++) {
+        question->files[i].is_certain = false;
+    }
+    ica_decoded_clear(&keeper.decoded);
+}
+
+static void save(const struct ica_derived_result *result, struct verdict verdicts[], size_t n)
+{
+    size_t n_compared = 0;
+    for (size_t i = 0; i < n; i++) {
+        if (*verdicts[i].pair) {
+            verdicts[n_compared++] = verdicts[i];
+        }
+    }
+    qsort(verdicts, n_compared, sizeof *verdicts, compare_verdicts);
+    ica_derived_result_save(result, sizeof *verdicts, verdicts, n_compared);
+}
+
+enum ica_status ica_clean_up_verify(struct ica_clean_up *plan, const struct ica_monitor *monitor,
+                                    struct ica_error *err)
+{
+    const struct ica_collection *collection = &plan->snapshot->collection;
+    const struct ica_derived_result result =
+        ica_derived_result_of(plan->collections, collection->id, "close-ups");
+    struct verifier verifier = {.plan = plan};
+    if (ica_original_files_open(&verifier.files, plan->collections, collection, NULL)) {
+        return ICA_OK; /* nothing is certain while the folder is not mounted */
+    }
+    void *stored = NULL;
+    verifier.verdicts = ica_array_new(plan->n_files, sizeof *verifier.verdicts);
+    enum ica_status status = verifier.verdicts
+                                 ? ica_derived_result_load(&result, sizeof(struct verdict), &stored,
+                                                           &verifier.n_stored, err)
+                                 : ica_error_nomem(err, "the suggestions");
+    verifier.stored = stored;
+    while (verifier.first_question < plan->n_questions && !status) {
+        size_t n = ica_size_min(QUESTIONS_PER_STEP, plan->n_questions - verifier.first_question);
+        ica_parallel_run(&verifier.files.config->engine->executor->parallel, n, verify_question,
+                         &verifier);
+        verifier.first_question += n;
+        status = ica_clustering_look(monitor, verifier.first_question, plan->n_questions, err);
+    }
+    if (verifier.first_question > 0) { /* after a cancellation too, so that the next try resumes */
+        save(&result, verifier.verdicts, plan->n_files);
+    }
+    free(stored);
+    free(verifier.verdicts);
+    ica_original_files_close(&verifier.files);
+    return status;
+}

@@ -1,0 +1,143 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Counting a plan's suggestions, accepting them, and checking a decision before files are removed.
+ */
+#include "application/collections/derived/clean_up.h"
+
+#include <stdlib.h>
+#include <time.h>
+
+#include "base/memory.h"
+#include "base/scratch.h"
+
+#define NS_PER_S 1000000000
+
+static void count(struct ica_clean_up_tally *tally, bool counts,
+                  const struct ica_collection_image *image)
+{
+    tally->n_images += counts;
+    tally->size_bytes += counts ? image->size_bytes : 0;
+}
+
+enum ica_status ica_clean_up_summarize(const struct ica_clean_up *plan,
+                                       struct ica_clean_up_summary *out, struct ica_error *err)
+{
+    const struct ica_snapshot_images *images = plan->snapshot->images;
+    struct suggestion {
+        enum ica_clean_up_section section;
+        bool goes;
+        bool is_certain;
+    } *surest = ica_array_new(images->n, sizeof *surest);
+    if (!surest) {
+        return ica_error_nomem(err, "the suggestions");
+    }
+    for (size_t q = 0; q < plan->n_questions; q++) {
+        for (size_t i = 0; i < plan->questions[q].n_files; i++) {
+            const struct ica_question_file *file = &plan->questions[q].files[i];
+            if (ica_question_file_goes(file) && !surest[file->image].is_certain) {
+                surest[file->image] =
+                    (struct suggestion){plan->questions[q].section, true, file->is_certain};
+            }
+        }
+    }
+    *out = (struct ica_clean_up_summary){0};
+    for (size_t i = 0; i < images->n; i++) {
+        count(&out->aside, plan->snapshot->marks[i].is_aside, &images->items[i]);
+        count(&out->suggested[surest[i].section], surest[i].goes, &images->items[i]);
+        count(&out->certain[surest[i].section], surest[i].is_certain, &images->items[i]);
+    }
+    free(surest);
+    return ICA_OK;
+}
+
+/* What the decision says about an image. */
+struct fate {
+    bool is_named;
+    size_t keeper;
+};
+
+/* Naming the shots that stay closes the question, so that is done only if nothing is left to
+ * review. */
+static void accept_question(const struct ica_snapshot *snapshot,
+                            const struct ica_question *question, bool takes_all,
+                            struct fate fates[])
+{
+    bool has_taken = false;
+    bool stays_open = question->is_hidden || question->is_decided;
+    for (size_t i = 0; i < question->n_files; i++) {
+        const struct ica_question_file *file = &question->files[i];
+        if (ica_question_file_goes(file) && (takes_all || file->is_certain)) {
+            fates[file->image] = (struct fate){true, file->keeper};
+            has_taken = true;
+        } else {
+            stays_open |= ica_question_file_goes(file) || file->is_changed;
+        }
+    }
+    bool is_shot_named = false;
+    for (size_t i = 0; i < question->n_files && (has_taken || takes_all) && !stays_open; i++) {
+        size_t image = question->files[i].image;
+        is_shot_named &= !question->files[i].begins_shot;
+        if (!is_shot_named && !fates[image].is_named && !snapshot->marks[image].is_aside) {
+            fates[image] = (struct fate){true, image};
+            is_shot_named = true;
+        }
+    }
+}
+
+enum ica_status ica_clean_up_accept(const struct ica_clean_up *plan, unsigned whole_sections,
+                                    bool *is_decided, struct ica_error *err)
+{
+    const struct ica_snapshot *snapshot = plan->snapshot;
+    size_t n = snapshot->images->n;
+    struct ica_scratch scratch = {0};
+    struct fate *fates = ica_scratch_array(&scratch, n, sizeof *fates);
+    int64_t *images = ica_scratch_array(&scratch, n, sizeof *images);
+    int64_t *instead = ica_scratch_array(&scratch, n, sizeof *instead);
+    struct ica_edit edit = {
+        .kind = ICA_DECISION_CULL, .images = images, .instead = instead, .may_omit_keepers = true};
+    for (size_t q = 0; q < plan->n_questions && !scratch.failed; q++) {
+        const struct ica_question *question = &plan->questions[q];
+        accept_question(snapshot, question, whole_sections >> question->section & 1U, fates);
+    }
+    for (size_t i = 0; i < n && !scratch.failed; i++) {
+        size_t keeper = fates[i].keeper;
+        if (keeper != ICA_NO_KEEPER && fates[keeper].is_named) {
+            keeper = fates[keeper].keeper; /* a copy's original may go as a frame of a burst */
+        }
+        if (fates[i].is_named) {
+            images[edit.n_images] = snapshot->images->numbers[i];
+            instead[edit.n_images++] =
+                keeper == ICA_NO_KEEPER ? 0 : snapshot->images->numbers[keeper];
+        }
+    }
+    *is_decided = edit.n_images > 0;
+    enum ica_status status = scratch.failed ? ica_error_nomem(err, "a decision") : ICA_OK;
+    if (*is_decided) {
+        status = ica_collections_edit(plan->collections, snapshot->collection.id,
+                                      snapshot->collection.revision, &edit, NULL, err);
+    }
+    ica_scratch_clear(&scratch);
+    return status;
+}
+
+/* An image keeps its number when its file is edited or damaged, and an update records the new
+ * hash. So hashes do not show what has happened since the decision. */
+enum ica_status ica_clean_up_check_removal(const struct ica_snapshot *snapshot, size_t image,
+                                           size_t *keeper, struct ica_error *err)
+{
+    const struct ica_snapshot_images *images = snapshot->images;
+    const struct ica_collection_image *goes = &images->items[image];
+    int64_t modified_s = goes->mtime_ns / NS_PER_S; /* a time in the future says nothing */
+    if (modified_s > snapshot->marks[image].decided_s && modified_s <= time(NULL)) {
+        return ica_error_set(err, ICA_ECONFLICT, "It was modified after it was set aside.");
+    }
+    if (!ica_cull_find_keeper(snapshot->marks, images->numbers, images->n, image, keeper)) {
+        return ica_error_set(err, ICA_ECONFLICT,
+                             "The photo that was kept in its place has left the collection.");
+    }
+    const struct ica_collection_image *stays =
+        *keeper == ICA_NO_KEEPER ? NULL : &images->items[*keeper];
+    return stays && (stays->problem || (stays->info.incomplete && !goes->info.incomplete))
+               ? ica_error_set(err, ICA_ECONFLICT,
+                               "%.300s, which is kept in its place, is damaged.", stays->path)
+               : ICA_OK;
+}

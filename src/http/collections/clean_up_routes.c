@@ -1,0 +1,203 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* /v1/collections/{id}/clean-up and .../clean-up/review */
+#include "application/collections/derived/clean_up.h"
+#include "application/collections/derived/copy_check.h"
+#include "domain/best_copy.h"
+#include "domain/bursts/burst.h"
+#include "http/collections/collection_request.h"
+#include "http/collections/collection_routes.h"
+#include "http/replies/json_reply.h"
+#include "http/request/body_members.h"
+#include "http/server/client_monitor.h"
+#include "support/json/quality_json.h"
+
+static const struct ica_choice trait_names[] = {
+    {"chosen", ICA_TRAIT_CHOSEN}, {"described", ICA_TRAIT_DESCRIBED}, {"edited", ICA_TRAIT_EDITED},
+    {"series", ICA_TRAIT_SERIES}, {"video", ICA_TRAIT_VIDEO},         {0},
+};
+
+/* What one request works with. */
+struct job {
+    struct ica_snapshot *snapshot;
+    struct ica_clean_up plan;
+    struct ica_error error;
+};
+
+static enum ica_status start(struct job *job, struct ica_http_request *request, const char *id,
+                             bool verifies)
+{
+    const struct ica_monitor monitor = ica_http_client_monitor(request);
+    struct ica_collections *collections = request->service->config.collections;
+    *job = (struct job){0};
+    enum ica_status status = ica_collections_snapshot(collections, id, &job->snapshot, &job->error);
+    status = status
+                 ? status
+                 : ica_clean_up_plan(&job->plan, collections, job->snapshot, &monitor, &job->error);
+    return status || !verifies ? status : ica_clean_up_verify(&job->plan, &monitor, &job->error);
+}
+
+/* `body` is NULL after a failure. */
+static enum MHD_Result finish(struct job *job, struct ica_http_request *request,
+                              enum ica_status status, json_t *body)
+{
+    ica_clean_up_clear(&job->plan);
+    ica_snapshot_release(job->snapshot);
+    return status ? ica_http_reply_collection_failure(request, &job->error)
+                  : ica_http_reply_value(request, body);
+}
+
+static enum MHD_Result reply_summary(struct ica_http_request *request, const char *id)
+{
+    struct job job;
+    struct ica_clean_up_summary summary;
+    enum ica_status status = start(&job, request, id, true);
+    status = status ? status : ica_clean_up_summarize(&job.plan, &summary, &job.error);
+    return finish(&job, request, status, status ? NULL : ica_json_clean_up_summary(&summary));
+}
+
+enum MHD_Result ica_http_clean_up_reply(struct ica_http_request *request)
+{
+    struct ica_collection collection;
+    return ica_http_find_collection(request, &collection) ? reply_summary(request, collection.id)
+                                                          : ica_http_reply_problem(request);
+}
+
+enum MHD_Result ica_http_clean_up_accept_reply(struct ica_http_request *request)
+{
+    struct ica_http_members members = ica_http_members_of(request);
+    struct ica_collection collection;
+    unsigned whole_sections = 0;
+    for (const struct ica_choice *section = ica_clean_up_sections; section->name; section++) {
+        bool is_whole = false;
+        (void)ica_http_member_flag(&members, section->name, &is_whole);
+        whole_sections |= (unsigned)is_whole << section->value;
+    }
+    if (!ica_http_members_end(&members) || !ica_http_find_collection(request, &collection) ||
+        !ica_http_may_change_collection(request, &collection, true)) {
+        return ica_http_reply_problem(request);
+    }
+    struct job job;
+    bool is_decided = false;
+    enum ica_status status = start(&job, request, collection.id, true);
+    status =
+        status ? status : ica_clean_up_accept(&job.plan, whole_sections, &is_decided, &job.error);
+    status = status ? status
+                    : ica_collection_read(ica_collections_config(job.plan.collections)->store,
+                                          job.snapshot->collection.id, &collection, &job.error);
+    return finish(
+        &job, request, status,
+        status ? NULL
+               : json_pack("{s:I, s:n}", "revision", (json_int_t)collection.revision, "group"));
+}
+
+/* ---- The review ---- */
+
+static json_t *number_json(const struct ica_snapshot *snapshot, size_t image)
+{
+    return json_integer(image == ICA_NO_KEEPER ? 0 : snapshot->images->numbers[image]);
+}
+
+static json_t *because_json(const struct ica_question *question)
+{
+    if (question->section == ICA_CLEAN_UP_BURSTS) {
+        return ica_http_json_bit_names(ica_shot_merits, question->because);
+    }
+    json_t *names = json_array();
+    for (unsigned bit = 0; question->because >> bit; bit++) {
+        if (question->because >> bit & 1U) {
+            names =
+                ica_http_json_append(names, json_string(question->section == ICA_CLEAN_UP_DUPLICATES
+                                                            ? ica_merit_names[bit]
+                                                            : ica_faults[bit].name));
+        }
+    }
+    return names;
+}
+
+static json_t *shots_json(const struct ica_snapshot *snapshot, const struct ica_question *question)
+{
+    const struct ica_question_file *end = question->files + question->n_files;
+    json_t *shots = json_array();
+    for (const struct ica_question_file *file = question->files; file < end;) {
+        const struct ica_question_file *first = file;
+        bool stays = !ica_question_file_goes(first) && !snapshot->marks[first->image].is_aside;
+        bool is_changed = false;
+        json_t *images = json_array();
+        do {
+            is_changed |= file->is_changed;
+            images = ica_http_json_append(images, number_json(snapshot, file++->image));
+        } while (file < end && !file->begins_shot);
+        shots = ica_http_json_append(
+            shots,
+            json_pack("{s:o, s:b, s:b, s:o}", "images", images, "keep", stays, "changed",
+                      is_changed, "traits", ica_http_json_bit_names(trait_names, first->traits)));
+    }
+    return shots;
+}
+
+static json_t *questions_json(const struct ica_clean_up *plan)
+{
+    json_t *list = json_array();
+    for (size_t i = 0; i < plan->n_questions; i++) {
+        const struct ica_question *question = &plan->questions[i];
+        if (!question->is_hidden) {
+            list = ica_http_json_append(
+                list, json_pack("{s:s, s:o, s:o, s:o, s:b}", "section",
+                                ica_clean_up_sections[question->section].name, "shots",
+                                shots_json(plan->snapshot, question), "best",
+                                number_json(plan->snapshot, question->best), "because",
+                                because_json(question), "decided", question->is_decided));
+        }
+    }
+    return list;
+}
+
+static json_t *suggested_json(const struct ica_clean_up *plan)
+{
+    json_t *list = json_array();
+    for (size_t i = 0; i < plan->n_files; i++) {
+        if (ica_question_file_goes(&plan->files[i])) {
+            list = ica_http_json_append(list, number_json(plan->snapshot, plan->files[i].image));
+        }
+    }
+    return list;
+}
+
+static bool is_intact(const struct ica_clean_up *plan, size_t image)
+{
+    return image == ICA_NO_KEEPER ||
+           ica_copy_is_intact(ica_collections_config(plan->collections),
+                              &plan->snapshot->collection, &plan->snapshot->images->items[image]);
+}
+
+static json_t *removable_json(const struct ica_clean_up *plan)
+{
+    const struct ica_snapshot *snapshot = plan->snapshot;
+    json_t *list = json_array();
+    for (size_t image = 0; image < snapshot->images->n; image++) {
+        size_t keeper = ICA_NO_KEEPER;
+        if (snapshot->marks[image].is_aside &&
+            !ica_clean_up_check_removal(snapshot, image, &keeper, NULL) && is_intact(plan, image) &&
+            is_intact(plan, keeper)) {
+            list = ica_http_json_append(list, json_pack("{s:o, s:o}", "image",
+                                                        number_json(snapshot, image), "instead",
+                                                        number_json(snapshot, keeper)));
+        }
+    }
+    return list;
+}
+
+enum MHD_Result ica_http_clean_up_review_reply(struct ica_http_request *request)
+{
+    struct ica_collection collection;
+    if (!ica_http_find_collection(request, &collection)) {
+        return ica_http_reply_problem(request);
+    }
+    struct job job;
+    enum ica_status status = start(&job, request, collection.id, false);
+    return finish(&job, request, status,
+                  status ? NULL
+                         : json_pack("{s:o, s:o, s:o}", "questions", questions_json(&job.plan),
+                                     "suggested", suggested_json(&job.plan), "removable",
+                                     removable_json(&job.plan)));
+}

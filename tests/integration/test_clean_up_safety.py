@@ -1,0 +1,244 @@
+# SPDX-License-Identifier: Apache-2.0
+"""`clean-up --accept all` takes only what is certain, and never a photo that somebody wants."""
+import datetime
+import json
+import pathlib
+import random
+import sqlite3
+import struct
+import tempfile
+
+import camera_roll
+import server as support
+from collection_server import CollectionTest
+
+START = datetime.datetime.fromisoformat("2025-03-01 11:00")
+NAMESPACES = {"xmp": "http://ns.adobe.com/xap/1.0/", "dc": "http://purl.org/dc/elements/1.1/",
+              "digiKam": "http://www.digikam.org/ns/1.0/", "crs": "http://ns.adobe.com/camera-raw-settings/1.0/",
+              "darktable": "http://darktable.sf.net/", "rs": "http://www.metadataworkinggroup.com/schemas/regions/",
+              "GCamera": "http://ns.google.com/photos/1.0/camera/", "ica": "urn:image-cluster-ai:xmp/1.0/",
+              "rdf": "http://www.w3.org/1999/02/22-rdf-syntax-ns#"}
+
+
+def xmp(properties):
+    declared = " ".join(f'xmlns:{prefix}="{url}"' for prefix, url in NAMESPACES.items())
+    return f"<rdf:RDF {declared}><rdf:Description>{properties}</rdf:Description></rdf:RDF>".encode()
+
+
+def listed(name, item):
+    return f"<{name}><rdf:Bag><rdf:li>{item}</rdf:li></rdf:Bag></{name}>"
+
+
+def face(fields):
+    return f"<rs:Regions rdf:parseType='Resource'>{listed('rs:RegionList', f'<rdf:Description {fields}/>')}</rs:Regions>"
+
+
+def segment(marker, data):
+    return struct.pack(">BBH", 0xff, marker, len(data) + 2) + data
+
+
+def embedded(properties):
+    return {"inside": segment(0xe1, b"http://ns.adobe.com/xap/1.0/\0" + xmp(properties))}
+
+
+def iptc(dataset):
+    data = struct.pack(">BBBH", 0x1c, 2, dataset, 5) + b"party"
+    return {"inside": segment(0xed, b"Photoshop 3.0\08BIM\4\4\0\0" + struct.pack(">I", len(data)) + data)}
+
+
+def takeout(**members):
+    content = json.dumps({"photoTakenTime": {"timestamp": "1740826802"}, **members})
+    return {"beside": ("{}.jpg.supplemental-metadata.json", content.encode())}
+
+
+PROPERTIES = ["<xmp:Rating>4</xmp:Rating>", "<xmp:Label>Green</xmp:Label>", "<digiKam:PickLabel>3</digiKam:PickLabel>",
+              listed("dc:title", "For the album"), listed("dc:description", "At home"), listed("dc:subject", "print"),
+              face("rs:Type='Face' rs:Name='Grandma'"), "<crs:Exposure2012>+0.65</crs:Exposure2012>",
+              listed("darktable:history", "<rdf:Description darktable:operation='crop'/>")]
+MARKS = [*map(embedded, PROPERTIES), *({"beside": ("{}.xmp", xmp(one))} for one in PROPERTIES), *map(iptc, (5, 25, 120)),
+         takeout(favorited=True), takeout(description="At home"), takeout(people=[{"name": "Grandma"}]),
+         {"tags": {0x10e: "At home"}}, {"ending": "-edited"}, {"ending": "~2"},
+         *({"beside": (name, b"settings")} for name in (
+             "{}.AAE", "{}.jpg.pp3", "{}.jpg.dop", "NKSC_PARAM/{}.jpg.nksc", "CaptureOne/Settings153/{}.jpg.cos"))]
+# What cameras and programs write by themselves.
+NO_MARKS = [{}, takeout(favorited=False, description=""), {"tags": {0x10e: "OLYMPUS DIGITAL CAMERA  "}},
+            embedded(face("rs:Type='Face'") + "<xmp:Rating>0</xmp:Rating><digiKam:PickLabel>0</digiKam:PickLabel>"),
+            {"beside": ("{}.xmp", xmp(listed("dc:subject", "mugs") + listed("ica:AddedKeywords", "mugs")))}]
+
+
+def page(seed, lines=24):
+    """Grey pixels of a sheet with lines of words."""
+    chance = random.Random(seed)
+    rows = [bytes([225]) * 640] * 480
+    for line in range(lines):
+        text = "  ".join("x" * chance.randint(6, 30) for _ in range(40))[:270].center(320)
+        for row in range(40 + 17 * line, 48 + 17 * line, 2):
+            rows[row] = rows[row + 1] = b"".join(bytes([40 if c == "x" and chance.random() < 0.4 else 225]) * 2 for c in text)
+    return b"".join(rows)
+
+
+class Safety(CollectionTest):
+    @classmethod
+    def setUpClass(cls):
+        folder = tempfile.TemporaryDirectory()
+        cls.addClassCleanup(folder.cleanup)
+        cls.roll = camera_roll.Roll(pathlib.Path(folder.name), camera_roll.build_reframe(folder.name))
+
+    def picture(self, kind="mushroom", number=2, **changes):
+        return self.roll.render((kind, number, {}), **changes)
+
+    def shoot(self, stem, second, picture, inside=b"", beside=None, tags=None, ending=""):
+        taken = START + datetime.timedelta(seconds=second)
+        name = f"{stem}{ending}.jpg"
+        files = [(name, camera_roll.with_exif(picture[:2] + inside + picture[2:], taken, camera_roll.PHONE, tags=tags))]
+        for path, content in files + ([(beside[0].format(stem), beside[1])] if beside else []):
+            (self.photos / path).parent.mkdir(parents=True, exist_ok=True)
+            (self.photos / path).write_bytes(content)
+        return name
+
+    def add(self):
+        self.command("add", self.photos, "--describer", "none")
+
+    def moved(self, accept="all"):
+        self.command("clean-up", "photos", "--accept", accept)
+        self.command("clean-up", "photos", "--move-to", self.folder / "aside")
+        return {path.name for path in (self.folder / "aside").rglob("*.jpg")}
+
+    def assert_nothing_is_suggested(self):
+        self.add()
+        self.assertEqual(self.moved("duplicates,bursts,bad_shots"), set())
+
+    def test_random_rolls_lose_no_marked_photo_and_no_scene(self):
+        chance = random.Random(44)
+        marks = chance.sample(MARKS, len(MARKS))
+        scenes, marked, second = [], set(), 0
+        while marks:
+            scene = self.roll.scene()
+            gain = chance.choice((1, 1, 1, 0.07))
+            scenes.append(set())
+            for frame in range(chance.randint(1, 4)):
+                second += chance.randint(0, 2)  # the next scene follows just as quickly
+                mark = marks.pop() if marks and chance.random() < 0.4 else None
+                picture = self.roll.render(scene, gain=gain, blur=chance.choice((0, 1, 2, 6)))
+                stem = f"IMG_{len(scenes):03}{frame}"
+                names = {self.shoot(stem, second, picture, **(mark or chance.choice(NO_MARKS)))}
+                marked |= names if mark else set()
+                if chance.random() < 0.2:
+                    names.add(self.shoot(f"backup/{stem} (1)", second, picture).removeprefix("backup/"))
+                scenes[-1] |= names
+            second += 3600 * (len(scenes) % 3 == 0)
+        self.add()
+        self.moved()
+        moved = self.moved()  # a second round must be just as safe
+        self.assertEqual(moved & marked, set())
+        self.assertEqual([names for names in scenes if names <= moved], [])
+        self.assertGreater(len(moved), 10)
+
+    def test_every_mark_protects_a_burst_frame_and_a_bad_shot(self):
+        sharp, soft, blurred = self.picture(), self.picture(blur=1, shift=6), self.picture("clock", blur=7)
+        frames, bad_shots = set(), set()
+        for hour, mark in enumerate(MARKS + NO_MARKS):
+            self.shoot(f"A{hour}0", 3600 * hour, sharp, **embedded("<xmp:Rating>5</xmp:Rating>"))
+            frame = self.shoot(f"A{hour}1", 3600 * hour + 1, soft, **mark)
+            if mark in NO_MARKS:
+                frames.add(frame)
+        self.shoot("favourite", -100, blurred, **takeout(favorited=True))
+        self.shoot("titled", -200, self.picture("mug", blur=7), **embedded(listed("dc:title", "The old mug")))
+        self.shoot("IMG_1-edited", -300, self.picture("balloon", blur=7))
+        bad_shots.add(self.shoot("plain", -400, self.picture("candle", blur=7)))
+        self.add()
+        self.assertEqual(self.moved(), frames)
+        self.assertEqual(self.moved("bursts,bad_shots"), frames | bad_shots)
+
+    def test_marks_count_before_the_next_update(self):
+        self.shoot("IMG_0", 0, self.picture())
+        for second, mark in enumerate(({}, embedded(PROPERTIES[1]), {}), 1):
+            self.shoot(f"IMG_{second}", second, self.picture(blur=1), **mark)
+        self.add()
+        self.write([("IMG_1.xmp", xmp(PROPERTIES[1]))])
+        database = sqlite3.connect(self.store / "collections.db", isolation_level=None)
+        self.addCleanup(database.close)
+        database.executescript("ALTER TABLE images DROP COLUMN traits; PRAGMA user_version = 11")
+        self.assertEqual(self.moved(), {"IMG_3.jpg"})
+        self.command("update", "photos")
+        self.assertEqual(database.execute("SELECT count(*) FROM images WHERE traits > 0").fetchone(), (2,))
+
+    def test_brackets_with_and_without_exif(self):
+        for frame, gain in enumerate((0.5, 0.25, 1, 0.06)):
+            self.shoot(f"DSC_1{frame}", frame // 3, self.picture("clock", gain=gain), tags={0xa402: 2})
+        for frame, gain in enumerate((0.7, 0.5, 1)):
+            self.shoot(f"DSC_2{frame}", 100, self.picture(gain=gain))
+        self.assert_nothing_is_suggested()
+
+    def test_focus_stack(self):
+        for frame in range(6):
+            self.shoot(f"P{frame}", frame // 5, self.picture(blur=3, sharp_row=70 * frame))
+        self.assert_nothing_is_suggested()
+
+    def test_panorama_frames(self):
+        for frame in range(6):
+            self.shoot(f"DSC_{frame}", frame, self.picture(number=4, width=320, shift=48 * frame - 120))
+        self.assert_nothing_is_suggested()
+
+    def test_finished_and_unprocessed_files_of_a_pixel(self):
+        self.shoot("PXL_20250301_110000000.PORTRAIT-01.COVER", 0, self.picture(blur=4, sharp_row=180))
+        self.shoot("PXL_20250301_110000000.PORTRAIT-02.ORIGINAL", 0, self.picture())
+        self.assert_nothing_is_suggested()
+
+    def test_time_lapse_with_jitter(self):
+        picture = self.picture()
+        for frame in range(20):
+            self.shoot(f"G{frame:03}", 2 * frame + (frame % 4 == 1) + 2 * (frame > 10), picture)
+        self.assert_nothing_is_suggested()
+
+    def test_document_pages(self):
+        for number in range(5):
+            self.shoot(f"IMG_{number}", 2 * number, self.picture(grey=page(number)))
+        self.assert_nothing_is_suggested()
+
+    def test_a_form_with_one_more_word_is_not_certain(self):
+        filled = bytearray(page(1, lines=20))
+        for row in range(420, 423):
+            filled[640 * row + 300:640 * row + 318] = bytes([120, 225, 225]) * 6
+        self.shoot("form", 0, self.picture(grey=page(1, lines=20)) + bytes(5000))
+        self.shoot("signed", 0, self.picture(grey=filled))
+        self.add()
+        self.assertEqual(self.moved(), set())
+        self.assertEqual(self.moved("duplicates"), {"signed.jpg"})  # its miniature does not show the word
+
+    def test_scanner_versions(self):
+        self.shoot("1974_0001", 0, self.picture(gain=0.93))
+        self.shoot("1974_0001_a", 0, self.picture())
+        for number in 1, 2:
+            self.shoot(f"1974_000{number}_b", number - 1, self.picture(grey=page(number, lines=1)))
+        self.add()
+        self.assertEqual(self.moved(), set())
+
+    def test_two_crops_are_not_a_burst(self):
+        self.shoot("forest", 0, self.picture())
+        self.shoot("forest-header", 0, self.picture(width=600, height=440))
+        self.assert_nothing_is_suggested()
+
+    def test_videos_are_not_lost(self):
+        self.shoot("MVIMG_1", 0, self.picture() + b"video", **embedded("<GCamera:MicroVideo>1</GCamera:MicroVideo>"))
+        self.shoot("export", 0, self.picture() + bytes(5000))
+        self.shoot("IMG_1", 100, self.picture("clock"))
+        self.shoot("IMG_2", 101, self.picture("clock", blur=1), beside=("{}.MOV", b"video"))
+        self.shoot("IMG_3", 200, self.picture("mug"))
+        self.shoot("IMG_4", 201, self.picture("mug", blur=1) + b"MotionPhoto_Data video SEFT")
+        self.add()
+        self.assertEqual((self.command("duplicates", "photos", "--rest"), self.moved()), ("", set()))
+
+    def test_stars_are_not_blank(self):
+        sky = bytearray([14]) * (640 * 480)
+        self.shoot("lens cap", 0, self.picture(grey=sky))
+        for star in random.Random(1).sample(range(len(sky)), 200):
+            sky[star] = 70
+        self.shoot("stars", 100, self.picture(grey=sky))
+        self.add()
+        flagged = json.loads(self.command("issues", "photos", "-f", "json"))["images"]
+        self.assertEqual([pathlib.Path(image["path"]).stem for image in flagged], ["lens cap"])
+
+
+if __name__ == "__main__":
+    support.main()
