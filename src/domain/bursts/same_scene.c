@@ -281,7 +281,7 @@ struct ica_scene_match ica_scene_match(const struct ica_miniature *a, const stru
 #define MAX_BLUR_PASSES 50    /* a Gaussian with a sigma of 5 pixels */
 #define SPOT_NOISE      100   /* variance below which a change hardly shows */
 #define OFFSET_WEIGHT   0.125 /* a plain spot may be about 13 levels lighter or darker */
-/* Share of a spot's variance. Among 68 real pairs of frames, a changed pose gave 0.39 or more. */
+/* Share of a spot's variance. Chosen by eye on 68 real pairs of frames: no changed pose passes. */
 #define MAX_SPOT_CHANGE 0.2
 #define MIN_SPOT_DETAIL 0.5 /* the keeper's, as a share of the frame's */
 

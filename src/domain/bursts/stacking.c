@@ -260,28 +260,17 @@ static void add_shot(const struct finder *f, size_t shot, struct ica_burst_file 
     }
 }
 
-static void add_burst(const struct finder *f, const size_t shots[], size_t n, bool is_rapid,
+/* The `n` shots of the current stack from `at` on. `file` has what the whole stack shares. */
+static void add_burst(const struct finder *f, size_t at, size_t n, struct ica_burst_file file,
                       struct ica_bursts *out)
 {
+    const struct ica_best_shot best = ica_best_shot(f->measures + at, n, f->scratch);
     for (size_t i = 0; i < n; i++) {
-        f->faces[i] = face_of(f, shots[i]);
-        if (!measure(f, shots[i], &f->measures[i])) {
-            return;
-        }
-    }
-    bool is_series = ica_frames_are_series(f->faces, f->measures, n);
-    const struct ica_best_shot best = ica_best_shot(f->measures, n, f->scratch);
-    for (size_t i = 0; i < n; i++) {
-        const struct ica_burst_file file = {
-            .begins_burst = i == 0,
-            .begins_shot = true,
-            .is_best = i == best.index,
-            .is_suggested = i == best.index || is_series,
-            .is_series = is_series,
-            .is_rapid = is_rapid,
-            .because = i == best.index ? (uint16_t)best.because : 0,
-        };
-        add_shot(f, shots[i], file, out);
+        file.begins_burst = i == 0;
+        file.is_best = i == best.index;
+        file.is_suggested = file.is_best || file.is_series;
+        file.because = file.is_best ? (uint16_t)best.because : 0;
+        add_shot(f, f->shots[at + i], file, out);
     }
 }
 
@@ -291,14 +280,24 @@ static void add_stack(const struct finder *f, size_t first, struct ica_bursts *o
     for (size_t shot = first; shot != NONE; shot = f->links[shot].next_shot) {
         f->shots[n++] = shot;
     }
-    if (is_time_lapse(f, f->shots, n)) {
+    if (n == 1 || is_time_lapse(f, f->shots, n)) {
         return;
     }
-    bool is_rapid = is_taken_in_one_go(f, f->shots, n);
+    for (size_t i = 0; i < n; i++) {
+        f->faces[i] = face_of(f, f->shots[i]);
+        if (!measure(f, f->shots[i], &f->measures[i])) {
+            return;
+        }
+    }
+    const struct ica_burst_file file = {
+        .begins_shot = true,
+        .is_series = ica_frames_are_series(f->faces, f->measures, n),
+        .is_rapid = is_taken_in_one_go(f, f->shots, n),
+    };
     for (size_t at = 0, length; at < n; at += length) {
         length = burst_length(f, f->shots + at, n - at);
         if (length > 1) {
-            add_burst(f, f->shots + at, length, is_rapid, out);
+            add_burst(f, at, length, file, out);
         }
     }
 }
