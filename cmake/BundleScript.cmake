@@ -1,9 +1,9 @@
 # Copies every library that PROGRAMS need and that is neither the C or C++ run-time library, which
-# every system has in a version that fits it, nor OpenVINO's, into LIBRARIES, unless that is "", and what
+# every system has in a version that fits it, nor OpenVINO's or libheif's, into LIBRARIES, unless that is "", and what
 # their Debian packages say of author and licence into NOTICES.
 file(GET_RUNTIME_DEPENDENCIES EXECUTABLES ${PROGRAMS}
   RESOLVED_DEPENDENCIES_VAR found
-  PRE_EXCLUDE_REGEXES "^ld-linux" "^libopenvino"
+  PRE_EXCLUDE_REGEXES "^ld-linux" "^libopenvino" "^libheif" "^libde265"
                       "^lib(c|m|dl|rt|pthread|resolv|stdc\\+\\+|gcc_s)\\.so")
 
 file(MAKE_DIRECTORY ${LIBRARIES} ${NOTICES})
@@ -24,5 +24,4 @@ foreach(path IN LISTS found)
 endforeach()
 file(WRITE ${NOTICES}/README
   "These libraries are copies of Debian's, unchanged but for their names in a Python package; Debian publishes their sources under the\n"
-  "names and versions below. PACKAGE.copyright beside this file holds authors and licences. libx265 is\n"
-  "under the GNU General Public License, version 2 or later; libheif needs it to start.\n\n${list}")
+  "names and versions below. PACKAGE.copyright beside this file holds authors and licences.\n\n${list}")

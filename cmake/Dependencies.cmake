@@ -1,5 +1,5 @@
-# Third-party libraries: the distribution's own through pkg-config, and OpenVINO, which
-# tools/setup.sh unpacks below deps/ (or any installed one that OpenVINO_DIR names).
+# Third-party libraries: the distribution's own through pkg-config, and libheif and OpenVINO, which
+# tools/setup.sh unpacks below deps/ (or any installed OpenVINO that OpenVINO_DIR names).
 find_package(PkgConfig REQUIRED)
 find_package(Threads REQUIRED)
 
@@ -27,7 +27,6 @@ ica_pkg(spng spng)
 ica_pkg(webp libwebp)
 ica_pkg(webpdemux libwebpdemux)
 ica_pkg(tiff libtiff-4)
-ica_pkg(heif libheif)
 ica_pkg(openjp2 libopenjp2)
 ica_pkg(lcms lcms2)
 ica_pkg(zlib zlib)
@@ -52,6 +51,17 @@ option(ICA_POSTGRES "Support --collections postgres://... if libpq is installed"
 if(ICA_POSTGRES)
   ica_optional_pkg(pq libpq>=14 "use PostgreSQL")
 endif()
+
+set(ica_heif ${ICA_DEPS_DIR}/libheif)
+if(NOT EXISTS ${ica_heif}/lib)
+  message(FATAL_ERROR "libheif is missing in ${ica_heif}: run tools/setup.sh.")
+endif()
+add_library(ica_pkg_heif INTERFACE)
+target_include_directories(ica_pkg_heif SYSTEM INTERFACE ${ica_heif}/include)
+file(GLOB ica_de265 CONFIGURE_DEPENDS ${ica_heif}/lib/libde265-*)
+target_link_libraries(ica_pkg_heif INTERFACE ${ica_heif}/lib/libheif-ica.so.1 ${ica_de265})
+# libheif names std::ios_base_library_init, which libstdc++ has only since GCC 13, but never calls it.
+target_link_options(ica_pkg_heif INTERFACE -Wl,--allow-shlib-undefined)
 
 add_library(ica_pkg_openvino INTERFACE)
 if(DEFINED ENV{OpenVINO_DIR})

@@ -14,7 +14,7 @@ import sys
 from typing import Any
 
 import pillow_heif
-from PIL import Image, ImageOps
+from PIL import Image, ImageChops, ImageDraw, ImageFilter, ImageOps
 
 ORIENTATION = 0x0112
 DISPLAY_P3 = 12
@@ -64,6 +64,14 @@ def with_unrotated_thumbnail(file: bytes) -> bytes:
     return file[:end - 1] + b"\0" + file[end:]
 
 
+def squares() -> Image.Image:
+    image = Image.new("RGB", (640, 480), (30, 40, 60))
+    for x in range(0, 640, 32):
+        for y in range(x % 64 // 2, 480, 32):
+            ImageDraw.Draw(image).rectangle((x, y, x + 15, y + 15), (150, 140, 120))
+    return image
+
+
 def main() -> None:
     pillow_heif.register_heif_opener()
     folder = pathlib.Path(sys.argv[1] if len(sys.argv) > 1 else "tests/data/images")
@@ -71,6 +79,8 @@ def main() -> None:
     good, grid, photo = heic(small), heic(small, tile_size=128), heic(large, 416)
     edited = large.copy()
     edited.paste((255, 255, 255), (100, 100, 400, 300))
+    blurred = heic(squares().filter(ImageFilter.GaussianBlur(5)), 320)
+    shifted = heic(ImageChops.offset(squares(), 2).filter(ImageFilter.GaussianBlur(1)), 320)
     files = {
         "good": good,
         "grid": grid,
@@ -79,6 +89,12 @@ def main() -> None:
         "unrotated": with_unrotated_thumbnail(heic(small, orientation=3)),
         "p3": heic(small, color_primaries=DISPLAY_P3, transfer_characteristics=13, matrix_coefficients=6),
         "stale": with_thumbnail_of(heic(ImageOps.mirror(small), tile_size=128), grid),
+        "iphone": with_thumbnail_of(heic(squares(), 320, tile_size=192), shifted),
+        "soft": with_thumbnail_of(heic(squares(), 320), blurred),
+        "blurred": blurred,
+        "grid-709": heic(small, tile_size=128, matrix_coefficients=1, full_range_flag=0),
+        "grid-444": heic(small, tile_size=128, chroma=444),
+        "grid-ragged": heic(waves(360, 288), orientation=6, tile_size=128),
         "photo": photo,
         "photo-stale": with_thumbnail_of(heic(edited, 416), photo),
     }

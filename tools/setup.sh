@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
-# Brings everything that building and running needs: system packages, OpenVINO, the model.
+# Brings everything that building and running needs: system packages, OpenVINO, libheif, the model.
 #
 #   tools/setup.sh                      what run.sh needs
 #   tools/setup.sh test                 what test.sh needs besides
@@ -8,7 +8,7 @@
 #   tools/setup.sh node                 only the pinned Node.js, which tests and linters use
 #   tools/setup.sh models NAME...|all   further models
 #
-# Versions and SHA-256 are pinned (tools/openvino.txt, tools/node.txt, models/*.json). What is there
+# Versions and SHA-256 are pinned (tools/{openvino,libheif,node}.txt, models/*.json). What is there
 # already is left alone, in some hundredths of a second and without a network; after an interruption
 # start again. Everything fetched goes to deps/. OpenVINO_DIR names an installed OpenVINO to use
 # instead; ICA_SKIP_PACKAGES=1 leaves the system packages to you.
@@ -217,6 +217,23 @@ openvino() {
     mv "$scratch/openvino" "$deps/openvino"
 }
 
+# ---- libheif -------------------------------------------------------------------------------------
+
+libheif() {
+    local pin=$root/tools/libheif.txt unpack=$root/tools/unpack_libheif.sh
+    if cat "$pin" "$unpack" | cmp -s - "$deps/libheif/.pin"; then
+        return
+    fi
+    fetch libheif "10 MB" "$pin" --platform "manylinux_2_28_$(uname -m)"
+    if ! "$python" -m zipfile --extract "$scratch"/wheel/*.whl "$scratch/unpacked" ||
+        ! "$unpack" "$scratch/unpacked" "$scratch/libheif"; then
+        die "libheif could not be unpacked."
+    fi
+    cat "$pin" "$unpack" >"$scratch/libheif/.pin"
+    rm -rf "$deps/libheif"
+    mv "$scratch/libheif" "$deps/libheif"
+}
+
 # ---- models --------------------------------------------------------------------------------------
 
 # The stamp of a model is a copy of the manifest that its files were checked against.
@@ -356,6 +373,7 @@ main() {
         run)
             system_packages build
             openvino
+            libheif
             models "$default_model"
             ;;
         test)
@@ -365,6 +383,7 @@ main() {
                 *) usage ;;
             esac
             openvino
+            libheif
             models "$default_model"
             node_runtime
             node_tools browser tests/browser "what drives the browser in tests (5 MB)"

@@ -81,18 +81,6 @@ static struct ica_decoder *open_decoder(const struct ica_decode_limits *limits)
     return decoder;
 }
 
-/* A library may look for its parts only when it meets its first file: libheif does. */
-static void load_parts(struct ica_decoder *decoder)
-{
-    static const uint8_t heic[] = "\0\0\0\x18"
-                                  "ftypheic\0\0\0\0heicmif1";
-    const struct ica_decode_request request = {
-        .bytes = heic, .size_bytes = sizeof heic - 1, .crop = {.short_side = 1, .size = 1}};
-    struct ica_decoded decoded = {0};
-    (void)ica_decoder_decode(decoder, &request, &decoded, NULL);
-    ica_decoded_clear(&decoded);
-}
-
 static void answer(struct ica_decoder *decoder, struct ica_decode_request *request,
                    struct ica_decode_room room)
 {
@@ -118,7 +106,6 @@ int main(void)
     receive(&limits, sizeof limits);
     ica_helper_limit_memory(room.size + limits.max_decode_bytes + OWN_BYTES);
     struct ica_decoder *decoder = open_decoder(&limits);
-    load_parts(decoder);
     ready.status = ica_sandbox_enter(ICA_SANDBOX_NO_FILES) ? ICA_OK : ICA_EUNAVAILABLE;
     say(&ready);
     for (;;) {

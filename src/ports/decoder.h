@@ -10,6 +10,7 @@
 #include <stdlib.h>
 
 #include "base/error.h"
+#include "domain/image/embedded_preview.h"
 #include "domain/image/image.h"
 #include "domain/image/miniature.h"
 #include "domain/image/pixels.h"
@@ -38,7 +39,19 @@ struct ica_decode_request {
     bool foreign_only;         /* no thumbnail of what browsers show as it is */
     uint32_t miniature_pixels; /* 0 = no miniature wanted */
     bool assesses_quality;
+    bool
+        defers_blur; /* give ICA_DEFERRED_BLUR rather than decode a slow main image for the score */
 };
+
+/* The highest blur score that is no flag. */
+#define ICA_DEFERRED_BLUR (ICA_FLAG_SCORE - 1)
+
+/* Whether decoding without `defers_blur` may give other scores. */
+static inline bool ica_blur_is_deferred(const struct ica_image_info *info,
+                                        const struct ica_quality *quality)
+{
+    return ica_is_slow_to_decode(info) && quality->scores[ICA_FAULT_BLURRED] == ICA_DEFERRED_BLUR;
+}
 
 /* Owned by the caller: clear it after use, whatever decode returned. */
 struct ica_decoded {

@@ -139,7 +139,7 @@ static void inks_to_rgb(struct ica_pixels *pixels)
 /* Whether this build of the library can decode the sample; a test of it is left out otherwise. */
 static bool is_available(const struct sample *sample, enum ica_status status)
 {
-    bool optional = strcmp(sample->codec, "heif") == 0 || !find_codec(sample->codec);
+    bool optional = !find_codec(sample->codec);
     if (status == ICA_EUNAVAILABLE && optional) {
         print_message("%s: no decoder installed\n", sample->file);
         return false;

@@ -48,6 +48,16 @@ static struct ica_decoded decode(const char *name, struct ica_decode_request req
     return decoded;
 }
 
+static double mean_gap(const struct ica_pixels *a, const struct ica_pixels *b)
+{
+    size_t n = a->height * ica_pixels_row_bytes(a);
+    double gaps = 0;
+    for (size_t i = 0; i < n; i++) {
+        gaps += abs(a->samples[i] - b->samples[i]);
+    }
+    return gaps / (double)n;
+}
+
 /* Either way the result shows the main image and has its size. */
 static bool uses_thumbnail(const char *name, struct ica_decode_request request)
 {
@@ -57,12 +67,7 @@ static bool uses_thumbnail(const char *name, struct ica_decode_request request)
     assert_false(whole.is_from_preview);
     assert_int_equal(decoded.info.width, whole.info.width);
     assert_int_equal(decoded.info.height, whole.info.height);
-    size_t n = whole.model.height * ica_pixels_row_bytes(&whole.model);
-    size_t gaps = 0;
-    for (size_t i = 0; i < n; i++) {
-        gaps += (size_t)abs(decoded.model.samples[i] - whole.model.samples[i]);
-    }
-    assert_in_range(gaps, 0, decoded.is_from_preview ? 5 * n : 0);
+    assert_true(mean_gap(&decoded.model, &whole.model) <= (decoded.is_from_preview ? 5 : 0));
     ica_decoded_clear(&decoded);
     ica_decoded_clear(&whole);
     return decoded.is_from_preview;
@@ -82,6 +87,32 @@ static void test_grids_in_every_orientation(void **state)
                            "grid-5", "grid-6", "grid-7", "grid-8"};
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         assert_true(uses_thumbnail(names[i], usual));
+    }
+}
+
+static void test_the_small_and_shifted_thumbnail_of_an_iphone(void **state)
+{
+    (void)state;
+    const struct ica_decode_request request = {.crop = {.short_side = 297, .size = 260},
+                                               .thumbnail_side = 320};
+    struct ica_decoded decoded = decode("iphone", request);
+    assert_true(decoded.is_from_preview);
+    ica_decoded_clear(&decoded);
+}
+
+/* The main images are shrunk eight times, so all but the 4:4:4 one are decoded as drafts. */
+static void test_drafts_look_like_exact_pixels(void **state)
+{
+    (void)state;
+    const char *names[] = {"grid", "grid-5", "grid-709", "grid-444", "grid-ragged"};
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        struct ica_decode_request request = {.crop = usual.crop, .main_image_only = true};
+        struct ica_decoded draft = decode(names[i], request);
+        request.exact = true;
+        struct ica_decoded exact = decode(names[i], request);
+        assert_true(mean_gap(&draft.model, &exact.model) < 2);
+        ica_decoded_clear(&draft);
+        ica_decoded_clear(&exact);
     }
 }
 
@@ -129,6 +160,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_good_thumbnails_are_used),
         cmocka_unit_test(test_grids_in_every_orientation),
+        cmocka_unit_test(test_the_small_and_shifted_thumbnail_of_an_iphone),
+        cmocka_unit_test(test_drafts_look_like_exact_pixels),
         cmocka_unit_test(test_unfit_thumbnails_are_ignored),
         cmocka_unit_test(test_requests_that_need_the_main_image),
         cmocka_unit_test(test_a_thumbnail_does_not_hide_a_missing_end),

@@ -57,6 +57,14 @@ class InstallTest(unittest.TestCase):
         self.assertIn("concepts", document["describer"])
         self.assertTrue(all(c["description"] for c in document["clusters"]))
 
+    def test_it_brings_libheif_without_the_gpl_encoder(self):
+        self.run_moved("issues", ROOT / "tests/data/images/two-owners.heic")
+        loaded = subprocess.run(["ldd", self.moved / "bin/image-cluster-ai"], capture_output=True, text=True, check=True).stdout
+        self.assertRegex(loaded, rf"libheif\S* => {re.escape(str(self.moved))}")
+        self.assertNotIn("x265", loaded)
+        self.assertEqual(list(self.moved.rglob("*x265*")), [])
+        self.assertTrue(list(self.moved.rglob("libheif-COPYING")))
+
     def test_manual_and_completion_are_there(self):
         for name in ("man/man1/image-cluster-ai.1.gz", "bash-completion/completions/image-cluster-ai",
                      "zsh/vendor-completions/_image-cluster-ai",

@@ -216,6 +216,11 @@ enum ica_status ica_run_add_cached(struct ica_run *run, const char *name, size_t
     if (!ica_cache_lookup(&run->context, &run->next_key, &run->next_is)) {
         return ICA_OK;
     }
+    if (run->options.skips_embedding &&
+        ica_blur_is_deferred(&run->next_is.info, &run->next_is.quality)) {
+        forget_next(run, true); /* the scores are all that this run is for */
+        return ICA_OK;
+    }
     if (ica_wants_thumbnails(&run->context)) {
         return ICA_OK; /* that is left to do */
     }

@@ -6,6 +6,7 @@
 
 #include "base/memory.h"
 #include "domain/copy_worth.h"
+#include "domain/image/embedded_preview.h"
 #include "domain/image/same_picture.h"
 #include "domain/image/sharpness.h"
 #include "domain/stages.h"
@@ -60,22 +61,16 @@ static void run_check(void *context, size_t i)
     ica_buffer_clear(&file);
 }
 
-static bool may_be_from_preview(const struct ica_result_image *image)
-{
-    const char *format = image->info.format;
-    return format && (strcmp(format, "heic") == 0 || strcmp(format, "avif") == 0);
-}
-
 /* Identical files need no check, and neither do the frames of a burst: none of them is removed, and
  * their thumbnails are comparable. */
 static bool needs_check(const struct ica_result *result, const struct ica_duplicate_set *set)
 {
     for (size_t m = 0; m < set->n_members; m++) {
         const struct ica_result_image *a = &result->images[set->members[m]];
-        for (size_t k = 0; may_be_from_preview(a) && k < set->n_members; k++) {
+        for (size_t k = 0; ica_is_slow_to_decode(&a->info) && k < set->n_members; k++) {
             const struct ica_result_image *b = &result->images[set->members[k]];
             if (strcmp(a->sha256, b->sha256) != 0 &&
-                (!may_be_from_preview(b) || !ica_copies_are_versions(a, b) ||
+                (!ica_is_slow_to_decode(&b->info) || !ica_copies_are_versions(a, b) ||
                  (uint64_t)a->info.width * a->info.height !=
                      (uint64_t)b->info.width * b->info.height)) {
                 return true;
@@ -102,7 +97,7 @@ static size_t list_checks(struct ica_result *result, const struct ica_confirmed_
                     : NULL;
             if (copy) {
                 image->sharpness = copy->sharpness;
-            } else if (may_be_from_preview(image)) {
+            } else if (ica_is_slow_to_decode(&image->info)) {
                 checks[n++] = (struct check){.image = image};
             }
         }

@@ -106,6 +106,7 @@ static enum ica_status decode(struct ica_run_item *item, struct ica_decoded *dec
                             : item->key.text[0] ? ICA_MINIATURE_PIXELS
                                                 : item->miniature_pixels,
         .assesses_quality = !item->features,
+        .defers_blur = true,
     };
     choose_thumbnail(item->context, &request);
     enum ica_status status = ica_decoder_decode(engine->decoder, &request, decoded, &item->error);

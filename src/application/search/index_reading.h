@@ -15,7 +15,7 @@
 #define ICA_INDEX_READING 2
 
 /* By which reading a file is known that could not be read, or was no image: another number for each
- * version of the program, set of formats and set of helpers, as they may read it. */
+ * version of the program or of libheif, set of formats and set of helpers, as they may read it. */
 int ica_reading_of_failures(void);
 
 /* Read the date, position and notes of a file whose vector stays, into the all-zero `out`, which

@@ -2,6 +2,7 @@
 #include "domain/image/embedded_preview.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "domain/image/orientation.h"
 
@@ -16,7 +17,16 @@
 #define MAX_MEAN_GAP   4.0 /* of 255 */
 #define BLOCK_NOISE    8.0 /* allowed on top for one block; it averages out over many */
 
+/* The thumbnails of iPhones lie up to a pixel off, so 3 x 3 positions are tried. */
+#define SHIFTS ((size_t)3)
+
 #define FIRST_TRANSPOSED 5 /* of EXIF's orientations */
+
+bool ica_is_slow_to_decode(const struct ica_image_info *image)
+{
+    const char *format = image->format;
+    return format && (strcmp(format, "heic") == 0 || strcmp(format, "avif") == 0);
+}
 
 bool ica_preview_fits(uint32_t width, uint32_t height, const struct ica_image_info *image,
                       uint32_t min_short_side)
@@ -76,6 +86,27 @@ static void find_mean(const struct ica_pixels *pixels, struct span columns, stru
     }
 }
 
+/* Moved by `shift` - 1 pixels, if it stays within `length`. */
+static struct span shifted(struct span span, size_t shift, size_t length)
+{
+    bool fits = span.begin + shift > 0 && span.end + shift - 1 <= length;
+    return fits ? (struct span){span.begin + shift - 1, span.end + shift - 1} : span;
+}
+
+/* Add how far a block of the preview is from the colour `real`, for each position. */
+static void add_gaps(const struct ica_pixels *preview, struct span columns, struct span rows,
+                     const double real[ICA_PIXELS_RGB], double gaps[SHIFTS * SHIFTS])
+{
+    for (size_t i = 0; i < SHIFTS * SHIFTS; i++) {
+        double shown[ICA_PIXELS_RGB];
+        find_mean(preview, shifted(columns, i % SHIFTS, preview->width),
+                  shifted(rows, i / SHIFTS, preview->height), shown);
+        for (size_t c = 0; c < ICA_PIXELS_RGB; c++) {
+            gaps[i] += fabs(shown[c] - real[c]) / ICA_PIXELS_RGB;
+        }
+    }
+}
+
 bool ica_preview_shows(const struct ica_pixels *preview, const struct ica_image_part *part)
 {
     bool is_transposed = part->orientation >= FIRST_TRANSPOSED;
@@ -97,20 +128,20 @@ bool ica_preview_shows(const struct ica_pixels *preview, const struct ica_image_
     struct span rows;
     struct span part_columns;
     struct span part_rows;
-    double gaps = 0;
+    double gaps[SHIFTS * SHIFTS] = {0};
     size_t n = 0;
     for (uint64_t y = 0; find_block(&down, y, &rows, &part_rows); y++) {
         for (uint64_t x = 0; find_block(&across, x, &columns, &part_columns); x++) {
-            double shown[ICA_PIXELS_RGB];
             double real[ICA_PIXELS_RGB];
-            find_mean(preview, is_transposed ? rows : columns, is_transposed ? columns : rows,
-                      shown);
             find_mean(part->pixels, part_columns, part_rows, real);
-            for (size_t c = 0; c < ICA_PIXELS_RGB; c++) {
-                gaps += fabs(shown[c] - real[c]) / ICA_PIXELS_RGB;
-            }
+            add_gaps(preview, is_transposed ? rows : columns, is_transposed ? columns : rows, real,
+                     gaps);
             n++;
         }
     }
-    return n >= MIN_BLOCKS && gaps <= MAX_MEAN_GAP * (double)n + BLOCK_NOISE * sqrt((double)n);
+    double least = INFINITY;
+    for (size_t i = 0; i < SHIFTS * SHIFTS; i++) {
+        least = fmin(least, gaps[i]);
+    }
+    return n >= MIN_BLOCKS && least <= MAX_MEAN_GAP * (double)n + BLOCK_NOISE * sqrt((double)n);
 }

@@ -6,6 +6,10 @@
 #include "domain/image/image.h"
 #include "domain/image/pixels.h"
 
+/* HEIC and AVIF have no reduced scale: their main image takes some 20 times as long as a thumbnail.
+ */
+bool ica_is_slow_to_decode(const struct ica_image_info *image);
+
 /* Whether a preview of this size has the image's aspect ratio and a shorter side of at least
  * `min_short_side`, and is small enough to save time. */
 bool ica_preview_fits(uint32_t width, uint32_t height, const struct ica_image_info *image,

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* HEIC and AVIF through libheif. The file's own rotations, mirrors and crops are applied by the
- * library, so that the picture is upright and its size the displayed one. Which compressions can be
- * decoded depends on how the library was built. Photos of iPhones are made readable for old
- * versions of it. */
+/* HEIC and AVIF through libheif. The file's own rotations, mirrors and crops are applied, so that
+ * the picture is upright and its size the displayed one. */
 #include "adapters/codecs/heif/heif_codec.h"
 
 #include <stdlib.h>
@@ -149,8 +147,7 @@ static enum ica_status read_header(const uint8_t *bytes, size_t size, struct ica
                                     .width = (uint32_t)width,
                                     .height = (uint32_t)height,
                                     .orientation = ICA_ORIENTATION_UPRIGHT};
-    info->decode_bytes =
-        estimate_bytes(file.image, (uint64_t)width * (uint64_t)height) + (file.copy ? size : 0);
+    info->decode_bytes = estimate_bytes(file.image, (uint64_t)width * (uint64_t)height);
     read_exif(file.image, info);
 out:
     ica_heif_close(&file);
@@ -164,8 +161,10 @@ static enum ica_status decode(const uint8_t *bytes, size_t size, const struct ic
     (void)info;
     enum ica_status status = ica_heif_open(bytes, size, &file, err);
     if (!status) {
+        if (!ica_heif_decode_draft(bytes, size, sink)) {
+            status = ica_heif_decode(&file, file.image, sink, err);
+        }
         ica_heif_read_profile(file.image, sink);
-        status = ica_heif_decode(file.image, sink, err);
     }
     ica_heif_close(&file);
     return status;

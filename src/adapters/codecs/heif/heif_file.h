@@ -8,7 +8,6 @@
 #include "domain/image/raster_sink.h"
 
 struct ica_heif_file {
-    uint8_t *copy; /* what the library reads, if not the file itself */
     struct heif_context *context;
     struct heif_image_handle *image; /* the primary one */
 };
@@ -23,8 +22,37 @@ void ica_heif_close(struct ica_heif_file *file);
 /* Give the sink the image's colour profile, if it has one. */
 void ica_heif_read_profile(const struct heif_image_handle *image, struct ica_raster_sink *sink);
 
+/* How an image is stored. */
+struct ica_heif_layout {
+    struct heif_image_tiling tiling; /* before cropping and rotation; all zero if unknown */
+    unsigned orientation;            /* its rotations and mirrors, as in EXIF */
+    bool is_cropped;
+};
+
+struct ica_heif_layout ica_heif_layout(const struct ica_heif_file *file,
+                                       const struct heif_image_handle *image);
+
 /* Decode an image, cropped and upright. Fails as ica_heif_open() does. */
-enum ica_status ica_heif_decode(const struct heif_image_handle *handle,
-                                struct ica_raster_sink *sink, struct ica_error *err) ICA_MUST_CHECK;
+enum ica_status ica_heif_decode(const struct ica_heif_file *file,
+                                const struct heif_image_handle *image, struct ica_raster_sink *sink,
+                                struct ica_error *err) ICA_MUST_CHECK;
+
+/* The same for the primary image as a draft (heif_draft.h). False, with the sink cleared, if the
+ * sink keeps too much detail for that, or the file is unusual or damaged. */
+bool ica_heif_decode_draft(const uint8_t *bytes, size_t size, struct ica_raster_sink *sink);
+
+struct ica_heif_tile {
+    uint32_t column; /* in the grid */
+    uint32_t row;
+    uint32_t left; /* where it goes, in pixels */
+    uint32_t width;
+    bool is_draft; /* at half its size: heif_draft.h */
+};
+
+/* Decode one tile as it is stored into the RGB `strip`, as far as there is room. The strip is as
+ * high as the tile. Fails as ica_heif_open() does. */
+enum ica_status ica_heif_decode_tile(const struct heif_image_handle *image,
+                                     struct ica_heif_tile tile, struct ica_pixels *strip,
+                                     struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

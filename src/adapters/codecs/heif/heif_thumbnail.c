@@ -4,49 +4,69 @@
  * stale. An image in one piece has no part that is cheap to decode. */
 #include "adapters/codecs/heif/heif_thumbnail.h"
 
-#include <stdlib.h>
 #include <string.h>
 
+#include <libheif/heif_items.h>
+
 #include "adapters/codecs/heif/heif_file.h"
-#include "adapters/codecs/heif/heif_items.h"
 #include "domain/image/embedded_preview.h"
 
 #define MAX_THUMBNAILS 8
 #define MIN_TILES      6    /* with fewer, checking one saves too little */
 #define MIN_UNCROPPED  0.99 /* of the stored pixels: encoders crop their padding off */
 
+#define BOX_HEAD      8  /* bytes: size and type */
+#define LONG_BOX_HEAD 16 /* a size of 1 says that the real one follows, in 64 bits */
+
 struct primary {
-    const uint8_t *bytes;
-    size_t size;
     const struct ica_image_info *info;
     struct ica_heif_file file;
-    heif_item_id id;
-    uint32_t stored_width; /* before cropping and rotation */
-    uint32_t stored_height;
-    unsigned orientation;
+    struct ica_heif_layout layout;
     bool is_grid;
-    uint32_t tile_width;
-    uint32_t tile_height;
 };
 
-/* False if it is transparent, or if an editor may have cropped it or derived it from others. */
+static uint64_t big_endian(const uint8_t *bytes, size_t count)
+{
+    uint64_t number = 0;
+    for (size_t i = 0; i < count; i++) {
+        number = number << 8 | bytes[i];
+    }
+    return number;
+}
+
+/* Whether a box of image data reaches beyond the file. libheif notices that only when it decodes
+ * the missing part. Other boxes do not count, because some phones append data that is not one. */
+static bool is_truncated(const uint8_t *bytes, size_t size)
+{
+    while (size >= LONG_BOX_HEAD) {
+        uint64_t length = big_endian(bytes, 4);
+        length = length == 1 ? big_endian(bytes + BOX_HEAD, 8) : length;
+        if (length < BOX_HEAD || length > size) {
+            return length > size && memcmp(bytes + 4, "mdat", 4) == 0;
+        }
+        bytes += length;
+        size -= length;
+    }
+    return false;
+}
+
+/* False if it is transparent, if an editor may have cropped it or derived it from others, or if its
+ * tiles are too few. */
 static bool inspect(struct primary *primary)
 {
-    const uint8_t *bytes = primary->bytes;
     const struct heif_image_handle *image = primary->file.image;
-    if (heif_context_get_primary_image_ID(primary->file.context, &primary->id).code !=
-        heif_error_Ok) {
-        return false;
-    }
-    primary->stored_width = (uint32_t)heif_image_handle_get_ispe_width(image);
-    primary->stored_height = (uint32_t)heif_image_handle_get_ispe_height(image);
-    primary->orientation = ica_heif_orientation(bytes, primary->size, primary->id);
-    primary->is_grid = ica_heif_item_is(bytes, primary->size, primary->id, "grid");
-    double stored = (double)primary->stored_width * primary->stored_height;
-    return primary->orientation && !heif_image_handle_has_alpha_channel(image) && stored > 0 &&
+    const struct heif_image_tiling *tiling = &primary->layout.tiling;
+    uint32_t type =
+        heif_item_get_item_type(primary->file.context, heif_image_handle_get_item_id(image));
+    primary->layout = ica_heif_layout(&primary->file, image);
+    primary->is_grid = type == heif_fourcc('g', 'r', 'i', 'd');
+    double stored = (double)tiling->image_width * tiling->image_height;
+    return !heif_image_handle_has_alpha_channel(image) && stored > 0 &&
            (double)primary->info->width * primary->info->height >= MIN_UNCROPPED * stored &&
-           (primary->is_grid || ica_heif_item_is(bytes, primary->size, primary->id, "hvc1") ||
-            ica_heif_item_is(bytes, primary->size, primary->id, "av01"));
+           (primary->is_grid
+                ? (double)tiling->tile_width * tiling->tile_height * MIN_TILES <= stored
+                : type == heif_fourcc('h', 'v', 'c', '1') ||
+                      type == heif_fourcc('a', 'v', '0', '1'));
 }
 
 /* A thumbnail that names no colour space is in that of its image. The bit depth tells an SDR
@@ -70,13 +90,13 @@ static bool has_same_colours(const struct heif_image_handle *thumbnail,
                           heif_image_handle_get_luma_bits_per_pixel(image);
 }
 
-static bool fits(const struct primary *primary, heif_item_id id,
-                 const struct heif_image_handle *thumbnail, uint32_t min_short_side)
+static bool fits(const struct primary *primary, const struct heif_image_handle *thumbnail,
+                 uint32_t min_short_side)
 {
     return ica_preview_fits((uint32_t)heif_image_handle_get_width(thumbnail),
                             (uint32_t)heif_image_handle_get_height(thumbnail), primary->info,
                             min_short_side) &&
-           ica_heif_orientation(primary->bytes, primary->size, id) == primary->orientation &&
+           ica_heif_layout(&primary->file, thumbnail).orientation == primary->layout.orientation &&
            !heif_image_handle_has_alpha_channel(thumbnail) &&
            has_same_colours(thumbnail, primary->file.image);
 }
@@ -92,7 +112,7 @@ static struct heif_image_handle *choose(const struct primary *primary, uint32_t 
         struct heif_image_handle *thumbnail = NULL;
         if (heif_image_handle_get_thumbnail(primary->file.image, ids[i], &thumbnail).code ==
                 heif_error_Ok &&
-            fits(primary, ids[i], thumbnail, min_short_side) &&
+            fits(primary, thumbnail, min_short_side) &&
             (!best || heif_image_handle_get_width(thumbnail) > heif_image_handle_get_width(best))) {
             heif_image_handle_release(best);
             best = thumbnail;
@@ -103,92 +123,38 @@ static struct heif_image_handle *choose(const struct primary *primary, uint32_t 
     return best;
 }
 
-/* ---- Comparing with a tile ---- */
-
-/* A tile by itself. Old versions of libheif open only images that are not hidden, so this is in a
- * copy of the file. */
-struct tile {
-    uint8_t *copy;
-    struct ica_heif_file file;
-    struct heif_image_handle *image;
-    uint32_t width;
-    uint32_t height;
-};
-
-/* Close it whatever is returned. */
-static bool open_tile(const struct primary *primary, size_t index, struct tile *tile)
-{
-    uint32_t id = ica_heif_tile(primary->bytes, primary->size, primary->id, index);
-    *tile = (struct tile){.copy = id ? malloc(primary->size) : NULL};
-    if (!tile->copy) {
-        return false;
-    }
-    memcpy(tile->copy, primary->bytes, primary->size);
-    ica_heif_unhide(tile->copy, primary->size, id);
-    if (ica_heif_open(tile->copy, primary->size, &tile->file, NULL) ||
-        heif_context_get_image_handle(tile->file.context, id, &tile->image).code != heif_error_Ok) {
-        return false;
-    }
-    tile->width = (uint32_t)heif_image_handle_get_width(tile->image);
-    tile->height = (uint32_t)heif_image_handle_get_height(tile->image);
-    return tile->width > 0 && tile->height > 0 &&
-           (uint64_t)tile->width * tile->height <=
-               (uint64_t)primary->info->width * primary->info->height / MIN_TILES;
-}
-
-static void close_tile(struct tile *tile)
-{
-    heif_image_handle_release(tile->image);
-    ica_heif_close(&tile->file);
-    free(tile->copy);
-}
-
-/* All tiles have the size of the first. */
-static bool measure_tiles(struct primary *primary)
-{
-    struct tile tile;
-    bool is_usable = open_tile(primary, 0, &tile);
-    primary->tile_width = tile.width;
-    primary->tile_height = tile.height;
-    close_tile(&tile);
-    return is_usable;
-}
-
 /* Whether the tile at the centre, where the subject usually is, looks as `thumbnail` does there. */
 static bool matches_tile(const struct primary *primary, const struct ica_pixels *thumbnail)
 {
-    struct tile tile;
-    uint32_t width = primary->tile_width;
-    uint32_t height = primary->tile_height;
-    size_t n_columns = (primary->stored_width - 1) / width + 1;
-    uint32_t column = (primary->stored_width - 1) / 2 / width;
-    uint32_t row = (primary->stored_height - 1) / 2 / height;
-    struct ica_raster_sink sink;
-    ica_raster_sink_init(&sink, UINT32_MAX);
-    const struct ica_image_part part = {.pixels = &sink.raster,
-                                        .left = column * width,
-                                        .top = row * height,
-                                        .image_width = primary->stored_width,
-                                        .image_height = primary->stored_height,
-                                        .orientation = primary->orientation};
-    bool matches = open_tile(primary, row * n_columns + column, &tile) &&
-                   !ica_heif_decode(tile.image, &sink, NULL) && ica_preview_shows(thumbnail, &part);
-    ica_raster_sink_clear(&sink);
-    close_tile(&tile);
+    const struct heif_image_tiling *tiling = &primary->layout.tiling;
+    uint32_t column = (tiling->image_width - 1) / 2 / tiling->tile_width;
+    uint32_t row = (tiling->image_height - 1) / 2 / tiling->tile_height;
+    const struct ica_heif_tile centre = {.column = column, .row = row, .width = tiling->tile_width};
+    struct ica_pixels tile = {0};
+    const struct ica_image_part part = {.pixels = &tile,
+                                        .left = column * tiling->tile_width,
+                                        .top = row * tiling->tile_height,
+                                        .image_width = tiling->image_width,
+                                        .image_height = tiling->image_height,
+                                        .orientation = primary->layout.orientation};
+    bool matches =
+        !ica_pixels_init(&tile, tiling->tile_width, tiling->tile_height, ICA_PIXELS_RGB, NULL) &&
+        !ica_heif_decode_tile(primary->file.image, centre, &tile, NULL) &&
+        ica_preview_shows(thumbnail, &part);
+    ica_pixels_clear(&tile);
     return matches;
 }
 
 bool ica_heif_decode_thumbnail(const uint8_t *bytes, size_t size, const struct ica_image_info *info,
                                uint32_t min_short_side, struct ica_raster_sink *sink)
 {
-    struct primary primary = {.bytes = bytes, .size = size, .info = info};
+    struct primary primary = {.info = info};
     struct heif_image_handle *thumbnail = NULL;
-    if (ica_heif_is_complete(bytes, size) && !ica_heif_open(bytes, size, &primary.file, NULL) &&
+    if (!is_truncated(bytes, size) && !ica_heif_open(bytes, size, &primary.file, NULL) &&
         inspect(&primary)) {
         thumbnail = choose(&primary, min_short_side);
     }
-    bool is_good = thumbnail && (!primary.is_grid || measure_tiles(&primary)) &&
-                   !ica_heif_decode(thumbnail, sink, NULL) &&
+    bool is_good = thumbnail && !ica_heif_decode(&primary.file, thumbnail, sink, NULL) &&
                    (!primary.is_grid || matches_tile(&primary, &sink->raster));
     if (is_good) {
         ica_heif_read_profile(primary.file.image, sink);

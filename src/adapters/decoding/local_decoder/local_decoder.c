@@ -27,6 +27,10 @@
 #define DETAIL 2
 #define WHOLE  UINT32_MAX /* a shorter side that no picture has: nothing is shrunk */
 
+/* Of the side that the model's picture is resized to. This admits the 320 x 240 thumbnails of
+ * iPhones and the 512 x 236 of wide Galaxy photos; ADR 3 has the cost. */
+#define MIN_PREVIEW_PERCENT 75
+
 #define FAST_TAKES_LESS " Decoding in fast mode instead of exact mode may need less."
 
 struct local_decoder {
@@ -75,15 +79,19 @@ static uint32_t wanted_short_side(const struct ica_decode_request *request, uint
     return (uint32_t)(thumbnail > model ? thumbnail : model);
 }
 
-/* The shorter side from which an embedded preview will do. Enlarging one for the model costs too
- * much accuracy (ADR 3). */
+/* The shorter side that the picture is resized to for the model. */
+static uint64_t model_side(const struct ica_decode_request *request,
+                           const struct ica_image_info *info)
+{
+    uint32_t side = request->crop.short_side;
+    return request->crop.rule == ICA_RESIZE_PAD ? shorter_of(side, info) : side;
+}
+
+/* The shorter side from which an embedded preview will do. */
 static uint32_t min_preview_side(const struct ica_decode_request *request, uint32_t thumbnail_side,
                                  const struct ica_image_info *info)
 {
-    uint64_t model = request->crop.short_side;
-    if (request->crop.rule == ICA_RESIZE_PAD) {
-        model = shorter_of(model, info);
-    }
+    uint64_t model = model_side(request, info) * MIN_PREVIEW_PERCENT / 100;
     uint64_t thumbnail = shorter_of(thumbnail_side, info);
     return (uint32_t)(thumbnail > model ? thumbnail : model);
 }
@@ -288,8 +296,15 @@ static enum ica_status assess_preview(const struct ica_codec *codec,
     bool is_in_doubt = false;
     enum ica_status status =
         ica_quality_assess_preview(&preview->raster, &out->info, &out->quality, &is_in_doubt, err);
+    bool is_slow = ica_is_slow_to_decode(&out->info);
+    /* Phones soften their thumbnails, so these can prove only that a photo is sharp. */
+    is_in_doubt |= is_slow && ica_quality_has(&out->quality, ICA_FAULT_BLURRED);
     if (status || !is_in_doubt) {
         return status;
+    }
+    if (request->defers_blur && is_slow) {
+        out->quality.scores[ICA_FAULT_BLURRED] = ICA_DEFERRED_BLUR;
+        return ICA_OK;
     }
     struct ica_raster_sink sink;
     ica_raster_sink_init(&sink, preview->wanted_short_side);

@@ -96,19 +96,6 @@ static enum ica_status take_images(struct update *update, struct ica_error *err)
     return status;
 }
 
-/* Scores are written quietly, so the collection is read again for `has_news`. */
-static enum ica_status update_quality(struct update *update, struct ica_error *err)
-{
-    struct ica_collection_store *store = ica_collections_config(update->collections)->store;
-    struct ica_collection now;
-    const char *id = update->collection.id;
-    enum ica_status status =
-        ica_quality_update_unmeasured(update->collections, id, update->monitor, err);
-    status = status ? status : ica_collection_read(store, id, &now, err);
-    update->collection.has_news |= !status && now.has_news;
-    return status;
-}
-
 /* Note which images are gone, with all that is known of them. Readers have to look again after
  * that. */
 static enum ica_status note_files(struct update *update, struct ica_error *err)
@@ -157,9 +144,6 @@ static enum ica_status update_images(struct update *update, struct ica_error *er
         status = take_images(update, err);
     }
     if (!status) {
-        status = update_quality(update, err);
-    }
-    if (!status) {
         status = note_files(update, err);
     }
     update_clear(update);
@@ -179,6 +163,24 @@ static enum ica_status update_groupings(struct ica_collections *collections, con
     }
     free(ids.items);
     return status;
+}
+
+/* Assessing a HEIC takes ten times as long as embedding it, so people get their groups first. */
+static enum ica_status update_quality(const struct update *update, struct ica_error *err)
+{
+    struct ica_collections *collections = update->collections;
+    const char *id = update->collection.id;
+    struct ica_snapshot *unmeasured = NULL;
+    bool can_refine = false;
+    enum ica_status status = ica_quality_load_unmeasured(collections, id, &unmeasured, err);
+    if (!status && unmeasured) {
+        status = update_groupings(collections, id, update->monitor, err);
+        status = status ? status : ica_group_names_refresh(collections, id, NULL, &can_refine, err);
+        status =
+            status ? status : ica_quality_update(collections, unmeasured, update->monitor, err);
+    }
+    ica_snapshot_release(unmeasured);
+    return status ? status : ica_quality_update_foreign(collections, id, update->monitor, err);
 }
 
 /* Better names can take minutes. They give way to the collection's next job, which continues them.
@@ -238,7 +240,7 @@ enum ica_status ica_collection_update(struct ica_collections *collections,
         status = update_images(&update, err);
     }
     if (!status) {
-        status = ica_quality_update_foreign(collections, id, monitor, err);
+        status = update_quality(&update, err);
     }
     if (!status) {
         status = update_groupings(collections, id, monitor, err);

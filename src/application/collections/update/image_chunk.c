@@ -120,7 +120,9 @@ static enum ica_status take_features(struct chunk *chunk, struct slot *slot,
     entry->image.info = features->info;
     status = status ? status : add_outside_facts(chunk, entry, slot, err);
     entry->image.sharpness = features->sharpness;
-    entry->image.quality = features->quality;
+    if (!ica_blur_is_deferred(&features->info, &features->quality)) {
+        entry->image.quality = features->quality; /* else quality_update.h assesses it later */
+    }
     entry->image.colours = ica_colour_shares_shown(&features->colours);
     entry->image.is_embedded = true;
     entry->features = &slot->features;
@@ -223,7 +225,7 @@ static struct ica_image_entry *add_entry(struct chunk *chunk, const struct ica_i
 
 static bool needs_no_look(const struct ica_image_task *task)
 {
-    return task->is_same && (task->known->problem || task->known->is_embedded);
+    return task->is_same && (ica_image_is_given_up(task->known) || task->known->is_embedded);
 }
 
 /* Facts that sidecars have overridden are in the file alone. False if it cannot be read. */

@@ -162,6 +162,7 @@ static bool decode(const struct comparison *comparison, struct probe *probe, str
         .thumbnail_side = scale.preview_side,
         .main_image_only = scale.main_image_only,
         .assesses_quality = scale.assesses_quality,
+        .defers_blur = true,
         .miniature_pixels = ICA_MINIATURE_PIXELS,
     };
     struct ica_error error = {0};

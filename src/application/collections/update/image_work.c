@@ -9,9 +9,17 @@
 #include "base/memory.h"
 #include "domain/clustering/index_sort.h"
 
+/* What releases with the distribution's libheif said, also of the intact photos of iOS 18. */
+#define OLD_HEIF_PROBLEM "The HEIC or AVIF data is damaged or truncated."
+
+bool ica_image_is_given_up(const struct ica_collection_image *image)
+{
+    return image->problem && strcmp(image->problem, OLD_HEIF_PROBLEM) != 0;
+}
+
 static bool is_done(const struct ica_collection_image *image)
 {
-    return image->is_embedded || image->problem;
+    return image->is_embedded || ica_image_is_given_up(image);
 }
 
 /* Those whose files are there come before one that is gone and was called the same. */

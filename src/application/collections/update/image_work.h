@@ -32,6 +32,9 @@ static inline bool ica_image_counts(const struct ica_collection_image *image)
     return !image->is_gone && (!image->problem || *image->problem);
 }
 
+/* Whether its file could not be read, and is not tried again until it changes. */
+bool ica_image_is_given_up(const struct ica_collection_image *image);
+
 /* Compare all `images` of a collection with the `files` of its `folder`, by their paths; NULL for
  * both: images were sent. To be cleared whatever is returned. ICA_ENOMEM. */
 enum ica_status ica_image_work_find(struct ica_image_work *work,

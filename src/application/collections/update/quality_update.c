@@ -14,7 +14,7 @@
 #define LARGE_COLLECTION 20000
 #define LARGE_CHANGE     20 /* a twentieth of the images */
 
-/* ---- Images of older versions ---- */
+/* ---- Images without scores ---- */
 
 /* Some images, which the workers assess side by side. */
 struct chunk {
@@ -51,6 +51,7 @@ static enum ica_status assess_all(const struct ica_original_files *files,
 {
     struct ica_collection_store *store = files->config->store;
     const struct ica_snapshot_images *images = snapshot->images;
+    struct ica_collection_change end = {0};
     enum ica_status status = ICA_OK;
     for (size_t first = 0; first < images->n && !status; first += ICA_IMAGE_CHUNK) {
         if (!ica_monitor_step(monitor, ICA_STAGE_EMBEDDING, first, images->n)) {
@@ -67,9 +68,12 @@ static enum ica_status assess_all(const struct ica_original_files *files,
         }
         if (change.n_qualities > 0) {
             status = store->ops->change(store, snapshot->collection.id, 0, &change, NULL, err);
+            end.ends_quiet = true;
         }
     }
-    return status;
+    return status || !end.ends_quiet
+               ? status
+               : store->ops->change(store, snapshot->collection.id, 0, &end, NULL, err);
 }
 
 static enum ica_status add_number(void *context, const struct ica_collection_image *image,
@@ -79,9 +83,8 @@ static enum ica_status add_number(void *context, const struct ica_collection_ima
     return ica_number_list_add(context, image->number, err);
 }
 
-/* `*out` stays NULL if there are none. */
-static enum ica_status load_unmeasured(struct ica_collections *collections, const char *id,
-                                       struct ica_snapshot **out, struct ica_error *err)
+enum ica_status ica_quality_load_unmeasured(struct ica_collections *collections, const char *id,
+                                            struct ica_snapshot **out, struct ica_error *err)
 {
     const struct ica_image_query query = {.filter = {.is_unmeasured = true, .is_embedded = true},
                                           .limit = SIZE_MAX};
@@ -97,19 +100,15 @@ static enum ica_status load_unmeasured(struct ica_collections *collections, cons
     return status;
 }
 
-enum ica_status ica_quality_update_unmeasured(struct ica_collections *collections, const char *id,
-                                              const struct ica_monitor *monitor,
-                                              struct ica_error *err)
+enum ica_status ica_quality_update(struct ica_collections *collections,
+                                   const struct ica_snapshot *snapshot,
+                                   const struct ica_monitor *monitor, struct ica_error *err)
 {
-    struct ica_snapshot *snapshot = NULL;
     struct ica_original_files files = {0};
-    enum ica_status status = load_unmeasured(collections, id, &snapshot, err);
-    if (!status && snapshot) {
-        status = ica_original_files_open(&files, collections, &snapshot->collection, err);
-        status = status ? status : assess_all(&files, snapshot, monitor, err);
-    }
+    enum ica_status status =
+        ica_original_files_open(&files, collections, &snapshot->collection, err);
+    status = status ? status : assess_all(&files, snapshot, monitor, err);
     ica_original_files_close(&files);
-    ica_snapshot_release(snapshot);
     return status;
 }
 
