@@ -8,7 +8,7 @@ The subfolders of FOLDER are the true groups. A name is right if it contains the
 change of the pixels, so the figures are means over random draws of subfolders, with the standard error of the difference.
 
 With --as, the photos are first converted to camera files, and every third one gets three edited copies, on which near-duplicates are
-counted. The JPEGs have 12 megapixels. The HEICs have an iPhone's thumbnail, but a small main image: HEVC is slow to encode.
+counted. The JPEGs have 12 megapixels. The HEICs have an iPhone's soft thumbnail of 320 x 240, but a small main image: HEVC is slow to encode.
 """
 import argparse
 import collections
@@ -21,17 +21,23 @@ import pathlib
 import random
 import statistics
 import subprocess
+import sys
 import tempfile
 from collections.abc import Callable, Hashable, Iterable
 from typing import Any
 
 import pillow_heif
-from make_photos import HEIC, enlarge
+from make_photos import enlarge
 from measure import find_images
-from PIL import Image, ImageEnhance, ImageOps
+from PIL import Image, ImageEnhance, ImageFilter, ImageOps
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tools"))
+from make_test_thumbnails import heic, with_thumbnail_of
 
 SMALL_HEIC = (832, 624)
 ONE_THREAD = {"preset": "ultrafast", "x265:pools": "none", "x265:frame-threads": "1"}
+THUMBNAIL = 320
+SOFTNESS = 0.55  # in pixels of the thumbnail: the blur that leaves about as much detail as real iPhones do
 COPIED_EVERY = 3
 EDITS: dict[str, Callable[[Image.Image], Image.Image]] = {
     "small": lambda image: image.reduce(2),
@@ -47,7 +53,12 @@ def convert(kind: str, out: pathlib.Path, number: int, source: pathlib.Path) -> 
     stem.parent.mkdir(parents=True, exist_ok=True)
     if kind == "heic":
         pillow_heif.register_heif_opener()
-        image.save(stem.with_suffix(".heic"), quality=HEIC["quality"], thumbnails=HEIC["thumbnails"], enc_params=ONE_THREAD)
+        double = ImageOps.contain(image, (2 * THUMBNAIL, 2 * THUMBNAIL)).filter(ImageFilter.GaussianBlur(2 * SOFTNESS))
+        sharp, soft = (heic(one, THUMBNAIL, enc_params=ONE_THREAD) for one in (image, double))
+        stem.with_suffix(".heic").write_bytes(with_thumbnail_of(sharp, soft))
+        plain = out / "plain" / source.parent.name  # without thumbnails, because `search` has no --pixels
+        plain.mkdir(parents=True, exist_ok=True)
+        (plain / f"{stem.name}.heic").write_bytes(sharp.replace(b"thmb", b"free", 1))
     else:
         enlarge(image, number).save(stem.with_suffix(".jpg"), quality=91)
     if number % COPIED_EVERY == 0:
@@ -90,6 +101,22 @@ class Run:
         return right, count_pairs(number for number, _ in members) - right
 
 
+def search(program: str, photos: pathlib.Path, cache: pathlib.Path) -> float:
+    """Mean average precision of the subfolders' names as queries. Search also matches paths, so it gets the files in one folder."""
+    kinds = {path.name: path.parent.name for path in photos.glob("*/*")}
+    flat = photos.with_suffix(".flat")
+    flat.mkdir()
+    for name, kind in kinds.items():
+        os.link(photos / kind / name, flat / name)
+    precisions = []
+    for kind, size in collections.Counter(kinds.values()).items():
+        found = subprocess.run([program, "search", "--quiet", "--format", "paths", "--limit", "1000", kind.replace("_", " "), flat],
+                               stdout=subprocess.PIPE, text=True, check=False, env={**os.environ, "XDG_CACHE_HOME": str(cache)}).stdout
+        ranks = [rank for rank, path in enumerate(found.splitlines(), 1) if kinds[pathlib.Path(path).name] == kind]
+        precisions.append(sum(hits / rank for hits, rank in enumerate(ranks, 1)) / size)
+    return statistics.mean(precisions)
+
+
 def compare(program: str, photos: pathlib.Path, n_draws: int, work: pathlib.Path) -> None:
     def run(folders: list[pathlib.Path]) -> list[Run]:
         return [Run(program, folders, pixels, work / "cache") for pixels in ("fast", "exact")]
@@ -100,6 +127,9 @@ def compare(program: str, photos: pathlib.Path, n_draws: int, work: pathlib.Path
         (fast, wrong_fast), (exact, wrong_exact) = (one.duplicates() for one in run([photos, work / "copies"]))
         print(f"| near-duplicate pairs found, of {planted} | {fast} | {exact} | {(fast - exact) / planted:+.3f} |")
         print(f"| other pairs | {wrong_fast} | {wrong_exact} | |")
+    if (work / "plain").exists():
+        small, whole = (search(program, folder, work / "cache") for folder in (photos, work / "plain"))
+        print(f"| text search (mAP) | {small:.3f} | {whole:.3f} | {small - whole:+.3f} |")
     kinds, rng = sorted(path for path in photos.iterdir() if path.is_dir()), random.Random(1)
     draws = [run(rng.sample(kinds, rng.randint(3, min(12, len(kinds))))) for _ in range(n_draws)]
     for title, score in (("grouping (ARI)", Run.grouping), ("images named right", Run.naming)):

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Photos to measure with, made of a few: the same ones each time.
 
-usage: make_photos.py web|large|heic COUNT OUT_FOLDER PHOTO_OR_FOLDER...
+usage: make_photos.py web|large COUNT OUT_FOLDER PHOTO_OR_FOLDER...
 
 web: at most 600 pixels a side, as pages show them. large: 12 million pixels as a camera writes them, enlarged and with noise,
-without which they would be decoded too fast. heic: the same in HEIC, with a thumbnail of 416 pixels as iPhones write it.
+without which they would be decoded too fast.
 Once all photos were used, further ones are parts of them, half of them mirrored.
 """
 import pathlib
@@ -12,14 +12,12 @@ import random
 import sys
 
 import numpy
-import pillow_heif
 from measure import find_images
 from PIL import Image, ImageOps
 
 WEB = (600, 600)
 LARGE = (4000, 3000)
 NOISE = 10
-HEIC = {"quality": 52, "thumbnails": [416], "tile_size": 512, "enc_params": {"preset": "ultrafast"}}
 
 
 def part(image: Image.Image, rng: random.Random) -> Image.Image:
@@ -48,11 +46,7 @@ def main() -> None:
             image.thumbnail(WEB)
         else:
             image = enlarge(image, i)
-        if kind == "heic":
-            pillow_heif.register_heif_opener()
-            image.save(out / f"{i:05}.heic", **HEIC)
-        else:
-            image.save(out / f"{i:05}.jpg", quality=88 if kind == "web" else 91)
+        image.save(out / f"{i:05}.jpg", quality=88 if kind == "web" else 91)
 
 
 if __name__ == "__main__":

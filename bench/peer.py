@@ -33,6 +33,7 @@ from PIL import Image
 BATCH = 16
 SIDE, SHORT_SIDE = 260, 297  # what the model sees; the photo's shorter side before that is cut out
 SIGLIP_SIDE = 224
+THUMBNAIL_SIDE = 222  # the least that the program accepts
 MEAN, SCALE = 127, 128
 THREADS = len(os.sched_getaffinity(0))
 
@@ -41,8 +42,10 @@ Embed = Callable[[list[str]], Any]
 
 def decode(path: str, takes_thumbnail: bool) -> Image.Image:
     with Image.open(path) as file:
-        if takes_thumbnail or file.format == "JPEG":
+        if file.format in ("JPEG", "MPO"):  # Pillow's name for a JPEG with a preview
             file.draft("RGB", (SHORT_SIDE, SHORT_SIDE))
+        elif takes_thumbnail:
+            file.draft("RGB", (THUMBNAIL_SIDE, THUMBNAIL_SIDE))
         return file.convert("RGB")
 
 
