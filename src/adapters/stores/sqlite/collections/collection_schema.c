@@ -424,15 +424,23 @@ static bool can_run(const struct ica_database *database, const char *sql)
     return sqlite3_exec(database->handle, sql, NULL, NULL, NULL) == SQLITE_OK;
 }
 
-#define NEWER_COLUMNS "NULL AS quality, 0 AS flags, 0 AS traits"
+/* As after an upgrade, the facts are outdated: the store has not seen its photos' traits. */
+#define IMAGES_VIEW(newer_columns)                                                                 \
+    "CREATE TEMP VIEW images AS SELECT id, collection, number, path, sha256, size, mtime_ns,"      \
+    "  problem, is_gone, format, width, height, orientation, taken_at, date_kind, utc_offset,"     \
+    "  camera, lens, latitude, longitude, rating, notes, sharpness, tags, seen_by, n_seen,"        \
+    "  colours, sidecar, sidecar_naming, -1 AS facts_stamp, 0 AS traits, " newer_columns           \
+    "  FROM main.images;"
+
+#define IMAGES_OF_FORMAT_6  IMAGES_VIEW("0 AS ctime_ns, NULL AS quality, 0 AS flags")
+#define IMAGES_OF_FORMAT_9  IMAGES_VIEW("ctime_ns, NULL AS quality, 0 AS flags")
+#define IMAGES_OF_FORMAT_11 IMAGES_VIEW("ctime_ns, quality, flags")
 
 /* Formats 5 and 6 have the same tables; views add what format 7 has. */
 static enum ica_status adapt_to_format_7(const struct ica_database *database, struct ica_error *err)
 {
     static const char views[] =
-        "DROP VIEW temp.images;"
-        "CREATE TEMP VIEW images AS SELECT *, 0 AS ctime_ns, 0 AS facts_stamp, " NEWER_COLUMNS
-        "  FROM main.images;"
+        "DROP VIEW temp.images;" IMAGES_OF_FORMAT_6
         "CREATE TEMP VIEW grants (collection, key, can_write) AS SELECT '', '', 0 WHERE 0;";
     if (can_run(database, "SELECT ctime_ns FROM main.images LIMIT 0")) {
         return ICA_OK;
@@ -482,8 +490,7 @@ static enum ica_status adapt_to_format_10(const struct ica_database *database,
         "CREATE TEMP VIEW groupings AS SELECT *, 0 AS captures_stamp FROM main.groupings;"
         "CREATE TEMP VIEW decisions AS SELECT *, 0 AS is_by_event, NULL AS theme"
         "  FROM main.decisions;"
-        "DROP VIEW temp.images;"
-        "CREATE TEMP VIEW images AS SELECT *, " NEWER_COLUMNS " FROM main.images;";
+        "DROP VIEW temp.images;" IMAGES_OF_FORMAT_9;
     static const char groups_view[] =
         "CREATE TEMP VIEW groups AS SELECT *, (SELECT ifnull(min(nullif(taken_at, '')), '')"
         "  FROM main.assignments a JOIN main.images i ON i.collection = a.collection"
@@ -516,8 +523,7 @@ static enum ica_status adapt_to_format_11(const struct ica_database *database,
 static enum ica_status adapt(const struct ica_database *database, struct ica_error *err)
 {
     static const char for_all_formats[] =
-        "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = OFF;"
-        "CREATE TEMP VIEW images AS SELECT *, 0 AS traits FROM main.images;";
+        "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = OFF;" IMAGES_OF_FORMAT_11;
     enum ica_status status = ica_database_run(database, for_all_formats, err);
     return status || can_run(database, "SELECT theme FROM main.decisions LIMIT 0")
                ? status
