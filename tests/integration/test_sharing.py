@@ -62,7 +62,7 @@ class Sharing(CollectionTest):
     def statuses(self, key):
         """{(method, path): status} of all routes of one collection or job."""
         bodies = {"/access": {"key": "cleo", "role": "read"}, "/search": {"vector": [1]}, "/decisions": {"kind": "pin", "group": 0},
-                  "/update": {}}
+                  "/update": {}, "/clean-up": {}}
         found = {}
         for pattern, methods in self.using(key).get("/openapi.json")["paths"].items():
             path = pattern.replace("/v1/collections/{id}", self.shop).replace("{job}", self.job)

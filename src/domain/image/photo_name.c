@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "domain/image/photo_name.h"
 
-#include <fnmatch.h>
 #include <string.h>
 #include <strings.h>
 
@@ -13,13 +12,29 @@ static bool is_apple_edit(const char *name)
     return strncasecmp(name, "IMG_E", 5) == 0 && strspn(name + 5, DIGITS) > 0;
 }
 
+/* Whether `name` contains `pattern`, in which '#' stands for any digit. */
+static bool contains(const char *name, const char *pattern)
+{
+    for (; *name; name++) {
+        size_t i = 0;
+        while (name[i] &&
+               (pattern[i] == '#' ? strchr(DIGITS, name[i]) != NULL : name[i] == pattern[i])) {
+            i++;
+        }
+        if (!pattern[i]) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Pixel phones call the finished photo NAME.COVER.jpg, and Google Photos an edit NAME~2.jpg.
  * Epson's photo scanners call the corrected scan NAME_0001_a.jpg, and the back of the print
  * NAME_0001_b.jpg. */
 static bool is_device_version(const char *name)
 {
-    return strstr(name, ".COVER") || fnmatch("*_[0-9][0-9][0-9][0-9]_[ab].*", name, 0) == 0 ||
-           fnmatch("*~[2-9].*", name, 0) == 0;
+    return strstr(name, ".COVER") || contains(name, "_####_a.") || contains(name, "_####_b.") ||
+           (contains(name, "~#.") && !strstr(name, "~1.")); /* DOS's short names end in ~1 */
 }
 
 const char *ica_photo_name(const char *path)
