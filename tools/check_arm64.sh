@@ -14,6 +14,7 @@ for source in src/base/*.c src/domain/*.c src/domain/*/*.c src/domain/*/*/*.c sr
               src/adapters/*/{threads,system_clock,bmp,concepts,csv,local_decoder,gallery}/*.c; do
     [[ $source == *_avx*.c ]] && continue # kernels of other processors
     [[ $source == src/base/sha256.c ]] && continue # needs Nettle's headers for arm64
+    [[ $source == */folded_text.c ]] && continue # needs utf8proc's
     "$compiler" -std=c17 -D_GNU_SOURCE -O2 -Wall -Wextra -Wpedantic -Wconversion -Wshadow -Werror \
                 -ffp-contract=off -include src/base/banned.h -Isrc -DICA_PLACES_DIR='"data/places"' \
                 -c "$source" -o "$out/object.o"

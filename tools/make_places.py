@@ -38,8 +38,7 @@ REGION_WORDS = re.compile(
     r"^(Estado|Distrito|Regi[óã][no]|Prefe[ic]tura|Prov[ií]ncia|Departamento|Condado|Cant[óã][no]|Gobernación|"
     r"(Comunidad|Ciudad) (Autónoma|Foral)) d(el?|[oa]s?) "
     r"| (Prefecture|Province|District|Governorate|Region|County|Department|Municipality)$|-ken$")
-# The same table as in ica_text_fold(), so that the index is sorted the way it is searched.
-BASE_LETTERS = "".join(re.findall(r'"([a-z ]{32})"', (ROOT / "src/domain/search/folded_text.c").read_text()))
+STROKES = str.maketrans("æðøþđħıłŋœŧ", "adotdhilnot")
 
 
 @dataclasses.dataclass
@@ -51,19 +50,15 @@ class Place:
 
 
 def fold(text: str) -> str:
-    def letter(c: str) -> str:
-        if 0xC0 <= ord(c) <= 0x17F:
-            return BASE_LETTERS[ord(c) - 0xC0]
-        if 0x391 <= ord(c) <= 0x3AB or 0x400 <= ord(c) <= 0x42F or c.isascii():
-            return c.lower() if c.isalnum() else " "
-        if 0x300 <= ord(c) <= 0x36F:
-            return ""
-        return " " if ord(c) < 0xC0 or 0x2000 <= ord(c) <= 0x207F or 0x3000 <= ord(c) <= 0x303F else c
-    return " ".join(re.findall(r"[0-9]+|[^0-9 ]+", "".join(map(letter, text))))
+    """As ica_text_fold() treats place names, so that the index is sorted the way it is searched."""
+    decomposed = "".join(unicodedata.normalize("NFKD", c) for c in text)  # one by one, so marks keep their order
+    plain = re.sub("[\u0300-\u036f]", "", decomposed.casefold()).translate(STROKES)
+    kept = "".join(c if c.isdecimal() or unicodedata.category(c)[0] in "LM" else " " for c in plain)
+    return " ".join(re.findall(r"\d+|[^\d ]+", kept))
 
 
 def without_accents(text: str) -> str:
-    """Also those that fold() keeps, as in Vietnamese and Romanian."""
+    """Also without the apostrophe letters that fold() keeps, as in Hawaiian."""
     return re.sub("[\u0300-\u036f\u02bb\u02bc]", "", unicodedata.normalize("NFD", text))
 
 

@@ -32,6 +32,31 @@ export interface components {
             /** @description The text to search for without this filter. */
             text_without: string;
         };
+        /** @description With `facets=true`. */
+        Facets: {
+            tags: components["schemas"]["Facet"];
+            colours: components["schemas"]["Facet"];
+            cameras: components["schemas"]["Facet"];
+            towns: components["schemas"]["PlaceFacet"];
+            regions: components["schemas"]["PlaceFacet"];
+            countries: components["schemas"]["PlaceFacet"];
+            /** @description Where photos were taken, the most frequent place first, 200 at most. `near` takes their latitude and longitude. */
+            places: {
+                /** @description Degrees. */
+                latitude: number;
+                /** @description Degrees. */
+                longitude: number;
+                /** @description The number of images taken there. */
+                images: number;
+                /** @description The number of one of them. */
+                image: number;
+            }[];
+        };
+        /**
+         * @description Text search only; results are listed in this order. `unfiltered`: the image matches the words, but is not known to be from the date or place in them.
+         * @enum {string}
+         */
+        Match: "confident" | "unfiltered" | "weak";
         /** @description Search results. */
         CollectionHits: {
             /** @description The dates and places in the text or in `filter`. Absent if there are none. */
@@ -42,10 +67,16 @@ export interface components {
             matching?: number;
             /** @description Words of the text that were not understood. They match names and keywords only, unless they are typos of known words. */
             unknown_words: string[];
+            facets?: components["schemas"]["Facets"];
+            /** @description Whether a higher `offset` gives further results. */
+            has_more?: boolean;
+            /** @description Whether `weaker=true` may give further results. */
+            has_weaker?: boolean;
             /** @description How many of the best candidates SigLIP has yet to embed. Their scores are estimates. */
             pending: number;
             /** @description The images, as in the image list, each with its score. */
             images: (components["schemas"]["CollectionImage"] & {
+                match?: components["schemas"]["Match"];
                 /** @description In a text search, the probability that the image matches. In a search by image, or if the server's model has a text encoder, the cosine similarity of the two embeddings. */
                 score: number;
             })[];
@@ -429,26 +460,7 @@ export interface components {
             total: number;
             /** @description The number of matching images on all pages. */
             found: number;
-            /** @description With `facets=true`. */
-            facets?: {
-                tags: components["schemas"]["Facet"];
-                colours: components["schemas"]["Facet"];
-                cameras: components["schemas"]["Facet"];
-                towns: components["schemas"]["PlaceFacet"];
-                regions: components["schemas"]["PlaceFacet"];
-                countries: components["schemas"]["PlaceFacet"];
-                /** @description Where photos were taken, the most frequent place first, 200 at most. `near` takes their latitude and longitude. */
-                places: {
-                    /** @description Degrees. */
-                    latitude: number;
-                    /** @description Degrees. */
-                    longitude: number;
-                    /** @description The number of images taken there. */
-                    images: number;
-                    /** @description The number of one of them. */
-                    image: number;
-                }[];
-            };
+            facets?: components["schemas"]["Facets"];
             /** @description The images: a count or a list. */
             images: components["schemas"]["CollectionImage"][];
             /** @description The cursor of the next page. */
@@ -595,10 +607,14 @@ export interface components {
             /** @description The group's number. */
             group: number | null;
         };
+        /** @description A number of images, and their size. */
         CleanUpTally: {
+            /** @description The number of images. */
             images: number;
+            /** @description Their total size. */
             size_bytes: number;
         };
+        /** @description One value for each section of the clean-up. */
         CleanUpSections: {
             duplicates: components["schemas"]["CleanUpTally"];
             bursts: components["schemas"]["CleanUpTally"];
@@ -612,24 +628,33 @@ export interface components {
         };
         /** @description In a section that is true, the photos that are only worth a look are set aside too. */
         CleanUpChoice: {
+            /** @description Accept every suggested copy. */
             duplicates?: boolean;
+            /** @description Accept every suggested frame of a burst. */
             bursts?: boolean;
+            /** @description Accept every suggested bad shot. */
             bad_shots?: boolean;
         };
         CleanUpReview: {
+            /** @description The sets of copies, bursts and bad shots. */
             questions: components["schemas"]["CleanUpQuestion"][];
             /** @description All images suggested for setting aside. A spare copy in a burst may appear twice. */
             suggested: number[];
             /** @description The set-aside images whose files, and those kept in their place, are unchanged. */
             removable: {
+                /** @description The number of the image. */
                 image: number;
                 /** @description The image kept in its place, or 0. */
                 instead: number;
             }[];
         };
         CleanUpQuestion: {
-            /** @enum {string} */
+            /**
+             * @description The section that it belongs to.
+             * @enum {string}
+             */
             section: "duplicates" | "bursts" | "bad_shots";
+            /** @description The shots to choose from. */
             shots: {
                 /** @description Files that stay or go together. */
                 images: number[];
@@ -644,6 +669,7 @@ export interface components {
             best: number;
             /** @description The merits of the best shot, or the flags of a bad one. */
             because: string[];
+            /** @description Whether a user has answered it. */
             decided: boolean;
         };
         Bursts: {
@@ -1182,6 +1208,10 @@ export interface components {
             unknown_words?: string[];
             /** @description Text search only: the model that re-ranks the results; null if there is none. */
             refiner?: components["schemas"]["Model"] | null;
+            /** @description Whether a higher `offset` gives further results. */
+            has_more?: boolean;
+            /** @description Whether `weaker=true` may give further results. */
+            has_weaker?: boolean;
             /** @description Text search only: how many of the best candidates the refiner has yet to embed. */
             pending?: number;
             /** @description Best first; ties are ordered by id. */
@@ -1189,6 +1219,7 @@ export interface components {
                 /** @description The path of the image in the library's folder. */
                 image_id: string;
                 path_bytes?: components["schemas"]["PathBytes"];
+                match?: components["schemas"]["Match"];
                 /** @description How well the image matches a text, 0 to 1. In a search by image, or if the server's model has a text encoder, the cosine similarity of the two embeddings. */
                 score: number;
             }[];
@@ -1469,6 +1500,17 @@ export interface components {
              * @default -1
              */
             threshold?: number;
+            /**
+             * @description Which matches of a text to list. `false`: the confident ones. `true`: all. `auto`: confident and unfiltered ones, or weak ones if there are no others.
+             * @default false
+             * @enum {string}
+             */
+            weaker?: "false" | "true" | "auto";
+            /**
+             * @description How many of the best results to skip.
+             * @default 0
+             */
+            offset?: number;
         };
         SimilarQuery: {
             /** @description The `image_id` of the library image to compare with. If it has `path_bytes`, send those bytes, percent-encoded. */
@@ -1541,6 +1583,11 @@ export interface components {
              * @default false
              */
             problem?: boolean;
+            /**
+             * @description Only images that have a near-duplicate.
+             * @default false
+             */
+            copies?: boolean;
             /**
              * @description Also count the tags, colours, cameras and places of all matching images.
              * @default false
@@ -1625,6 +1672,68 @@ export interface components {
              * @default -1
              */
             threshold?: number;
+            /**
+             * @description Which matches of a text to list. `false`: the confident ones. `true`: all. `auto`: confident and unfiltered ones, or weak ones if there are no others.
+             * @default false
+             * @enum {string}
+             */
+            weaker?: "false" | "true" | "auto";
+            /**
+             * @description Which grouping; 0 is the first.
+             * @default 0
+             */
+            grouping?: number;
+            /** @description Only images with one of these quality flags: `blurred,dark`, or `any`. */
+            flag?: string;
+            /** @description Only those of this group, or `none` for those in no group. */
+            group?: string;
+            /** @description Only those in the groups of this theme. */
+            theme?: string;
+            /** @description Only those with this tag. */
+            tag?: string;
+            /** @description Only those whose name contains this text, ignoring case. */
+            name?: string;
+            /** @description Only those in this folder of the collection, or below it: `2019/summer`. */
+            folder?: string;
+            /**
+             * @description Minimum file size in bytes.
+             * @default 0
+             */
+            min_size?: number;
+            /** @description Maximum file size in bytes. */
+            max_size?: number;
+            /** @description Only those taken at this time or later: `2024-05-01`. */
+            taken_from?: string;
+            /** @description Only those taken at this time or earlier. A date includes the whole day. */
+            taken_to?: string;
+            /** @description Only those from this camera, as given in an image's `camera`. */
+            camera?: string;
+            /** @description Only those whose subject has this colour. */
+            colour?: components["schemas"]["Colour"];
+            /** @description Only those taken in this town, region or country: its GeoNames id, or its name in English, Portuguese, Spanish or the local language. A name matches all places with that name; `Lagos, Portugal` narrows it down. An unknown place matches no image. */
+            place?: string;
+            /** @description Only those taken within 25 km of this latitude and longitude, in degrees: `41.38,2.17`. */
+            near?: string;
+            /**
+             * @description Only those that cannot be read.
+             * @default false
+             */
+            problem?: boolean;
+            /**
+             * @description Also count the tags, colours, cameras and places of all matching images.
+             * @default false
+             */
+            facets?: boolean;
+            /**
+             * @description Only images that have a near-duplicate.
+             * @default false
+             */
+            copies?: boolean;
+            /**
+             * @description How many of the best results to skip.
+             * @default 0
+             */
+            offset?: number;
         };
         IssuesQuery: {
             /**
@@ -1734,6 +1843,8 @@ export interface components {
 }
 export type BackgroundPass = components['schemas']['BackgroundPass'];
 export type SearchFilter = components['schemas']['SearchFilter'];
+export type Facets = components['schemas']['Facets'];
+export type Match = components['schemas']['Match'];
 export type CollectionHits = components['schemas']['CollectionHits'];
 export type Agreement = components['schemas']['Agreement'];
 export type Labels = components['schemas']['Labels'];

@@ -98,7 +98,8 @@ class Client:
     def request(self, method: str, path: str, *, query: Mapping[str, object] | None = None, body: Any = None,
                 headers: Mapping[str, str] | None = None) -> HTTPResponse:
         """Send any API request. A dict body is sent as JSON. Raises Error if the server returns an error status."""
-        given = {name: value for name, value in (query or {}).items() if value is not None}
+        given = {name: json.dumps(value) if isinstance(value, bool) else value
+                 for name, value in (query or {}).items() if value is not None}
         headers = {**self._headers, **(headers or {})}
         if isinstance(body, dict):
             body, headers = json.dumps(body), {"Content-Type": "application/json", **headers}
@@ -177,7 +178,7 @@ class Client:
 
     def search(self, query: str | os.PathLike[str], *, limit: int = 20, **options: Option) -> Hits:
         """Search the server's library. A str is a text query; to find images similar to one in the library, pass
-        Path("mug.jpg"). Options are `threshold` and, for text, `language`."""
+        Path("mug.jpg"). Options are `threshold` and, for text, `language`, `weaker` and `offset`."""
         path, name = ("/v1/search", "text") if isinstance(query, str) else ("/v1/similar", "image_id")
         return hits_of(self.read("GET", path, query={name: os.fspath(query), "limit": limit, **options}))
 

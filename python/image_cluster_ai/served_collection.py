@@ -119,12 +119,12 @@ class Collection:
 
     def search(self, query: str, *, limit: int = 20, **options: Option) -> Hits:
         """Search by text, or by the name of one of the collection's images; best match first. Options are `threshold`,
-        `language` and, for an image, `filter` (dates and places). The server responds immediately; results may improve
-        until `background` is complete."""
+        `language`, `weaker`, `offset`, the filters of the image list and, for an image, `filter` (dates and places).
+        The server responds immediately; results may improve until `background` is complete."""
         number = {image["name"]: image["id"] for image in self._list("images", name=query)}.get(query)
         wanted = {"text": query} if number is None else {"images": number}
         answer = self._read("/search", limit=limit, **wanted, **options)
-        results = [{"image_id": image["name"], "score": image["score"]} for image in answer["images"]]
+        results = [{**image, "image_id": image["name"]} for image in answer["images"]]
         return hits_of({**answer, "results": results})
 
     @property

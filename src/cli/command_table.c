@@ -86,7 +86,8 @@ const struct ica_command_info ica_commands[ICA_COMMAND_COUNT] = {
                  "  image-cluster-ai search -r \"a dog\" ~/Pictures -g dogs.html\n"
                  "  # Pass the results to another program\n"
                  "  image-cluster-ai search \"a cat\" photos/ -f paths -0 | xargs -0 cp -t cats/\n",
-     .options = {{.name = "recursive"}, {.name = "image"}, {.name = "limit"}, {.name = "threshold"},
+     .options = {{.name = "recursive"}, {.name = "image"}, {.name = "limit"},
+                 {.name = "weaker"}, {.name = "threshold"},
                  {.name = "language"}, {.name = "no-update"}, {.name = "format"}, {.name = "null"},
                  {.name = "gallery"}, {.name = "copy-to"}, {.name = "link-to"}}},
 

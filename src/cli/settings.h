@@ -89,6 +89,7 @@ struct ica_settings {
     uint64_t limit;
     bool has_limit;   /* it was given */
     double threshold; /* the least score */
+    bool weaker;      /* a text search lists weaker matches too */
     bool no_update;   /* search what the index has */
     bool forget_missing;
     bool ends_in_0;    /* paths, not in a new line */

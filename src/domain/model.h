@@ -23,6 +23,8 @@
 
 /* The model that the vocabulary is made for: it improves descriptions and text search. */
 #define ICA_SIGLIP_MODEL "siglip-base-patch16-224"
+/* Takes its place in text search if it is installed, because it reads any language. */
+#define ICA_MULTILINGUAL_MODEL "siglip2-base-patch16-224"
 
 struct ica_weight_rows;
 

@@ -21,7 +21,7 @@ struct ica_image_filter {
     const char *tag;
     const char *colour;
     const char *camera;
-    const char *name;   /* a part of the path, in any ASCII letter case */
+    const char *name;   /* a part of the path, ignoring case and accents */
     const char *folder; /* with its subfolders */
     const char *sha256;
     const char *taken_from; /* "2024" or "2024-05-01T10:20:30", or anything between */

@@ -11,9 +11,10 @@
 #include "domain/search/search_filters.h"
 
 struct ica_search_result {
-    const char *image_id;             /* valid UTF-8 */
-    const char *path_bytes;           /* base/path_bytes.h; NULL: the id is the path */
-    double score;                     /* cosine, -1 to 1, or how likely it matches a text */
+    const char *image_id;   /* valid UTF-8 */
+    const char *path_bytes; /* base/path_bytes.h; NULL: the id is the path */
+    double score;           /* cosine, -1 to 1, or how likely it matches a text */
+    enum ica_match match;
     const struct ica_buffer *picture; /* JPEG; empty or NULL where there is none */
 };
 
@@ -29,6 +30,8 @@ struct ica_search_answer {
     size_t n_unknown_words;
     const struct ica_model *refiner; /* that re-ranks the results; may be NULL */
     size_t n_pending;                /* candidates that it has yet to embed */
+    bool has_more;                   /* a higher limit or offset gives further results */
+    bool has_weaker;                 /* so may asking for weaker matches */
     size_t n_searched;               /* images that were compared */
     size_t n_results;
     const struct ica_search_result *results; /* the best first */

@@ -109,7 +109,7 @@ test("a collection is made, filled, decided about and searched", async () => {
   const [png] = await shop.images({ name: "colour.png" });
   assert.deepEqual(names((await shop.search([png.id], { limit: 2 }))).sort(), ["colour.png", "colour.webp"]);
   assert.deepEqual(await shop.find([png.id], { limit: 2 }),
-    { images: await shop.search([png.id], { limit: 2 }), unknown_words: [], pending: 0 });
+    { images: await shop.search([png.id], { limit: 2 }), unknown_words: [], pending: 0, has_more: true, has_weaker: false });
   await assert.rejects(shop.search("a red boot"), /does not support text search/);
   assert.ok((await shop.duplicates()).some(({ images }) => images.includes(png.id)));
   assert.deepEqual(await shop.bursts(), []); // copies are not a burst

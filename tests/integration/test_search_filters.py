@@ -14,6 +14,7 @@ import urllib.parse
 import server as support
 from camera_roll import PHONE, PLACES, with_exif
 from collection_server import PATIENCE_S, CollectionTest, Keeper
+from test_clean_up_safety import face, listed, xmp
 
 INDEXES = pathlib.Path(support.HERE, "..", "data", "indexes")
 RIO = (-22.9068, -43.1729)
@@ -111,6 +112,18 @@ class SearchFilters(CollectionTest):
         done = self.run_search("2025", "--limit", 2)
         self.assertIn("2 of 5 matching images, by date.", done.stdout)
         self.assertIn("Date filter: 2025 (5 images)", done.stderr)
+
+    def test_faces_captions_and_keywords_are_found_and_excluded(self):
+        self.model = ()
+        self.write([(f"{i}.jpg", photo(f"mug-{i}", None, None)) for i in range(1, 5)])
+        self.write([("1.jpg.xmp", xmp(face("rs:Name='Zoltan' rs:Type='Face'"))),
+                    ("2.jpg.xmp", xmp(listed("dc:description", "Tea with Quirino"))),
+                    ("3.jpg.xmp", xmp(listed("dc:subject", "京都旅行"))),
+                    ("4.jpg.json", json.dumps({**TAKEOUT, "title": "4.jpg", "people": [{"name": "Zacarias"}]}).encode())])
+        with self.serve_both() as (_, ask):
+            for i, word in enumerate(("Zoltan", "Quirino", "京都", "Zacarias"), 1):
+                self.assertEqual(ask(word)[0], [f"{i}.jpg"])
+                self.assertCountEqual(ask(f"mug -{word}", weaker="true")[0], [f"{k}.jpg" for k in range(1, 5) if k != i])
 
     def test_a_search_by_image_or_embedding_takes_a_filter(self):
         self.write_roll()

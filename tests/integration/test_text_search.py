@@ -98,10 +98,16 @@ class WithoutDownload(TextSearch):
         self.add_samples("mug", "mushroom")
         for words in ("mug", "Photos of MUGS", "canecas"):
             self.assertEqual(self.found(words), ["mug"] * 5, words)
-        self.assertEqual(self.found("champiñones"), ["mushroom"] * 5)
+        self.assertEqual(self.found("champiñones", "--weaker")[:5], ["mushroom"] * 5)
         self.assertEqual(sorted(self.found("mugs or mushrooms")), ["mug"] * 5 + ["mushroom"] * 5)
         self.assertEqual(self.found("giraffe"), [])
-        self.assertIn("None of the 10 images matches", self.run_search("giraffe").stdout)
+        self.assertIn("No confident match. The closest images:\n", self.run_search("giraffe").stdout)
+        self.assertIn("--weaker adds weaker matches", self.run_search("mug").stdout)
+        self.assertEqual(self.run_search("mug", "--weaker").stdout.splitlines()[5], "Weaker matches:")
+        self.assertEqual(self.run_search("giraffe", "-f", "paths").stdout, "")
+        self.run_search("giraffe", "--copy-to", str(self.photos.parent / "copies"))
+        self.assertEqual(list(self.photos.parent.glob("copies/*")), [])
+        self.assertEqual(self.found("photos -mug"), ["mushroom"] * 5)
         self.assertEqual(len(self.found("giraffe", "--threshold", "0")), 10)
         self.assertEqual(self.found("mug", "--threshold", "1"), [])
 

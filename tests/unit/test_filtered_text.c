@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Telling dates and places from content, and selecting photos by them. */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/text.h"
 #include "domain/search/filtered_text.h"
+#include "domain/search/folded_text.h"
 #include "support/cmocka_all.h"
 #include "support/test_random.h"
 #include "support/test_rounds.h"
@@ -78,25 +80,44 @@ static struct ica_filtered_text understand(const char *text, const struct ica_se
         &terms, in, ica_day_number((struct ica_date){2026, 4, 15}), ICA_LANGUAGE_EN};
     struct ica_filtered_text out = {0};
     assert_int_equal(ica_filtered_text_init(&out, text, &context, NULL), ICA_OK);
+    free(out.loose_content);
+    out.loose_content = NULL;
     return out;
 }
 
-static uint32_t labels_of(const void *rules, int64_t id)
+/* Those that pass only by their name come first. */
+static void select_photos(struct ica_filtered_text *text, int64_t ids[])
 {
-    return ica_filter_rules_match_label(rules, roll[id].path);
+    enum ica_filter_verdict verdicts[N_ROWS(roll)] = {0};
+    for (size_t i = 0; i < N_ROWS(roll); i++) {
+        char path[TEXT_SIZE];
+        const char *name = roll[photos.items[i].id].path;
+        (void)ica_text_fold(name, path, sizeof path);
+        uint32_t labels = ica_filter_rules_match_label(&text->rules, path);
+        verdicts[i] =
+            ica_filter_rules_judge(&text->rules, &photos.items[i], labels, &text->filters);
+    }
+    for (enum ica_filter_verdict wanted = ICA_FILTER_PASSES_BY_NAME; wanted >= ICA_FILTER_PASSES;
+         wanted--) {
+        for (size_t i = 0; i < N_ROWS(roll); i++) {
+            if (verdicts[i] == wanted) {
+                *ids++ = photos.items[i].id;
+            }
+        }
+    }
 }
 
 /* "content [label] [label] letters of the photos that pass" */
 static void describe(const char *text, char out[TEXT_SIZE])
 {
     struct ica_filtered_text found = understand(text, &photos);
-    int64_t ids[N_ROWS(roll)];
+    int64_t ids[N_ROWS(roll)] = {0};
     int used = snprintf(out, TEXT_SIZE, "%s", found.content ? found.content : "");
     for (size_t i = 0; i < found.filters.n; i++) {
         used +=
             snprintf(out + used, TEXT_SIZE - (size_t)used, "[%s]", found.filters.items[i].label);
     }
-    ica_filter_rules_select(&found.rules, &photos, labels_of, &found.rules, ids, &found.filters);
+    select_photos(&found, ids);
     for (size_t i = 0; i < found.filters.n_passing && found.filters.n > 0; i++) {
         out[used++] = roll[ids[i]].path[0];
     }
@@ -209,9 +230,8 @@ static void test_random_texts_are_split_consistently(void **state)
         }
         struct ica_filtered_text found = understand(text, &photos);
         struct ica_filtered_text foreseen = understand(text, NULL);
-        int64_t ids[N_ROWS(roll)];
-        ica_filter_rules_select(&found.rules, &photos, labels_of, &found.rules, ids,
-                                &found.filters);
+        int64_t ids[N_ROWS(roll)] = {0};
+        select_photos(&found, ids);
         assert_true(found.filters.n > 0 ? foreseen.filters.n > 0 : found.content == text);
         for (size_t i = 0; i < found.filters.n; i++) {
             const struct ica_search_filter *filter = &found.filters.items[i];

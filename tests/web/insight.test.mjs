@@ -6,7 +6,6 @@ import { test } from "node:test";
 
 import { makeGroup } from "../../web/js/collection/group.js";
 import { compareCopies } from "../../web/js/insight/copies.js";
-import { facetsOf, isEmpty, passes } from "../../web/js/insight/filters.js";
 import { filterOfPlace, nameOfPlace, shortNameOfPlace } from "../../web/js/insight/places.js";
 import { pathOf, toLines, toTable } from "../../web/js/insight/lists.js";
 import { MapPoints } from "../../web/js/insight/map-points.js";
@@ -29,10 +28,7 @@ test("copies are told apart by what the suggestion goes by", () => {
 
 const SPAIN = { town: "Barcelona", town_id: 3128760, region: null, region_id: null, country: "España", country_id: 2510769 };
 
-test("quality flags filter images, and a blurred copy of the same size is called so", () => {
-  const dark = image({ quality: { flags: ["dark"], scores: { dark: 0.9 } } });
-  assert.deepEqual(["any", "blurred,dark", "blurred"].map((flag) => passes(dark, { flag })), [true, true, false]);
-  assert.equal(passes(image({ quality: null }), { flag: "any" }), false);
+test("a blurred copy of the same size is called so", () => {
   assert.deepEqual(compareCopies([image({ sharpness: 49 }), image({ sharpness: 1 })]).map(({ blurred }) => blurred),
     [false, true]);
 });
@@ -41,31 +37,6 @@ test("flagged images stay off a group's cover, unless there are no others", () =
   const flagged = new Set(["a", "c"]);
   assert.deepEqual(makeGroup({ key: "1", ids: ["a", "b", "c", "d"], flagged }).representatives, ["b", "d"]);
   assert.equal(makeGroup({ key: "1", ids: ["a", "c"], flagged }).cover, "a");
-});
-
-test("filters let through what the server would", () => {
-  const photo = image({ name: "2024/Beach.JPG", tags: ["dog", "sea"], camera: "Canon EOS 80D", group: null,
-    colours: ["blue"], taken_at: "2024-05-01T10:20:30", place: { latitude: 41.38, longitude: 2.17, ...SPAIN } });
-  for (const [filters, expected] of [
-    [{}, true], [{ tag: "sea" }, true], [{ tag: "se" }, false], [{ name: "beach" }, true],
-    [{ camera: "Canon EOS 80D" }, true], [{ camera: "Canon" }, false], [{ group: "none" }, true],
-    [{ taken_from: "2024-05-01", taken_to: "2024-05-01" }, true], [{ taken_to: "2024-04-30" }, false],
-    [{ taken_from: "2024-05-02" }, false], [{ colour: "blue" }, true], [{ colour: "red" }, false],
-    [{ near: "41.3,2.07" }, true], [{ near: "41.98,2.82" }, false],
-    [{ place: "2510769" }, true], [{ place: "espana" }, true], [{ place: "Barcelona, España" }, true],
-    [{ place: "Barcelona, Venezuela" }, false], [{ place: "25" }, false],
-  ]) {
-    assert.equal(passes(photo, filters), expected, JSON.stringify(filters));
-  }
-  assert.ok(!passes(image(), { taken_to: "2030-01-01" }), "without a date");
-  assert.ok(!passes(image(), { near: "0,0" }), "from nowhere");
-  assert.ok(isEmpty({ tag: "", group: undefined }) && !isEmpty({ tag: "dog" }));
-  const near = { latitude: 41.4, longitude: 2.2, ...SPAIN };
-  assert.deepEqual(facetsOf([photo, image({ tags: ["sea"], place: near })]), {
-    cameras: [{ name: "Canon EOS 80D", images: 1 }], colours: [{ name: "blue", images: 1 }],
-    tags: [{ name: "sea", images: 2 }, { name: "dog", images: 1 }],
-    towns: [{ id: 3128760, name: "Barcelona", images: 2, image: 1 }], regions: [],
-    countries: [{ id: 2510769, name: "España", images: 2, image: 1 }] });
 });
 
 test("a place is named once, and by coordinates on the open sea", () => {

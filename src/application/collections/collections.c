@@ -8,7 +8,7 @@
 #include <time.h>
 
 #include "application/collections/grouping_settings.h"
-#include "application/collections/search/label_index.h"
+#include "application/collections/search/collection_source.h"
 #include "base/memory.h"
 #include "base/random_id.h"
 #include "base/text.h"
@@ -49,7 +49,7 @@ void ica_collections_close(struct ica_collections *self)
     if (!self) {
         return;
     }
-    ica_label_index_clear(&self->labels.index);
+    ica_shared_catalogue_release(self->labels.last);
     (void)pthread_mutex_destroy(&self->labels.mutex);
     free(self);
 }

@@ -53,7 +53,7 @@ enum ica_status ica_collections_open(struct ica_collections **out,
 
 const struct ica_collections_config *ica_collections_config(const struct ica_collections *self);
 
-/* For text search: search/label_index.h. */
+/* For text search: search/collection_source.h. */
 struct ica_label_cache *ica_collections_label_cache(struct ica_collections *self);
 
 /* ICA_EINVALID: collections and groupings cannot be called so. */

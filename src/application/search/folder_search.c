@@ -1,18 +1,54 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Candidates are refined in the order of their estimates, which no embedding changes. So repeating
- * a search visits the same images, and embeds nothing. */
 #include "application/search/folder_search.h"
 
 #include <math.h>
+#include <stdlib.h>
+#include <string.h>
 
 #include "application/search/index_chunk.h"
-#include "application/search/text_candidates.h"
+#include "application/search/index_generation.h"
 #include "base/memory.h"
+#include "base/scratch.h"
+#include "base/text.h"
+#include "domain/vectors/unit_length.h"
 
-struct work {
-    const struct ica_folder_search *search;
-    struct ica_text_candidates candidates;
-    struct ica_search_hits *pending;
+#define MAX_LEVEL 127  /* its square times ICA_MAX_DIM fits in an int32_t */
+#define BLOCK     1024 /* rows that a worker compares at a time */
+
+struct row {
+    size_t folder;
+    struct ica_folder_file file; /* path, size and time, as the first pass has them */
+};
+
+struct embeddings {
+    const struct ica_model *model; /* NULL: there are none */
+    int64_t *generations;          /* per folder; 0: none yet */
+    int8_t *levels;                /* packed rows; NULL: they are read from the index */
+    float *steps;                  /* per row, the value of one level; 0 without an embedding */
+};
+
+struct ica_index_view {
+    struct ica_indexed_folders where;
+    struct ica_search_catalogue catalogue;
+    struct row *rows; /* by folder, then by the bytes of the path */
+    size_t n_rows;
+    size_t capacity;
+    struct embeddings passes[ICA_N_SEARCH_PASSES];
+    struct ica_scratch memory;
+};
+
+/* A walk through the files or embeddings of the index. */
+struct visit {
+    struct ica_index_view *view;
+    size_t folder;
+    const struct ica_search_options *options;
+    const struct embeddings *pass;
+    const float *direction;
+    const int8_t *levels; /* the direction, packed */
+    float step;
+    const bool *is_wanted;
+    float *out; /* cosines, or one embedding */
+    bool found;
 };
 
 struct ica_engine ica_engine_embedding_with(const struct ica_engine *engine,
@@ -24,166 +60,320 @@ struct ica_engine ica_engine_embedding_with(const struct ica_engine *engine,
     return copy;
 }
 
-/* ---- Refining -------------------------------------------------------------------------------- */
+/* ---- Reading ---- */
 
-/* Embed the unrefined candidates of one folder among those from `first` to before `end`. */
-static enum ica_status embed_in_folder(struct work *work, size_t folder, size_t first, size_t end,
-                                       struct ica_error *err)
+static int by_path(const void *left, const void *right)
 {
-    const struct ica_folder_search *search = work->search;
-    struct ica_chunk_file files[ICA_REFINE_BATCH];
-    size_t n = 0;
-    for (size_t i = first; i < end; i++) {
-        const struct ica_scored_file *item = &work->candidates.items[i];
-        if (item->folder == folder && !item->is_refined) {
-            files[n++] = (struct ica_chunk_file){.file = &item->file};
-        }
+    const struct row *a = left;
+    const struct row *b = right;
+    int order = (a->folder > b->folder) - (a->folder < b->folder);
+    return order ? order : strcmp(a->file.path, b->file.path);
+}
+
+/* SIZE_MAX also for an embedding of the file's earlier content. */
+static size_t row_of(const struct visit *visit, const struct ica_index_file *file)
+{
+    const struct ica_index_view *view = visit->view;
+    const struct row key = {visit->folder, {.path = (char *)file->path}};
+    const struct row *row =
+        view->n_rows ? bsearch(&key, view->rows, view->n_rows, sizeof key, by_path) : NULL;
+    return row && row->file.size_bytes == file->size_bytes && row->file.mtime_ns == file->mtime_ns
+               ? (size_t)(row - view->rows)
+               : SIZE_MAX;
+}
+
+static enum ica_status visit_embeddings(struct visit *visit, ica_index_visit_file *take,
+                                        struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (visit->folder = 0; visit->folder < visit->view->where.n && !status; visit->folder++) {
+        status = ica_image_index_vectors(visit->view->where.index,
+                                         visit->pass->generations[visit->folder], NULL, take, visit,
+                                         err);
     }
-    if (n == 0) {
+    return status;
+}
+
+static enum ica_status add_row(void *context, const struct ica_index_file *file,
+                               struct ica_error *err)
+{
+    const struct visit *visit = context;
+    struct ica_index_view *view = visit->view;
+    if (file->reason || !ica_search_options_admit(
+                            visit->options, view->where.folders[visit->folder]->path, file->path)) {
         return ICA_OK;
     }
-    struct ica_engine engine = ica_engine_embedding_with(search->engine, search->query->refiner);
-    engine.features = NULL; /* its keys need more of a file than the index knows */
-    const struct ica_index_update update = {.index = search->index,
-                                            .engine = &engine,
-                                            .folder = search->folders[folder],
-                                            .monitor = search->monitor};
-    int64_t *generation = &work->candidates.generations[folder].refined;
-    enum ica_status status = *generation
-                                 ? ICA_OK
-                                 : ica_image_index_begin(search->index, update.folder->path,
-                                                         &engine.embedder->model, generation, err);
+    char *path = ica_text_copy(file->path);
+    if (!path || !ica_array_reserve((void **)&view->rows, &view->capacity, view->n_rows + 1,
+                                    SIZE_MAX, sizeof *view->rows)) {
+        free(path);
+        return ica_error_nomem(err, "the list of images");
+    }
+    view->rows[view->n_rows++] = (struct row){
+        visit->folder,
+        {.path = path, .size_bytes = file->size_bytes, .mtime_ns = file->mtime_ns, .named = true}};
+    return ica_search_catalogue_add(&view->catalogue, path, file->notes, file->info, err);
+}
+
+/* Returns the value of one level. */
+static float quantise(const float *vector, size_t dim, int8_t *levels)
+{
+    float largest = 0;
+    for (size_t i = 0; i < dim; i++) {
+        largest = fabsf(vector[i]) > largest ? fabsf(vector[i]) : largest;
+    }
+    float factor = largest > 0 ? MAX_LEVEL / largest : 0;
+    for (size_t i = 0; i < dim; i++) {
+        levels[i] = (int8_t)(vector[i] * factor + copysignf(0.5F, vector[i]));
+    }
+    return largest / MAX_LEVEL;
+}
+
+static enum ica_status pack_row(void *context, const struct ica_index_file *file,
+                                struct ica_error *err)
+{
+    const struct visit *visit = context;
+    size_t dim = visit->pass->model->dim;
+    size_t row = row_of(visit, file);
+    if (!ica_is_unit_length(file->vector, dim)) {
+        return ica_error_set(err, ICA_ECORRUPT, "The embedding of %.200s is damaged.", file->path);
+    }
+    if (row != SIZE_MAX) {
+        visit->pass->steps[row] = quantise(file->vector, dim, visit->pass->levels + row * dim);
+    }
+    return ICA_OK;
+}
+
+static enum ica_status read_pass(struct visit *visit, enum ica_search_pass which,
+                                 const struct ica_model *model, bool packed, struct ica_error *err)
+{
+    struct ica_index_view *view = visit->view;
+    struct embeddings *pass = &view->passes[which];
+    enum ica_status status = ICA_OK;
+    visit->pass = pass;
+    pass->model = model;
+    pass->generations = ica_scratch_array(&view->memory, view->where.n, sizeof *pass->generations);
+    for (size_t i = 0; i < view->where.n && pass->generations && !status; i++) {
+        struct ica_index_generation generation = {0};
+        status = (which == ICA_REFINED ? ica_index_find_any : ica_index_require_current)(
+            view->where.index, view->where.folders[i]->path, model, &generation, err);
+        pass->generations[i] = generation.id;
+        visit->folder = i;
+        if (!status && which == ICA_FIRST_PASS) {
+            status = ica_image_index_files(view->where.index, generation.id, add_row, visit, err);
+        }
+    }
+    if (packed) {
+        pass->levels = ica_scratch_array(&view->memory, view->n_rows, model->dim);
+        pass->steps = ica_scratch_array(&view->memory, view->n_rows, sizeof *pass->steps);
+    }
+    if (!status && view->memory.failed) {
+        return ica_error_nomem(err, "the embeddings");
+    }
+    return status || !packed ? status : visit_embeddings(visit, pack_row, err);
+}
+
+enum ica_status ica_index_view_read(struct ica_index_view **out,
+                                    const struct ica_indexed_folders *folders,
+                                    const struct ica_search_options *options, bool packed,
+                                    struct ica_error *err)
+{
+    struct ica_index_view *view = *out = calloc(1, sizeof *view);
+    if (!view) {
+        return ica_error_nomem(err, "the list of images");
+    }
+    const struct ica_embedder *refiner = ica_text_search_refiner(folders->engine);
+    struct visit visit = {.view = view, .options = options};
+    view->where = *folders;
+    ica_search_catalogue_init(&view->catalogue);
+    enum ica_status status =
+        read_pass(&visit, ICA_FIRST_PASS, &folders->engine->embedder->model, packed, err);
+    return status || !refiner ? status
+                              : read_pass(&visit, ICA_REFINED, &refiner->model, packed, err);
+}
+
+const char *ica_index_view_path(const struct ica_index_view *view, size_t row)
+{
+    return view->rows[row].file.path;
+}
+
+void ica_index_view_free(struct ica_index_view *view)
+{
+    if (!view) {
+        return;
+    }
+    for (size_t i = 0; i < view->n_rows; i++) {
+        free(view->rows[i].file.path);
+    }
+    free(view->rows);
+    ica_search_catalogue_clear(&view->catalogue);
+    ica_scratch_clear(&view->memory);
+    free(view);
+}
+
+/* ---- The source ---- */
+
+struct source {
+    struct ica_search_source base;
+    struct ica_index_view *view;
+    const struct ica_monitor *monitor;
+    float embeddings[ICA_N_SEARCH_PASSES][ICA_MAX_DIM];
+    int8_t levels[ICA_MAX_DIM];
+};
+
+static enum ica_status compare_stored(void *context, const struct ica_index_file *file,
+                                      struct ica_error *err)
+{
+    const struct visit *visit = context;
+    size_t row = row_of(visit, file);
+    double cosine = 0;
+    if (row == SIZE_MAX || !visit->is_wanted[row]) {
+        return ICA_OK;
+    }
+    enum ica_status status =
+        visit->direction
+            ? ica_search_cosine(visit->direction, visit->pass->model->dim, file, &cosine, err)
+            : ICA_OK;
+    visit->out[row] = (float)cosine;
+    return status;
+}
+
+static void compare_packed(void *context, size_t block)
+{
+    const struct visit *visit = context;
+    size_t dim = visit->direction ? visit->pass->model->dim : 0;
+    size_t end = ica_size_min((block + 1) * BLOCK, visit->view->n_rows);
+    for (size_t row = block * BLOCK; row < end; row++) {
+        if (visit->is_wanted[row] && visit->pass->steps[row] > 0) {
+            const int8_t *levels = visit->pass->levels + row * dim;
+            int32_t sum = 0;
+            for (size_t i = 0; i < dim; i++) {
+                sum += visit->levels[i] * levels[i];
+            }
+            visit->out[row] = visit->step * visit->pass->steps[row] * (float)sum;
+        }
+    }
+}
+
+static enum ica_status scan(struct ica_search_source *base, enum ica_search_pass pass,
+                            const float *direction, const bool is_wanted[], float cosines[],
+                            struct ica_error *err)
+{
+    struct source *self = (struct source *)base;
+    struct ica_index_view *view = self->view;
+    struct visit visit = {.view = view,
+                          .pass = &view->passes[pass],
+                          .direction = direction,
+                          .levels = self->levels,
+                          .is_wanted = is_wanted};
+    visit.out = cosines;
+    if (!visit.pass->levels) {
+        return visit_embeddings(&visit, compare_stored, err);
+    }
+    visit.step = direction ? quantise(direction, visit.pass->model->dim, self->levels) : 0;
+    ica_parallel_run(&view->where.engine->executor->parallel, (view->n_rows + BLOCK - 1) / BLOCK,
+                     compare_packed, &visit);
+    return ICA_OK;
+}
+
+static enum ica_status copy_embedding(void *context, const struct ica_index_file *file,
+                                      struct ica_error *err)
+{
+    struct visit *visit = context;
+    (void)err;
+    visit->found = row_of(visit, file) != SIZE_MAX;
+    memcpy(visit->out, file->vector, visit->pass->model->dim * sizeof *visit->out);
+    return ICA_OK;
+}
+
+/* From the index even in a packed view: it has them exactly, and has the newest ones. */
+static enum ica_status embedding(struct ica_search_source *base, enum ica_search_pass pass,
+                                 size_t row, const float **out, struct ica_error *err)
+{
+    struct source *self = (struct source *)base;
+    struct ica_index_view *view = self->view;
+    struct visit visit = {.view = view,
+                          .folder = view->rows[row].folder,
+                          .pass = &view->passes[pass],
+                          .out = self->embeddings[pass]};
+    enum ica_status status =
+        ica_image_index_vectors(view->where.index, visit.pass->generations[visit.folder],
+                                view->rows[row].file.path, copy_embedding, &visit, err);
+    *out = visit.found ? visit.out : NULL;
+    return status;
+}
+
+static enum ica_status refine(struct ica_search_source *base, const size_t rows[], size_t n,
+                              size_t done, size_t total, struct ica_error *err)
+{
+    const struct source *self = (const struct source *)base;
+    const struct ica_indexed_folders *where = &self->view->where;
+    struct ica_engine engine =
+        ica_engine_embedding_with(where->engine, ica_text_search_refiner(where->engine));
+    struct ica_index_update update = {
+        .index = where->index, .engine = &engine, .monitor = self->monitor};
     struct ica_index_summary summary = {0};
     struct ica_error model_failure = {0};
-    size_t total = ica_size_min(end > ICA_MIN_REFINED ? end : ICA_MIN_REFINED, work->candidates.n);
-    if (!status) {
-        status = ica_index_chunk_run(&update, *generation, files, n, first, total, &summary,
-                                     &model_failure, err);
+    enum ica_status status = ICA_OK;
+    engine.features = NULL; /* its keys need more of a file than the index knows */
+    for (size_t folder = 0; folder < where->n && !status; folder++) {
+        int64_t *generation = &self->view->passes[ICA_REFINED].generations[folder];
+        struct ica_chunk_file files[ICA_REFINE_BATCH];
+        size_t n_files = 0;
+        for (size_t i = 0; i < n; i++) {
+            files[n_files] = (struct ica_chunk_file){.file = &self->view->rows[rows[i]].file};
+            n_files += self->view->rows[rows[i]].folder == folder;
+        }
+        update.folder = where->folders[folder];
+        if (n_files > 0 && !*generation) {
+            status = ica_image_index_begin(where->index, update.folder->path,
+                                           &engine.embedder->model, generation, err);
+        }
+        if (n_files > 0 && !status) {
+            status = ica_index_chunk_run(&update, *generation, files, n_files, done, total,
+                                         &summary, &model_failure, err);
+        }
     }
     return status || !model_failure.status || summary.n_embedded > 0
                ? status
                : ica_error_set(err, model_failure.status, "%s", model_failure.text);
 }
 
-static enum ica_status embed_batch(struct work *work, size_t first, size_t end,
-                                   struct ica_error *err)
+static enum ica_status copy_hits(const struct ica_index_view *view,
+                                 const struct ica_text_results *results,
+                                 struct ica_search_hits *hits, struct ica_error *err)
 {
-    enum ica_status status = ICA_OK;
-    for (size_t folder = 0; folder < work->search->n_folders && !status; folder++) {
-        status = embed_in_folder(work, folder, first, end, err);
+    hits->n_searched = view->n_rows;
+    hits->items = ica_array_new(results->n_hits, sizeof *hits->items);
+    bool has_memory = hits->items != NULL;
+    for (; has_memory && hits->n_items < results->n_hits; hits->n_items++) {
+        const struct ica_text_hit *hit = &results->hits[hits->n_items];
+        char *path = ica_text_copy(view->rows[hit->row].file.path);
+        hits->items[hits->n_items] =
+            (struct ica_search_hit){view->rows[hit->row].folder, path, hit->score, hit->match};
+        has_memory = path != NULL;
     }
-    for (size_t i = first; i < end && !status; i++) {
-        struct ica_scored_file *item = &work->candidates.items[i];
-        if (!item->is_refined) {
-            status = ica_text_candidates_rescore(&work->candidates, work->search, item, err);
-        }
-    }
-    return status;
+    return has_memory ? ICA_OK : ica_error_nomem(err, "the search results");
 }
 
-static enum ica_status note_pending(struct work *work, size_t first, size_t end,
-                                    struct ica_error *err)
+enum ica_status ica_index_view_search(struct ica_index_view *view, struct ica_text_search search,
+                                      const struct ica_monitor *monitor,
+                                      struct ica_text_results *results,
+                                      struct ica_search_hits *hits, struct ica_error *err)
 {
-    enum ica_status status = ICA_OK;
-    for (size_t i = first; i < end && !status; i++) {
-        const struct ica_scored_file *item = &work->candidates.items[i];
-        const struct ica_search_hit hit = {item->folder, item->file.path, item->estimate};
-        if (!item->is_refined) {
-            status = ica_search_hits_offer(work->pending, ICA_MAX_SEARCH_HITS, &hit, err);
-        }
+    struct source *source = calloc(1, sizeof *source);
+    if (!source) {
+        return ica_error_nomem(err, "a search");
     }
-    return status;
-}
-
-static double cutoff(const struct work *work)
-{
-    double best = 0;
-    for (size_t i = 0; i < work->candidates.n; i++) {
-        best = fmax(best, work->candidates.items[i].score);
-    }
-    return ica_text_query_cutoff(work->search->query, best);
-}
-
-static size_t count_matches(const struct work *work, size_t first, size_t end)
-{
-    double least = cutoff(work);
-    size_t n = 0;
-    for (size_t i = first; i < end; i++) {
-        n += work->candidates.items[i].score >= least;
-    }
-    return n;
-}
-
-static enum ica_status refine(struct work *work, struct ica_error *err)
-{
-    const struct ica_folder_search *search = work->search;
-    enum ica_status status = ICA_OK;
-    bool goes_on = search->query->refiner != NULL;
-    for (size_t first = 0; first < work->candidates.n && goes_on && !status;
-         first += ICA_REFINE_BATCH) {
-        size_t end = ica_size_min(first + ICA_REFINE_BATCH, work->candidates.n);
-        if (search->embeds) {
-            status = embed_batch(work, first, end, err);
-        }
-        status = status ? status : note_pending(work, first, end, err);
-        size_t ahead = ica_size_min(end + ICA_REFINE_BATCH, work->candidates.n);
-        goes_on =
-            ica_text_search_refines_more(end, count_matches(work, 0, end),
-                                         count_matches(work, first, ahead), search->options->limit);
-    }
-    return status;
-}
-
-/* ---- The result ------------------------------------------------------------------------------ */
-
-static enum ica_status keep_matches(const struct work *work, struct ica_search_hits *hits,
-                                    struct ica_error *err)
-{
-    const struct ica_search_options *options = work->search->options;
-    double least = options->threshold > -1 ? options->threshold : cutoff(work);
-    enum ica_status status = ICA_OK;
-    hits->n_searched = work->candidates.n_searched;
-    for (size_t i = 0; i < work->candidates.n && !status; i++) {
-        const struct ica_scored_file *item = &work->candidates.items[i];
-        const struct ica_search_hit hit = {item->folder, item->file.path, item->score};
-        if (hit.score >= least) {
-            status = ica_search_hits_offer(hits, options->limit, &hit, err);
-        }
-    }
-    return status;
-}
-
-static enum ica_status search_directly(const struct ica_folder_search *search,
-                                       struct ica_search_hits *hits, struct ica_error *err)
-{
-    const struct ica_search_query query = {search->engine->embedder->model,
-                                           search->query->first_pass};
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < search->n_folders && !status; i++) {
-        status = ica_search_folder(&query, search->options, search->index, search->folders[i]->path,
-                                   i, hits, err);
-    }
-    return status;
-}
-
-static enum ica_status search_in_steps(struct work *work, struct ica_search_hits *hits,
-                                       struct ica_error *err)
-{
-    enum ica_status status = ica_text_candidates_find(&work->candidates, work->search, err);
-    status = status ? status : refine(work, err);
-    status = status ? status : keep_matches(work, hits, err);
-    ica_text_candidates_clear(&work->candidates);
-    return status;
-}
-
-enum ica_status ica_folder_search_run(const struct ica_folder_search *search,
-                                      struct ica_search_hits *hits, struct ica_search_hits *pending,
-                                      struct ica_error *err)
-{
-    struct work work = {.search = search, .pending = pending};
-    enum ica_status status = search->query->is_direct ? search_directly(search, hits, err)
-                                                      : search_in_steps(&work, hits, err);
-    ica_search_hits_sort(hits);
-    ica_search_hits_sort(pending);
-    return status;
+    source->base = (struct ica_search_source){.catalogue = &view->catalogue,
+                                              .scan = scan,
+                                              .embedding = embedding,
+                                              .refine = monitor ? refine : NULL};
+    source->view = view;
+    source->monitor = monitor;
+    search.source = &source->base;
+    search.engine = view->where.engine;
+    enum ica_status status = ica_text_search_run(&search, results, err);
+    free(source);
+    return status ? status : copy_hits(view, results, hits, err);
 }

@@ -64,11 +64,10 @@ enum ica_status ica_search_hits_offer(struct ica_search_hits *hits, size_t limit
 }
 
 bool ica_search_options_admit(const struct ica_search_options *options, const char *folder,
-                              size_t number, const char *path)
+                              const char *path)
 {
     return (options->recursive || !strchr(path, '/')) &&
-           !ica_path_patterns_cover(options->excluded, folder, path) &&
-           (!options->admits || options->admits(options->admits_context, number, path));
+           !ica_path_patterns_cover(options->excluded, folder, path);
 }
 
 enum ica_status ica_search_cosine(const float *vector, size_t dim,
@@ -90,8 +89,7 @@ static enum ica_status collect(void *context, const struct ica_index_file *file,
     struct collection *collection = context;
     const struct ica_search_query *query = collection->query;
     double score = 0;
-    if (!ica_search_options_admit(collection->options, collection->folder, collection->number,
-                                  file->path)) {
+    if (!ica_search_options_admit(collection->options, collection->folder, file->path)) {
         return ICA_OK;
     }
     enum ica_status status = ica_search_cosine(query->vector, query->model.dim, file, &score, err);

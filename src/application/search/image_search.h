@@ -12,6 +12,7 @@
 
 #include "application/runs/cluster_images.h"
 #include "base/path_pattern.h"
+#include "domain/search/search_filters.h"
 #include "ports/image_index.h"
 #include "ports/text_embedder.h"
 
@@ -28,15 +29,13 @@ struct ica_search_options {
     double threshold; /* the least score; -1: any, or the cut-off of a text */
     bool recursive;   /* also what lies in the folders of the folder */
     const struct ica_path_patterns *excluded; /* is left out; NULL: nothing */
-    /* Whether to search a file of the folder with this number; NULL: all are searched. */
-    bool (*admits)(const void *context, size_t folder, const char *path);
-    const void *admits_context;
 };
 
 struct ica_search_hit {
     size_t folder; /* as it was numbered by the caller */
     char *path;    /* owned; relative to the folder */
     double score;  /* cosine, -1 to 1; or as ica_text_query_score() */
+    enum ica_match match;
 };
 
 /* Starts all zero. */
@@ -78,9 +77,9 @@ enum ica_status ica_search_folder(const struct ica_search_query *query,
                                   struct ica_search_hits *hits,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* Whether the options let a search of `folder`, which has this `number`, see the file at `path`. */
+/* Whether the options let a search of `folder` see the file at `path`. */
 bool ica_search_options_admit(const struct ica_search_options *options, const char *folder,
-                              size_t number, const char *path);
+                              const char *path);
 
 /* The cosine of a unit vector and a file's. ICA_ECORRUPT if the file's is damaged. */
 enum ica_status ica_search_cosine(const float *vector, size_t dim,

@@ -325,7 +325,7 @@ enum ica_status ica_library_search(struct ica_library *library,
 void ica_library_answer_clear(struct ica_library_answer *answer)
 {
     ica_search_hits_clear(&answer->hits);
-    ica_understood_text_clear(&answer->text);
+    ica_text_results_clear(&answer->text);
     *answer = (struct ica_library_answer){0};
 }
 

@@ -13,7 +13,7 @@
 
 #include "application/folders/outside_facts.h"
 #include "application/runs/cluster_images.h"
-#include "application/search/filtered_search.h"
+#include "application/search/folder_search.h"
 #include "ports/image_folder.h"
 #include "ports/image_index.h"
 
@@ -50,14 +50,14 @@ struct ica_library_query {
     const char *words;
     const char *like;           /* path of an image of the library, relative to its folder */
     enum ica_language language; /* of the words, where they do not show it */
+    enum ica_search_reach reach;
 };
 
 /* Starts all zero. */
 struct ica_library_answer {
     struct ica_search_hits hits; /* the best first */
     struct ica_model model;      /* that made their vectors */
-    struct ica_understood_text text;
-    size_t n_pending; /* candidates that wait for the refiner */
+    struct ica_text_results text;
 };
 
 void ica_library_answer_clear(struct ica_library_answer *answer);

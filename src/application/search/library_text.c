@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "application/search/library_text.h"
 
-#include "application/models/model_set.h"
 #include "application/search/index_generation.h"
 #include "application/search/index_update.h"
 #include "base/log.h"
@@ -18,103 +17,68 @@ void ica_library_text_init(struct ica_library_text *text, const struct ica_libra
 
 /* ---- Embeddings in memory -------------------------------------------------------------------- */
 
-static void clear_packed(struct ica_packed_folder *packed)
+static void replace_packed(struct ica_library_text *text, struct ica_index_view *view)
 {
-    ica_packed_vectors_clear(&packed->first_pass);
-    ica_packed_vectors_clear(&packed->refined);
-    ica_indexed_photos_clear(&packed->photos);
-    packed->is_refined = false;
+    (void)pthread_rwlock_wrlock(&text->lock);
+    struct ica_index_view *old = text->packed;
+    text->packed = view;
+    (void)pthread_rwlock_unlock(&text->lock);
+    ica_index_view_free(old);
 }
 
 void ica_library_text_invalidate(struct ica_library_text *text)
 {
-    (void)pthread_rwlock_wrlock(&text->lock);
-    clear_packed(&text->packed);
-    (void)pthread_rwlock_unlock(&text->lock);
+    replace_packed(text, NULL);
 }
 
-static enum ica_status pack(struct ica_library_text *text, struct ica_packed_vectors *packed,
-                            const struct ica_index_generation *generation, struct ica_error *err)
+/* A large library begins the refiner's generation now, so that its view knows where new embeddings
+ * will appear. */
+static enum ica_status find_generations(const struct ica_library_config *config,
+                                        struct ica_index_generation out[ICA_N_SEARCH_PASSES],
+                                        struct ica_error *err)
 {
-    if (packed->generation.id == generation->id &&
-        packed->generation.n_images == generation->n_images) {
-        return ICA_OK;
+    const struct ica_embedder *refiner = ica_text_search_refiner(config->engine);
+    const char *folder = config->folder->path;
+    enum ica_status status = ica_index_require_current(
+        config->index, folder, &config->engine->embedder->model, &out[ICA_FIRST_PASS], err);
+    if (status || !refiner || out[ICA_FIRST_PASS].n_images < MIN_PACKED_IMAGES) {
+        return status;
     }
-    struct ica_packed_vectors other = {0};
-    enum ica_status status = ica_packed_vectors_read(&other, text->config->index, generation, err);
-    if (!status) {
-        (void)pthread_rwlock_wrlock(&text->lock);
-        struct ica_packed_vectors old = *packed;
-        *packed = other;
-        text->packed.is_refined = false;
-        other = old;
-        (void)pthread_rwlock_unlock(&text->lock);
-        ica_log(ICA_LOG_INFO, "library", "%zu embeddings of %s are in memory", packed->n_rows,
-                generation->model.name);
-    }
-    ica_packed_vectors_clear(&other);
-    return status;
+    status = ica_index_find_any(config->index, folder, &refiner->model, &out[ICA_REFINED], err);
+    return status || out[ICA_REFINED].id > 0 || config->index->is_read_only
+               ? status
+               : ica_image_index_begin(config->index, folder, &refiner->model, &out[ICA_REFINED].id,
+                                       err);
 }
 
-/* Begin SigLIP's generation now, so that searches know where its embeddings will appear. */
-static enum ica_status pack_refined(struct ica_library_text *text, const struct ica_model *model,
-                                    struct ica_error *err)
-{
-    struct ica_image_index *index = text->config->index;
-    const char *folder = text->config->folder->path;
-    struct ica_index_generation generation;
-    enum ica_status status = ica_index_find_any(index, folder, model, &generation, err);
-    if (!status && generation.id == 0 && !index->is_read_only) {
-        generation.model = *model;
-        status = ica_image_index_begin(index, folder, model, &generation.id, err);
-    }
-    return status ? status : pack(text, &text->packed.refined, &generation, err);
-}
-
-static enum ica_status pack_photos(struct ica_library_text *text,
-                                   const struct ica_index_generation *generation,
-                                   struct ica_error *err)
-{
-    const struct ica_image_folder *folder = text->config->folder;
-    const struct ica_search_options all = {.recursive = true, .excluded = folder->excluded};
-    struct ica_indexed_photos other = {0};
-    if (text->packed.first_pass.generation.id == generation->id &&
-        text->packed.first_pass.generation.n_images == generation->n_images) {
-        return ICA_OK;
-    }
-    enum ica_status status = ica_indexed_photos_read(&other, text->config->index, folder->path, 0,
-                                                     &generation->model, &all, err);
-    if (!status) {
-        ica_searched_photos_prepare(&other.facts);
-        (void)pthread_rwlock_wrlock(&text->lock);
-        struct ica_indexed_photos old = text->packed.photos;
-        text->packed.photos = other;
-        other = old;
-        (void)pthread_rwlock_unlock(&text->lock);
-    }
-    ica_indexed_photos_clear(&other);
-    return status;
-}
-
-static enum ica_status pack_all(struct ica_library_text *text, const struct ica_embedder *refiner,
-                                struct ica_error *err)
+/* `has_changed`: embeddings were replaced, even if their number is the same. */
+static enum ica_status pack(struct ica_library_text *text, bool has_changed, struct ica_error *err)
 {
     const struct ica_library_config *config = text->config;
-    const struct ica_model *model = &config->engine->embedder->model;
-    struct ica_index_generation generation;
-    enum ica_status status =
-        ica_index_require_current(config->index, config->folder->path, model, &generation, err);
-    bool is_needed = generation.n_images >= MIN_PACKED_IMAGES &&
-                     !(config->engine->models && ica_model_set_text(config->engine->models, model));
-    if (!status && is_needed && refiner) {
-        status = pack_refined(text, &refiner->model, err);
+    const struct ica_indexed_folders folders = {config->index, config->engine, &config->folder, 1};
+    const struct ica_search_options all = {.recursive = true, .excluded = config->folder->excluded};
+    struct ica_index_generation now[ICA_N_SEARCH_PASSES] = {0};
+    struct ica_index_view *view = NULL;
+    enum ica_status status = find_generations(config, now, err);
+    for (size_t i = 0; i < ICA_N_SEARCH_PASSES; i++) {
+        has_changed |= now[i].id != text->generations[i].id ||
+                       now[i].n_images != text->generations[i].n_images;
+        text->generations[i] = now[i];
     }
-    if (!status && is_needed) {
-        status = pack_photos(text, &generation, err);
-        status = status ? status : pack(text, &text->packed.first_pass, &generation, err);
+    if (!status && text->packed && !has_changed) {
+        return ICA_OK;
     }
-    if (status || !is_needed) {
-        ica_library_text_invalidate(text);
+    if (!status && now[ICA_FIRST_PASS].n_images >= MIN_PACKED_IMAGES) {
+        status = ica_index_view_read(&view, &folders, &all, true, err);
+    }
+    if (status) {
+        ica_index_view_free(view);
+        view = NULL;
+    }
+    replace_packed(text, view);
+    for (size_t i = 0; i < ICA_N_SEARCH_PASSES && view && now[i].n_images > 0; i++) {
+        ica_log(ICA_LOG_INFO, "library", "%zu embeddings of %s are in memory", now[i].n_images,
+                now[i].model.name);
     }
     return status;
 }
@@ -122,7 +86,7 @@ static enum ica_status pack_all(struct ica_library_text *text, const struct ica_
 bool ica_library_text_is_packed(struct ica_library_text *text)
 {
     (void)pthread_rwlock_rdlock(&text->lock);
-    bool is_packed = text->packed.first_pass.n_rows > 0;
+    bool is_packed = text->packed != NULL;
     (void)pthread_rwlock_unlock(&text->lock);
     return is_packed;
 }
@@ -134,30 +98,12 @@ static bool embeds(const struct ica_library_config *config)
     return config->embeds_in_background && !config->index->is_read_only;
 }
 
-/* After a pass that has reached every image. */
-static enum ica_status pack_complete(struct ica_library_text *text,
-                                     const struct ica_embedder *refiner,
-                                     const struct ica_index_summary *summary, struct ica_error *err)
-{
-    struct ica_packed_folder *packed = &text->packed;
-    enum ica_status status = ICA_OK;
-    if (summary->n_embedded + summary->n_gone > 0) {
-        packed->refined.generation.n_images = SIZE_MAX; /* their number may be the same as before */
-        status = pack_all(text, refiner, err);
-    }
-    (void)pthread_rwlock_wrlock(&text->lock);
-    packed->is_refined =
-        packed->refined.n_rows > 0 && packed->refined.n_rows == packed->first_pass.n_rows;
-    (void)pthread_rwlock_unlock(&text->lock);
-    return status;
-}
-
 enum ica_status ica_library_text_complete(struct ica_library_text *text,
                                           const struct ica_monitor *monitor, struct ica_error *err)
 {
     const struct ica_library_config *config = text->config;
     struct ica_embedder *refiner = ica_text_search_refiner(config->engine);
-    enum ica_status status = pack_all(text, refiner, err);
+    enum ica_status status = pack(text, false, err);
     if (status || !refiner || !embeds(config)) {
         return status;
     }
@@ -176,7 +122,7 @@ enum ica_status ica_library_text_complete(struct ica_library_text *text,
     };
     struct ica_index_summary summary;
     status = ica_index_update_run(&update, &summary, err);
-    return status ? status : pack_complete(text, refiner, &summary, err);
+    return status ? status : pack(text, summary.n_embedded + summary.n_gone > 0, err);
 }
 
 /* ---- Searching ------------------------------------------------------------------------------- */
@@ -187,30 +133,35 @@ enum ica_status ica_library_text_search(struct ica_library_text *text,
                                         const struct ica_search_options *options,
                                         struct ica_library_answer *answer, struct ica_error *err)
 {
-    struct ica_search_hits pending = {0};
+    const struct ica_library_config *config = text->config;
+    const struct ica_indexed_folders folders = {config->index, engine, &config->folder, 1};
+    const struct ica_text_search search = {.text = query->words,
+                                           .language = query->language,
+                                           .reach = query->reach,
+                                           .limit = options->limit,
+                                           .threshold = options->threshold};
+    struct ica_index_view *own = NULL;
     (void)pthread_rwlock_rdlock(&text->lock);
-    const struct ica_folder_search search = {
-        .engine = engine,
-        .options = options,
-        .index = text->config->index,
-        .folders = &text->config->folder,
-        .n_folders = 1,
-        .packed = text->packed.first_pass.n_rows > 0 ? &text->packed : NULL,
-    };
-    enum ica_status status = ica_filtered_search_run(&search, query->words, query->language,
-                                                     &answer->text, &answer->hits, &pending, err);
-    (void)pthread_rwlock_unlock(&text->lock);
-    if (embeds(text->config)) { /* clients ask again until nothing is pending */
-        answer->n_pending = pending.n_items;
-        ica_urgent_paths_add(&text->urgent, &pending);
+    bool is_packed = text->packed && engine->embedder == config->engine->embedder;
+    enum ica_status status =
+        is_packed ? ICA_OK : ica_index_view_read(&own, &folders, options, false, err);
+    struct ica_index_view *view = is_packed ? text->packed : own;
+    status = status ? status
+                    : ica_index_view_search(view, search, NULL, &answer->text, &answer->hits, err);
+    if (!embeds(config)) { /* clients ask again until nothing is pending */
+        answer->text.n_pending = 0;
     }
-    ica_search_hits_clear(&pending);
+    for (size_t i = answer->text.n_pending; i-- > 0;) {
+        ica_urgent_paths_add(&text->urgent, ica_index_view_path(view, answer->text.pending[i]));
+    }
+    (void)pthread_rwlock_unlock(&text->lock);
+    ica_index_view_free(own);
     return status;
 }
 
 void ica_library_text_clear(struct ica_library_text *text)
 {
-    clear_packed(&text->packed);
+    ica_index_view_free(text->packed);
     ica_urgent_paths_clear(&text->urgent);
     (void)pthread_rwlock_destroy(&text->lock);
 }

@@ -11,8 +11,9 @@
 struct ica_library_text {
     const struct ica_library_config *config; /* borrowed */
     struct ica_urgent_paths urgent;
-    pthread_rwlock_t lock;           /* only the library's thread writes: */
-    struct ica_packed_folder packed; /* empty: searches scan the index */
+    pthread_rwlock_t lock;         /* only the library's thread writes: */
+    struct ica_index_view *packed; /* NULL: searches read the index */
+    struct ica_index_generation generations[ICA_N_SEARCH_PASSES]; /* as they were packed */
 };
 
 void ica_library_text_init(struct ica_library_text *text, const struct ica_library_config *config);
@@ -30,7 +31,7 @@ enum ica_status ica_library_text_complete(struct ica_library_text *text,
 bool ica_library_text_is_packed(struct ica_library_text *text);
 
 /* Search with `engine`, the library's or a copy with another model. Thread-safe. Fails like
- * ica_filtered_search_run(). */
+ * ica_index_view_search(). */
 enum ica_status ica_library_text_search(struct ica_library_text *text,
                                         const struct ica_engine *engine,
                                         const struct ica_library_query *query,

@@ -17,8 +17,6 @@
 #include "domain/vectors/dot.h"
 #include "ports/tokenizer.h"
 
-#define MIN_CANDIDATES 200
-
 /* For a refiner with other weights than the vocabulary's: log-odds from the plain cosine. */
 #define PLAIN_SLOPE     80.0
 #define PLAIN_EVEN_ODDS 0.11
@@ -47,7 +45,10 @@ struct ica_embedder *ica_text_search_refiner(const struct ica_engine *engine)
     if (!engine->models || !engine->vocabulary || encoder_of(engine, engine->embedder)) {
         return NULL;
     }
-    struct ica_embedder *siglip = ica_model_set_embedder(engine->models, ICA_SIGLIP_MODEL);
+    struct ica_embedder *siglip = ica_model_set_embedder(engine->models, ICA_MULTILINGUAL_MODEL);
+    if (!encoder_of(engine, siglip)) {
+        siglip = ica_model_set_embedder(engine->models, ICA_SIGLIP_MODEL);
+    }
     return encoder_of(engine, siglip) ? siglip : NULL;
 }
 
@@ -99,15 +100,48 @@ static enum ica_status parse(struct making *making, enum ica_language language,
     return status;
 }
 
-/* Whether the text can go to a text encoder as it is. */
-static bool is_plain_english(const struct ica_text_query *query)
+static size_t count_known(const struct ica_parsed_query *parsed)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < parsed->n_terms; i++) {
+        n += parsed->terms[i].entry != ICA_NO_TERM && !parsed->terms[i].is_corrected;
+    }
+    return n;
+}
+
+static bool is_multilingual(const struct ica_text_query *query)
+{
+    return query->refiner && ica_model_is_called(&query->refiner->model, ICA_MULTILINGUAL_MODEL);
+}
+
+/* Translating loses the grammar, so one foreign word in an English sentence is not worth it. */
+static bool needs_translation(const struct ica_text_query *query)
 {
     const struct ica_parsed_query *parsed = &query->scoring->parsed;
-    bool is_plain = parsed->language == ICA_LANGUAGE_EN || parsed->n_terms == 0;
-    for (size_t i = 0; i < parsed->n_terms && !query->is_direct; i++) {
-        is_plain &= !parsed->terms[i].is_foreign && !parsed->terms[i].is_excluded;
+    size_t n_foreign = 0;
+    for (size_t i = 0; i < parsed->n_terms; i++) {
+        n_foreign += parsed->language != ICA_LANGUAGE_EN ||
+                     (parsed->terms[i].is_foreign && !query->is_direct);
     }
-    return is_plain;
+    return !is_multilingual(query) && 4 * n_foreign > parsed->n_terms;
+}
+
+/* Text encoders overlook "without", so excluded terms are left out with the words before them. */
+static enum ica_status append_wanted(const struct ica_text_query *query, struct ica_buffer *out,
+                                     struct ica_error *err)
+{
+    const struct ica_parsed_query *parsed = &query->scoring->parsed;
+    const char *rest = query->scoring->text;
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < parsed->n_terms && !status && !query->is_direct; i++) {
+        const char *end = parsed->terms[i].typed + parsed->terms[i].typed_size;
+        rest += out->size ? 0 : strspn(rest, " ");
+        status = parsed->terms[i].is_excluded
+                     ? ICA_OK
+                     : ica_buffer_append(out, rest, (size_t)(end - rest), err);
+        rest = end;
+    }
+    return status ? status : ica_buffer_append_text(out, rest, err);
 }
 
 static enum ica_status translate(const struct making *making, struct ica_error *err)
@@ -116,9 +150,9 @@ static enum ica_status translate(const struct making *making, struct ica_error *
     struct ica_buffer english;
     ica_buffer_init(&english, 2 * ICA_MAX_TOKEN_TEXT);
     enum ica_status status =
-        is_plain_english(query)
-            ? ica_buffer_append_text(&english, query->scoring->text, err)
-            : ica_query_write_english(&query->scoring->parsed, making->vocabulary, &english, err);
+        needs_translation(query)
+            ? ica_query_write_english(&query->scoring->parsed, making->vocabulary, &english, err)
+            : append_wanted(query, &english, err);
     query->english = status ? NULL : ica_text_copy_exact(ica_buffer_text(&english), english.size);
     ica_buffer_clear(&english);
     return status || query->english ? status : ica_error_nomem(err, "a search");
@@ -128,7 +162,8 @@ static enum ica_status translate(const struct making *making, struct ica_error *
 static enum ica_status list_unknown_words(struct ica_text_query *query, struct ica_error *err)
 {
     const struct ica_parsed_query *parsed = &query->scoring->parsed;
-    bool is_encoded = (query->is_direct || query->refiner) && parsed->language == ICA_LANGUAGE_EN;
+    bool is_encoded = (query->is_direct || query->refiner) &&
+                      (parsed->language == ICA_LANGUAGE_EN || is_multilingual(query));
     query->unknown_words = (char **)ica_array_new(parsed->n_terms, sizeof(char *));
     bool has_memory = query->unknown_words != NULL;
     for (size_t i = 0; i < parsed->n_terms && has_memory; i++) {
@@ -143,47 +178,21 @@ static enum ica_status list_unknown_words(struct ica_text_query *query, struct i
     return has_memory ? ICA_OK : ica_error_nomem(err, "a search");
 }
 
-static enum ica_status list_tags(const struct making *making, struct ica_error *err)
-{
-    struct ica_text_query *query = making->query;
-    const struct ica_parsed_query *parsed = &query->scoring->parsed;
-    const struct ica_vocabulary *vocabulary = making->vocabulary;
-    bool *matches = ica_array_new(vocabulary->n, sizeof *matches);
-    query->tags = (const char **)ica_array_new(vocabulary->n_names, sizeof(char *));
-    if (!matches || !query->tags) {
-        free(matches);
-        return ica_error_nomem(err, "a search");
-    }
-    for (size_t i = 0; i < parsed->n_terms; i++) {
-        if (parsed->terms[i].entry != ICA_NO_TERM && !parsed->terms[i].is_excluded) {
-            matches[parsed->terms[i].entry] = true;
-        }
-    }
-    ica_term_index_mark_narrower(&making->tables->terms, matches);
-    for (size_t i = 0; i < vocabulary->n_names; i++) {
-        if (matches[i]) {
-            query->tags[query->n_tags++] = vocabulary->entries[i].english;
-        }
-    }
-    free(matches);
-    return ICA_OK;
-}
-
 /* ---- Embedding it ---------------------------------------------------------------------------- */
 
-/* The vocabulary has the embedding of a single name, or of each alternative, already. */
+/* Text encoders do not understand "cats or dogs", but the vocabulary has each of the names. */
 static bool needs_encoder(const struct ica_text_query *query)
 {
     const struct ica_parsed_query *parsed = &query->scoring->parsed;
     size_t n_required = 0;
-    bool are_names = parsed->n_terms > 0;
+    bool are_names = __builtin_popcount(query->wanted_terms) > 1;
     for (size_t i = 0; i < parsed->n_terms; i++) {
         const struct ica_query_term *term = &parsed->terms[i];
         n_required += !term->is_excluded && !term->is_alternative;
         are_names &= term->is_excluded ||
                      (term->entry != ICA_NO_TERM && !term->is_modifier && !term->is_corrected);
     }
-    return query->refiner && *query->english &&
+    return query->refiner && query->wanted_terms &&
            (!query->scoring->refiner_fits || !are_names || n_required > 1);
 }
 
@@ -265,7 +274,10 @@ static enum ica_status init_in_steps(struct making *making, enum ica_language la
     status = status ? status : parse(making, language, err);
     status = status ? status : translate(making, err);
     status = status ? status : list_unknown_words(query, err);
-    status = status ? status : list_tags(making, err);
+    query->wanted_terms = ica_query_terms(&scoring->parsed, false);
+    query->excluded_terms = ica_query_terms(&scoring->parsed, true);
+    query->is_foreign = is_multilingual(query) && !query->excluded_terms &&
+                        2 * count_known(&scoring->parsed) <= scoring->parsed.n_terms;
     if (!status) {
         status = ica_label_matcher_init(&scoring->labels, &scoring->parsed, &making->tables->terms,
                                         making->vocabulary->n, err);
@@ -331,7 +343,6 @@ void ica_text_query_clear(struct ica_text_query *query)
         free(query->unknown_words[i]);
     }
     free((void *)query->unknown_words);
-    free((void *)query->tags);
     free(query->english);
     free(query->first_pass);
     free(query->refined);
@@ -340,11 +351,6 @@ void ica_text_query_clear(struct ica_text_query *query)
 }
 
 /* ---- Scoring --------------------------------------------------------------------------------- */
-
-size_t ica_text_query_n_candidates(const struct ica_text_query *query, size_t limit)
-{
-    return query->is_direct || limit > MIN_CANDIDATES ? limit : MIN_CANDIDATES;
-}
 
 uint32_t ica_text_query_match_label(const struct ica_text_query *query, const char *label)
 {
@@ -368,24 +374,22 @@ double ica_text_query_score(const struct ica_text_query *query,
     }
     if (candidate->refined && scoring->refiner_fits) {
         ica_query_evidence_weigh(&scoring->evidence, ICA_SPACE_SIGLIP, candidate->refined, &found);
-    } else if (candidate->refined && query->refined) {
-        found.has_sentence = true;
-        found.sentence_odds =
-            PLAIN_SLOPE *
-            (cosine(query->refined, candidate->refined, scoring->refined_dim) - PLAIN_EVEN_ODDS);
     } else if (candidate->embedding && query->first_pass) {
         ica_query_evidence_weigh(&scoring->evidence, ICA_SPACE_DEFAULT_MODEL, candidate->embedding,
                                  &found);
     }
+    if (candidate->refined && !scoring->refiner_fits && scoring->sentence.vector) {
+        found.seen &= query->excluded_terms;
+        found.has_sentence = true;
+        found.sentence_odds =
+            PLAIN_SLOPE *
+            (cosine(query->refined, candidate->refined, scoring->refined_dim) - PLAIN_EVEN_ODDS);
+    }
+    found.may_be_nonsense = !is_multilingual(query) && count_known(&scoring->parsed) == 0;
     return ica_match_score(&scoring->parsed, &found);
 }
 
 double ica_text_query_cutoff(const struct ica_text_query *query, double best_score)
 {
     return query->is_direct ? -1 : ica_match_cutoff(best_score);
-}
-
-bool ica_text_search_refines_more(size_t n_refined, size_t n_matches, size_t n_nearby, size_t limit)
-{
-    return n_refined < ICA_MIN_REFINED || (n_matches < limit && n_nearby > 0);
 }

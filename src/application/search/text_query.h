@@ -1,13 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Text search, as the index and collections share it: understanding the text, and scoring images.
- *
- * A search has three steps:
- *   1. Collect candidates: the ica_text_query_n_candidates() nearest images to `first_pass`, as
- *      many nearest to `refined` among those that have a SigLIP embedding, and the images whose
- *      labels match (ica_text_query_match_label(), `tags`).
- *   2. Score each with ica_text_query_score(), sort, and drop what is below
- *      ica_text_query_cutoff().
- *   3. Embed the best candidates with `refiner` for as long as ica_text_search_refines_more().
+/* The words of a text search: understanding them, and scoring an image by them.
  *
  * A score depends on the query and on that image alone. An initialised query is read-only, so
  * several threads may use it. */
@@ -21,9 +13,6 @@
 #include "application/runs/cluster_images.h"
 #include "domain/description/words/language.h"
 
-#define ICA_MIN_REFINED  50 /* candidates that SigLIP embeds for any query */
-#define ICA_REFINE_BATCH 10 /* further ones, each time the last ones have matched */
-
 struct ica_text_scoring;
 
 /* Starts all zero. Everything but `refiner` is owned. */
@@ -31,8 +20,8 @@ struct ica_text_query {
     char *english;        /* what the text encoder is given */
     char **unknown_words; /* as typed, valid UTF-8; they match labels only, unless they are typos */
     size_t n_unknown_words;
-    const char **tags; /* English names of the concepts that match, narrower ones included */
-    size_t n_tags;
+    uint32_t wanted_terms; /* a bit each */
+    uint32_t excluded_terms;
 
     /* Unit vector in the space of the engine's model. NULL if that model cannot be searched for
      * this text. */
@@ -43,6 +32,7 @@ struct ica_text_query {
 
     struct ica_embedder *refiner; /* SigLIP; NULL if it is not installed */
     float *refined;               /* unit vector in the refiner's space; NULL without one */
+    bool is_foreign; /* only the refiner understands the text, so it has to embed every image */
 
     struct ica_text_scoring *scoring; /* private */
 };
@@ -53,11 +43,11 @@ struct ica_text_candidate {
     const float *refined;   /* by the refiner; may be NULL */
     /* Results of ica_text_query_match_label(), combined with `|`, for labels that ... */
     uint32_t given_labels;    /* ... people gave: path, keywords, names of groups */
-    uint32_t inferred_labels; /* ... the program gave: tags, descriptions */
+    uint32_t inferred_labels; /* ... the program gave: names of groups, themes, events */
 };
 
-/* The model that re-ranks the results of the engine's model: SigLIP, if it is among the engine's
- * models and the engine's own model has no text encoder. Otherwise NULL. */
+/* The model that re-ranks the results of the engine's model: SigLIP 2 or else SigLIP, if it is
+ * among the engine's models and the engine's own model has no text encoder. Otherwise NULL. */
 struct ica_embedder *ica_text_search_refiner(const struct ica_engine *engine);
 
 /* Whether images embedded by the engine's model can be searched by text. */
@@ -78,11 +68,7 @@ enum ica_status ica_text_query_init(struct ica_text_query *out, const struct ica
 
 void ica_text_query_clear(struct ica_text_query *query);
 
-/* How many nearest images to score for `limit` results. */
-size_t ica_text_query_n_candidates(const struct ica_text_query *query, size_t limit);
-
-/* The terms of the query that occur in `label`, one bit each; 0 if none does. Case, accents and
- * punctuation are ignored, and synonyms count. Fast enough to call for every path. */
+/* The terms of the query that occur in a folded label, one bit each. Synonyms count. */
 uint32_t ica_text_query_match_label(const struct ica_text_query *query, const char *label);
 
 /* How likely the image is to match, 0 to 1, on one scale with and without a refined embedding; for
@@ -90,14 +76,8 @@ uint32_t ica_text_query_match_label(const struct ica_text_query *query, const ch
 double ica_text_query_score(const struct ica_text_query *query,
                             const struct ica_text_candidate *candidate);
 
-/* The lowest score that counts as a match, given the best score of the search. A threshold that the
- * user gave replaces it. */
+/* The lowest score that counts as a confident match, given the best score of the search. A
+ * threshold that the user gave replaces it. */
 double ica_text_query_cutoff(const struct ica_text_query *query, double best_score);
-
-/* Whether to refine another ICA_REFINE_BATCH candidates: `n_refined` of the best are refined, and
- * `n_matches` of them reach the cut-off. `n_nearby` counts the matches in the last batch and in the
- * next, whose estimates would otherwise be shown in place of rejected images. */
-bool ica_text_search_refines_more(size_t n_refined, size_t n_matches, size_t n_nearby,
-                                  size_t limit);
 
 #endif

@@ -4,21 +4,20 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/text.h"
+
 void ica_urgent_paths_init(struct ica_urgent_paths *urgent)
 {
     *urgent = (struct ica_urgent_paths){0};
     (void)pthread_mutex_init(&urgent->mutex, NULL);
 }
 
-void ica_urgent_paths_add(struct ica_urgent_paths *urgent, struct ica_search_hits *hits)
+void ica_urgent_paths_add(struct ica_urgent_paths *urgent, const char *path)
 {
     (void)pthread_mutex_lock(&urgent->mutex);
-    for (size_t i = hits->n_items; i-- > 0;) {
-        urgent->top = (urgent->top + 1) % ICA_MAX_URGENT_PATHS;
-        free(urgent->ring[urgent->top]);
-        urgent->ring[urgent->top] = hits->items[i].path;
-        hits->items[i].path = NULL;
-    }
+    urgent->top = (urgent->top + 1) % ICA_MAX_URGENT_PATHS;
+    free(urgent->ring[urgent->top]);
+    urgent->ring[urgent->top] = ica_text_copy(path); /* without memory, it just waits its turn */
     (void)pthread_mutex_unlock(&urgent->mutex);
 }
 

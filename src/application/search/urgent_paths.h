@@ -18,8 +18,8 @@ struct ica_urgent_paths {
 
 void ica_urgent_paths_init(struct ica_urgent_paths *urgent);
 
-/* Move the paths out of the sorted `hits`, which are still to be cleared. */
-void ica_urgent_paths_add(struct ica_urgent_paths *urgent, struct ica_search_hits *hits);
+/* A copy of `path` becomes the most urgent one. */
+void ica_urgent_paths_add(struct ica_urgent_paths *urgent, const char *path);
 
 /* Take the most urgent one out; false if there is none. `context` is the struct, so that this can
  * be an index update's `next_urgent`. */

@@ -65,7 +65,7 @@ const struct ica_command_info ica_collections_subcommands[] = {
      .examples = "  image-cluster-ai collections search family \"beach in Portugal 2024\"\n"
                  "  # Find similar images\n"
                  "  image-cluster-ai collections search family 2024/IMG_1414.JPG -n 5\n",
-     .options = {{.name = "limit"}, {.name = "threshold"},
+     .options = {{.name = "limit"}, {.name = "weaker"}, {.name = "threshold"},
                  {.name = "language", .help = "language of the query, if it is ambiguous"},
                  {.name = "format", .help = "output format: table, json or csv"},
                  {.name = "server"}}},

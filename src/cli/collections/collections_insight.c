@@ -11,6 +11,7 @@
 #include "cli/console.h"
 #include "cli/listing.h"
 #include "cli/progress.h"
+#include "cli/search/search_output.h"
 #include "support/json/agreement_json.h"
 #include "support/json/search_filters_json.h"
 
@@ -59,7 +60,12 @@ static enum ica_status append_hits(struct ica_buffer *out, const struct ica_snap
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < hits->n && !status; i++) {
         size_t found = ica_snapshot_find_image(snapshot, hits->items[i].image);
-        if (found != SIZE_MAX) { /* else it was added meanwhile */
+        if (hits->matches) {
+            const enum ica_match *match = &hits->matches[i];
+            status =
+                ica_buffer_append_text(out, ica_search_heading(*match, i ? match - 1 : NULL), err);
+        }
+        if (!status && found != SIZE_MAX) { /* else it was added meanwhile */
             status = append_line(out, hits->items[i].score, snapshot->images->items[found].path, "",
                                  err);
         }
@@ -79,15 +85,18 @@ static json_t *hits_json(const struct ica_snapshot *snapshot,
             const char *path = snapshot->images->items[found].path;
             char *name = ica_text_copy_exact(path, strlen(path));
             (void)json_array_append_new(
-                results, json_pack("{s:s, s:f}", "image_id", name, "score", hits->items[i].score));
+                results,
+                json_pack("{s:s, s:f, s:s*}", "image_id", name, "score", hits->items[i].score,
+                          "match", hits->matches ? ica_match_names[hits->matches[i]] : NULL));
             free(name);
         }
     }
     for (size_t i = 0; i < hits->n_unknown_words; i++) {
         (void)json_array_append_new(unknown, json_string(hits->unknown_words[i]));
     }
-    json_t *answer = json_pack("{s:o, s:o, s:I}", "results", results, "unknown_words", unknown,
-                               "pending", (json_int_t)hits->n_pending);
+    json_t *answer = json_pack("{s:o, s:o, s:I, s:b, s:b}", "results", results, "unknown_words",
+                               unknown, "pending", (json_int_t)hits->n_pending, "has_more",
+                               hits->has_more, "has_weaker", hits->has_weaker);
     return ica_json_with_search_filters(answer, &hits->filters);
 }
 
@@ -106,6 +115,8 @@ static void print_notes(const struct ica_collection_query *query,
     } else if (hits->n < hits->filters.n_passing && !*hits->filters.content) {
         ica_complain("%zu of %zu matching images, by date: --limit shows more", hits->n,
                      hits->filters.n_passing);
+    } else if (query->reach == ICA_REACH_AUTO && hits->has_weaker && !hits->has_more) {
+        ica_complain("--weaker adds weaker matches");
     }
 }
 
@@ -124,6 +135,7 @@ enum ica_status ica_collections_search_verb(const struct ica_collection_command 
     }
     struct ica_collection_query query = make_query(snapshot, command->arguments[1], &image);
     query.limit = (size_t)command->settings->limit;
+    query.reach = ica_search_reach_of(command->settings);
     query.threshold = command->settings->threshold;
     query.language = command->settings->grouping.language;
     ica_progress_init(&progress, command->tools.clock, 0, command->settings->quiet);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The command `search`: bring the index of the folders up to date, then ask it. */
-#include "application/search/filtered_search.h"
+#include "application/search/folder_search.h"
 #include "base/file_io.h"
 #include "cli/commands.h"
 #include "cli/console.h"
@@ -63,12 +63,23 @@ static enum ica_status open_engine(struct job *job, struct ica_error *err)
                : job->program->open_search(job->program, job->settings, model, &job->engine, err);
 }
 
+static struct ica_text_search text_search_of(const struct job *job)
+{
+    const struct ica_settings *settings = job->settings;
+    return (struct ica_text_search){.engine = &job->engine,
+                                    .text = job->words,
+                                    .language = settings->grouping.language,
+                                    .reach = ica_search_reach_of(settings),
+                                    .limit = (size_t)settings->limit,
+                                    .threshold = settings->threshold};
+}
+
 static enum ica_status make_query(struct job *job, struct ica_error *err)
 {
     const char *image = job->settings->image;
     if (job->words) {
-        return ica_filtered_search_check(&job->found.text, &job->engine, job->words,
-                                         job->settings->grouping.language, err);
+        const struct ica_text_search search = text_search_of(job);
+        return ica_text_search_check(&search, &job->found.text, err);
     }
     struct ica_buffer content;
     ica_buffer_init(&content, (size_t)job->settings->max_file_size_bytes);
@@ -83,23 +94,18 @@ static enum ica_status ask_by_text(struct job *job, const struct ica_search_opti
                                    struct ica_error *err)
 {
     struct ica_progress progress;
-    struct ica_search_hits pending = {0};
+    struct ica_index_view *view = NULL;
+    const struct ica_indexed_folders folders = {job->index, &job->engine, job->folders.items,
+                                                job->folders.n};
+    bool embeds = !job->settings->no_update && !job->index->is_read_only;
     ica_progress_init(&progress, job->engine.clock, 0, job->settings->quiet);
-    const struct ica_folder_search search = {
-        .engine = &job->engine,
-        .options = options,
-        .index = job->index,
-        .folders = job->folders.items,
-        .n_folders = job->folders.n,
-        .embeds = !job->settings->no_update && !job->index->is_read_only,
-        .monitor = &progress.monitor,
-    };
-    enum ica_status status =
-        ica_filtered_search_run(&search, job->words, job->settings->grouping.language,
-                                &job->found.text, &job->found.hits, &pending, err);
+    enum ica_status status = ica_index_view_read(&view, &folders, options, false, err);
+    if (!status) {
+        status = ica_index_view_search(view, text_search_of(job), embeds ? &progress.monitor : NULL,
+                                       &job->found.text, &job->found.hits, err);
+    }
     ica_progress_erase(&progress);
-    job->found.n_pending = pending.n_items;
-    ica_search_hits_clear(&pending);
+    ica_index_view_free(view);
     return status;
 }
 
@@ -184,7 +190,7 @@ static enum ica_status run(struct job *job, struct ica_error *err)
     status = update_and_ask(job, err);
     if (status == ICA_ECORRUPT) { /* the index is mended, and what was lost is embedded again */
         ica_search_hits_clear(&job->found.hits);
-        ica_understood_text_clear(&job->found.text);
+        ica_text_results_clear(&job->found.text);
         status = update_and_ask(job, err);
     }
     return status;
@@ -214,7 +220,7 @@ enum ica_status ica_command_search(struct ica_program *program, const struct ica
     }
     ica_search_output_clear(&output);
     ica_search_hits_clear(&job.found.hits);
-    ica_understood_text_clear(&job.found.text);
+    ica_text_results_clear(&job.found.text);
     ica_search_query_clear(&job.query);
     ica_index_folders_clear(&job.folders);
     return status;

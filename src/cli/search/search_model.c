@@ -59,8 +59,9 @@ static enum ica_status consider_all(struct choice *choice, struct ica_image_inde
  * SigLIP otherwise re-ranks them, which is much faster than embedding the whole folder. */
 static bool is_users_text_model(const struct choice *choice)
 {
-    return choice->best && (strcmp(choice->best, ICA_SIGLIP_MODEL) != 0 ||
-                            strcmp(choice->best, choice->preferred) == 0);
+    bool is_other = choice->best && strcmp(choice->best, ICA_SIGLIP_MODEL) != 0 &&
+                    strcmp(choice->best, ICA_MULTILINGUAL_MODEL) != 0;
+    return is_other || (choice->best && strcmp(choice->best, choice->preferred) == 0);
 }
 
 enum ica_status ica_search_model_choose(const struct ica_models *models,

@@ -24,6 +24,24 @@
 #define PICTURE_SIDE     320
 #define COLUMNS_BEFORE   8 /* the score and the blanks around it */
 
+enum ica_search_reach ica_search_reach_of(const struct ica_settings *settings)
+{
+    bool is_only_shown = strcmp(settings->format, TABLE) == 0 && !*settings->gallery &&
+                         !*ica_folders_wanted(settings, NULL).path;
+    return settings->weaker ? ICA_REACH_ALL : is_only_shown ? ICA_REACH_AUTO : ICA_REACH_CONFIDENT;
+}
+
+const char *ica_search_heading(enum ica_match match, const enum ica_match *previous)
+{
+    if (match == (previous ? *previous : ICA_MATCH_CONFIDENT)) {
+        return "";
+    }
+    return match == ICA_MATCH_UNFILTERED
+               ? "Matching the words, but not known to be from that date or place:\n"
+           : previous ? "Weaker matches:\n"
+                      : "No confident match. The closest images:\n";
+}
+
 static const struct ica_search_report *find_report(const struct ica_search_report *const reports[],
                                                    const char *name)
 {
@@ -131,19 +149,21 @@ static enum ica_status append_summary(const struct ica_search_answer *answer,
                                  answer->n_searched);
     }
     if (filters->n > 0 && !*filters->content) {
-        return ica_buffer_printf(out, err, "\n%zu of %zu matching images, by date.%s\n",
-                                 answer->n_results, filters->n_passing,
-                                 answer->n_results < filters->n_passing ? " --limit shows more."
-                                                                        : "");
-    }
-    size_t n_compared = filters->n > 0 ? filters->n_passing : answer->n_searched;
-    if (answer->n_results == 0 && answer->words) {
         return ica_buffer_printf(
-            out, err, "None of the %zu images matches. --threshold 0 shows the closest.\n",
-            n_compared);
+            out, err, "\n%zu of %zu matching images, by date.%s\n",
+            ica_size_min(answer->n_results, filters->n_passing), filters->n_passing,
+            answer->n_results < filters->n_passing ? " --limit shows more." : "");
     }
-    return ica_buffer_printf(out, err, "\nTop %zu of %zu images, ranked by %s@%s.\n",
-                             answer->n_results, n_compared, model->name, model->version);
+    const char *hint = answer->has_more     ? " --limit shows more."
+                       : answer->has_weaker ? " --weaker adds weaker matches."
+                                            : "";
+    if (answer->n_results == 0 && answer->words) {
+        return ica_buffer_printf(out, err, "None of the %zu images matches.%s\n",
+                                 answer->n_searched, hint);
+    }
+    return ica_buffer_printf(out, err, "\nTop %zu of %zu images, ranked by %s@%s.%s\n",
+                             answer->n_results, answer->n_searched, model->name, model->version,
+                             hint);
 }
 
 /* " 0.312  photos/a.jpg" */
@@ -154,9 +174,11 @@ static enum ica_status append_table(const struct ica_search_answer *answer, stru
     size_t room = columns > COLUMNS_BEFORE ? columns - COLUMNS_BEFORE : 1;
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < answer->n_results && !status; i++) {
-        status = ica_buffer_printf(out, err, "%6.3f  ", answer->results[i].score);
+        const struct ica_search_result *result = &answer->results[i];
+        const char *heading = ica_search_heading(result->match, i ? &result[-1].match : NULL);
+        status = ica_buffer_printf(out, err, "%s%6.3f  ", heading, result->score);
         if (!status) {
-            status = ica_console_append(out, answer->results[i].image_id, room, err);
+            status = ica_console_append(out, result->image_id, room, err);
         }
         if (!status) {
             status = ica_buffer_append_text(out, "\n", err);
@@ -270,6 +292,7 @@ enum ica_status ica_search_output_write(struct ica_search_output *output,
             .image_id = output->ids[i],
             .path_bytes = output->path_bytes[i],
             .score = hits->items[i].score,
+            .match = hits->items[i].match,
             .picture = output->pictures ? &output->pictures[i] : NULL,
         };
     }
@@ -282,7 +305,7 @@ enum ica_status ica_search_output_write(struct ica_search_output *output,
             .n_results = output->n,
             .results = results,
         };
-        ica_understood_text_report(&found->text, found->n_pending, &answer);
+        ica_text_results_report(&found->text, &answer);
         status = write_all(output, &answer, progress, err);
     }
     free(results);

@@ -3,7 +3,7 @@
 #ifndef ICA_CLI_SEARCH_SEARCH_OUTPUT_H
 #define ICA_CLI_SEARCH_SEARCH_OUTPUT_H
 
-#include "application/search/filtered_search.h"
+#include "application/search/folder_search.h"
 #include "cli/progress.h"
 #include "cli/settings.h"
 #include "ports/image_folder.h"
@@ -11,9 +11,8 @@
 
 /* Starts all zero. */
 struct ica_search_findings {
-    struct ica_search_hits hits;     /* sorted */
-    struct ica_understood_text text; /* all zero in a search by image */
-    size_t n_pending;                /* as in the report */
+    struct ica_search_hits hits;  /* sorted */
+    struct ica_text_results text; /* all zero in a search by image */
 };
 
 /* Starts all zero. */
@@ -28,6 +27,12 @@ struct ica_search_output {
     struct ica_buffer *pictures;             /* owned; NULL: none are wanted */
     size_t n;
 };
+
+/* Only a table can mark weaker matches as such, so other outputs get them only with --weaker. */
+enum ica_search_reach ica_search_reach_of(const struct ica_settings *settings);
+
+/* What a table says above a hit, given the one before it (NULL: none). Often "". Static. */
+const char *ica_search_heading(enum ica_match match, const enum ica_match *previous);
 
 /* Find out where the result is to go. ICA_EINVALID and others: it cannot go there. */
 enum ica_status ica_search_output_prepare(struct ica_search_output *output,

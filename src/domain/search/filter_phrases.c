@@ -341,6 +341,7 @@ static bool take_phrase(const struct finder *finder, size_t first, struct candid
     const struct ica_query_words *words = finder->words;
     bool is_excluded = ica_query_words_match(words, first, NEGATIONS) > 0;
     size_t start = first + is_excluded; /* one word, also of "no en" */
+    is_excluded |= words->items[first].is_negated;
     size_t n_cue = ica_query_words_match(words, start, CUES);
     size_t after = start + (n_cue ? n_cue : ica_query_words_match(words, start, PREPOSITIONS));
     const size_t names[] = {start, after, after + ica_query_words_match(words, after, ARTICLES)};

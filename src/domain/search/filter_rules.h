@@ -21,6 +21,7 @@ struct ica_filter_rule {
     bool is_excluded;       /* "not in Lisbon" */
     bool contains_previous; /* "Lisbon, Portugal": a label that spells Lisbon passes both */
     bool is_alternative;    /* to the rule before: "Lisbon or Porto" */
+    bool may_be_content;    /* a name without a preposition: "Canada flag" */
 };
 
 struct ica_filter_rules {
@@ -32,17 +33,19 @@ struct ica_filter_rules {
 bool ica_filter_rules_overlap(const struct ica_filter_rule *a, const struct ica_filter_rule *b,
                               const struct ica_searched_photos *photos);
 
-/* Bit i is set if the first 4 KiB of `label` spell rule i, in whole words. */
-uint32_t ica_filter_rules_match_label(const struct ica_filter_rules *rules, const char *label);
+/* Bit i is set if the folded label spells rule i, in whole words. */
+uint32_t ica_filter_rules_match_label(const struct ica_filter_rules *rules, const char *folded);
 
-/* The bits of all labels of the photo with this id. */
-typedef uint32_t ica_labels_of_photo(const void *context, int64_t id);
+enum ica_filter_verdict {
+    ICA_FILTER_FAILS,
+    ICA_FILTER_UNDECIDED, /* it lacks the date or position, or the filter's words may be content */
+    ICA_FILTER_PASSES,
+    ICA_FILTER_PASSES_BY_NAME, /* it passes a date only by a label, as IMG_2025.jpg does */
+};
 
-/* Put the ids of the prepared `photos` that pass into `ids`, which has room for all, and their
- * numbers into `counts`. They are sorted by date, except that images which pass a date only by a
- * label come first: IMG_2025.jpg is not to get lost among a year's photos. */
-void ica_filter_rules_select(const struct ica_filter_rules *rules,
-                             const struct ica_searched_photos *photos, ica_labels_of_photo *labels,
-                             const void *context, int64_t ids[], struct ica_search_filters *counts);
+/* Judge a prepared photo, whose labels spell the rules `labels`, and add it to the `counts`. */
+enum ica_filter_verdict ica_filter_rules_judge(const struct ica_filter_rules *rules,
+                                               const struct ica_searched_photo *photo,
+                                               uint32_t labels, struct ica_search_filters *counts);
 
 #endif

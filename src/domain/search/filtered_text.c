@@ -15,12 +15,12 @@ static const char *const negations[ICA_LANGUAGE_COUNT] = {"not ", "exceto ", "ex
 
 static const char *start_of(const struct ica_filter_phrases *phrases, size_t word)
 {
-    return phrases->words.items[word].text.typed;
+    return phrases->words.items[word].text.typed - phrases->words.items[word].is_negated;
 }
 
 static const char *end_of(const struct ica_filter_phrases *phrases, size_t word)
 {
-    return start_of(phrases, word) + phrases->words.items[word].text.typed_size;
+    return phrases->words.items[word].text.typed + phrases->words.items[word].text.typed_size;
 }
 
 /* Append the bytes up to `end`, without the spaces and commas around them. */
@@ -39,16 +39,19 @@ static size_t append_trimmed(char *out, size_t used, const char *start, const ch
     return used + (size_t)(end - start);
 }
 
-/* The text without the phrases from `first` to before `end`; NULL when memory is short. */
-static char *copy_without(const char *text, const struct ica_filter_phrases *phrases, size_t first,
-                          size_t end)
+/* The text without the phrases that have a bit in `dropped`; NULL when memory is short. */
+static char *copy_without(const char *text, const struct ica_filter_phrases *phrases,
+                          unsigned dropped)
 {
     char *bytes = malloc(strlen(text) + 1);
     size_t used = 0;
     if (!bytes) {
         return NULL;
     }
-    for (size_t i = first; i < end; i++) {
+    for (size_t i = 0; i < phrases->n; i++) {
+        if (!(dropped >> i & 1U)) {
+            continue;
+        }
         used = append_trimmed(bytes, used, text, start_of(phrases, phrases->items[i].first));
         text = end_of(phrases, phrases->items[i].end - 1);
     }
@@ -76,6 +79,16 @@ static char *copy_label(const struct ica_filter_phrases *phrases,
     return ica_text_copy_utf8(label, strlen(label));
 }
 
+/* A place, or a date of one word such as "Christmas", without a preposition. */
+static bool may_be_content(const struct ica_filter_phrases *phrases,
+                           const struct ica_filter_phrase *phrase)
+{
+    bool is_word =
+        phrase->end == phrase->name + 1 && !strchr("0123456789", *start_of(phrases, phrase->name));
+    return phrase->first == phrase->name && !phrase->rule.is_excluded &&
+           (phrase->rule.kind == ICA_FILTER_PLACE || is_word);
+}
+
 enum ica_status ica_filtered_text_init(struct ica_filtered_text *out, const char *text,
                                        const struct ica_filter_context *context,
                                        struct ica_error *err)
@@ -88,9 +101,10 @@ enum ica_status ica_filtered_text_init(struct ica_filtered_text *out, const char
         return ICA_OK;
     }
     out->filters.content =
-        phrases.has_content ? copy_without(text, &phrases, 0, phrases.n) : ica_text_copy("");
+        phrases.has_content ? copy_without(text, &phrases, ~0U) : ica_text_copy("");
     out->content = phrases.has_content ? out->filters.content : NULL;
     out->language = phrases.language;
+    unsigned loose = 0;
     bool has_memory = out->filters.content != NULL;
     for (size_t i = 0; i < phrases.n; i++) {
         const struct ica_filter_phrase *phrase = &phrases.items[i];
@@ -100,9 +114,12 @@ enum ica_status ica_filtered_text_init(struct ica_filtered_text *out, const char
             .kind = phrase->rule.kind,
             .text = ica_text_copy_utf8(typed, (size_t)(end_of(&phrases, phrase->end - 1) - typed)),
             .label = copy_label(&phrases, phrase, context->language),
-            .text_without = copy_without(text, &phrases, i, i + 1)};
+            .text_without = copy_without(text, &phrases, 1U << i)};
         out->rules.items[out->rules.n++] = phrase->rule;
+        out->rules.items[i].may_be_content = may_be_content(&phrases, phrase);
+        loose |= (unsigned)out->rules.items[i].may_be_content << i;
         has_memory &= filter->text && filter->label && filter->text_without;
     }
-    return has_memory ? ICA_OK : ica_error_nomem(err, "a search");
+    out->loose_content = loose ? copy_without(text, &phrases, ~loose) : NULL;
+    return has_memory && (out->loose_content || !loose) ? ICA_OK : ica_error_nomem(err, "a search");
 }

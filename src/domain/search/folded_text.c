@@ -4,124 +4,147 @@
 #include <stdint.h>
 #include <string.h>
 
-#include "base/text.h"
+#include <utf8proc.h>
 
-#define FIRST_LATIN 0xC0
-#define LAST_LATIN  0x17F
+#define MAX_PARTS 18 /* the longest decomposition in Unicode */
 
-/* The base letters of Latin-1 Supplement and Latin Extended-A; a space for the two signs. */
-static const char base_letters[] = "aaaaaaaceeeeiiiidnooooo ouuuuyts"
-                                   "aaaaaaaceeeeiiiidnooooo ouuuuyty"
-                                   "aaaaaaccccccccddddeeeeeeeeeegggg"
-                                   "gggghhhhiiiiiiiiiiiijjkkklllllll"
-                                   "lllnnnnnnnnnoooooooorrrrrrssssss"
-                                   "ssttttttuuuuuuuuuuuuwwyyyzzzzzzs";
-_Static_assert(sizeof base_letters == LAST_LATIN - FIRST_LATIN + 2, "one letter per code point");
-
-enum kind { SEPARATOR, LETTER, DIGIT, ACCENT };
+enum kind { SEPARATOR, LETTER, DIGIT, UNSPACED, ACCENT };
 
 struct character {
     enum kind kind;
     size_t typed_size;
-    char folded[4];
     size_t folded_size;
+    char folded[4 * MAX_PARTS];
 };
 
-static struct character fold_ascii(char c, size_t typed_size)
+static enum kind kind_of(int32_t code)
 {
-    char lower = (char)(c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c);
-    enum kind kind = lower >= 'a' && lower <= 'z' ? LETTER : SEPARATOR;
-    return (struct character){c >= '0' && c <= '9' ? DIGIT : kind, typed_size, {lower}, 1};
+    utf8proc_category_t category = utf8proc_category(code);
+    bool is_thai_to_hangul = code >= 0xE00 && code <= 0x11FF;
+    bool is_khmer = code >= 0x1780 && code <= 0x17FF;
+    if (code >= 0x300 && code <= 0x36F) { /* other marks, as in Hindi, are part of the spelling */
+        return ACCENT;
+    }
+    if (category >= UTF8PROC_CATEGORY_LU && category <= UTF8PROC_CATEGORY_ME) {
+        return is_thai_to_hangul || is_khmer || code >= 0x2E80 ? UNSPACED : LETTER;
+    }
+    bool is_emoji = category == UTF8PROC_CATEGORY_SO && code >= 0x2600;
+    return category == UTF8PROC_CATEGORY_ND ? DIGIT : is_emoji ? UNSPACED : SEPARATOR;
 }
 
-static uint32_t lower_greek_or_cyrillic(uint32_t code)
+/* Unicode does not decompose these letters, but people type them without their stroke. */
+static int32_t without_stroke(int32_t code)
 {
-    if ((code >= 0x391 && code <= 0x3AB) || (code >= 0x410 && code <= 0x42F)) {
-        return code + 0x20;
+    static const uint32_t stroked[] = U"æðøþđħıłŋœŧ";
+    static const char plain[] = "adotdhilnot";
+    for (size_t i = 0; plain[i]; i++) {
+        code = (uint32_t)code == stroked[i] ? plain[i] : code;
     }
-    return code >= 0x400 && code <= 0x40F ? code + 0x50 : code;
-}
-
-static struct character fold_two_bytes(const unsigned char *bytes)
-{
-    uint32_t code = (bytes[0] & 0x1FU) << 6 | (bytes[1] & 0x3FU);
-    if (code < FIRST_LATIN) {
-        return fold_ascii(' ', 2);
-    }
-    if (code <= LAST_LATIN) {
-        return fold_ascii(base_letters[code - FIRST_LATIN], 2);
-    }
-    if (code >= 0x300 && code <= 0x36F) { /* macOS stores accents as combining marks */
-        return (struct character){.kind = ACCENT, .typed_size = 2};
-    }
-    code = lower_greek_or_cyrillic(code);
-    return (struct character){
-        LETTER, 2, {(char)(0xC0U | code >> 6), (char)(0x80U | (code & 0x3FU))}, 2};
+    return code;
 }
 
 /* `*text` is not 0. */
-static struct character fold_character(const char *text)
+static void fold_character(const char *text, struct character *out)
 {
-    const unsigned char *bytes = (const unsigned char *)text;
-    if (bytes[0] < 0x80) {
-        return fold_ascii(*text, 1);
+    int32_t code = (unsigned char)*text;
+    out->typed_size = out->folded_size = 1;
+    out->folded[0] = (char)(code >= 'A' && code <= 'Z' ? code - 'A' + 'a' : code);
+    out->kind = code < 0x80 ? kind_of(code) : SEPARATOR;
+    utf8proc_ssize_t size =
+        code < 0x80
+            ? 0
+            : utf8proc_iterate((const uint8_t *)text, (utf8proc_ssize_t)strnlen(text, 4), &code);
+    if (size <= 0) {
+        return;
     }
-    size_t size = ica_text_utf8_length(text, strnlen(text, 4));
-    if (size == 0) {
-        return fold_ascii(' ', 1);
+    int32_t parts[MAX_PARTS];
+    utf8proc_ssize_t n = utf8proc_decompose_char(
+        code, parts, MAX_PARTS, UTF8PROC_DECOMPOSE | UTF8PROC_COMPAT | UTF8PROC_CASEFOLD, NULL);
+    *out = (struct character){.kind = n > 0 ? kind_of(parts[0]) : SEPARATOR,
+                              .typed_size = (size_t)size};
+    for (utf8proc_ssize_t i = 0; i < n && i < MAX_PARTS; i++) {
+        if (kind_of(parts[i]) == out->kind && out->kind != ACCENT) {
+            out->folded_size += (size_t)utf8proc_encode_char(
+                without_stroke(parts[i]), (uint8_t *)out->folded + out->folded_size);
+        }
     }
-    if (size == 2) {
-        return fold_two_bytes(bytes);
+}
+
+/* Fold the next word into `size` bytes, and return the length that it has if it is not cut. */
+static size_t fold_word(const char **text, const char **typed, char *out, size_t size)
+{
+    enum kind kind = SEPARATOR;
+    size_t length = 0;
+    for (struct character next; **text; *text += next.typed_size) {
+        fold_character(*text, &next);
+        if (kind == SEPARATOR && next.kind != ACCENT) {
+            kind = next.kind;
+            *typed = *text;
+        }
+        if (kind == SEPARATOR || next.kind == ACCENT) {
+            continue;
+        }
+        if (next.kind != kind) {
+            break;
+        }
+        if (length + next.folded_size < size) {
+            memcpy(out + length, next.folded, next.folded_size);
+            out[length + next.folded_size] = '\0';
+        }
+        length += next.folded_size;
     }
-    bool is_punctuation = (bytes[0] == 0xE2 && bytes[1] <= 0x81) || /* U+2000 to U+207F */
-                          (bytes[0] == 0xE3 && bytes[1] == 0x80);   /* U+3000 to U+303F */
-    struct character kept = {is_punctuation ? SEPARATOR : LETTER, size, {0}, size};
-    memcpy(kept.folded, text, size);
-    return kept;
+    return length;
 }
 
 bool ica_text_next_word(const char **text, struct ica_text_word *out)
 {
-    enum kind kind = SEPARATOR;
-    size_t length = 0;
-    bool is_full = false;
-    while (**text) {
-        struct character next = fold_character(*text);
-        if (kind == SEPARATOR && (next.kind == LETTER || next.kind == DIGIT)) {
-            kind = next.kind;
-            out->typed = *text;
-        }
-        if (kind != SEPARATOR && next.kind != ACCENT) {
-            if (next.kind != kind) {
-                break;
-            }
-            is_full |= length + next.folded_size >= sizeof out->folded;
-            for (size_t i = 0; i < next.folded_size && !is_full; i++) {
-                out->folded[length++] = next.folded[i];
-            }
-        }
-        *text += next.typed_size;
-    }
-    out->folded[length] = '\0';
-    out->typed_size = length > 0 ? (size_t)(*text - out->typed) : 0;
-    return length > 0;
+    out->folded[0] = '\0';
+    bool found = fold_word(text, &out->typed, out->folded, sizeof out->folded) > 0;
+    out->typed_size = found ? (size_t)(*text - out->typed) : 0;
+    return found;
 }
 
 size_t ica_text_fold(const char *text, char *out, size_t size)
 {
-    struct ica_text_word word;
+    const char *typed = NULL;
     size_t length = 0;
-    while (ica_text_next_word(&text, &word)) {
-        size_t added = strlen(word.folded);
-        if (length + (length > 0) + added >= size) {
+    for (size_t at = 0; at < size; at = length + 1) {
+        size_t added = fold_word(&text, &typed, out + at, size - at);
+        if (added == 0 || at + added >= size) {
             break;
         }
-        if (length > 0) {
-            out[length++] = ' ';
-        }
-        memcpy(out + length, word.folded, added);
-        length += added;
+        length = at + added;
+        out[length] = ' ';
     }
     out[length] = '\0';
     return length;
+}
+
+void ica_text_fold_case(const char *text, char *out, size_t size)
+{
+    size_t length = 0;
+    for (struct character next; *text; text += next.typed_size) {
+        fold_character(text, &next);
+        if (length + next.folded_size >= size) {
+            break;
+        }
+        memcpy(out + length, next.folded, next.folded_size);
+        length += next.folded_size;
+    }
+    out[length] = '\0';
+}
+
+bool ica_text_is_unspaced(const char *folded)
+{
+    int32_t code = 0;
+    return (unsigned char)*folded >= 0xE0 &&
+           utf8proc_iterate((const uint8_t *)folded, (utf8proc_ssize_t)strnlen(folded, 4), &code) >
+               0 &&
+           kind_of(code) == UNSPACED;
+}
+
+bool ica_text_word_is_negated(const char *text, const struct ica_text_word *word)
+{
+    const char *at = word->typed - (word->typed > text && word->typed[-1] == '"');
+    return at > text && at[-1] == '-' && (at - 1 == text || at[-2] == ' ');
 }

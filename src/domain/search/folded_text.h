@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Splits text into words and folds case and accents, so that "São_João2019" and "sao joao 2019"
- * compare equal. A word is a run of letters or a run of digits. Latin, Greek and Cyrillic letters
- * are folded; other scripts are kept as they are, and invalid UTF-8 separates words. */
+ * compare equal. A word is a run of letters, of digits, or of characters of a script without
+ * spaces. Invalid UTF-8 separates words. */
 #ifndef ICA_DOMAIN_SEARCH_FOLDED_TEXT_H
 #define ICA_DOMAIN_SEARCH_FOLDED_TEXT_H
 
@@ -22,5 +22,15 @@ bool ica_text_next_word(const char **text, struct ica_text_word *out);
 /* Write the folded words of `text`, separated by single spaces, as many as fit in `size` > 0 bytes.
  * Returns the length. */
 size_t ica_text_fold(const char *text, char *out, size_t size);
+
+/* The same, but punctuation and spaces stay as they are. */
+void ica_text_fold_case(const char *text, char *out, size_t size);
+
+/* Whether folded text begins in a script that does not mark where words end, such as Chinese,
+ * Japanese, Thai or Korean. */
+bool ica_text_is_unspaced(const char *folded);
+
+/* Whether a word of `text` is written with a minus sign, as in "beach -people". */
+bool ica_text_word_is_negated(const char *text, const struct ica_text_word *word);
 
 #endif

@@ -7,8 +7,6 @@
 #include "base/memory.h"
 #include "domain/search/folded_text.h"
 
-#define MAX_LABEL 4096
-
 struct ica_spelling {
     const char *phrase; /* folded */
     uint32_t term_bit;
@@ -69,10 +67,9 @@ enum ica_status ica_label_matcher_init(struct ica_label_matcher *out,
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < query->n_terms && !status; i++) {
         const struct ica_query_term *term = &query->terms[i];
-        if (!term->is_excluded) {
-            status = add(out, term->folded, i, err);
-        }
-        if (!status && !term->is_excluded && term->entry != ICA_NO_TERM) {
+        status = add(out, term->folded, i, err);
+        out->has_unspaced |= ica_text_is_unspaced(term->folded);
+        if (!status && term->entry != ICA_NO_TERM) {
             status = add_known(out, query, i, index, n_entries, err);
         }
     }
@@ -107,11 +104,16 @@ static uint32_t find_at(const struct ica_label_matcher *matcher, const char *tex
     return found;
 }
 
-uint32_t ica_label_matcher_find(const struct ica_label_matcher *matcher, const char *label)
+uint32_t ica_label_matcher_find(const struct ica_label_matcher *matcher, const char *folded)
 {
-    char folded[MAX_LABEL];
     uint32_t found = 0;
-    size_t length = ica_text_fold(label, folded, sizeof folded);
+    size_t length = strlen(folded);
+    for (size_t i = 0; i < matcher->n && matcher->has_unspaced; i++) {
+        const struct ica_spelling *spelling = &matcher->spellings[i];
+        if (ica_text_is_unspaced(spelling->phrase) && strstr(folded, spelling->phrase)) {
+            found |= spelling->term_bit;
+        }
+    }
     for (size_t at = 0, size = 0; at < length; at += size + 1) {
         size = strcspn(folded + at, " ");
         found |= find_at(matcher, folded + at, size);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds a query's terms in labels: paths, keywords, tags and names of groups. */
+/* Finds a query's terms in labels: paths, captions, keywords and names of groups. */
 #ifndef ICA_DOMAIN_SEARCH_LABEL_MATCHER_H
 #define ICA_DOMAIN_SEARCH_LABEL_MATCHER_H
 
@@ -12,18 +12,20 @@ struct ica_label_matcher {
     struct ica_spelling *spellings; /* owned; sorted */
     size_t n;
     size_t capacity;
+    bool has_unspaced;
 };
 
 /* A term is spelt as it was typed, as any of its synonyms, or as a narrower name, in English or in
- * the query's language. Excluded terms never match. `index`, which has `n_entries` entries, and
+ * the query's language. `index`, which has `n_entries` entries, and
  * `query` are borrowed until the caller clears `out`, whatever is returned. ICA_ENOMEM. */
 enum ica_status ica_label_matcher_init(struct ica_label_matcher *out,
                                        const struct ica_parsed_query *query,
                                        const struct ica_term_index *index, size_t n_entries,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
-/* Bit i is set if term i occurs in the first 4 KiB of `label`, as whole words. */
-uint32_t ica_label_matcher_find(const struct ica_label_matcher *matcher, const char *label);
+/* Bit i is set if term i occurs in the folded label: as whole words, or anywhere in a script
+ * without spaces. */
+uint32_t ica_label_matcher_find(const struct ica_label_matcher *matcher, const char *folded);
 
 void ica_label_matcher_clear(struct ica_label_matcher *matcher);
 

@@ -6,15 +6,23 @@
 /* In log-odds. The evidence is calibrated on images that show one thing, by its name. */
 #define SHARING_BONUS   1.5 /* one of several terms is only a part of the image */
 #define SECOND_BONUS    1.5 /* of two names, only one can be the main subject */
-#define EXCLUDED_BONUS  2.0 /* a small part of an image is enough to exclude it */
-#define INFERRED_BONUS  1.5
+#define EXCLUDED_BONUS  3.5 /* a small part of an image is enough to exclude it */
 #define UNSEEN_BONUS    3.0 /* all words that only labels can match are in them */
-#define UNKNOWN_PENALTY 1.5 /* a text without a known word may be a name, or nonsense */
+#define UNKNOWN_PENALTY 3.0 /* a text without a known word may be a name, or nonsense */
 #define MAX_ODDS        20.0
 
-#define GIVEN_LABEL   0.6 /* the score of a match by label alone */
-#define CUTOFF        0.05
-#define SHARE_OF_BEST 0.25
+/* The share of a single term beside the whole text. It lifts the mean average precision of short
+ * queries by 0.02 to 0.04 over the plain cosine, but does nothing for sentences. */
+#define TERM_SHARE (2.0 / 3)
+
+/* Scores of a match by labels alone. The program's own names are no proof of what an image shows.
+ */
+#define GIVEN_LABEL    0.6
+#define INFERRED_LABEL 0.15
+
+/* Chosen for a precision of about 0.85 on short queries with SigLIP. */
+#define CUTOFF        0.15
+#define SHARE_OF_BEST 0.4
 
 static double probability(double odds)
 {
@@ -36,71 +44,51 @@ static int count(uint32_t mask)
     return __builtin_popcount(mask);
 }
 
-/* A required name that cannot be read as a setting. */
-static bool is_subject(const struct ica_query_term *term)
+static double term_odds(const struct ica_match_evidence *evidence, size_t i)
 {
-    return !term->is_modifier && !term->is_excluded && !term->is_alternative &&
-           term->setting == ICA_NO_TERM;
+    return has(evidence->given_labels, i)
+               ? log_odds(GIVEN_LABEL + (1 - GIVEN_LABEL) * probability(evidence->odds[i]))
+               : evidence->odds[i];
 }
 
-/* Raise a name towards the clearest one of the query, but not above it. */
-static double second_bonus(const struct ica_parsed_query *query,
-                           const struct ica_match_evidence *evidence, size_t term)
+/* The mean over the terms of the non-empty `mask`, where alternatives count as their best. A short
+ * query means each of its words, so there the weakest term weighs more. */
+static double terms_odds(const struct ica_parsed_query *query,
+                         const struct ica_match_evidence *evidence, uint32_t mask)
 {
-    double lead = 0;
-    for (size_t i = 0; i < query->n_terms && is_subject(&query->terms[term]); i++) {
-        if (has(evidence->seen, i) && is_subject(&query->terms[i])) {
-            lead = fmax(lead, evidence->odds[i] - evidence->odds[term]);
-        }
-    }
-    return fmin(lead, SECOND_BONUS);
-}
-
-static double term_chance(const struct ica_parsed_query *query,
-                          const struct ica_match_evidence *evidence, size_t i, bool is_shared)
-{
-    double bonus = SHARING_BONUS * is_shared + EXCLUDED_BONUS * query->terms[i].is_excluded +
-                   second_bonus(query, evidence, i);
-    double chance =
-        probability(evidence->odds[i] + bonus + INFERRED_BONUS * has(evidence->inferred_labels, i));
-    return has(evidence->given_labels, i) ? GIVEN_LABEL + (1 - GIVEN_LABEL) * chance : chance;
-}
-
-/* The chance that the terms in the non-empty `mask` all hold. They are not independent, so the
- * product is tempered. */
-static double all_hold(const struct ica_parsed_query *query,
-                       const struct ica_match_evidence *evidence, uint32_t mask)
-{
-    size_t n_groups = 0;
+    double odds[ICA_MAX_QUERY_WORDS];
+    size_t n = 0;
+    size_t n_names = 0;
     for (size_t i = 0; i < query->n_terms; i++) {
-        n_groups += has(mask, i) && (n_groups == 0 || !query->terms[i].is_alternative);
-    }
-    double product = 1;
-    double group = -1; /* the best of the alternatives so far */
-    for (size_t i = 0; i < query->n_terms; i++) {
-        if (!has(mask, i)) {
-            continue;
+        if (has(mask, i) && n > 0 && query->terms[i].is_alternative) {
+            odds[n - 1] = fmax(odds[n - 1], term_odds(evidence, i));
+        } else if (has(mask, i)) {
+            odds[n++] = term_odds(evidence, i);
+            n_names += !query->terms[i].is_modifier;
         }
-        if (group >= 0 && !query->terms[i].is_alternative) {
-            product *= group;
-            group = 0;
-        }
-        group = fmax(group, term_chance(query, evidence, i, n_groups > 1));
     }
-    return pow(product * group, 1 / sqrt((double)n_groups));
+    double mean = 0;
+    double weakest = MAX_ODDS;
+    for (size_t i = 0; i < n; i++) {
+        mean += odds[i] / (double)n;
+        weakest = fmin(weakest, odds[i]);
+    }
+    return mean + (weakest - mean) * 2 / (double)(n * n) + SHARING_BONUS * (n > 1) +
+           SECOND_BONUS * (n_names > 1);
 }
 
-/* The sentence counts half, and more the fewer terms the vocabulary knows. */
 static double image_odds(const struct ica_parsed_query *query,
                          const struct ica_match_evidence *evidence, uint32_t wanted)
 {
     uint32_t seen = wanted & evidence->seen;
-    if (!seen) {
-        return evidence->has_sentence ? evidence->sentence_odds - UNKNOWN_PENALTY : -MAX_ODDS;
+    if (!evidence->has_sentence) {
+        return seen ? terms_odds(query, evidence, seen) : -MAX_ODDS;
     }
-    double odds = log_odds(all_hold(query, evidence, seen));
-    double share = evidence->has_sentence ? 0.5 * count(seen) / count(wanted) : 1;
-    return share * odds + (1 - share) * evidence->sentence_odds;
+    if (!seen) {
+        return evidence->sentence_odds - UNKNOWN_PENALTY * evidence->may_be_nonsense;
+    }
+    double share = TERM_SHARE / count(wanted);
+    return share * terms_odds(query, evidence, seen) + (1 - share) * evidence->sentence_odds;
 }
 
 static bool has_number(const struct ica_parsed_query *query, uint32_t mask)
@@ -127,26 +115,26 @@ static double label_odds(const struct ica_parsed_query *query, uint32_t wanted, 
 
 static double score(const struct ica_parsed_query *query, const struct ica_match_evidence *evidence)
 {
-    uint32_t wanted = 0;
-    double allowed = 1;
+    uint32_t wanted = ica_query_terms(query, false);
+    double allowed = query->n_terms > 0;
     for (size_t i = 0; i < query->n_terms; i++) {
-        if (!query->terms[i].is_excluded) {
-            wanted |= UINT32_C(1) << i;
-        } else if (has(evidence->seen, i)) {
-            allowed *= 1 - term_chance(query, evidence, i, true);
+        if (has(evidence->seen & ~wanted, i)) {
+            allowed *= 1 - probability(evidence->odds[i] + EXCLUDED_BONUS);
         }
     }
     if (!wanted) {
-        return evidence->seen ? allowed : 0;
+        return allowed;
     }
-    uint32_t unseen = wanted & ~evidence->seen;
-    uint32_t labels = evidence->given_labels | evidence->inferred_labels;
-    double bonus = label_odds(query, wanted, unseen, labels);
-    double chance = probability(image_odds(query, evidence, wanted) + bonus);
-    /* A tag or description is the only evidence for a word that the image was not compared with. */
-    uint32_t trusted = evidence->given_labels | (evidence->has_sentence ? 0 : labels & unseen);
-    if ((wanted & ~trusted) == 0) {
-        chance = fmax(chance, GIVEN_LABEL + chance / 10); /* keeps the order of such images */
+    uint32_t unknown = 0;
+    for (size_t i = 0; i < query->n_terms; i++) {
+        unknown |= (uint32_t)(query->terms[i].entry == ICA_NO_TERM) << i;
+    }
+    uint32_t labels = evidence->given_labels | (evidence->inferred_labels & unknown);
+    double chance = probability(image_odds(query, evidence, wanted) +
+                                label_odds(query, wanted, wanted & ~evidence->seen, labels));
+    if ((wanted & ~labels & ~evidence->inferred_labels) == 0) {
+        double least = wanted & ~labels ? INFERRED_LABEL : GIVEN_LABEL;
+        chance = fmax(chance, least + chance / 10); /* keeps the order of such images */
     }
     return chance * allowed;
 }

@@ -11,16 +11,17 @@ struct ica_match_evidence {
     double odds[ICA_MAX_QUERY_WORDS]; /* their log-odds */
     bool has_sentence;                /* it was compared with the text encoder's embedding: */
     double sentence_odds;
+    bool may_be_nonsense; /* the encoder knows only English, and the vocabulary none of the words */
     uint32_t given_labels;    /* terms in labels that people gave */
     uint32_t inferred_labels; /* terms in labels that the program gave */
 };
 
-/* 0 to 1. All terms must hold, but one of alternatives is enough, and excluded ones must not. An
- * image whose given labels have every term matches whatever it shows. */
+/* 0 to 1. The more terms hold, the higher; one of alternatives is enough, and excluded ones must
+ * not hold. An image whose given labels have every term matches whatever it shows. */
 double ica_match_score(const struct ica_parsed_query *query,
                        const struct ica_match_evidence *evidence);
 
-/* The lowest score that matches, in a search whose best score is `best`. */
+/* The lowest score of a confident match, in a search whose best score is `best`. */
 double ica_match_cutoff(double best);
 
 #endif

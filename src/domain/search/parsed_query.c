@@ -13,6 +13,7 @@
 struct words {
     const struct ica_term_index *index;
     enum ica_language preferred;
+    const char *text;
     size_t n;
     struct ica_text_word items[ICA_MAX_QUERY_WORDS];
 };
@@ -110,8 +111,12 @@ static struct match match_longest(const struct words *words, size_t first,
                                   enum ica_language language)
 {
     struct match match = {0};
-    for (size_t n = ica_size_min(MAX_PHRASE_WORDS, words->n - first); n > 0 && !match.n_words;
-         n--) {
+    size_t n = 1; /* "dog -food" is not dog food */
+    while (n < ica_size_min(MAX_PHRASE_WORDS, words->n - first) &&
+           !ica_text_word_is_negated(words->text, &words->items[first + n])) {
+        n++;
+    }
+    for (; n > 0 && !match.n_words; n--) {
         match = match_phrase(words, first, n, language);
     }
     return match;
@@ -219,8 +224,8 @@ static void split(struct ica_parsed_query *out, const struct words *words, uint3
         }
         /* So does a setting, which brings its own preposition. */
         excludes &= !(is_adjacent && term.is_modifier && n > 1);
-        term.is_excluded = excludes;
-        term.is_alternative = offers_choice && !excludes && out->n_terms > 0;
+        term.is_excluded = excludes || ica_text_word_is_negated(words->text, &words->items[i]);
+        term.is_alternative = offers_choice && !term.is_excluded && out->n_terms > 0;
         term.is_adjacent = is_adjacent;
         modifiers[out->n_terms] = match.n_words ? match.modifier : ICA_NO_TERM;
         out->terms[out->n_terms++] = term;
@@ -252,7 +257,7 @@ static void prefer_modifiers_beside_names(struct ica_parsed_query *query,
 void ica_query_parse(struct ica_parsed_query *out, const struct ica_term_index *index,
                      const char *text, enum ica_language preferred)
 {
-    struct words words = {.index = index, .preferred = preferred};
+    struct words words = {.index = index, .preferred = preferred, .text = text};
     uint32_t modifiers[ICA_MAX_QUERY_WORDS] = {0};
     while (words.n < ICA_MAX_QUERY_WORDS && ica_text_next_word(&text, &words.items[words.n])) {
         words.n++;
@@ -267,4 +272,13 @@ void ica_query_parse(struct ica_parsed_query *out, const struct ica_term_index *
     for (; out->n_terms < words.n; out->n_terms++) { /* they may still be a file's name */
         out->terms[out->n_terms] = term_of(&words.items[out->n_terms], 1);
     }
+}
+
+uint32_t ica_query_terms(const struct ica_parsed_query *query, bool excluded)
+{
+    uint32_t terms = 0;
+    for (size_t i = 0; i < query->n_terms; i++) {
+        terms |= (uint32_t)(query->terms[i].is_excluded == excluded) << i;
+    }
+    return terms;
 }

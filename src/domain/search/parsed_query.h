@@ -20,7 +20,7 @@ struct ica_query_term {
     uint32_t setting; /* a second reading, see ica_query_find_settings(); or ICA_NO_TERM */
     bool is_modifier;
     bool is_corrected;   /* an unknown word, taken for a typo of `entry` */
-    bool is_excluded;    /* "without people" */
+    bool is_excluded;    /* "without people", "-people" */
     bool is_alternative; /* to the term before: "cats or dogs" */
     bool is_adjacent;    /* to the term before, with no stop word between them */
     bool is_foreign;     /* found in another language than the query's */
@@ -39,5 +39,8 @@ struct ica_parsed_query {
  * exactly one known word is corrected. */
 void ica_query_parse(struct ica_parsed_query *out, const struct ica_term_index *index,
                      const char *text, enum ica_language preferred);
+
+/* A bit for each term that is excluded, or for each that is not. */
+uint32_t ica_query_terms(const struct ica_parsed_query *query, bool excluded);
 
 #endif

@@ -3,10 +3,10 @@
 
 #include <math.h>
 
-#include "domain/vectors/dot.h"
 #include "domain/vectors/unit_length.h"
 
 #define EXCLUDED_WEIGHT (-0.3) /* at full weight, candidates would be the term's opposite */
+#define MAX_SHORT_QUERY 3      /* terms; the embedding of a longer text needs no help from them */
 
 /* Flag the entries that an image may show if it matches: those of `entry` and of the wanted terms,
  * and everything narrower or broader. They are no rivals. NULL when memory is short. */
@@ -53,9 +53,11 @@ enum ica_status ica_query_evidence_init(struct ica_query_evidence *out,
                                         struct ica_error *err)
 {
     *out = (struct ica_query_evidence){.source = *source, .query = query};
+    bool needs_terms =
+        !sentence || __builtin_popcount(ica_query_terms(query, false)) <= MAX_SHORT_QUERY;
     ica_evidence_source_init(&out->source);
     for (size_t i = 0, n = 0; i < query->n_terms && n < ICA_MAX_SEEN_TERMS; i++) {
-        if (query->terms[i].entry != ICA_NO_TERM) {
+        if (query->terms[i].entry != ICA_NO_TERM && (needs_terms || query->terms[i].is_excluded)) {
             out->terms[i] = make(out, query->terms[i].entry, NULL);
             uint32_t setting = query->terms[i].setting;
             out->settings[i] = setting != ICA_NO_TERM ? make(out, setting, NULL) : NULL;
@@ -70,30 +72,30 @@ void ica_query_evidence_weigh(const struct ica_query_evidence *evidence,
                               enum ica_embedding_space space, const float *embedding,
                               struct ica_match_evidence *out)
 {
-    double length = sqrt(ica_dot(embedding, embedding, ica_evidence_dim(&evidence->source, space)));
-    if (!(length > 0)) {
+    const struct ica_weighed_image image = ica_evidence_image(&evidence->source, space, embedding);
+    if (!(image.length > 0)) {
         return;
     }
     for (size_t i = 0; i < evidence->query->n_terms; i++) {
         if (evidence->terms[i]) {
             out->seen |= UINT32_C(1) << i;
-            out->odds[i] = ica_term_evidence_odds(evidence->terms[i], space, embedding, length);
+            out->odds[i] = ica_term_evidence_odds(evidence->terms[i], &image);
         }
         if (evidence->settings[i]) {
-            out->odds[i] = fmax(out->odds[i], ica_term_evidence_odds(evidence->settings[i], space,
-                                                                     embedding, length));
+            out->odds[i] =
+                fmax(out->odds[i], ica_term_evidence_odds(evidence->settings[i], &image));
         }
     }
     if (evidence->sentence) {
         out->has_sentence = true;
-        out->sentence_odds = ica_term_evidence_odds(evidence->sentence, space, embedding, length);
+        out->sentence_odds = ica_term_evidence_odds(evidence->sentence, &image);
     }
 }
 
 bool ica_query_evidence_direction(const struct ica_query_evidence *evidence,
                                   enum ica_embedding_space space, float *out)
 {
-    double sentence_weight = 1;
+    double sentence_weight = 0;
     for (size_t i = 0; i < evidence->query->n_terms; i++) {
         bool is_excluded = evidence->query->terms[i].is_excluded;
         if (evidence->settings[i]) {

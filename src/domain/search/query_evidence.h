@@ -6,7 +6,7 @@
 #include "domain/search/match_score.h"
 #include "domain/search/term_evidence.h"
 
-#define ICA_MAX_SEEN_TERMS 8 /* further ones count only in the sentence and in labels */
+#define ICA_MAX_SEEN_TERMS 12 /* further ones count only in the sentence and in labels */
 
 /* Starts all zero, and must not move. Read-only once initialised. */
 struct ica_query_evidence {

@@ -44,6 +44,7 @@ static char separator_of(struct gap gap)
 
 void ica_query_words_split(struct ica_query_words *out, const char *text)
 {
+    const char *whole = text;
     bool is_quoted = false;
     for (out->n = 0; out->n < ICA_MAX_QUERY_WORDS; out->n++) {
         struct ica_query_word *word = &out->items[out->n];
@@ -54,6 +55,7 @@ void ica_query_words_split(struct ica_query_words *out, const char *text)
         gap.size = (size_t)(word->text.typed - gap.bytes);
         is_quoted ^= count_quotes(gap) % 2 == 1;
         word->is_quoted = is_quoted;
+        word->is_negated = ica_text_word_is_negated(whole, &word->text);
         word->separator = separator_of(gap);
         word->is_joined = out->n > 0 && !has_space(gap) && word->separator != ',';
     }

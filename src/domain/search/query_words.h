@@ -13,6 +13,7 @@ struct ica_query_word {
     char separator;
     bool is_joined; /* no space or comma precedes it: "2024" in "IMG_2024" */
     bool is_quoted;
+    bool is_negated; /* by a minus sign */
 };
 
 struct ica_query_words {

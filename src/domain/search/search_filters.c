@@ -3,6 +3,11 @@
 
 #include <stdlib.h>
 
+const char *const ica_match_names[ICA_N_MATCHES] = {"confident", "unfiltered", "weak"};
+
+const struct ica_choice ica_search_reaches[] = {
+    {"false", ICA_REACH_CONFIDENT}, {"true", ICA_REACH_ALL}, {"auto", ICA_REACH_AUTO}, {0}};
+
 const char *ica_filter_kind_name(enum ica_filter_kind kind)
 {
     return kind == ICA_FILTER_DATE ? "date" : "place";

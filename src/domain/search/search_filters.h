@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The dates and places of a search text, as its answer reports them. */
+/* What the answer to a search reports about the dates and places of its text, and about its hits.
+ */
 #ifndef ICA_DOMAIN_SEARCH_SEARCH_FILTERS_H
 #define ICA_DOMAIN_SEARCH_SEARCH_FILTERS_H
 
 #include <stddef.h>
 
+#include "base/choice.h"
+
 #define ICA_MAX_SEARCH_FILTERS 8 /* further dates and places stay ordinary words */
+#define ICA_MAX_SEARCH_OFFSET  1000000
 
 enum ica_filter_kind { ICA_FILTER_DATE, ICA_FILTER_PLACE };
 
@@ -26,6 +30,27 @@ struct ica_search_filters {
     char *content;    /* owned; the other words; "" if the images are only listed by date */
     size_t n_passing; /* images that pass all filters */
 };
+
+/* Hits are listed in this order. */
+enum ica_match {
+    ICA_MATCH_CONFIDENT,
+    ICA_MATCH_UNFILTERED, /* it matches the words, but not a date or place: ICA_FILTER_UNDECIDED */
+    ICA_MATCH_WEAK,
+    ICA_N_MATCHES,
+};
+
+/* "confident", "unfiltered", "weak" */
+extern const char *const ica_match_names[ICA_N_MATCHES];
+
+/* Which hits a caller wants. */
+enum ica_search_reach {
+    ICA_REACH_CONFIDENT,
+    ICA_REACH_ALL,
+    ICA_REACH_AUTO, /* unfiltered ones too, and weak ones if there are no others */
+};
+
+/* "false", "true", "auto": the values of the parameter `weaker`. */
+extern const struct ica_choice ica_search_reaches[];
 
 /* "date" or "place". Static. */
 const char *ica_filter_kind_name(enum ica_filter_kind kind);

@@ -22,6 +22,9 @@ static const struct weights {
     [ICA_SPACE_DEFAULT_MODEL] = {44, 61, -40, -57, -139, 0.35, -3.2},
 };
 
+/* A whole text is ranked by its cosine, less a little for images that are close to every text. */
+static const struct weights sentence_weights = {.term = 98, .mean = -22, .constant = -8.6};
+
 size_t ica_evidence_dim(const struct ica_evidence_source *source, enum ica_embedding_space space)
 {
     return space == ICA_SPACE_SIGLIP ? source->vocabulary->dim : source->vocabulary->projection.dim;
@@ -227,7 +230,7 @@ static void init_entry(struct ica_term_evidence *out, struct ica_evidence_source
 void ica_term_evidence_init(struct ica_term_evidence *out, struct ica_evidence_source *source,
                             uint32_t entry, const float *sentence, const bool related[])
 {
-    *out = (struct ica_term_evidence){.source = source};
+    *out = (struct ica_term_evidence){.source = source, .is_sentence = entry == ICA_NO_TERM};
     out->probes[ICA_SPACE_SIGLIP][TERM].weights = sentence;
     out->probes[ICA_SPACE_SIGLIP][MEAN].weights = source->mean;
     if (entry != ICA_NO_TERM) {
@@ -236,9 +239,9 @@ void ica_term_evidence_init(struct ica_term_evidence *out, struct ica_evidence_s
     if (source->memory.failed) {
         return;
     }
-    choose_rivals(out,
-                  entry == ICA_NO_TERM ? ICA_ENTRY_NAME : source->vocabulary->entries[entry].kind,
-                  related);
+    if (!out->is_sentence) {
+        choose_rivals(out, source->vocabulary->entries[entry].kind, related);
+    }
     if (source->projects) {
         pull_back(out, source);
     }
@@ -252,32 +255,42 @@ static double apply(const struct ica_probe *probe, const float *embedding, size_
     return ica_dot(probe->weights, embedding, dim) / length + probe->offset;
 }
 
-/* About the logarithm of the probability of the term's classes. */
-static double class_evidence(const struct ica_term_evidence *evidence, const float *embedding,
-                             double length)
+struct ica_weighed_image ica_evidence_image(const struct ica_evidence_source *source,
+                                            enum ica_embedding_space space, const float *embedding)
 {
-    const struct ica_weight_rows *everyday = evidence->source->everyday;
+    size_t dim = ica_evidence_dim(source, space);
+    const struct ica_weight_rows *everyday = space == ICA_SPACE_SIGLIP ? NULL : source->everyday;
+    struct ica_weighed_image image = {space, embedding, sqrt(ica_dot(embedding, embedding, dim)),
+                                      1};
+    for (size_t i = 0; everyday && i < everyday->n && image.length > 0; i++) {
+        const struct ica_probe row = {everyday->weights + i * dim, everyday->biases[i]};
+        image.all_classes += exp(apply(&row, embedding, dim, image.length));
+    }
+    return image;
+}
+
+/* About the logarithm of the probability of the term's classes. */
+static double class_evidence(const struct ica_term_evidence *evidence,
+                             const struct ica_weighed_image *image)
+{
     double wanted = 0;
-    double all = 1; /* ImageNet's classes together */
     for (size_t i = 0; i < evidence->n_classes; i++) {
-        wanted += exp(apply(&evidence->classes[i], embedding, everyday->dim, length));
+        wanted += exp(apply(&evidence->classes[i], image->embedding,
+                            evidence->source->everyday->dim, image->length));
     }
-    for (size_t i = 0; i < everyday->n; i++) {
-        const struct ica_probe row = {everyday->weights + i * everyday->dim, everyday->biases[i]};
-        all += exp(apply(&row, embedding, everyday->dim, length));
-    }
-    return fmax(log(wanted / all), LEAST_CLASS_EVIDENCE) - NEUTRAL_CLASS_EVIDENCE;
+    return fmax(log(wanted / image->all_classes), LEAST_CLASS_EVIDENCE) - NEUTRAL_CLASS_EVIDENCE;
 }
 
 double ica_term_evidence_odds(const struct ica_term_evidence *evidence,
-                              enum ica_embedding_space space, const float *embedding, double length)
+                              const struct ica_weighed_image *image)
 {
-    const struct weights *w = &weights[space];
+    enum ica_embedding_space space = image->space;
+    const struct weights *w = evidence->is_sentence ? &sentence_weights : &weights[space];
     size_t dim = ica_evidence_dim(evidence->source, space);
     size_t first_rival = FIRST_NARROWER + evidence->n_narrower;
     double cosines[ICA_MAX_PROBES] = {0};
     for (size_t i = 0; i < first_rival + evidence->n_rivals; i++) {
-        cosines[i] = apply(&evidence->probes[space][i], embedding, dim, length);
+        cosines[i] = apply(&evidence->probes[space][i], image->embedding, dim, image->length);
     }
     double narrower = cosines[TERM];
     for (size_t i = FIRST_NARROWER; i < first_rival; i++) {
@@ -290,7 +303,7 @@ double ica_term_evidence_odds(const struct ica_term_evidence *evidence,
     bool has_classes = evidence->n_classes > 0 && space == ICA_SPACE_DEFAULT_MODEL;
     return w->term * cosines[TERM] + w->narrower * narrower + w->mean * cosines[MEAN] +
            w->rivals * log(rivals) / SHARPNESS + w->bias * evidence->bias + w->constant +
-           (has_classes ? w->classes * class_evidence(evidence, embedding, length) : 0);
+           (has_classes ? w->classes * class_evidence(evidence, image) : 0);
 }
 
 static void add_mean(float *sum, const struct ica_probe probes[], size_t n, double weight,
@@ -305,7 +318,7 @@ static void add_mean(float *sum, const struct ica_probe probes[], size_t n, doub
 void ica_term_evidence_add_direction(const struct ica_term_evidence *evidence,
                                      enum ica_embedding_space space, double weight, float *sum)
 {
-    const struct weights *w = &weights[space];
+    const struct weights *w = evidence->is_sentence ? &sentence_weights : &weights[space];
     const struct ica_probe *probes = evidence->probes[space];
     size_t dim = ica_evidence_dim(evidence->source, space);
     size_t n_narrower = evidence->n_narrower;

@@ -47,6 +47,7 @@ struct ica_term_evidence {
     const struct ica_evidence_source *source;
     /* The term, the mean, the narrower names, the rivals */
     struct ica_probe probes[ICA_SPACE_COUNT][ICA_MAX_PROBES];
+    bool is_sentence; /* it has no narrower names and no rivals */
     size_t n_narrower;
     size_t n_rivals;
     double bias;               /* how much more generic it is than other entries of its kind */
@@ -66,10 +67,20 @@ void ica_evidence_source_init(struct ica_evidence_source *source);
 void ica_term_evidence_init(struct ica_term_evidence *out, struct ica_evidence_source *source,
                             uint32_t entry, const float *sentence, const bool related[]);
 
-/* `length` > 0 is that of `embedding`. */
+/* What all terms need to know of an image. */
+struct ica_weighed_image {
+    enum ica_embedding_space space;
+    const float *embedding; /* borrowed */
+    double length;
+    double all_classes; /* the sum of their odds, in which ImageNet's together count 1 */
+};
+
+struct ica_weighed_image ica_evidence_image(const struct ica_evidence_source *source,
+                                            enum ica_embedding_space space, const float *embedding);
+
+/* The image's length must be above 0. */
 double ica_term_evidence_odds(const struct ica_term_evidence *evidence,
-                              enum ica_embedding_space space, const float *embedding,
-                              double length);
+                              const struct ica_weighed_image *image);
 
 /* Add the direction in which the log-odds grow, times `weight`, to `sum`. */
 void ica_term_evidence_add_direction(const struct ica_term_evidence *evidence,

@@ -12,6 +12,7 @@
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/collection_routes.h"
+#include "http/collections/image_parameters.h"
 
 #include "http/replies/failure.h"
 #include "http/replies/json_reply.h"
@@ -25,106 +26,37 @@ static const char no_image[] = "Image not found in this collection.";
 /* ---- GET /v1/collections/{id}/images and /issues --------------------------------------------- */
 
 struct images_parameters {
+    struct ica_http_image_parameters shared;
     struct ica_http_page page;
-    uint64_t grouping;
-    struct ica_image_filter filter;
-    const char *group;                    /* a number, or "none" */
-    int64_t group_id;                     /* of it */
-    uint64_t max_size;                    /* bytes */
-    const char *near;                     /* "41.38,2.17" */
-    double place[2];                      /* of it: latitude and longitude */
-    const char *images;                   /* "12,15" */
-    int64_t numbers[ICA_MAX_HTTP_IMAGES]; /* of it */
-    const char *flag;                     /* "blurred,dark", or "any" */
-    int has_problem;
-    int has_facets;
-    enum ica_language language; /* of place names */
+    const char *images; /* "12,15" */
+    int64_t numbers[ICA_MAX_HTTP_IMAGES];
 };
 
-#define MAX_SIZE     1e15 /* bytes */
-#define INTO(member) .offset = offsetof(struct images_parameters, member)
-
-/* clang-format off */
 static const struct ica_option images_options[] = {
     ICA_HTTP_PAGE_OPTIONS(struct images_parameters, page, "100", 10000),
-    {.name = "grouping", .type = ICA_OPTION_NUMBER, INTO(grouping),
-     .fallback = "0", .min = 0, .max = 1000000},
-    {.name = "group", .type = ICA_OPTION_TEXT, INTO(group)},
-    {.name = "theme", .type = ICA_OPTION_TEXT, INTO(filter.theme)},
-    {.name = "tag", .type = ICA_OPTION_TEXT, INTO(filter.tag)},
-    {.name = "name", .type = ICA_OPTION_TEXT, INTO(filter.name)},
-    {.name = "folder", .type = ICA_OPTION_TEXT, INTO(filter.folder)},
-    {.name = "min_size", .type = ICA_OPTION_NUMBER, INTO(filter.min_size_bytes), .fallback = "0", .min = 0, .max = MAX_SIZE},
-    {.name = "max_size", .type = ICA_OPTION_NUMBER, INTO(max_size), .fallback = "1000000000000000", .min = 0, .max = MAX_SIZE},
-    {.name = "taken_from", .type = ICA_OPTION_TEXT, INTO(filter.taken_from)},
-    {.name = "taken_to", .type = ICA_OPTION_TEXT, INTO(filter.taken_to)},
-    {.name = "camera", .type = ICA_OPTION_TEXT, INTO(filter.camera)},
-    {.name = "colour", .type = ICA_OPTION_TEXT, INTO(filter.colour)},
-    {.name = "place", .type = ICA_OPTION_TEXT, INTO(filter.place)},
-    {.name = "language", .type = ICA_OPTION_CHOICE, INTO(language),
-     .fallback = "en", .choices = ica_languages},
-    {.name = "near", .type = ICA_OPTION_TEXT, INTO(near)},
-    {.name = "flag", .type = ICA_OPTION_TEXT, INTO(flag)},
-    {.name = "images", .type = ICA_OPTION_TEXT, INTO(images)},
-    {.name = "problem", .type = ICA_OPTION_CHOICE, INTO(has_problem),
-     .fallback = "false", .choices = ica_http_truths},
-    {.name = "facets", .type = ICA_OPTION_CHOICE, INTO(has_facets),
-     .fallback = "false", .choices = ica_http_truths},
+    {.name = "images",
+     .type = ICA_OPTION_TEXT,
+     .offset = offsetof(struct images_parameters, images)},
 };
-/* clang-format on */
 
 #define N_ROWS(table) (sizeof(table) / sizeof *(table))
 
-/* Any other text names a group that does not exist. */
-static int64_t read_group(const char *text)
+/* False if the request is refused. */
+static bool read_parameters(struct ica_http_request *request, struct images_parameters *wanted)
 {
-    uint64_t id;
-    if (strcmp(text, "none") == 0) {
-        return ICA_NO_CLUSTER;
-    }
-    return ica_text_parse_uint(text, 0, INT64_MAX, &id) ? (int64_t)id : INT64_MIN;
-}
-
-/* "41.38,2.17" */
-static bool read_place(const char *text, double place[2])
-{
-    char latitude[32];
-    const char *comma = strchr(text, ',');
-    if (!comma || (size_t)(comma - text) >= sizeof latitude) {
+    struct ica_image_filter *filter = &wanted->shared.filter;
+    if (!ica_http_image_parameters_read(request, images_options, N_ROWS(images_options),
+                                        &wanted->shared)) {
         return false;
     }
-    (void)snprintf(latitude, sizeof latitude, "%.*s", (int)(comma - text), text);
-    return ica_text_parse_double(latitude, -90, 90, &place[0]) &&
-           ica_text_parse_double(comma + 1, -180, 180, &place[1]);
-}
-
-/* Complete the filter; false if the request is refused. */
-static bool read_filter(struct ica_http_request *request, struct images_parameters *wanted)
-{
-    struct ica_image_filter *filter = &wanted->filter;
     if (wanted->images &&
         !ica_http_read_images(wanted->images, wanted->numbers, &filter->n_numbers)) {
         ica_http_refuse_field(request, "images",
                               "\"images\" must list up to 100 image numbers, such as 12,15.");
         return false;
     }
-    if (wanted->near && !read_place(wanted->near, wanted->place)) {
-        ica_http_refuse_field(
-            request, "near",
-            "\"near\" must be a latitude and a longitude in degrees, such as 41.38,2.17.");
-        return false;
-    }
-    if (wanted->flag && !ica_quality_read_flags(wanted->flag, &filter->flags)) {
-        ica_http_refuse_field(request, "flag", "\"flag\" must be " ICA_FLAGS_SYNTAX ".");
-        return false;
-    }
-    wanted->group_id = wanted->group ? read_group(wanted->group) : 0;
-    filter->group = wanted->group ? &wanted->group_id : NULL;
     filter->numbers = wanted->images ? wanted->numbers : NULL;
-    filter->near = wanted->near ? wanted->place : NULL;
-    filter->max_size_bytes = wanted->max_size < (uint64_t)MAX_SIZE ? &wanted->max_size : NULL;
-    filter->has_problem = wanted->has_problem;
-    return true;
+    return ica_http_image_parameters_find_copies(request, &wanted->shared);
 }
 
 struct image_page {
@@ -199,9 +131,10 @@ static enum ica_status add_issue_counts(struct ica_collection_queries *queries,
     return failed ? ica_error_nomem(err, "the answer") : status;
 }
 
-static enum MHD_Result reply_list(struct ica_http_request *request, bool lists_issues)
+static enum MHD_Result reply_page(struct ica_http_request *request,
+                                  const struct ica_http_page *page,
+                                  const struct ica_http_image_parameters *wanted, bool lists_issues)
 {
-    struct images_parameters wanted = {.filter.flags = lists_issues ? ICA_ALL_FLAGS : 0};
     struct ica_found_grouping grouping;
     struct ica_error error = {0};
     char position[ICA_MAX_HTTP_POSITION];
@@ -209,11 +142,9 @@ static enum MHD_Result reply_list(struct ica_http_request *request, bool lists_i
     uint64_t after = 0;
     json_t *answer = NULL;
     (void)snprintf(list, sizeof list, "%s/images", ica_http_path_part(&request->parts, "id"));
-    bool is_valid =
-        ica_http_parameters_read(request, images_options, N_ROWS(images_options), &wanted) &&
-        read_filter(request, &wanted) && ica_http_page_begin(request, &wanted.page, list, position);
+    bool is_valid = ica_http_page_begin(request, page, list, position);
     struct ica_collection_queries *queries =
-        is_valid ? ica_http_open_grouping(request, wanted.grouping, &grouping) : NULL;
+        is_valid ? ica_http_open_grouping(request, wanted->grouping, &grouping) : NULL;
     if (!queries) {
         return ica_http_reply_problem(request);
     }
@@ -224,21 +155,31 @@ static enum MHD_Result reply_list(struct ica_http_request *request, bool lists_i
     struct ica_number_list fine = {0};
     enum ica_status status =
         lists_issues ? ica_lookup_marked(queries, NULL, &fine, &error) : ICA_OK;
-    wanted.filter.except = fine.items;
-    wanted.filter.n_except = fine.n;
-    const struct ica_image_query query = {
-        .grouping = grouping.id,
-        .filter = wanted.filter,
-        .after = (int64_t)after,
-        .limit = (size_t)wanted.page.limit + 1}; /* one more shows that there is a next page */
+    struct ica_image_query query = {.grouping = grouping.id,
+                                    .filter = wanted->filter,
+                                    .after = (int64_t)after,
+                                    .limit = (size_t)page->limit +
+                                             1}; /* one more shows that there is a next page */
+    query.filter.except = fine.items;
+    query.filter.n_except = fine.n;
     status = status ? status
-                    : list_images(queries, &query, wanted.has_facets, wanted.language, list,
+                    : list_images(queries, &query, wanted->has_facets, wanted->language, list,
                                   &answer, &error);
     if (!status && lists_issues) {
         status = add_issue_counts(queries, query, answer, &error);
     }
     free(fine.items);
     return ica_http_reply_queried(request, queries, answer, status, &error);
+}
+
+static enum MHD_Result reply_list(struct ica_http_request *request, bool lists_issues)
+{
+    struct images_parameters wanted = {.shared.filter.flags = lists_issues ? ICA_ALL_FLAGS : 0};
+    enum MHD_Result answer = read_parameters(request, &wanted)
+                                 ? reply_page(request, &wanted.page, &wanted.shared, lists_issues)
+                                 : ica_http_reply_problem(request);
+    free(wanted.shared.copies.items);
+    return answer;
 }
 
 enum MHD_Result ica_http_images_reply(struct ica_http_request *request)

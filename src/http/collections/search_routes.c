@@ -9,6 +9,7 @@
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/collection_routes.h"
+#include "http/collections/image_parameters.h"
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
 #include "http/request/parameters.h"
@@ -53,94 +54,120 @@ static enum ica_status keep_image(void *context, const struct ica_collection_ima
                : ICA_OK;
 }
 
-/* Hits that were removed meanwhile are left out. */
-static json_t *ranked_json(const json_t *by_number, const struct ica_vector_hit hits[], size_t n)
-{
-    json_t *list = json_array();
-    for (size_t i = 0; i < n; i++) {
-        char key[NUMBER_SIZE];
-        (void)snprintf(key, sizeof key, "%lld", (long long)hits[i].image);
-        json_t *image = json_incref(json_object_get(by_number, key));
-        list = image ? ica_http_json_append(list, with_score(image, hits[i].score)) : list;
-    }
-    return list;
-}
+struct search_parameters {
+    struct ica_http_image_parameters shared;
+    uint64_t offset;
+    uint64_t limit;
+    const char *images; /* "12,15" */
+    struct ica_collection_query query;
+};
 
-static json_t *answer_json(const json_t *by_number, const struct ica_collection_hits *hits)
+/* Hits that were removed meanwhile are left out. */
+static json_t *answer_json(const json_t *by_number, const struct ica_collection_hits *hits,
+                           size_t first)
 {
+    json_t *images = json_array();
     json_t *unknown = json_array();
+    for (size_t i = first; i < hits->n; i++) {
+        char key[NUMBER_SIZE];
+        (void)snprintf(key, sizeof key, "%lld", (long long)hits->items[i].image);
+        json_t *image =
+            with_score(json_incref(json_object_get(by_number, key)), hits->items[i].score);
+        if (image && hits->matches) {
+            (void)json_object_set_new(image, "match",
+                                      json_string(ica_match_names[hits->matches[i]]));
+        }
+        images = image ? ica_http_json_append(images, image) : images;
+    }
     for (size_t i = 0; i < hits->n_unknown_words; i++) {
         unknown = ica_http_json_append(unknown, json_string(hits->unknown_words[i]));
     }
-    json_t *answer =
-        json_pack("{s:o, s:o, s:I}", "images", ranked_json(by_number, hits->items, hits->n),
-                  "unknown_words", unknown, "pending", (json_int_t)hits->n_pending);
+    json_t *answer = json_pack("{s:o, s:o, s:I, s:b, s:b}", "images", images, "unknown_words",
+                               unknown, "pending", (json_int_t)hits->n_pending, "has_more",
+                               hits->has_more, "has_weaker", hits->has_weaker);
     return ica_json_with_search_filters(answer, &hits->filters);
 }
 
 static enum MHD_Result reply_images(struct ica_http_request *request,
                                     const struct ica_collection_hits *hits,
-                                    enum ica_language language)
+                                    const struct search_parameters *wanted)
 {
-    size_t n = hits->n;
+    size_t first = ica_size_min((size_t)wanted->offset, hits->n);
+    size_t n = hits->n - first;
     struct ica_found_grouping grouping;
     struct ica_error error = {0};
-    struct ica_collection_queries *queries = ica_http_open_grouping(request, 0, &grouping);
+    struct ica_collection_queries *queries =
+        ica_http_open_grouping(request, wanted->shared.grouping, &grouping);
     if (!queries) {
         return ica_http_reply_problem(request);
     }
     int64_t *numbers = ica_array_new(n, sizeof *numbers);
     for (size_t i = 0; i < n && numbers; i++) {
-        numbers[i] = hits->items[i].image;
+        numbers[i] = hits->items[first + i].image;
     }
     const struct ica_image_query query = {
         .grouping = grouping.id, .filter = {.numbers = numbers, .n_numbers = n}, .limit = n};
-    json_t *by_number = json_object();
-    enum ica_status status =
-        numbers ? queries->ops->images(queries, &query, keep_image,
-                                       &(struct kept_images){by_number, language}, &error)
-                : ica_error_nomem(&error, "the answer");
-    json_t *answer = answer_json(by_number, hits);
-    json_decref(by_number);
+    struct kept_images kept = {json_object(), wanted->shared.language};
+    enum ica_status status = numbers
+                                 ? queries->ops->images(queries, &query, keep_image, &kept, &error)
+                                 : ica_error_nomem(&error, "the answer");
+    json_t *answer = answer_json(kept.by_number, hits, first);
+    if (!status && wanted->shared.has_facets) {
+        struct ica_facets facets = {.language = kept.language};
+        status = queries->ops->count(queries, &query, &n, &facets, &error);
+        ica_facets_sort(&facets);
+        (void)json_object_set_new(answer, "facets", ica_http_facets_json(&facets));
+        ica_facets_clear(&facets);
+    }
+    json_decref(kept.by_number);
     free(numbers);
     return ica_http_reply_queried(request, queries, answer, status, &error);
 }
 
-/* The queries are opened after the search, which may have to load the embeddings. */
+/* No queries stay open during the search, which may have to load the embeddings. */
 static enum MHD_Result reply_hits(struct ica_http_request *request, const char *id,
-                                  const struct ica_collection_query *query)
+                                  struct search_parameters *wanted)
 {
+    struct ica_found_grouping grouping;
+    struct ica_collection_queries *queries =
+        ica_http_image_parameters_find_copies(request, &wanted->shared)
+            ? ica_http_open_grouping(request, wanted->shared.grouping, &grouping)
+            : NULL;
+    if (!queries) {
+        free(wanted->shared.copies.items);
+        return ica_http_reply_problem(request);
+    }
+    ica_collection_queries_close(queries);
     struct ica_error error = {0};
     struct ica_collection_hits hits = {0};
-    enum ica_status status =
-        ica_collection_search(request->service->config.collections, id, query, NULL, &hits, &error);
+    struct ica_collection_query query = wanted->query;
+    query.among =
+        &(struct ica_image_query){.grouping = grouping.id, .filter = wanted->shared.filter};
+    query.language = wanted->shared.language;
+    query.limit = (size_t)(wanted->offset + wanted->limit);
+    enum ica_status status = ica_collection_search(request->service->config.collections, id, &query,
+                                                   NULL, &hits, &error);
     enum MHD_Result answer = status ? ica_http_reply_collection_failure(request, &error)
-                                    : reply_images(request, &hits, query->language);
+                                    : reply_images(request, &hits, wanted);
     ica_collection_hits_clear(&hits);
+    free(wanted->shared.copies.items);
     return answer;
 }
 
 /* ---- GET /v1/collections/{id}/search --------------------------------------------------------- */
 
-struct search_parameters {
-    const char *text;
-    enum ica_language language;
-    const char *images; /* "12,15" */
-    const char *filter;
-    uint64_t limit;
-    double threshold;
-};
-
 #define INTO(member) .offset = offsetof(struct search_parameters, member)
 
 /* clang-format off */
 static const struct ica_option search_options[] = {
-    {.name = "text", .type = ICA_OPTION_TEXT, INTO(text)},
-    {.name = "language", .type = ICA_OPTION_CHOICE, INTO(language), .fallback = "en", .choices = ica_languages},
+    /* A search by embedding takes only the first; the others are in its body. */
+    {.name = "offset", .type = ICA_OPTION_NUMBER, INTO(offset), .fallback = "0", .min = 0, .max = ICA_MAX_SEARCH_OFFSET},
+    {.name = "text", .type = ICA_OPTION_TEXT, INTO(query.words)},
+    {.name = "weaker", .type = ICA_OPTION_CHOICE, INTO(query.reach), .fallback = "false", .choices = ica_search_reaches},
     {.name = "images", .type = ICA_OPTION_TEXT, INTO(images)},
-    {.name = "filter", .type = ICA_OPTION_TEXT, INTO(filter)},
+    {.name = "filter", .type = ICA_OPTION_TEXT, INTO(query.filter)},
     {.name = "limit", .type = ICA_OPTION_NUMBER, INTO(limit), .fallback = "20", .min = 1, .max = MAX_HITS},
-    {.name = "threshold", .type = ICA_OPTION_REAL, INTO(threshold), .fallback = "-1", .min = -1, .max = 1},
+    {.name = "threshold", .type = ICA_OPTION_REAL, INTO(query.threshold), .fallback = "-1", .min = -1, .max = 1},
 };
 /* clang-format on */
 
@@ -151,30 +178,26 @@ enum MHD_Result ica_http_collection_search_reply(struct ica_http_request *reques
     struct search_parameters wanted = {0};
     int64_t images[ICA_MAX_HTTP_IMAGES];
     struct ica_collection collection;
-    if (!ica_http_parameters_read(request, search_options, N_ROWS(search_options), &wanted) ||
+    if (!ica_http_image_parameters_read(request, search_options, N_ROWS(search_options),
+                                        &wanted.shared) ||
         !ica_http_find_collection(request, &collection)) {
         return ica_http_reply_problem(request);
     }
-    struct ica_collection_query query = {.words = wanted.text,
-                                         .language = wanted.language,
-                                         .images = images,
-                                         .filter = wanted.filter,
-                                         .limit = (size_t)wanted.limit,
-                                         .threshold = wanted.threshold};
-    if (!wanted.text == !wanted.images ||
-        (wanted.images && !ica_http_read_images(wanted.images, images, &query.n_images))) {
+    wanted.query.images = images;
+    if (!wanted.query.words == !wanted.images ||
+        (wanted.images && !ica_http_read_images(wanted.images, images, &wanted.query.n_images))) {
         ica_http_refuse_field(request, "images",
                               "Give either \"text\" for a text search, or \"images\" with up to "
                               "100 image numbers, such as 12,15, to find similar images.");
         return ica_http_reply_problem(request);
     }
-    if (wanted.text && wanted.filter) {
+    if (wanted.query.words && wanted.query.filter) {
         ica_http_refuse_field(request, "filter",
                               "\"filter\" goes with \"images\". In a text search, put dates and "
                               "places into \"text\".");
         return ica_http_reply_problem(request);
     }
-    return reply_hits(request, collection.id, &query);
+    return reply_hits(request, collection.id, &wanted);
 }
 
 /* ---- POST /v1/collections/{id}/search -------------------------------------------------------- */
@@ -202,21 +225,22 @@ static float *read_vector(struct ica_http_members *members, size_t *n)
 
 enum MHD_Result ica_http_vector_search_reply(struct ica_http_request *request)
 {
-    uint64_t limit = 20;
     char filter[MAX_FILTER + 1];
-    struct ica_collection_query query = {.threshold = -1};
+    struct search_parameters wanted = {.limit = 20, .query.threshold = -1};
     struct ica_http_members members = ica_http_members_of(request);
     ica_http_members_need(&members, "vector");
-    (void)ica_http_member_size(&members, "limit", 1, MAX_HITS, &limit);
-    (void)ica_http_member_real(&members, "threshold", -1, 1, &query.threshold);
-    query.filter = ica_http_member_text(&members, "filter", filter, sizeof filter) ? filter : NULL;
-    float *vector = members.is_refused ? NULL : read_vector(&members, &query.n_vector);
+    (void)ica_http_member_size(&members, "limit", 1, MAX_HITS, &wanted.limit);
+    (void)ica_http_member_real(&members, "threshold", -1, 1, &wanted.query.threshold);
+    wanted.query.filter =
+        ica_http_member_text(&members, "filter", filter, sizeof filter) ? filter : NULL;
+    float *vector = members.is_refused ? NULL : read_vector(&members, &wanted.query.n_vector);
     struct ica_collection collection;
-    bool is_good = ica_http_members_end(&members) && ica_http_find_collection(request, &collection);
-    query.vector = vector;
-    query.limit = (size_t)limit;
+    bool is_good = ica_http_members_end(&members) &&
+                   ica_http_image_parameters_read(request, search_options, 1, &wanted.shared) &&
+                   ica_http_find_collection(request, &collection);
+    wanted.query.vector = vector;
     enum MHD_Result answer =
-        is_good ? reply_hits(request, collection.id, &query) : ica_http_reply_problem(request);
+        is_good ? reply_hits(request, collection.id, &wanted) : ica_http_reply_problem(request);
     free(vector);
     return answer;
 }

@@ -101,6 +101,8 @@ struct search_parameters {
     const char *text;
     const char *image_id; /* a path, which may have any bytes */
     uint64_t limit;
+    uint64_t offset;
+    enum ica_search_reach reach;
     double threshold;
     int language; /* enum ica_language */
 };
@@ -118,6 +120,10 @@ static const struct ica_option for_words[] = {
     {.name = "text", .type = ICA_OPTION_TEXT, INTO(text)},
     {.name = "language", .type = ICA_OPTION_CHOICE, INTO(language),
      .fallback = "en", .choices = ica_languages},
+    {.name = "weaker", .type = ICA_OPTION_CHOICE, INTO(reach),
+     .fallback = "false", .choices = ica_search_reaches},
+    {.name = "offset", .type = ICA_OPTION_NUMBER, INTO(offset),
+     .fallback = "0", .min = 0, .max = ICA_MAX_SEARCH_OFFSET},
     LIMIT_AND_THRESHOLD,
 };
 
@@ -131,7 +137,7 @@ static const struct ica_option for_an_image[] = {
 
 static enum MHD_Result reply_hits(struct ica_http_request *request,
                                   const struct ica_library_query *query,
-                                  const struct ica_library_answer *found)
+                                  const struct ica_library_answer *found, size_t offset)
 {
     const struct ica_search_hits *hits = &found->hits;
     size_t n = 0;
@@ -145,8 +151,8 @@ static enum MHD_Result reply_hits(struct ica_http_request *request,
     enum ica_status status = ids && bytes && results && (like || !query->like)
                                  ? ICA_OK
                                  : ica_error_nomem(&error, "the answer");
-    for (; n < hits->n_items && !status; n++) {
-        const struct ica_search_hit *hit = &hits->items[n];
+    for (; offset + n < hits->n_items && !status; n++) {
+        const struct ica_search_hit *hit = &hits->items[offset + n];
         size_t size = strlen(hit->path);
         ids[n] = ica_text_copy_exact(hit->path, size);
         status = ids[n] ? ica_path_bytes(ids[n], hit->path, size, &bytes[n], &error)
@@ -155,6 +161,7 @@ static enum MHD_Result reply_hits(struct ica_http_request *request,
             .image_id = ids[n],
             .path_bytes = bytes[n],
             .score = hit->score,
+            .match = hit->match,
         };
     }
     if (!status) {
@@ -166,7 +173,7 @@ static enum MHD_Result reply_hits(struct ica_http_request *request,
             .n_results = n,
             .results = results,
         };
-        ica_understood_text_report(&found->text, found->n_pending, &answer);
+        ica_text_results_report(&found->text, &answer);
         status = request->service->config.search_json->write(&answer, &body, &error);
     }
     while (n > 0) {
@@ -186,9 +193,10 @@ static enum MHD_Result search(struct ica_http_request *request,
 {
     const struct ica_library_query query = {.words = parameters->text,
                                             .like = parameters->image_id,
+                                            .reach = parameters->reach,
                                             .language = (enum ica_language)parameters->language};
     const struct ica_search_options options = {
-        .limit = (size_t)parameters->limit,
+        .limit = (size_t)(parameters->offset + parameters->limit),
         .threshold = parameters->threshold,
         .recursive = true,
     };
@@ -200,8 +208,9 @@ static enum MHD_Result search(struct ica_http_request *request,
     }
     enum ica_status status =
         ica_library_search(request->service->config.library, &query, &options, &answer, &error);
-    enum MHD_Result result =
-        status ? ica_http_reply_failure(request, &error) : reply_hits(request, &query, &answer);
+    enum MHD_Result result = status
+                                 ? ica_http_reply_failure(request, &error)
+                                 : reply_hits(request, &query, &answer, (size_t)parameters->offset);
     ica_library_answer_clear(&answer);
     return result;
 }

@@ -417,28 +417,35 @@ export async function jobEnd(first, { onProgress = () => {}, isEnough, signal } 
 /**
  * @typedef {{kind: "date"|"place", text: string, label: string, images: number, text_without: string}} SearchFilter
  *   a date or place in the words of a search
+ * @typedef {{tag?: string, colour?: string, camera?: string, near?: string, place?: string, name?: string,
+ *   taken_from?: string, taken_to?: string, min_size?: string, max_size?: string, group?: string,
+ *   flag?: string, copies?: string}} Filters as the image list and searches take them
+ * @typedef {Filters & {language?: string, grouping?: number, facets?: boolean, limit?: number, offset?: number,
+ *   threshold?: number, filter?: string}} SearchOptions
+ * @typedef {Image & {score?: number, match?: "confident"|"unfiltered"|"weak"}} Hit
+ * @typedef {{images: (Hit & {score: number})[], unknown_words: string[], pending: number, has_more: boolean,
+ *   has_weaker: boolean, facets?: Facets, filters?: SearchFilter[], content?: string, matching?: number}} Hits
  */
 
 /**
  * Images by words or by other images, the best first, each with its `score`.
- * @type {(id: string, wanted: {text?: string, language?: string, images?: number[], limit?: number,
- *   threshold?: number}, how?: How) =>
- *   Promise<{images: (Image & {score: number})[], unknown_words: string[], pending: number,
- *   filters?: SearchFilter[], content?: string, matching?: number}>}
+ * @type {(id: string, wanted: SearchOptions & {text?: string, images?: number[], weaker?: boolean|"auto"},
+ *   how?: How) => Promise<Hits>}
  */
 export const search = (id, { images: examples, ...wanted }, how) =>
   ask(withQuery(pathOf(id, "search"), { ...wanted, images: examples?.join(",") }), how);
 
 /**
  * Images like one that is not in the collection; its file is not kept.
- * @type {(id: string, file: Blob, wanted?: {limit?: number}, how?: How) =>
- *   Promise<{images: (Image & {score: number})[]}>}
+ * @type {(id: string, file: Blob, wanted?: SearchOptions, how?: How) => Promise<Hits>}
  */
 export async function searchByFile(id, file, wanted, how) {
   const form = new FormData();
   form.append("files", file);
   const { images: [{ embedding }] } = await ask("v1/embed", { ...how, method: "POST", body: form });
-  return ask(pathOf(id, "search"), { ...how, method: "POST", body: { vector: embedding, ...wanted } });
+  const { limit, threshold, filter, ...query } = wanted ?? {};
+  return ask(withQuery(pathOf(id, "search"), query),
+    { ...how, method: "POST", body: { vector: embedding, limit, threshold, filter } });
 }
 
 /**

@@ -1,26 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// Where photos were taken, by the rules of the server (src/domain/collection/facets.h).
+// Places and coordinates, as text and as filters.
 
 import { formatNumber, t } from "../i18n.js";
 
 /**
  * @typedef {import("../api/collections.js").Place} Place
- * @typedef {import("../api/collections.js").PlaceFacet} PlaceFacet
  * @typedef {import("../api/collections.js").Position} Position
  */
-
-const NEAR_KM = 25; // so far from a place still counts as there
-const EARTH_KM = 6371; // radius
-const KINDS = /** @type {const} */ (["town", "region", "country"]);
-
-/** @type {(a: Position, b: Position) => boolean} */
-export function isNear(a, b) {
-  const [north, south] = [a, b].map(({ latitude }) => latitude * Math.PI / 180);
-  const east = (a.longitude - b.longitude) * Math.PI / 180;
-  const chord = Math.sin((north - south) / 2) ** 2
-    + Math.sin(east / 2) ** 2 * Math.cos(north) * Math.cos(south);
-  return 2 * EARTH_KM * Math.asin(Math.min(1, Math.sqrt(chord))) <= NEAR_KM;
-}
 
 /** As an address and `near` of the server take it: "41.38,2.17". @type {(position: Position) => string} */
 export const writePlace = ({ latitude, longitude }) =>
@@ -51,27 +37,4 @@ export const shortNameOfPlace = ({ town, region, country }) => nameOfPlace({ tow
 export function filterOfPlace(place) {
   const id = place.town_id ?? place.region_id ?? place.country_id;
   return id ? { place: String(id) } : { near: writePlace(place) };
-}
-
-/** @type {(text: string) => string} */
-const fold = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").trim().toLowerCase();
-
-/** Unlike the server, this knows only the names in the page's language. @type {(place: Place, wanted: string) => boolean} */
-export function isIn(place, wanted) {
-  const known = KINDS.flatMap((kind) => [place[kind], place[`${kind}_id`]]).map((text) => fold(String(text ?? "")));
-  return wanted.split(",").every((part) => known.includes(fold(part)));
-}
-
-/** @type {(images: {id: number, place: Place|null}[], kind: typeof KINDS[number]) => PlaceFacet} the most frequent first */
-export function placeFacetOf(images, kind) {
-  /** @type {Map<number, PlaceFacet[number]>} */
-  const places = new Map();
-  for (const { id: image, place } of images) {
-    const id = place?.[`${kind}_id`];
-    if (id) {
-      const known = places.get(id) ?? { id, name: place[kind] ?? "", images: 0, image };
-      places.set(id, { ...known, images: known.images + 1 });
-    }
-  }
-  return [...places.values()].sort((a, b) => b.images - a.images || (a.name < b.name ? -1 : 1));
 }

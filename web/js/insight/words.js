@@ -2,7 +2,7 @@
 // What comes nearest to a search by words where the model reads none: tags, colours and names of groups.
 
 /**
- * @typedef {import("./filters.js").Filters} Filters
+ * @typedef {import("../api/collections.js").Filters} Filters
  * @typedef {object} Known what a collection has words for
  * @property {{name: string}[]} tags the most frequent first
  * @property {{key: string, title: string, renamed: boolean}[]} groups

@@ -5,10 +5,12 @@
 #include "adapters/reports/json/json_values.h"
 #include "support/json/search_filters_json.h"
 
-static json_t *result_value(const struct ica_search_result *result)
+static json_t *result_value(const struct ica_search_answer *answer, size_t i)
 {
-    return json_pack("{s:s, s:s*, s:o}", "image_id", result->image_id, "path_bytes",
-                     result->path_bytes, "score", ica_json_real(result->score));
+    const struct ica_search_result *result = &answer->results[i];
+    return json_pack("{s:s, s:s*, s:o, s:s*}", "image_id", result->image_id, "path_bytes",
+                     result->path_bytes, "score", ica_json_real(result->score), "match",
+                     answer->english ? ica_match_names[result->match] : NULL);
 }
 
 /* Add the members of a text search to `document`, which is NULL afterwards if memory is short. */
@@ -22,11 +24,12 @@ static json_t *with_text_members(json_t *document, const struct ica_search_answe
         }
     }
     json_t *members =
-        json_pack("{s:s, s:o, s:o, s:I}",                                                     //
+        json_pack("{s:s, s:o, s:o, s:I, s:b, s:b}",                                           //
                   "english", answer->english,                                                 //
                   "unknown_words", unknown,                                                   //
                   "refiner", answer->refiner ? ica_json_model(answer->refiner) : json_null(), //
-                  "pending", (json_int_t)answer->n_pending);
+                  "pending", (json_int_t)answer->n_pending,                                   //
+                  "has_more", answer->has_more, "has_weaker", answer->has_weaker);
     if (json_object_update(document, members)) {
         json_decref(document);
         document = NULL;
@@ -40,7 +43,7 @@ static enum ica_status write_json(const struct ica_search_answer *answer, struct
 {
     json_t *results = json_array();
     for (size_t i = 0; i < answer->n_results && results; i++) {
-        if (json_array_append_new(results, result_value(&answer->results[i]))) {
+        if (json_array_append_new(results, result_value(answer, i))) {
             json_decref(results);
             results = NULL;
         }
@@ -61,7 +64,7 @@ static enum ica_status write_ndjson(const struct ica_search_answer *answer, stru
 {
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < answer->n_results && !status; i++) {
-        status = ica_json_append(out, result_value(&answer->results[i]), err);
+        status = ica_json_append(out, result_value(answer, i), err);
         status = status ? status : ica_buffer_append_text(out, "\n", err);
     }
     return status;

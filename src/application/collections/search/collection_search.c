@@ -2,12 +2,15 @@
 #include "application/collections/search/collection_search.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "application/collections/lookups.h"
-#include "application/collections/search/image_selection.h"
-#include "application/collections/search/text_search.h"
+#include "application/collections/search/collection_source.h"
+#include "application/models/model_set.h"
 #include "base/memory.h"
 #include "domain/vectors/unit_length.h"
+
+/* ---- By image ---- */
 
 static enum ica_status refuse_unreadable(void *context, const struct ica_collection_image *image,
                                          const struct ica_assignment *assignment,
@@ -88,28 +91,27 @@ static enum ica_status take_vector(size_t dim, const struct ica_collection_query
     return ICA_OK;
 }
 
-/* The images that pass the query's filter, ascending. The caller frees them whatever is returned.
- */
-static enum ica_status apply_filter(struct ica_collections *collections, const char *id,
+/* Narrow `among` to the images that pass the dates and places of the query's filter. */
+static enum ica_status apply_filter(struct ica_collection_source *source,
                                     const struct ica_collection_query *query,
-                                    struct ica_number_list *out, struct ica_search_filters *filters,
-                                    struct ica_error *err)
+                                    struct ica_number_list *among,
+                                    struct ica_search_filters *filters, struct ica_error *err)
 {
-    struct ica_image_selection selection = {0};
-    enum ica_status status =
-        ica_image_selection_make(&selection, collections, id, query->filter, query->language, err);
-    *filters = selection.text.filters;
-    out->items = selection.images;
-    if (status) {
-        return status;
+    const struct ica_text_search search = {.source = &source->base,
+                                           .engine = source->engine,
+                                           .text = query->filter,
+                                           .language = query->language};
+    struct ica_text_results passed = {0};
+    enum ica_status status = ica_text_search_filter(&search, &passed, err);
+    free(among->items);
+    *among = (struct ica_number_list){.items = ica_array_new(passed.n_hits, sizeof *among->items)};
+    for (; among->items && among->n < passed.n_hits; among->n++) {
+        among->items[among->n] = source->numbers[passed.hits[among->n].row];
     }
-    if (selection.text.content) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "\"filter\" takes only dates and places, such as \"Portugal 2024\". A "
-                             "place is recognised only if the collection has a photo from there.");
-    }
-    out->n = ica_numbers_sort_unique(out->items, filters->n_passing);
-    return ICA_OK;
+    among->n = ica_numbers_sort_unique(among->items, among->n);
+    *filters = passed.filters;
+    free(passed.hits);
+    return status || among->items ? status : ica_error_nomem(err, "a search");
 }
 
 static enum ica_status find_nearest(struct ica_collections *collections, const char *id,
@@ -121,7 +123,7 @@ static enum ica_status find_nearest(struct ica_collections *collections, const c
     const struct ica_model *model = &config->engine->embedder->model;
     struct ica_vector_store *vectors = config->store->vectors;
     float *wanted = ica_array_new(model->dim, sizeof *wanted);
-    hits->items = ica_array_new(query->limit, sizeof *hits->items);
+    hits->items = ica_array_new(query->limit + 1, sizeof *hits->items);
     if (!wanted || !hits->items) {
         free(wanted);
         return ica_error_nomem(err, "a search");
@@ -130,14 +132,131 @@ static enum ica_status find_nearest(struct ica_collections *collections, const c
                                            : add_images(config, id, query, wanted, err);
     if (!status) {
         const struct ica_vector_query nearest = {.vector = wanted,
-                                                 .limit = query->limit,
+                                                 .limit = query->limit + 1,
                                                  .threshold = query->threshold,
                                                  .among = among->items,
                                                  .n_among = among->n,
                                                  .parallel = &config->engine->executor->parallel};
         status = vectors->ops->nearest(vectors, id, model, &nearest, hits->items, &hits->n, err);
     }
+    hits->has_more = hits->n > query->limit;
+    hits->n -= hits->has_more;
     free(wanted);
+    return status;
+}
+
+/* ---- By text ---- */
+
+/* If the engine's model cannot be searched by text, switch to this one, which has embedded the
+ * collection, provided that it is installed and can. */
+static enum ica_status try_model(void *context, const char *name, const char *version,
+                                 const char *weights_sha256, struct ica_error *err)
+{
+    struct ica_engine *engine = context;
+    struct ica_engine other = *engine;
+    (void)err;
+    other.embedder = ica_model_set_embedder(engine->models, name);
+    if (other.embedder && other.embedder != ica_text_search_refiner(engine) &&
+        strcmp(other.embedder->model.version, version) == 0 &&
+        strcmp(other.embedder->model.weights_sha256, weights_sha256) == 0 &&
+        ica_text_search_require_first_pass(engine, NULL) &&
+        !ica_text_search_require_first_pass(&other, NULL)) {
+        engine->embedder = other.embedder;
+    }
+    return ICA_OK;
+}
+
+/* Move the pending candidates to the front of the background pass, and return how many wait. The
+ * results stand without this, as in a store that is read-only or full. Behind a long write all
+ * candidates stay pending, so the client's next search promotes them. */
+static size_t promote(const struct ica_collection_source *source,
+                      const struct ica_text_results *results)
+{
+    const struct ica_collections_config *config = ica_collections_config(source->collections);
+    struct ica_embedding_queue *queue = config->store->queue;
+    int64_t images[ICA_MAX_PENDING];
+    size_t n_waiting = 0;
+    if (results->n_pending == 0 || !config->background || source->refines) {
+        return 0;
+    }
+    for (size_t i = 0; i < results->n_pending; i++) {
+        images[i] = source->numbers[results->pending[i]];
+    }
+    enum ica_status status = queue->ops->promote(queue, &config->background->model, source->id,
+                                                 images, results->n_pending, &n_waiting, NULL);
+    return status == ICA_EBUSY ? results->n_pending : status ? 0 : n_waiting;
+}
+
+/* The filters and unknown words move out of `results`. */
+static enum ica_status take_hits(const struct ica_collection_source *source,
+                                 struct ica_text_results *results, struct ica_collection_hits *hits,
+                                 struct ica_error *err)
+{
+    *hits = (struct ica_collection_hits){
+        .items = ica_array_new(results->n_hits, sizeof *hits->items),
+        .matches = ica_array_new(results->n_hits, sizeof *hits->matches),
+        .has_more = results->has_more,
+        .has_weaker = results->has_weaker,
+        .filters = results->filters,
+        .unknown_words = results->query.unknown_words,
+        .n_unknown_words = results->query.n_unknown_words,
+        .n_pending = promote(source, results),
+    };
+    results->filters = (struct ica_search_filters){0};
+    results->query.unknown_words = NULL;
+    results->query.n_unknown_words = 0;
+    if (!hits->items || !hits->matches) {
+        return ica_error_nomem(err, "a search");
+    }
+    for (; hits->n < results->n_hits; hits->n++) {
+        const struct ica_text_hit *hit = &results->hits[hits->n];
+        hits->items[hits->n] = (struct ica_vector_hit){source->numbers[hit->row], hit->score};
+        hits->matches[hits->n] = hit->match;
+    }
+    return ICA_OK;
+}
+
+static enum ica_status search_text(struct ica_collection_source *source, struct ica_engine *engine,
+                                   const struct ica_collection_query *query,
+                                   struct ica_collection_hits *hits, struct ica_error *err)
+{
+    struct ica_vector_store *vectors = ica_collections_config(source->collections)->store->vectors;
+    const struct ica_text_search search = {.source = &source->base,
+                                           .engine = engine,
+                                           .text = query->words,
+                                           .language = query->language,
+                                           .reach = query->reach,
+                                           .limit = query->limit,
+                                           .threshold = query->threshold};
+    struct ica_text_results results = {0};
+    enum ica_status status = engine->models && ica_text_search_require_first_pass(engine, NULL)
+                                 ? vectors->ops->models(vectors, source->id, try_model, engine, err)
+                                 : ICA_OK;
+    status = status ? status : ica_text_search_run(&search, &results, err);
+    status = status ? status : take_hits(source, &results, hits, err);
+    ica_text_results_clear(&results);
+    return status;
+}
+
+/* ---- Either ---- */
+
+/* `out->items` stays NULL if all images match. */
+static enum ica_status list_matching(struct ica_collections *collections, const char *id,
+                                     struct ica_image_query query, struct ica_number_list *out,
+                                     struct ica_error *err)
+{
+    struct ica_collection_queries *queries = NULL;
+    size_t n = 0;
+    query.limit = SIZE_MAX;
+    enum ica_status status = ica_collections_query(collections, id, &queries, err);
+    status = status ? status : queries->ops->count(queries, &query, &n, NULL, err);
+    if (!status && n < queries->reader.collection.n_images) {
+        *out =
+            (struct ica_number_list){.items = ica_array_new(n, sizeof *out->items), .capacity = n};
+        status = out->items ? ica_lookup_images(queries, &query, out, err)
+                            : ica_error_nomem(err, "a search");
+    }
+    ica_collection_queries_close(queries);
     return status;
 }
 
@@ -146,13 +265,26 @@ enum ica_status ica_collection_search(struct ica_collections *collections, const
                                       const struct ica_search_patience *patience,
                                       struct ica_collection_hits *hits, struct ica_error *err)
 {
-    if (query->words) {
-        return ica_collection_text_search(collections, id, query, patience, hits, err);
-    }
+    struct ica_engine engine = *ica_collections_config(collections)->engine;
+    struct ica_collection_source source = {.collections = collections,
+                                           .id = id,
+                                           .engine = &engine,
+                                           .monitor = patience ? patience->monitor : NULL,
+                                           .refines = patience != NULL};
     struct ica_number_list among = {0};
     enum ica_status status =
-        query->filter ? apply_filter(collections, id, query, &among, &hits->filters, err) : ICA_OK;
-    status = status ? status : find_nearest(collections, id, query, &among, hits, err);
+        query->among ? list_matching(collections, id, *query->among, &among, err) : ICA_OK;
+    if (!status && (query->words || query->filter)) {
+        status = ica_collection_source_open(&source, among.items, among.n, err);
+    }
+    if (!status && query->filter) {
+        status = apply_filter(&source, query, &among, &hits->filters, err);
+    }
+    if (!status) {
+        status = query->words ? search_text(&source, &engine, query, hits, err)
+                              : find_nearest(collections, id, query, &among, hits, err);
+    }
+    ica_collection_source_close(&source);
     free(among.items);
     return status;
 }

@@ -346,6 +346,9 @@ enum ica_status ica_groupings_review(struct ica_collections *collections, const 
     struct review review = {0};
     struct ica_collection_queries *queries = NULL;
     struct ica_snapshot *snapshot = NULL;
+    if (!ica_model_is_called(&config->background->model, ICA_SIGLIP_MODEL)) {
+        return ICA_OK; /* the vocabulary has no embeddings of SigLIP 2 */
+    }
     enum ica_status status =
         queue->ops->progress(queue, &config->background->model, id, &review.progress, err);
     status = status ? status : ica_collections_query(collections, id, &queries, err);

@@ -2,7 +2,6 @@
 // What narrows a search down, and what there is to choose from among the images found.
 
 import { formatSize, plural, t } from "../../i18n.js";
-import { isEmpty } from "../../insight/filters.js";
 import { coordinatesOf, readPlace } from "../../insight/places.js";
 import { FLAGS, nameOfFlag } from "../../insight/quality.js";
 import { element } from "../element.js";
@@ -11,8 +10,11 @@ import { element } from "../element.js";
  * @typedef {import("../../api/collections.js").Facet} Facet
  * @typedef {import("../../api/collections.js").Facets} Facets
  * @typedef {import("../../api/collections.js").PlaceFacet} PlaceFacet
- * @typedef {import("../../insight/filters.js").Filters} Filters
+ * @typedef {import("../../api/collections.js").Filters} Filters
  */
+
+/** @type {(filters: Filters) => boolean} */
+export const isEmpty = (filters) => Object.values(filters).every((value) => !value);
 
 const WIDE = matchMedia("(min-width: 44rem)"); // room for filters above the images
 const MOST_PLACES = 12;

@@ -5,7 +5,6 @@ import { models } from "../../api/models.js";
 import { language, plural, t } from "../../i18n.js";
 import { acceptedTypes } from "../../images/file-types.js";
 import { filesOfInput } from "../../images/files.js";
-import { facetsOf, isEmpty, passes } from "../../insight/filters.js";
 import { filterOfPlace } from "../../insight/places.js";
 import { isRunning, isSameOrder, Refinement } from "../../insight/refinement.js";
 import { filtersOf } from "../../insight/words.js";
@@ -19,26 +18,40 @@ import { chooseModel } from "../model-dialog.js";
 import { showPicture } from "../picture-dialog.js";
 import { FilterChips } from "./filter-chips.js";
 import { keptPlace } from "../route.js";
-import { SearchFilters } from "./search-filters.js";
+import { isEmpty, SearchFilters } from "./search-filters.js";
 import { selectIn } from "../selection.js";
 import { VirtualGrid } from "../virtual-grid.js";
 
 /**
- * @typedef {import("../../api/collections.js").Image} Image
+ * @typedef {import("../../api/collections.js").Hit} Image
  * @typedef {import("../../api/collections.js").Facet} Facet
  * @typedef {{found: number, total: number, images: Image[], next: string|null,
  *   facets?: import("../../api/collections.js").Facets, unknownWords?: string[], pending?: number,
- *   understood?: import("../../api/collections.js").SearchFilter[], matching?: number, isByDate?: boolean}} Page
+ *   understood?: import("../../api/collections.js").SearchFilter[], matching?: number, isByDate?: boolean,
+ *   hasMore?: boolean, hasWeaker?: boolean}} Page
  * @typedef {{name: string, images: number[]}|{name: string, file: File, picture: string}} Example images
  *   of the collection, or a file and the address of its picture
  */
 
 const TYPING_MS = 250;
 const PAGE = 500;
-const ALIKE = 200; // images that are found by likeness
-const ALIKE_FILTERED = 5000; // looked through where filters leave only some of them
-const MAX_BY_DATE = 10000; // the server's limit for a search that only names dates and places
+const ALIKE = 200; // results of a search, at first and with each "Show more"
+const MAX_HITS = 10000; // the server's limit
 const CAPTION_PX = 30;
+const HEADING_PX = 56;
+/** @type {{limit: number, weaker: true|"auto"}} */
+const FIRST_REACH = { limit: ALIKE, weaker: "auto" };
+
+/** A heading wherever the matches become less certain. @param {Image[]} images */
+function headingsOf(images) {
+  return images.flatMap(({ match = "confident" }, start) => {
+    if (match === (images[start - 1]?.match ?? "confident")) {
+      return [];
+    }
+    const text = t(match === "unfiltered" ? "find.unfiltered" : start > 0 ? "find.weaker" : "find.closest");
+    return [{ start, height: HEADING_PX, render: () => element("div", { className: "grid-heading" }, text) }];
+  });
+}
 
 export class SearchView extends CollectionView {
   #words = "";
@@ -57,8 +70,8 @@ export class SearchView extends CollectionView {
   #canGetWords = false; // it can take up a model that does
   /** @type {{tags: Facet, colours: Facet}|undefined} of all images, once words were looked for */
   #facets;
-  /** @type {{revision: unknown, images: Promise<Image[]>}|null} */
-  #copies = null;
+  #reach = FIRST_REACH;
+  #showMore = button("button", "", () => this.#reachFurther(), { hidden: true });
   #count = element("p", { className: "found", role: "status" });
   #note = element("p", { className: "hint find-note" });
   #unknown = element("p", { className: "hint find-unknown" });
@@ -68,7 +81,7 @@ export class SearchView extends CollectionView {
   #progress = new WorkBar();
   #likeness = element("p", { className: "likeness", hidden: true });
   #chips = new FilterChips((words) => this.#replaceWords(words));
-  #more = element("div", { className: "more" });
+  #more = element("div", { className: "more find-more" }, this.#showMore);
   #grid = new VirtualGrid();
   #filters = new SearchFilters((image) => this.preview(image), () => this.#later());
   #observer = new IntersectionObserver(([{ isIntersecting }]) => isIntersecting && this.#goOn(),
@@ -180,7 +193,7 @@ export class SearchView extends CollectionView {
     this.#grid.configure({ role: "list", label: t("find.results"), gap: 10,
       minColumn: (/** @type {number} */ width) => (width < 480 ? 104 : 168),
       rowHeight: (/** @type {number} */ width) => width + CAPTION_PX,
-      key: ({ id }) => String(id), render: (image) => this.#cell(image),
+      key: ({ id }) => String(id), render: (image) => this.#cell(image), headings: headingsOf,
       mark: (cell, { id }) => {
         const selected = this.selection.has(String(id));
         cell.classList.toggle("selected", selected);
@@ -249,6 +262,7 @@ export class SearchView extends CollectionView {
     this.#asked = new AbortController();
     const { signal } = this.#asked;
     this.#better = null;
+    this.#reach = FIRST_REACH;
     this.#refinement = new Refinement();
     if (this.#example || this.#words) { // dates and places need no model that reads words
       try {
@@ -298,8 +312,9 @@ export class SearchView extends CollectionView {
     if (!this.#isTextSearch || this.#page.isByDate || signal.aborted) {
       return;
     }
+    const reach = this.#reach;
     const page = await this.#findAlike(signal).catch(() => null);
-    if (signal.aborted) {
+    if (signal.aborted || reach !== this.#reach) {
       return;
     }
     if (page && this.#isInUse && !isSameOrder(page.images, this.#page.images)) {
@@ -320,7 +335,7 @@ export class SearchView extends CollectionView {
 
   /** @param {Page} page */
   #show(page) {
-    const isSame = isSameOrder(page.images, this.#page.images);
+    const isSame = isSameOrder(page.images, this.#page.images) && page.found === this.#page.found;
     this.#page = page;
     this.#better = null;
     if (isSame) {
@@ -348,31 +363,21 @@ export class SearchView extends CollectionView {
   /** @param {string|null} cursor @param {AbortSignal} signal @returns {Promise<Page>} */
   async #list(cursor, signal) {
     const instead = this.#words ? filtersOf(this.#words, await this.#known(signal)) : {};
-    const { copies, ...filters } = { ...this.#filters.values, ...instead };
-    return copies
-      ? this.#pageOf((await this.#duplicates(signal)).filter((image) => passes(image, filters)))
-      : this.client.images(this.collection.id,
-        { ...filters, grouping: this.whole.grouping.id, facets: true, limit: PAGE, cursor }, { signal });
-  }
-
-  /** @param {Image[]} images all that were found @returns {Page} */
-  #pageOf(images) {
-    return { found: images.length, total: this.collection.images, images, next: null, facets: facetsOf(images) };
-  }
-
-  /**
-   * Images that have a duplicate, set by set. The server is asked once, not at each key.
-   * @param {AbortSignal} signal
-   */
-  async #duplicates(signal) {
-    const { id, revision } = this.collection;
-    if (this.#copies?.revision !== revision) {
-      this.#copies = { revision, images: this.client.imagesWithCopies(id, { signal: this.life }) };
-      this.#copies.images.catch(() => { this.#copies = null; });
+    const { id } = this.collection;
+    const query = { ...this.#query, ...instead, cursor };
+    const page = await this.client.images(id, { ...query, limit: query.copies ? MAX_HITS : PAGE }, { signal });
+    if (query.copies) { // copies of one picture stand side by side
+      const { sets } = await this.client.duplicates(id, { signal });
+      const places = new Map(sets.flatMap((set) => set.images).map((image, place) => [image, place]));
+      page.images.sort((a, b) => (places.get(a.id) ?? 0) - (places.get(b.id) ?? 0));
     }
-    const images = await this.#copies.images;
-    signal.throwIfAborted();
-    return images;
+    return page;
+  }
+
+  /** What lists and searches have in common. */
+  get #query() {
+    const { values } = this.#filters;
+    return { ...values, copies: values.copies && "true", grouping: this.whole.grouping.id, facets: true, language };
   }
 
   /** @param {AbortSignal} signal @returns {Promise<import("../../insight/words.js").Known>} */
@@ -383,38 +388,45 @@ export class SearchView extends CollectionView {
       colours: colours.map(({ name }) => ({ name, word: t(`find.colours.${name}`) })) };
   }
 
-  /** @param {AbortSignal} signal @param {number} [limit] @returns {Promise<Page>} */
-  async #findAlike(signal, limit = isEmpty(this.#filters.values) ? ALIKE : ALIKE_FILTERED) {
-    const { id } = this.collection;
-    const filters = this.#filters.values;
-    const how = { limit };
+  /** @param {AbortSignal} signal @returns {Promise<Page>} */
+  async #findAlike(signal) {
+    const { id, images: total } = this.collection;
+    const { limit, weaker } = this.#reach;
+    const query = { ...this.#query, limit };
     const example = this.#example;
-    /** @type {Partial<Awaited<ReturnType<typeof this.client.search>>> & {images: Image[]}} */
     const answer = example && "file" in example
-      ? await this.client.searchByFile(id, example.file, how, { signal })
+      ? await this.client.searchByFile(id, example.file, query, { signal })
       : await this.client.search(id,
-        { ...(example ? { images: example.images } : { text: this.#words }), language, ...how }, { signal });
-    const { images, unknown_words: unknownWords, pending, filters: understood, content, matching = 0 } = answer;
-    const copies = filters.copies ? new Set((await this.#duplicates(signal)).map((image) => image.id)) : null;
-    const passed = images.filter((image) => passes(image, filters) && (!copies || copies.has(image.id)));
-    if (content !== "") {
-      return { ...this.#pageOf(passed.slice(0, ALIKE)), unknownWords, pending, understood, matching };
-    }
-    const hasMore = limit < Math.min(matching, MAX_BY_DATE);
-    return { ...this.#pageOf(passed), ...(isEmpty(filters) && { found: matching }), understood, matching,
-      isByDate: true, next: hasMore ? String(Math.min(4 * limit, MAX_BY_DATE)) : null };
+        { ...query, ...(example ? { images: example.images } : { text: this.#words, weaker }) }, { signal });
+    const { images, facets, pending, matching = 0 } = answer;
+    const isByDate = answer.content === "";
+    const found = isByDate ? matching : images.filter(({ match }) => match !== "weak").length;
+    return { found, total, images, facets, pending, matching, isByDate, next: null, understood: answer.filters,
+      unknownWords: answer.unknown_words, hasMore: answer.has_more, hasWeaker: answer.has_weaker };
   }
 
-  /** The next page, when the reader is near the end of this one. */
+  /** Search again for more results, since their order may have improved meanwhile. */
+  async #reachFurther() {
+    const { images, hasMore, isByDate } = this.#page;
+    const limit = Math.min(isByDate && hasMore ? 4 * images.length : images.length + ALIKE, MAX_HITS);
+    this.#reach = { limit, weaker: hasMore ? this.#reach.weaker : true };
+    const page = await this.attempt(() => this.#findAlike(this.#asked.signal));
+    if (page) {
+      this.#show(page);
+      this.#refreshLater(page.pending ?? 0);
+    }
+  }
+
+  /** The next page of a list, when the reader is near the end of this one. */
   async #goOn() {
-    const { next } = this.#page;
-    if (next) {
+    const { next, isByDate, hasMore } = this.#page;
+    if (isByDate && hasMore && this.#reach.limit < MAX_HITS) {
+      await this.#reachFurther();
+    } else if (next) {
       this.#page.next = null; // asked for once
-      const { signal } = this.#asked;
-      const { isByDate } = this.#page; // then `next` is a higher limit, and the answer starts over
-      const page = await this.attempt(() => (isByDate ? this.#findAlike(signal, Number(next)) : this.#list(next, signal)));
+      const page = await this.attempt(() => this.#list(next, this.#asked.signal));
       if (page) {
-        this.#page = isByDate ? page : { ...page, images: [...this.#page.images, ...page.images] };
+        this.#page = { ...page, images: [...this.#page.images, ...page.images] };
         this.#grid.items = this.#page.images;
         this.#observer.unobserve(this.#more);
         this.#observer.observe(this.#more); // it may still be in sight
@@ -455,7 +467,7 @@ export class SearchView extends CollectionView {
 
   /** What there is to know about a text search, and about the background pass that improves it. */
   #writeStatus() {
-    const { found, unknownWords = [], pending = 0, understood = [], matching } = this.#page;
+    const { found, unknownWords = [], pending = 0, understood = [], matching, hasMore, hasWeaker } = this.#page;
     const { background } = this.whole;
     if (isRunning(background)) {
       const { done, total } = background;
@@ -466,6 +478,8 @@ export class SearchView extends CollectionView {
     this.#unknown.hidden = unknownWords.length === 0;
     this.#unknown.textContent = t("find.unknown", { words: unknownWords.join(", ") });
     this.#pending.textContent = pending > 0 ? plural("find.pending", pending) : "";
+    this.#showMore.hidden = !(hasMore || hasWeaker) || this.#page.images.length >= MAX_HITS;
+    this.#showMore.textContent = t("find.more");
     this.#showBetter.hidden = !this.#better;
     this.#showBetter.textContent = t("find.better");
     this.#empty.hidden = found > 0 || !this.#isTextSearch;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Users' texts are bound as parameters; only fixed conditions go into the SQL. What SQL cannot test
- * (distances, place names, a long list of exceptions) is tested in a first pass over the index. */
+ * (distances, place names, folded paths, a long list of exceptions) is tested in a first pass over
+ * the index. */
 #include "adapters/stores/sql/collections/image_filter.h"
 
 #include <stdio.h>
@@ -11,6 +12,7 @@
 #include "base/memory.h"
 #include "domain/description/colours/colour_shares.h"
 #include "domain/places/photo_place.h"
+#include "domain/search/folded_text.h"
 
 #define MAX_SQL_BYTES 4096
 
@@ -54,10 +56,6 @@ static enum ica_status append_conditions(struct ica_buffer *sql, enum ica_sql_di
         {filter->tag != NULL,
          "instr(tags, ?13) > 0 AND instr(', ' || tags || ',', ', ' || ?13 || ',') > 0",
          "position(', ' || ?13 || ',' IN ', ' || tags || ',') > 0"},
-        /* Paths need not be UTF-8; in LATIN1 each byte is a character. */
-        {filter->name != NULL, "instr(lower(path), lower(?14)) > 0",
-         "strpos(lower(convert_from(path, 'LATIN1') COLLATE \"C\"),"
-         " lower(convert_from(?14, 'LATIN1') COLLATE \"C\")) > 0"},
         {filter->folder != NULL && strlen(filter->folder) > (*filter->folder == '/'),
          "substr(path, 1, length(?15)) = ?15 AND substr(path, length(?15) + 1, 1) = ?16", NULL},
         {filter->taken_from != NULL, "taken_at <> '' AND taken_at >= ?17", NULL},
@@ -82,7 +80,7 @@ bool ica_image_filter_is_empty(const struct ica_image_filter *filter)
     ica_buffer_init(&sql, MAX_SQL_BYTES);
     bool is_empty = !append_conditions(&sql, ICA_SQL_SQLITE, filter, NULL) && sql.size == 0;
     ica_buffer_clear(&sql);
-    return is_empty && filter->n_except == 0;
+    return is_empty && filter->n_except == 0 && !filter->name;
 }
 
 static int64_t colour_bit(const char *colour)
@@ -124,7 +122,6 @@ static void bind_filter(struct ica_statement *statement, const struct ica_image_
     ica_bind_int(statement, 11, filter->max_size_bytes ? (int64_t)*filter->max_size_bytes : 0);
     ica_bind_int(statement, 12, filter->flags);
     ica_bind_text(statement, 13, is_tag ? filter->tag : NULL);
-    ica_bind_bytes(statement, 14, filter->name);
     ica_bind_blob(statement, 15, filter->folder, n_folder);
     ica_bind_bytes(statement, 16, "/");
     ica_bind_text(statement, 17, exif_date(filter->taken_from, dates[0]));
@@ -221,12 +218,23 @@ static enum ica_status run_query(const struct ica_database *database, const char
 struct first_pass {
     const struct ica_image_query *query;
     struct ica_place_filter place;
-    int64_t *numbers; /* of the images that match */
+    char name[ICA_MAX_COLLECTION_PATH]; /* folded */
+    int64_t *numbers;                   /* of the images that match */
     size_t n;
     size_t capacity;
 };
 
-/* Columns: number, latitude, longitude. Returns ICA_ECANCELLED once the page is full. */
+static bool has_name(struct ica_statement *row, const char *name)
+{
+    char path[ICA_MAX_COLLECTION_PATH];
+    char folded[ICA_MAX_COLLECTION_PATH] = "";
+    if (ica_column_text(row, 3, path, sizeof path)) {
+        ica_text_fold_case(path, folded, sizeof folded);
+    }
+    return strstr(folded, name) != NULL;
+}
+
+/* Columns: number, latitude, longitude, path. Returns ICA_ECANCELLED once the page is full. */
 static enum ica_status test_image(void *context, struct ica_statement *row, struct ica_error *err)
 {
     struct first_pass *pass = context;
@@ -236,6 +244,7 @@ static enum ica_status test_image(void *context, struct ica_statement *row, stru
                                           .latitude = ica_column_double(row, 1),
                                           .longitude = ica_column_double(row, 2)};
     if (ica_number_find(filter->except, filter->n_except, number) != SIZE_MAX ||
+        (filter->name && !has_name(row, pass->name)) ||
         (filter->near &&
          ica_photo_distance_km(&facts, filter->near[0], filter->near[1]) > ICA_NEAR_KM) ||
         (filter->place &&
@@ -255,18 +264,19 @@ enum ica_status ica_image_filter_run(const struct ica_database *database, const 
                                      ica_visit_row *visit, void *context, struct ica_error *err)
 {
     const struct ica_image_filter *filter = &query->filter;
-    if (!filter->near && !filter->place && filter->n_except == 0) {
+    if (!filter->near && !filter->place && !filter->name && filter->n_except == 0) {
         return run_query(database, collection, select, query, visit, context, err);
     }
     struct first_pass pass = {.query = query};
+    ica_text_fold_case(filter->name ? filter->name : "", pass.name, sizeof pass.name);
     if (filter->place && !ica_place_filter_init(&pass.place, filter->place)) {
         return ICA_OK;
     }
     struct ica_image_query all = *query;
     all.limit = SIZE_MAX;
     enum ica_status status =
-        run_query(database, collection, "SELECT number, latitude, longitude FROM images", &all,
-                  test_image, &pass, err);
+        run_query(database, collection, "SELECT number, latitude, longitude, path FROM images",
+                  &all, test_image, &pass, err);
     status = status == ICA_ECANCELLED ? ICA_OK : status;
     if (!status && pass.n > 0) {
         const struct ica_image_query matches = {

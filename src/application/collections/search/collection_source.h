@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A collection as the source of a text search. */
+#ifndef ICA_APPLICATION_COLLECTIONS_SEARCH_COLLECTION_SOURCE_H
+#define ICA_APPLICATION_COLLECTIONS_SEARCH_COLLECTION_SOURCE_H
+
+#include "application/collections/collections.h"
+#include "application/search/text_search.h"
+
+struct ica_shared_catalogue;
+
+/* The catalogue of the collection that was searched last. */
+struct ica_label_cache {
+    pthread_mutex_t mutex;
+    struct ica_shared_catalogue *last;
+};
+
+/* Accepts NULL. */
+void ica_shared_catalogue_release(struct ica_shared_catalogue *catalogue);
+
+struct ica_collection_source {
+    struct ica_search_source base;
+    const int64_t *numbers; /* per row, ascending */
+    /* Set by the caller; borrowed: */
+    struct ica_collections *collections;
+    const char *id;
+    const struct ica_engine *engine;
+    const struct ica_monitor *monitor;
+    bool refines; /* the caller waits while the best candidates are embedded */
+    /* Private: */
+    struct ica_shared_catalogue *shared;
+    struct ica_vector_matrix *parts[ICA_N_SEARCH_PASSES][2]; /* loaded when they are needed */
+};
+
+/* `among` lists the `n` images to search, ascending; NULL: all. To be closed whatever is returned.
+ * ICA_ENOTFOUND, ICA_ENOMEM, and what the store fails with. */
+enum ica_status ica_collection_source_open(struct ica_collection_source *self,
+                                           const int64_t among[], size_t n,
+                                           struct ica_error *err) ICA_MUST_CHECK;
+
+void ica_collection_source_close(struct ica_collection_source *self);
+
+#endif

@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The parameters that filter the images of a collection, shared by the image list and by search. */
+#ifndef ICA_HTTP_COLLECTIONS_IMAGE_PARAMETERS_H
+#define ICA_HTTP_COLLECTIONS_IMAGE_PARAMETERS_H
+
+#include "domain/description/words/language.h"
+#include "http/collections/collection_request.h"
+
+/* Starts all zero. */
+struct ica_http_image_parameters {
+    struct ica_image_filter filter;
+    uint64_t grouping;
+    int has_facets;
+    enum ica_language language; /* of place names and of a search's text */
+
+    /* The request's values, and the storage that `filter` points to. */
+    const char *group; /* a number, or "none" */
+    int64_t group_id;
+    uint64_t max_size; /* bytes */
+    const char *near;  /* "41.38,2.17" */
+    double place[2];   /* latitude and longitude */
+    const char *flag;  /* "blurred,dark", or "any" */
+    int has_problem;
+    int has_copies;
+    struct ica_number_list copies; /* owned */
+};
+
+/* Read these parameters and the `n` of the route's own `table`, whose struct must begin with
+ * `wanted`. False if the request is refused. */
+bool ica_http_image_parameters_read(struct ica_http_request *request,
+                                    const struct ica_option table[], size_t n,
+                                    struct ica_http_image_parameters *wanted);
+
+/* With `copies=true`, narrow the filter's numbers to images that have a near-duplicate. This may
+ * write to the store, so no queries may be open. False if the request is refused. */
+bool ica_http_image_parameters_find_copies(struct ica_http_request *request,
+                                           struct ica_http_image_parameters *wanted);
+
+#endif
