@@ -71,7 +71,7 @@ def poc_groups(model: Any, prepare: Any) -> list[list[str]]:
 
 def record(source: str, is_tiny: bool, **where: str) -> dict[str, Any]:
     config = transformers.AutoConfig.from_pretrained(source, **where)
-    model, report = getattr(transformers, config.architectures[0]).from_pretrained(
+    model, report = getattr(transformers, (config.architectures or ["AutoModel"])[0]).from_pretrained(
         source, dtype=torch.float32, output_loading_info=True, **where)
     assert not report["missing_keys"], report
     processor = transformers.AutoImageProcessor.from_pretrained(source, backend="pil", **where)

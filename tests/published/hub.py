@@ -18,8 +18,8 @@ CATALOGUE = pathlib.Path(__file__).resolve().parents[2] / "models"
 HUB = "https://huggingface.co"
 
 
-def models(*arguments):
-    return subprocess.run([support.PROGRAM, "models", *arguments, "--quiet", "--models-dir", STORE],
+def models(store, *arguments):
+    return subprocess.run([support.PROGRAM, "models", *arguments, "--quiet", "--models-dir", store],
                           capture_output=True, text=True, check=False)
 
 
@@ -42,19 +42,19 @@ def keep_downloads_only(folder):
             path.unlink()
 
 
-def pull(name):
+def pull(name, store=STORE):
     """The store, with the catalogue's model `name` in it. Skips if the hub cannot be reached."""
     build = hashlib.sha256(support.read_file(support.PROGRAM)).hexdigest()
-    stamp, folder = FOLDER / f"{name}.build", STORE / name
+    stamp, folder = FOLDER / f"{name}.build", store / name
     if (folder / "manifest.json").exists():
         if stamp.exists() and stamp.read_text() == build:
-            return STORE
+            return store
         keep_downloads_only(folder)
-    if not folder.exists() or models("verify", name).returncode != 0:
+    if not folder.exists() or models(store, "verify", name).returncode != 0:
         shutil.rmtree(folder, ignore_errors=True)
-        done = models("pull", name)
+        done = models(store, "pull", name)
         if done.returncode != 0:
             skip_without_hub(name)
         assert done.returncode == 0, done.stderr
     stamp.write_text(build)
-    return STORE
+    return store

@@ -12,6 +12,8 @@ import parity
 import server as support
 
 SIGLIP = "siglip-base-patch16-224"
+SIGLIP2 = "siglip2-base-patch16-224"
+MULTILINGUAL = hub.FOLDER / "multilingual"  # a store of its own, since SigLIP 2 takes over every search
 
 
 def run(*arguments):
@@ -34,13 +36,28 @@ def poc_groups(store, model, *flags):
 
 
 class Published(unittest.TestCase):
-    def assert_parity(self, model):
-        store, recorded = hub.pull(model), parity.reference(model)
+    def assert_parity(self, model, store=hub.STORE):
+        store, recorded = hub.pull(model, store), parity.reference(model)
         self.assertGreater(min(parity.cosines(store, model, "f32", recorded)), 0.9999)
         self.assertGreater(statistics.mean(parity.cosines(store, model, "int8", recorded)), 0.995)
 
     def test_siglip(self):
         self.assert_parity(SIGLIP)
+
+    def test_siglip2(self):
+        self.assert_parity(SIGLIP2, MULTILINGUAL)
+
+    def test_siglip2_searches_in_any_language(self):
+        store = hub.pull(SIGLIP2, MULTILINGUAL)
+        with tempfile.TemporaryDirectory() as folder:
+            for words, kind in (("Pilze im Wald", "mushroom"), ("熱気球", "balloon"), ("горящая свеча", "candle"),
+                                ("mugs", "mug"), ("Eisbär", None)):
+                found = json.loads(run("search", words, support.SAMPLES, "--models-dir", store, "--weaker",
+                                       "--index", f"{folder}/index.db", "--limit", "5", "--format", "json"))
+                self.assertEqual((found["refiner"]["name"], found["unknown_words"]), (SIGLIP2, []))
+                self.assertEqual(found["results"][0]["match"], "confident" if kind else "weak", words)
+                if kind:
+                    self.assertEqual([pathlib.Path(hit["image_id"]).stem[:-2] for hit in found["results"]], [kind] * 5)
 
     def test_dinov2_small(self):
         self.assert_parity("dinov2-vits14")
