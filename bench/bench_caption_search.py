@@ -76,7 +76,7 @@ def main() -> None:
         report("complete", complete)
         report("plain cosine", search(*full, "--model", SIGLIP))
 
-        # Embedding anew for each caption would take hours, so the best estimates get their stored order.
+        # Re-embedding for each caption would take hours, so the top candidates are re-ranked by stored scores.
         bare = ["--index", shutil.copyfile(index, f"{work}/bare.db"), "--models-dir", args.store]
         change_index("remove", "--model", SIGLIP, *bare)
         report("50 candidates", {image: [one for one in complete[image] if one in found[:REFINED]]

@@ -141,7 +141,7 @@ const struct heif_decoder_plugin ica_heif_draft_plugin = {
 
 /* ---- RGB at half the size ---- */
 
-#define ONE       65536 /* in fixed point */
+#define ONE       65536 /* 1.0 in 16.16 fixed point */
 #define NO_CHROMA 128
 
 /* From YCbCr to RGB (ITU-T H.273), in fixed point. */

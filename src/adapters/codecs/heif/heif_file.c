@@ -15,7 +15,7 @@
 #include "domain/image/orientation.h"
 
 #define MAX_DECODING_THREADS 0 /* decode on the calling thread: callers bring the parallelism */
-#define MIN_DRAFT_SHRINK     3 /* in the sink; the resize for the model then halves it at least */
+#define MIN_DRAFT_SHRINK     3 /* least downscaling at which loop filters are skipped */
 #define MAX_TRANSFORMATIONS  8 /* files have a crop, a rotation and a mirror at most */
 
 static enum ica_status fail(struct heif_error error, struct ica_error *err)

@@ -42,7 +42,7 @@ enum ica_status ica_heif_decode(const struct ica_heif_file *file,
 bool ica_heif_decode_draft(const uint8_t *bytes, size_t size, struct ica_raster_sink *sink);
 
 struct ica_heif_tile {
-    uint32_t column; /* in the grid */
+    uint32_t column;
     uint32_t row;
     uint32_t left; /* where it goes, in pixels */
     uint32_t width;

@@ -36,7 +36,7 @@ struct ica_clean_up {
     const struct ica_snapshot *snapshot; /* borrowed */
     struct ica_question *questions;      /* by section */
     size_t n_questions;
-    struct ica_question_file *files; /* of all questions; an image may be in a set and in a burst */
+    struct ica_question_file *files; /* an image may appear in several questions */
     size_t n_files;
 };
 

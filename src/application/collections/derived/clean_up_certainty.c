@@ -27,7 +27,7 @@ struct verifier {
     const struct verdict *stored; /* sorted */
     size_t n_stored;
     struct verdict *verdicts; /* per file of the plan */
-    size_t first_question;    /* of the current step */
+    size_t first_question;    /* where the current step began */
 };
 
 /* The keeper that was decoded last; the frames of a burst share one. */

@@ -219,7 +219,7 @@ struct first_pass {
     const struct ica_image_query *query;
     struct ica_place_filter place;
     char name[ICA_MAX_COLLECTION_PATH]; /* folded */
-    int64_t *numbers;                   /* of the images that match */
+    int64_t *numbers;                   /* the matching images */
     size_t n;
     size_t capacity;
 };
