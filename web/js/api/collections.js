@@ -482,13 +482,6 @@ export const cleanUp = (id, how) => ask(pathOf(id, "clean-up"), how);
 export const acceptCleanUp = (id, revision, sections) => ask(pathOf(id, "clean-up"),
   { method: "POST", revision, body: Object.fromEntries(sections.map((section) => [section, true])) });
 
-/** The images of all sets of duplicates, set by set. @type {(id: string, how?: How) => Promise<Image[]>} */
-export async function imagesWithCopies(id, how) {
-  const numbers = (await duplicates(id, how)).sets.flatMap((set) => set.images);
-  const byNumber = new Map((await imagesByNumber(id, numbers, {}, how)).map((one) => [one.id, one]));
-  return numbers.flatMap((number) => byNumber.get(number) ?? []);
-}
-
 /** Folder names against groups. @type {(id: string, which?: {grouping?: number, limit?: number}, how?: How) => Promise<any>} */
 export const labels = (id, which, how) => ask(withQuery(pathOf(id, "labels"), which), how);
 
