@@ -49,6 +49,32 @@ static bool parse_text(const struct ica_option *option, const char *value, const
     return true;
 }
 
+size_t ica_option_list_next(const char *list, size_t *offset)
+{
+    *offset += strspn(list + *offset, ", \t\r\n");
+    size_t length = strcspn(list + *offset, strchr(list, '\n') ? "\n" : ",");
+    while (length > 0 && strchr(", \t\r", list[*offset + length - 1])) {
+        length--;
+    }
+    return length;
+}
+
+static bool parse_list(const struct ica_option *option, const char *value, char *place)
+{
+    size_t size = strlen(value);
+    bool is_valid = (double)size <= option->max && ica_text_is_utf8(value, size);
+    for (size_t at = 0, n; is_valid && option->choices && (n = ica_option_list_next(value, &at));
+         at += n) {
+        char item[ICA_MAX_OPTION_NAME];
+        (void)snprintf(item, sizeof item, "%.*s", (int)n, value + at);
+        is_valid = ica_choice_find(option->choices, item, &(int){0});
+    }
+    if (is_valid) {
+        memcpy(place, value, size + 1);
+    }
+    return is_valid;
+}
+
 /* An empty value, such as that of a variable, is none. */
 static bool add_pattern(struct ica_path_patterns *patterns, const char *value)
 {
@@ -83,6 +109,8 @@ bool ica_option_parse(const struct ica_option *option, const char *value, void *
         return parse_text(option, value, place);
     case ICA_OPTION_PATTERNS:
         return add_pattern(place, value);
+    case ICA_OPTION_LIST:
+        return parse_list(option, value, place);
     case ICA_OPTION_UNSET:
         break;
     }
@@ -109,6 +137,9 @@ void ica_option_value(const struct ica_option *option, const void *place, char *
         break;
     case ICA_OPTION_TEXT:
         word = *(const char *const *)place;
+        break;
+    case ICA_OPTION_LIST:
+        word = place;
         break;
     case ICA_OPTION_PATTERNS:
     case ICA_OPTION_UNSET:
@@ -143,6 +174,7 @@ bool ica_option_allows(const struct ica_option *option, const void *place)
         return ica_choice_name(option->choices, *(const int *)place) != NULL;
     case ICA_OPTION_FLAG:
     case ICA_OPTION_TEXT:
+    case ICA_OPTION_LIST:
     case ICA_OPTION_PATTERNS:
     case ICA_OPTION_UNSET:
         break;
@@ -188,6 +220,7 @@ void ica_option_range(const struct ica_option *option, char *text, size_t size)
         break;
     case ICA_OPTION_CHOICE:
     case ICA_OPTION_TEXT:
+    case ICA_OPTION_LIST:
         if (option->choices) {
             list_choices(option->choices, text, size);
         }
@@ -212,6 +245,7 @@ void ica_option_expectation(const struct ica_option *option, char *text, size_t 
         [ICA_OPTION_TEXT] = "a string%s",
         [ICA_OPTION_CHOICE] = "one of %s",
         [ICA_OPTION_PATTERNS] = "one of at most " ICA_TEXT_OF(ICA_MAX_PATH_PATTERNS) " patterns%s",
+        [ICA_OPTION_LIST] = "a list in UTF-8 of under " ICA_TEXT_OF(ICA_MAX_OPTION_LIST) " bytes%s",
     };
     enum ica_option_type type = option->choices ? ICA_OPTION_CHOICE : option->type;
     char range[MAX_RANGE];

@@ -14,6 +14,8 @@
 #define ICA_TEXT_OF(number) ICA_TEXT(number)
 #define ICA_TEXT(tokens)    #tokens
 
+#define ICA_MAX_OPTION_LIST 4096 /* bytes with the final 0 */
+
 enum ica_option_type {
     ICA_OPTION_UNSET,
     ICA_OPTION_FLAG,     /* bool; as a flag it needs no value */
@@ -23,6 +25,7 @@ enum ica_option_type {
     ICA_OPTION_TEXT,     /* const char *, borrowed; one of the choices, static, if there are any */
     ICA_OPTION_CHOICE,   /* int or an enum */
     ICA_OPTION_PATTERNS, /* struct ica_path_patterns; each value adds one */
+    ICA_OPTION_LIST,     /* char[max + 1], a copy of the text; see ica_option_list_next() */
 };
 
 struct ica_option {
@@ -37,7 +40,7 @@ struct ica_option {
     const char *fallback; /* the default as one would type it; NULL: all zero or "" */
     double min;           /* NUMBER, SIZE, REAL */
     double max;
-    const struct ica_choice *choices; /* CHOICE, perhaps TEXT; the last has no name */
+    const struct ica_choice *choices; /* CHOICE, perhaps TEXT or LIST; the last has no name */
     const char *help;    /* part of a sentence, without capital or full stop; `code` in backticks */
     const char *details; /* whole sentences that references have besides; or NULL */
 };
@@ -49,6 +52,10 @@ void ica_option_field_name(const struct ica_option *option, char name[ICA_MAX_OP
 
 /* Parse `value` into the member at `place`. False, and nothing is changed, if it is not allowed. */
 bool ica_option_parse(const struct ica_option *option, const char *value, void *place);
+
+/* Find the item of `list` at or after `*offset`, and return its length; 0 at the end. Items are
+ * separated by commas, or by line breaks if there are any. Blanks around them do not count. */
+size_t ica_option_list_next(const char *list, size_t *offset);
 
 /* Write the value at `place` as one would type it: the opposite of the above. Cut at `size`. */
 void ica_option_value(const struct ica_option *option, const void *place, char *text, size_t size);

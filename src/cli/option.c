@@ -75,6 +75,7 @@ enum ica_status ica_option_set(const struct ica_option *option, const char *valu
         int choice;
         const char *text;
         struct ica_path_patterns patterns;
+        char list[ICA_MAX_OPTION_LIST];
     } unused = {0};
     void *place = store ? (void *)((char *)settings + option->offset) : &unused;
     if (option->type == ICA_OPTION_PATTERNS) {

@@ -7,7 +7,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
+#include "base/text.h"
 #include "base/text_file.h"
 #include "cli/command_table.h"
 #include "cli/option.h"
@@ -184,7 +186,8 @@ static enum ica_status read_environment(struct reading *reading, struct ica_erro
 /* Numbers and names that the program knows have no '#': there it always begins a comment. */
 static char *read_value(const struct ica_option *option, char *text)
 {
-    bool may_have_mark = option->type == ICA_OPTION_TEXT || option->type == ICA_OPTION_PATTERNS;
+    bool may_have_mark = option->type == ICA_OPTION_TEXT || option->type == ICA_OPTION_PATTERNS ||
+                         option->type == ICA_OPTION_LIST;
     if (!may_have_mark || option->choices) {
         text[strcspn(text, "#")] = 0;
     }
@@ -247,6 +250,33 @@ static enum ica_status read_defaults(struct reading *reading, struct ica_error *
             status = take(reading, option, option->fallback, SOURCE_DEFAULT, "default", err);
         }
     }
+    return status;
+}
+
+/* Replace `--into names.txt` with the names in that file. */
+static enum ica_status read_names_file(struct ica_settings *settings, struct ica_error *err)
+{
+    const char *path = settings->grouping.into;
+    const char *suffix = strrchr(path, '.');
+    if (!suffix || (strcasecmp(suffix, ".txt") != 0 && strcasecmp(suffix, ".csv") != 0)) {
+        return ICA_OK;
+    }
+    struct ica_buffer file;
+    ica_buffer_init(&file, MAX_CONFIG_BYTES);
+    enum ica_status status = ica_text_file_read(path, &file, err);
+    while (file.size > 0 && file.data[file.size - 1] == '\n') {
+        file.size--; /* a single line is split at its commas */
+    }
+    char *names = ica_text_copy_legacy(ica_buffer_text(&file), file.size);
+    if (!status && (!names || !*names)) {
+        status = names ? ica_error_set(err, ICA_EINVALID, "The file is empty.")
+                       : ica_error_nomem(err, "the names");
+    }
+    status = status ? ica_error_prefix(err, status, "--into %.200s: ", path)
+                    : ica_option_set(ica_option_find(settings->command, "into"), names, path, true,
+                                     settings, err);
+    free(names);
+    ica_buffer_clear(&file);
     return status;
 }
 
@@ -320,6 +350,7 @@ enum ica_status ica_settings_read(struct ica_settings *settings, int argc, char 
     if (!status) {
         status = read_defaults(&reading, err);
     }
+    status = status ? status : read_names_file(settings, err);
     note_given(&reading, &settings->grouping);
     settings->has_limit = reading.sources[offsetof(struct ica_settings, limit)] > SOURCE_DEFAULT;
     settings->has_format_flag =

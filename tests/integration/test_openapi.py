@@ -339,6 +339,7 @@ class Generated(TestCase):
         options["model"]["enum"] = [model["name"], model["id"]]
         options["describer"]["enum"] = info["describers"]
         options["effort"]["enum"].remove("best")  # needs SigLIP, which this server lacks
+        del options["by"], options["into"]  # depend on the vocabulary and the strategy
         del options["group_sizes"]  # must add up to the number of files, which no schema can say
         for name in ("ClusterForm", "ClusterImagesForm"):
             schemas[name]["properties"]["files"]["maxItems"] = self.MAX_IMAGES

@@ -3,7 +3,9 @@
 #include "application/runs/grouping_options.h"
 
 #include <assert.h>
+#include <string.h>
 
+#include "domain/description/words/name_tree.h"
 #include "ports/describer.h"
 
 #define INTO(member) .offset = offsetof(struct ica_grouping_options, member)
@@ -71,6 +73,15 @@ static const struct ica_option options[] = {
      .fallback = "auto", .choices = themes,
      .help = "list the groups under themes; `auto` does so for large, varied sets",
      .details = "With `off`, names have no say in which groups the strategy `auto` finds."},
+    {.name = "by", .type = ICA_OPTION_LIST, INTO(by), .max = ICA_MAX_OPTION_NAME - 1,
+     .group = "Model and descriptions", .argument = "ASPECT",
+     .fallback = "subject", .choices = ica_aspects,
+     .help = "what to group by; `subject,colour` nests one aspect in another"},
+    {.name = "into", .type = ICA_OPTION_LIST, INTO(into), .max = ICA_MAX_OPTION_LIST - 1,
+     .group = "Model and descriptions", .argument = "NAMES",
+     .help = "sort into your own groups, such as `receipts, pets, whiteboards`",
+     .details = "Names are separated by commas or by line breaks. On the command line, a value "
+                "that ends in `.txt` or `.csv` is a file of names."},
 };
 /* clang-format on */
 
@@ -85,6 +96,11 @@ const struct ica_option *ica_grouping_option_at(size_t i)
 size_t ica_n_grouping_options(void)
 {
     return ica_n_clustering_options + N_OPTIONS;
+}
+
+bool ica_grouping_has_categories(const struct ica_grouping_options *options)
+{
+    return *options->into || (*options->by && strcmp(options->by, "subject") != 0);
 }
 
 struct ica_grouping_options ica_grouping_options_default(void)

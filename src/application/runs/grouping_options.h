@@ -27,9 +27,11 @@ struct ica_grouping_options {
     const char *describer; /* name of one of the engine's, or one of the above; borrowed */
     enum ica_effort effort;
     enum ica_themes themes;
-    enum ica_language language; /* of the descriptions and the reason */
-    int name_is_text;           /* bool: documents call a group by its text, not its number */
-    unsigned given;             /* bit i: the user gave option i, and wants to know if in vain */
+    char by[ICA_MAX_OPTION_NAME];   /* a list of aspects */
+    char into[ICA_MAX_OPTION_LIST]; /* a list of the user's own categories */
+    enum ica_language language;     /* of the descriptions and the reason */
+    int name_is_text;               /* bool: documents call a group by its text, not its number */
+    unsigned given; /* bit i: the user gave option i, and wants to know if in vain */
 };
 
 /* The codes of enum ica_language. */
@@ -38,6 +40,9 @@ extern const struct ica_choice ica_languages[];
 /* Row `i` of the options, those of clustering first; offsets are in struct ica_grouping_options. */
 const struct ica_option *ica_grouping_option_at(size_t i);
 size_t ica_n_grouping_options(void);
+
+/* Whether the groups are the user's own categories, or the values of an aspect such as colour. */
+bool ica_grouping_has_categories(const struct ica_grouping_options *options);
 
 /* All at their defaults. */
 struct ica_grouping_options ica_grouping_options_default(void);

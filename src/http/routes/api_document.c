@@ -70,6 +70,9 @@ static json_t *type(const struct ica_option *option, const void *place)
         return option->choices ? json_pack("{s:s, s:o, s:s}", "type", "string", "enum",
                                            choices(option), "default", *(const char *const *)place)
                                : json_pack("{s:s}", "type", "string");
+    case ICA_OPTION_LIST:
+        return json_pack("{s:s, s:s, s:o*}", "type", "string", "default", (const char *)place,
+                         "x-choices", option->choices ? choices(option) : NULL);
     case ICA_OPTION_PATTERNS:
     case ICA_OPTION_UNSET:
         break;

@@ -121,7 +121,10 @@ static enum ica_status part_data(void *context, const uint8_t *bytes, size_t siz
 
 static enum ica_status end_option(struct ica_http_upload *upload, struct ica_error *err)
 {
-    char *value = ica_text_copy_utf8(ica_buffer_text(&upload->value), upload->value.size);
+    const char *sent = ica_buffer_text(&upload->value);
+    char *value = upload->option->type == ICA_OPTION_LIST /* it may have line breaks */
+                      ? ica_text_copy_exact(sent, upload->value.size)
+                      : ica_text_copy_utf8(sent, upload->value.size);
     if (!value) {
         return ica_error_nomem(err, "a field's value");
     }

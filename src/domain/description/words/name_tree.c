@@ -4,6 +4,17 @@
 #include <stdlib.h>
 #include <string.h>
 
+const struct ica_choice ica_aspects[] = {
+    {"subject", ICA_ASPECT_SUBJECT},
+    {"colour", ICA_ASPECT_COLOUR},
+    {"setting", ICA_ASPECT_SETTING},
+    {"activity", ICA_ASPECT_ACTIVITY},
+    {"style", ICA_ASPECT_STYLE},
+    {"material", ICA_ASPECT_MATERIAL},
+    {"time-of-day", ICA_ASPECT_TIME_OF_DAY},
+    {0},
+};
+
 bool ica_name_implies(const struct ica_name *name, uint16_t broader)
 {
     for (size_t i = 0; i < name->n_broader; i++) {

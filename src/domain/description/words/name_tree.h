@@ -9,6 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/choice.h"
 #include "domain/description/concepts/taxonomy.h"
 #include "domain/description/words/language.h"
 #include "domain/description/words/vocabulary.h"
@@ -66,6 +67,19 @@ struct ica_theme {
     bool is_people;   /* people, and what they do */
     bool is_things;   /* animals or objects: no place for a photo of a person */
 };
+
+/* What images can be grouped by. */
+enum ica_aspect {
+    ICA_ASPECT_SUBJECT,
+    ICA_ASPECT_COLOUR,
+    ICA_ASPECT_SETTING,
+    ICA_ASPECT_ACTIVITY,
+    ICA_ASPECT_STYLE,
+    ICA_ASPECT_MATERIAL,
+    ICA_ASPECT_TIME_OF_DAY,
+};
+
+extern const struct ica_choice ica_aspects[];
 
 /* Starts all zero. */
 struct ica_name_tree {
