@@ -54,7 +54,7 @@ def main() -> None:
     parser.add_argument("folder", type=pathlib.Path)
     parser.add_argument("--cache", type=pathlib.Path, metavar="FILE")
     args = parser.parse_args()
-    texts = sorted({entry.prompt for entry in vocabulary.entries() if entry.prompt} | set(vocabulary.scene_prompts()))
+    texts = sorted({entry.prompt for entry in vocabulary.entries() if entry.prompt} | {*vocabulary.scene_prompts(), *vocabulary.aspect_prompts()})
     known: dict[str, Matrix] = {}
     if args.cache and args.cache.exists():
         with np.load(args.cache) as cached:

@@ -50,6 +50,10 @@ def scene_prompts() -> list[str]:
     return [f"{name_prompt(subject, form)} {phrase}" for subject, phrase in scenes for form in ("", plurals[subject])]
 
 
+def aspect_prompts() -> list[str]:
+    return [prompt for *_, prompts in table("aspects.tsv", 5) for prompt in prompts.split(", ")]
+
+
 def embeddings_path(weights_sha256: str) -> pathlib.Path:
     return TABLES / f"text-vectors-{weights_sha256[:KEY_DIGITS]}.i8"
 

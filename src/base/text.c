@@ -203,3 +203,28 @@ void ica_text_capitalise(char *text)
         at[1] -= 0x20;
     }
 }
+
+/* One row of the usual table is kept: before the step for a[i], row[j] is the distance of a's first
+ * i bytes to b's first j. */
+size_t ica_text_distance(const char *a, const char *b)
+{
+    size_t length = strlen(b);
+    if (strlen(a) > ICA_MAX_EDIT_DISTANCE || length > ICA_MAX_EDIT_DISTANCE) {
+        return ICA_MAX_EDIT_DISTANCE;
+    }
+    size_t row[ICA_MAX_EDIT_DISTANCE + 1];
+    for (size_t j = 0; j <= length; j++) {
+        row[j] = j;
+    }
+    for (size_t i = 0; a[i]; i++) {
+        size_t diagonal = row[0];
+        row[0] = i + 1;
+        for (size_t j = 0; j < length; j++) {
+            size_t replaced = diagonal + (a[i] != b[j]);
+            size_t shorter = row[j] < row[j + 1] ? row[j] + 1 : row[j + 1] + 1;
+            diagonal = row[j + 1];
+            row[j + 1] = replaced < shorter ? replaced : shorter;
+        }
+    }
+    return row[length];
+}

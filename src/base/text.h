@@ -47,4 +47,10 @@ bool ica_text_parse_size(const char *text, uint64_t max, uint64_t *out);
  * our languages begin a word with. */
 void ica_text_capitalise(char *text);
 
+#define ICA_MAX_EDIT_DISTANCE 64
+
+/* How many bytes must be inserted, removed or replaced to turn `a` into `b` (Levenshtein). A text
+ * that is longer than the maximum has that distance from every other. */
+size_t ica_text_distance(const char *a, const char *b);
+
 #endif

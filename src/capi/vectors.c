@@ -41,6 +41,10 @@ static enum ica_status cluster(const struct ica_features *features,
 {
     const struct ica_grouping_options *grouping = &settings->grouping;
     struct ica_executor *executor = NULL;
+    if (ica_grouping_has_categories(grouping)) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "The options \"by\" and \"into\" need images, not embeddings alone.");
+    }
     enum ica_status status =
         ica_thread_executor_open(&executor, ica_program_n_threads(settings), err);
     if (!status) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Working with the tables of options: find one, set one. */
 #include "cli/option.h"
+#include "base/text.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -87,4 +88,19 @@ enum ica_status ica_option_set(const struct ica_option *option, const char *valu
     char expected[MAX_EXPECTATION];
     ica_option_expectation(option, expected, sizeof expected);
     return ica_error_set(err, ICA_EINVALID, "%s: \"%.80s\" is not %s.", origin, value, expected);
+}
+
+const char *ica_option_suggest(enum ica_command command, const char *name)
+{
+    const char *best = NULL;
+    size_t least = strlen(name) / 3 + 1;
+    const struct ica_option *option;
+    for (size_t i = 0; (option = ica_option_at(i)); i++) {
+        size_t d = ica_text_distance(name, option->name);
+        if (d <= least && (command == ICA_COMMAND_UNSET || ica_option_is_for(option, command))) {
+            best = d < least || !best ? option->name : best;
+            least = d;
+        }
+    }
+    return best;
 }

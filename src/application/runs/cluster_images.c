@@ -11,6 +11,7 @@
 #include "application/models/model_set.h"
 #include "application/runs/cache_lookup.h"
 #include "application/runs/copy_confirmation.h"
+#include "application/runs/run_categories.h"
 #include "application/runs/run_features.h"
 #include "application/runs/run_groups.h"
 #include "application/runs/run_item.h"
@@ -34,6 +35,7 @@ struct ica_run {
     struct ica_run_preview preview;
     struct ica_run_fact_source facts;
     const float *const *siglip_embeddings; /* per file; may be NULL */
+    const char *const *examples;           /* per file; may be NULL */
     struct ica_task_queue *lane;
     double started_s;
     bool has_loaded_model;
@@ -273,6 +275,11 @@ void ica_run_set_siglip_embeddings(struct ica_run *run, const float *const embed
     run->siglip_embeddings = embeddings;
 }
 
+void ica_run_set_examples(struct ica_run *run, const char *const texts[])
+{
+    run->examples = texts;
+}
+
 struct ica_run_counts ica_run_counts(const struct ica_run *run)
 {
     return (struct ica_run_counts){
@@ -313,6 +320,18 @@ static void load_own_concepts(const struct ica_engine *engine, struct ica_own_co
     ica_own_concepts_clear(&all);
 }
 
+static enum ica_status add_notes_and_covers(const struct ica_run_scores *scores,
+                                            struct ica_result *result, struct ica_error *err)
+{
+    for (size_t c = 0; scores->failure.status && c < result->clustering.n_clusters; c++) {
+        char *note = result->descriptions[c].note;
+        (void)snprintf(note, ICA_MAX_NOTE, "%.*s",
+                       (int)ica_text_cut(scores->failure.text, ICA_MAX_NOTE - 1),
+                       scores->failure.text);
+    }
+    return ica_run_choose_covers(&scores->rows, result, err);
+}
+
 static enum ica_status describe(struct ica_run *run, const struct ica_run_grouping *grouping,
                                 struct ica_describer *describer, struct ica_result *result,
                                 struct ica_error *err)
@@ -338,13 +357,7 @@ static enum ica_status describe(struct ica_run *run, const struct ica_run_groupi
         return status;
     }
     ica_run_add_themes(grouping, result);
-    for (size_t c = 0; scores->failure.status && c < result->clustering.n_clusters; c++) {
-        char *note = result->descriptions[c].note;
-        (void)snprintf(note, ICA_MAX_NOTE, "%.*s",
-                       (int)ica_text_cut(scores->failure.text, ICA_MAX_NOTE - 1),
-                       scores->failure.text);
-    }
-    return ica_run_choose_covers(&scores->rows, result, err);
+    return add_notes_and_covers(scores, result, err);
 }
 
 /* Where the model has classes, and the engine words for them. */
@@ -430,6 +443,12 @@ static enum ica_status name_groups(struct ica_run *run, const struct ica_run_gro
 {
     bool is_cascade = describer && strcmp(describer->ops->name, ICA_CASCADE_DESCRIBER) == 0;
     bool is_captioner = describer && describer->ops->looks_at_pictures && !is_cascade;
+    if (result->descriptions) { /* categories bring their names along */
+        (void)snprintf(result->describer, sizeof result->describer, "%s",
+                       is_cascade ? ICA_CASCADE_DESCRIBER : ICA_CONCEPTS_DESCRIBER);
+        result->language = grouping->options->language;
+        return add_notes_and_covers(grouping->scores, result, err);
+    }
     enum ica_status status = ICA_OK;
     if (run->preview.show && (is_captioner || (is_cascade && !has_used_names))) {
         status = preview(run, grouping, result, err);
@@ -455,7 +474,9 @@ static enum ica_status group(struct ica_run *run, const struct ica_run_grouping 
     }
     enum ica_status status =
         known.of ? adopt_groups(known, &options->clustering, work, features, result, err)
-                 : ica_run_find_groups(grouping, &result->clustering, err);
+        : ica_grouping_has_categories(options)
+            ? ica_run_classify(grouping, run->examples, result, err)
+            : ica_run_find_groups(grouping, &result->clustering, err);
     if (!status && (!run->has_known_images || run->options.rescores_foreign)) {
         status = ica_run_find_foreign(&features->view, work, result, err);
     }

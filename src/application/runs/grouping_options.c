@@ -98,9 +98,9 @@ size_t ica_n_grouping_options(void)
     return ica_n_clustering_options + N_OPTIONS;
 }
 
-bool ica_grouping_has_categories(const struct ica_grouping_options *options)
+bool ica_grouping_has_categories(const struct ica_grouping_options *grouping)
 {
-    return *options->into || (*options->by && strcmp(options->by, "subject") != 0);
+    return *grouping->into || (*grouping->by && strcmp(grouping->by, "subject") != 0);
 }
 
 struct ica_grouping_options ica_grouping_options_default(void)

@@ -42,7 +42,7 @@ const struct ica_option *ica_grouping_option_at(size_t i);
 size_t ica_n_grouping_options(void);
 
 /* Whether the groups are the user's own categories, or the values of an aspect such as colour. */
-bool ica_grouping_has_categories(const struct ica_grouping_options *options);
+bool ica_grouping_has_categories(const struct ica_grouping_options *grouping);
 
 /* All at their defaults. */
 struct ica_grouping_options ica_grouping_options_default(void);

@@ -152,11 +152,8 @@ enum ica_status ica_run_scores_embed_spread(struct ica_run_scores *self, const i
         give_turns(labels, order, n, per_group, sizes, ranks, turns);
         has_memory = ica_index_sort(order, n, compare_turns, turns);
     }
-    size_t n_seen = 0;
+    size_t n_seen = ica_run_scores_count_seen(self);
     size_t n_chosen = 0;
-    for (size_t row = 0; row < n; row++) {
-        n_seen += self->siglip[row] != NULL;
-    }
     for (size_t i = 0; i < n && has_memory && n_seen + n_chosen < ICA_SIGLIP_BUDGET; i++) {
         if (!self->siglip[order[i]] && isfinite(turns[order[i]])) {
             order[n_chosen++] = order[i];
@@ -168,23 +165,34 @@ enum ica_status ica_run_scores_embed_spread(struct ica_run_scores *self, const i
     return status;
 }
 
-enum ica_status ica_run_scores_update(struct ica_run_scores *self, struct ica_error *err)
+size_t ica_run_scores_count_seen(const struct ica_run_scores *self)
+{
+    size_t n = 0;
+    for (size_t row = 0; row < self->features->n; row++) {
+        n += self->siglip[row] != NULL;
+    }
+    return n;
+}
+
+struct ica_scoring ica_run_scores_images(const struct ica_run_scores *self)
 {
     const struct ica_name_tree *tree = self->rows.tree;
-    bool is_known = self->is_default_model;
-    for (size_t row = 0; row < self->features->n && !is_known; row++) {
-        is_known = self->siglip[row] != NULL;
-    }
-    if (!tree || !is_known || !self->is_stale) {
-        return ICA_OK;
-    }
-    const struct ica_scoring scoring = {
+    return (struct ica_scoring){
         .tree = tree,
         .features = self->features,
         .projection = self->is_default_model ? &tree->vocabulary->projection : NULL,
         .siglip = self->siglip,
         .captures = self->rows.captures,
     };
+}
+
+enum ica_status ica_run_scores_update(struct ica_run_scores *self, struct ica_error *err)
+{
+    bool is_known = self->is_default_model || ica_run_scores_count_seen(self) > 0;
+    if (!self->rows.tree || !is_known || !self->is_stale) {
+        return ICA_OK;
+    }
+    const struct ica_scoring scoring = ica_run_scores_images(self);
     self->rows.scores = self->scores;
     self->is_stale = false;
     return ica_name_scores_compute(&scoring, self->work, self->scores, err);
@@ -194,12 +202,8 @@ enum ica_status ica_run_scores_best_features(struct ica_run_scores *self, struct
                                              struct ica_error *err)
 {
     size_t n = self->features->n;
-    bool has_all = self->is_default_model;
     *out = *self->features;
-    for (size_t row = 0; row < n && has_all; row++) {
-        has_all = self->siglip[row] != NULL;
-    }
-    if (!has_all) {
+    if (!self->is_default_model || ica_run_scores_count_seen(self) < n) {
         return ICA_OK;
     }
     const struct ica_model *model = ica_second_embedder_model(self->engine->siglip);

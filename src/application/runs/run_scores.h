@@ -36,6 +36,12 @@ enum ica_status ica_run_scores_init(struct ica_run_scores *self, const struct ic
                                     const float *const stored[], const struct ica_monitor *monitor,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
+/* How many images SigLIP has embedded. */
+size_t ica_run_scores_count_seen(const struct ica_run_scores *self);
+
+/* What is known of the images, for comparing them with texts. `rows.tree` must be set. */
+struct ica_scoring ica_run_scores_images(const struct ica_run_scores *self);
+
 /* These fail with ICA_ECANCELLED or ICA_ENOMEM. If SigLIP fails, the run goes on without it. */
 
 /* Let SigLIP embed every image that can still be read. */

@@ -12,7 +12,7 @@
 #include "http/uploads/group_sizes.h"
 #include "http/uploads/header_value.h"
 
-#define ICA_MAX_HTTP_OPTION_BYTES 1024 /* of a value */
+#define ICA_MAX_HTTP_OPTION_BYTES ICA_MAX_OPTION_LIST
 
 /* What the fields may set. */
 struct ica_http_options {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "adapters/describers/concepts/theme_tables.h"
 
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,19 +12,25 @@
 #include "base/text.h"
 #include "domain/vectors/unit_length.h"
 
-#define DEFAULT_THEME "objects"
-#define MAX_PROMPT    160
+#define DEFAULT_THEME      "objects"
+#define MAX_ASPECT_PROMPTS 1024
+#define MAX_PROMPT         160
 /* A third of a typical name's bias: a scene is likelier true than a rare word of equal score. */
 #define SCENE_BIAS 0.005F
 
 enum { THEME_BROADER = ICA_LANGUAGE_COUNT, THEME_MEMBERS, THEME_SUBJECT };
 enum { SCENE_SUBJECTS = ICA_LANGUAGE_COUNT, SCENE_IMPLIES, SCENE_USE };
+enum { VALUE_ASPECT = ICA_LANGUAGE_COUNT, VALUE_PROMPTS, VALUE_LEAD, VALUE_FLOOR };
 
 struct reader {
     struct ica_name_tree *tree;
+    struct ica_vector_cache *embeddings;
+    struct ica_scratch *scratch;
     struct ica_table table;
     uint16_t *member_of;                 /* per name, the theme that lists it, or ICA_NO_THEME */
     const char *implied[ICA_MAX_SCENES]; /* per scene; borrowed from the table */
+    const char *prompts[MAX_ASPECT_PROMPTS]; /* borrowed from the table of aspects */
+    size_t n_prompts;
 };
 
 typedef enum ica_status read_row_fn(struct reader *reader, struct ica_error *err);
@@ -253,16 +260,38 @@ static void write_prompts(const struct ica_name *scene, char prompts[2][MAX_PROM
     (void)snprintf(prompts[1], MAX_PROMPT, "a photo of %s %s", noun->plural, phrase);
 }
 
-static enum ica_status embed_scenes(struct ica_name_tree *tree, struct ica_vector_cache *embeddings,
-                                    struct ica_scratch *scratch, struct ica_error *err)
+static enum ica_status find_embeddings(const struct reader *reader, const char *texts[], size_t n,
+                                       float rows[], struct ica_error *err)
 {
+    const struct ica_vocabulary *vocabulary = reader->tree->vocabulary;
+    struct ica_text_rows request = {.weights_sha256 = vocabulary->weights_sha256,
+                                    .n = n,
+                                    .dim = vocabulary->dim,
+                                    .texts = texts,
+                                    .found = ica_scratch_array(reader->scratch, n, sizeof(bool))};
+    if (!request.found || !rows) {
+        return ica_error_nomem(err, "the text embeddings");
+    }
+    request.rows = rows;
+    (void)ica_vector_cache_find_precomputed(reader->embeddings, &request);
+    for (size_t i = 0; i < n; i++) {
+        if (!request.found[i]) {
+            return ica_error_set(err, ICA_EMODEL, "The text embeddings lack \"%s\".", texts[i]);
+        }
+    }
+    return ICA_OK;
+}
+
+static enum ica_status embed_scenes(const struct reader *reader, struct ica_error *err)
+{
+    struct ica_name_tree *tree = reader->tree;
+    struct ica_scratch *scratch = reader->scratch;
     const struct ica_vocabulary *vocabulary = tree->vocabulary;
     struct ica_name *scenes = tree->names + vocabulary->n_names;
     size_t n = tree->n_names - vocabulary->n_names;
     size_t dim = vocabulary->dim;
     char(*prompts)[MAX_PROMPT] = ica_scratch_array(scratch, 2 * n, sizeof *prompts);
     const char **texts = ica_scratch_array(scratch, 2 * n, sizeof *texts);
-    bool *found = ica_scratch_array(scratch, 2 * n, sizeof *found);
     float *rows = tree->scene_embeddings = ica_array_new(2 * n, dim * sizeof *rows);
     if (scratch->failed || !rows) {
         return ica_error_nomem(err, "the scenes");
@@ -272,33 +301,55 @@ static enum ica_status embed_scenes(struct ica_name_tree *tree, struct ica_vecto
         texts[2 * i] = prompts[2 * i];
         texts[2 * i + 1] = prompts[2 * i + 1];
     }
-    const struct ica_text_rows request = {.weights_sha256 = vocabulary->weights_sha256,
-                                          .n = 2 * n,
-                                          .dim = dim,
-                                          .texts = texts,
-                                          .rows = rows,
-                                          .found = found};
-    (void)ica_vector_cache_find_precomputed(embeddings, &request);
-    for (size_t i = 0; i < n; i++) {
+    enum ica_status status = find_embeddings(reader, texts, 2 * n, rows, err);
+    for (size_t i = 0; i < n && !status; i++) {
         float *row = rows + 2 * i * dim;
-        if (!found[2 * i] || !found[2 * i + 1]) {
-            return ica_error_set(err, ICA_EMODEL, "The text embeddings lack \"%s\".", texts[2 * i]);
-        }
         for (size_t k = 0; k < dim; k++) {
             row[k] += row[dim + k];
         }
         (void)ica_unit_length(row, dim, row);
         scenes[i].embedding = row;
     }
-    return ICA_OK;
+    return status;
+}
+
+static bool parse_logit(const char *text, double *out)
+{
+    return !*text || ica_text_parse_double(text, -100, 100, out);
+}
+
+static enum ica_status read_aspect_value(struct reader *reader, struct ica_error *err)
+{
+    struct ica_name_tree *tree = reader->tree;
+    char **fields = reader->table.fields;
+    struct ica_aspect_value value = {.floor = -HUGE_VAL};
+    int aspect = 0;
+    while (fields[VALUE_PROMPTS] && reader->n_prompts < MAX_ASPECT_PROMPTS) {
+        const char *prompt = strsep(&fields[VALUE_PROMPTS], ",");
+        reader->prompts[reader->n_prompts++] = prompt + strspn(prompt, " ");
+        value.n_prompts++;
+    }
+    if (tree->n_values == ICA_MAX_ASPECT_VALUES || fields[VALUE_PROMPTS] ||
+        !ica_choice_find(ica_aspects, fields[VALUE_ASPECT], &aspect) ||
+        !parse_logit(fields[VALUE_LEAD], &value.lead) ||
+        !parse_logit(fields[VALUE_FLOOR], &value.floor)) {
+        return ica_table_wrong(&reader->table, "invalid aspect or number, or too many rows", err);
+    }
+    value.aspect = (enum ica_aspect)aspect;
+    value.first_prompt = reader->n_prompts - value.n_prompts;
+    tree->values[tree->n_values] = value;
+    return read_words(&reader->table, tree->values[tree->n_values++].names, err);
 }
 
 enum ica_status ica_theme_tables_read(struct ica_name_tree *tree, const char *data_dir,
                                       struct ica_vector_cache *embeddings, struct ica_error *err)
 {
     struct ica_scratch scratch = {0};
-    struct reader reader = {
-        .tree = tree, .member_of = ica_scratch_array(&scratch, tree->n_names, sizeof(uint16_t))};
+    struct reader reader = {.tree = tree,
+                            .embeddings = embeddings,
+                            .scratch = &scratch,
+                            .member_of =
+                                ica_scratch_array(&scratch, tree->n_names, sizeof(uint16_t))};
     if (!reader.member_of) {
         ica_scratch_clear(&scratch);
         return ica_error_nomem(err, "the themes");
@@ -313,7 +364,14 @@ enum ica_status ica_theme_tables_read(struct ica_name_tree *tree, const char *da
             status = ica_table_wrong(&reader.table, "a scene implies too many names", err);
         }
     }
-    status = status ? status : embed_scenes(tree, embeddings, &scratch, err);
+    status = status ? status : embed_scenes(&reader, err);
+    status = status ? status : read_rows(&reader, data_dir, "aspects.tsv", read_aspect_value, err);
+    if (!status) {
+        tree->value_embeddings =
+            ica_array_new(reader.n_prompts, tree->vocabulary->dim * sizeof(float));
+        status =
+            find_embeddings(&reader, reader.prompts, reader.n_prompts, tree->value_embeddings, err);
+    }
     ica_table_clear(&reader.table);
     ica_scratch_clear(&scratch);
     return status;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* themes.tsv, conditions.tsv and scenes.tsv, each of which describes its columns. */
+/* themes.tsv, conditions.tsv, scenes.tsv and aspects.tsv, each of which describes its columns. */
 #ifndef ICA_ADAPTERS_DESCRIBERS_CONCEPTS_THEME_TABLES_H
 #define ICA_ADAPTERS_DESCRIBERS_CONCEPTS_THEME_TABLES_H
 

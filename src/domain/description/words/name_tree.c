@@ -42,6 +42,7 @@ void ica_name_tree_clear(struct ica_name_tree *tree)
 {
     free(tree->names);
     free(tree->scene_embeddings);
+    free(tree->value_embeddings);
     free(tree->class_names);
     for (size_t language = 0; language < ICA_LANGUAGE_COUNT; language++) {
         free(tree->adjectives[language]);

@@ -19,6 +19,7 @@
 #define ICA_NO_THEME          UINT16_MAX
 #define ICA_PEOPLE_THEME      0
 #define ICA_MAX_THEMES        128
+#define ICA_MAX_ASPECT_VALUES 256
 #define ICA_MAX_BROADER_NAMES 24
 #define ICA_MAX_PHRASE        48 /* bytes with the final 0 */
 
@@ -81,6 +82,16 @@ enum ica_aspect {
 
 extern const struct ica_choice ica_aspects[];
 
+/* A row of data/concepts/aspects.tsv, which explains the members. */
+struct ica_aspect_value {
+    char names[ICA_LANGUAGE_COUNT][ICA_MAX_PHRASE];
+    enum ica_aspect aspect;
+    size_t first_prompt; /* a row of the tree's `value_embeddings` */
+    size_t n_prompts;
+    double lead;
+    double floor;
+};
+
 /* Starts all zero. */
 struct ica_name_tree {
     const struct ica_vocabulary *vocabulary; /* borrowed */
@@ -91,6 +102,9 @@ struct ica_name_tree {
     size_t n_classes;
     struct ica_theme themes[ICA_MAX_THEMES];
     size_t n_themes;
+    struct ica_aspect_value values[ICA_MAX_ASPECT_VALUES];
+    size_t n_values;
+    float *value_embeddings; /* owned */
     struct ica_wording wordings[ICA_LANGUAGE_COUNT];
     struct ica_forms *adjectives[ICA_LANGUAGE_COUNT]; /* owned: one per modifier */
 };

@@ -1,0 +1,281 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "application/runs/categories.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "application/models/model_set.h"
+#include "base/text.h"
+#include "domain/search/english_text.h"
+#include "domain/stages.h"
+#include "domain/themes/contents.h"
+#include "domain/vectors/unit_length.h"
+#include "ports/tokenizer.h"
+
+#define N_SUGGESTIONS 3
+
+struct reader {
+    const struct ica_grouping_options *options;
+    const struct ica_monitor *monitor;
+    bool only_checks;
+    const struct ica_name_tree *tree;
+    const struct ica_search_tables *tables;
+    struct ica_text_embedder *encoder; /* NULL without SigLIP */
+};
+
+/* The known phrase that is spelt most like `word`, other than the forms of the `n` found so far. */
+static const struct ica_term *suggest(const struct ica_term_index *index, const char *word,
+                                      enum ica_language language,
+                                      const struct ica_term *const found[], size_t n)
+{
+    const struct ica_term *best = index->terms;
+    size_t least = SIZE_MAX;
+    for (const struct ica_term *term = best; term < index->terms + index->n_terms; term++) {
+        bool is_new = term->meaning.language == language && term->meaning.rank != ICA_TERM_JOINED &&
+                      term->meaning.role <= ICA_TERM_MODIFIER;
+        for (size_t i = 0; i < n; i++) {
+            is_new &= found[i]->meaning.entry != term->meaning.entry;
+        }
+        size_t distance = is_new ? ica_text_distance(word, term->phrase) : SIZE_MAX;
+        if (distance < least) {
+            least = distance;
+            best = term;
+        }
+    }
+    return best;
+}
+
+static enum ica_status refuse_word(const struct reader *reader, const struct ica_query_term *word,
+                                   enum ica_language language, struct ica_error *err)
+{
+    const struct ica_term *near[N_SUGGESTIONS] = {0};
+    for (size_t i = 0; i < N_SUGGESTIONS; i++) {
+        near[i] = suggest(&reader->tables->terms, word->folded, language, near, i);
+    }
+    return ica_error_set(err, ICA_EINVALID,
+                         "Unknown word \"%.*s\"; did you mean \"%s\", \"%s\" or \"%s\"? For any "
+                         "English phrase, run `image-cluster-ai models pull %s`.",
+                         (int)word->typed_size, word->typed, near[0]->phrase, near[1]->phrase,
+                         near[2]->phrase, ICA_SIGLIP_MODEL);
+}
+
+static enum ica_status encode(const struct reader *reader, struct ica_categories *categories,
+                              size_t index, const struct ica_parsed_query *terms,
+                              struct ica_error *err)
+{
+    const struct ica_vocabulary *vocabulary = reader->tree->vocabulary;
+    float *embedding = ica_scratch_array(&categories->memory, vocabulary->dim, sizeof *embedding);
+    if (!ica_monitor_step(reader->monitor, ICA_STAGE_CLUSTERING, index, categories->n)) {
+        return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
+    }
+    struct ica_buffer prompt;
+    ica_buffer_init(&prompt, ICA_MAX_TOKEN_TEXT);
+    enum ica_status status = embedding ? ica_buffer_append_text(&prompt, "a photo of ", err)
+                                       : ica_error_nomem(err, "the categories");
+    if (!status) {
+        status = terms->language == ICA_LANGUAGE_EN && !ica_query_terms(terms, true)
+                     ? ica_buffer_append_text(&prompt, categories->items[index].name, err)
+                     : ica_query_write_english(terms, vocabulary, &prompt, err);
+    }
+    for (size_t i = 0; i < prompt.size; i++) { /* datasets call their classes "sea_lion" */
+        prompt.data[i] = prompt.data[i] == '_' ? ' ' : prompt.data[i];
+    }
+    const char *text = ica_buffer_text(&prompt);
+    status = status ? status : ica_text_embedder_embed(reader->encoder, 1, &text, embedding, err);
+    if (!status) {
+        (void)ica_unit_length(embedding, vocabulary->dim, embedding);
+        ica_category_set_phrase(categories, index, embedding);
+    }
+    ica_buffer_clear(&prompt);
+    return status;
+}
+
+/* The vocabulary does better than the text encoder on a word that it knows, and on "cats or dogs".
+ */
+static enum ica_status describe_name(const struct reader *reader, struct ica_categories *categories,
+                                     size_t index, const struct ica_parsed_query *terms,
+                                     const bool is_taken[], struct ica_error *err)
+{
+    if (!ica_query_terms(terms, false)) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "The name \"%s\" does not say what its images show.",
+                             categories->items[index].name);
+    }
+    for (size_t i = 0; i < terms->n_terms; i++) {
+        const struct ica_query_term *term = &terms->terms[i];
+        bool is_known = term->entry != ICA_NO_TERM && !term->is_corrected;
+        if (reader->encoder && (!is_known || (i > 0 && !term->is_alternative))) {
+            return reader->only_checks ? ICA_OK : encode(reader, categories, index, terms, err);
+        }
+        if (!is_known) {
+            return refuse_word(reader, term, terms->language, err);
+        }
+    }
+    if (!reader->only_checks) {
+        ica_category_set_terms(categories, index, terms, is_taken);
+    }
+    return ICA_OK;
+}
+
+static enum ica_status describe_names(const struct reader *reader,
+                                      struct ica_categories *categories, struct ica_error *err)
+{
+    struct ica_parsed_query *parsed =
+        ica_scratch_array(&categories->memory, categories->n, sizeof *parsed);
+    bool *is_taken =
+        ica_scratch_array(&categories->memory, reader->tree->n_names, sizeof *is_taken);
+    if (categories->memory.failed) {
+        return ica_error_nomem(err, "the categories");
+    }
+    for (size_t i = 1; i < categories->n; i++) {
+        const struct ica_query_term *term = parsed[i].terms;
+        ica_query_parse(&parsed[i], &reader->tables->terms, categories->items[i].name,
+                        reader->options->language);
+        if (parsed[i].n_terms == 1 && term->entry < reader->tree->vocabulary->n_names) {
+            is_taken[term->entry] = true;
+        }
+    }
+    enum ica_status status = ICA_OK;
+    for (size_t i = 1; i < categories->n && !status; i++) {
+        status = describe_name(reader, categories, i, &parsed[i], is_taken, err);
+    }
+    return status;
+}
+
+/* A repeated name counts once, and "Other photos" is there already. */
+static enum ica_status add_name(struct ica_categories *categories, const char *typed, size_t length,
+                                struct ica_error *err)
+{
+    struct ica_category category = {0};
+    if (length >= sizeof category.name || categories->n > ICA_MAX_CATEGORIES) {
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "The option \"into\" takes up to %d names of up to %d bytes; \"%.*s\" is beyond that.",
+            ICA_MAX_CATEGORIES, ICA_MAX_THEME - 1,
+            (int)ica_text_cut(typed, length < 40 ? length : 40), typed);
+    }
+    for (size_t i = 0; i < length; i++) {
+        category.name[i] = (char)((unsigned char)typed[i] < ' ' ? ' ' : typed[i]);
+    }
+    bool is_new = !ica_theme_is_other(category.name);
+    for (size_t i = 0; i < categories->n; i++) {
+        is_new &= strcasecmp(categories->items[i].name, category.name) != 0;
+    }
+    if (is_new) {
+        categories->items[categories->n++] = category;
+    }
+    return ICA_OK;
+}
+
+static enum ica_status read_names(const struct reader *reader, struct ica_categories *categories,
+                                  struct ica_error *err)
+{
+    const char *list = reader->options->into;
+    enum ica_status status = ICA_OK;
+    for (size_t at = 0, n; !status && (n = ica_option_list_next(list, &at)); at += n) {
+        status = add_name(categories, list + at, n, err);
+    }
+    if (!status && categories->n == 1) {
+        status = ica_error_set(err, ICA_EINVALID, "The option \"into\" needs at least one name.");
+    }
+    return status ? status : describe_names(reader, categories, err);
+}
+
+/* The user's own names take the place of the subject. */
+static enum ica_status add_level(const struct reader *reader, enum ica_aspect aspect,
+                                 struct ica_category_levels *levels, struct ica_error *err)
+{
+    if (levels->n == ICA_MAX_CATEGORY_LEVELS ||
+        (levels->n > 0 && levels->items[0].aspect == aspect)) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "The option \"by\" takes at most two different aspects, and \"into\" "
+                             "counts as the subject.");
+    }
+    struct ica_categories *categories = &levels->items[levels->n++];
+    ica_categories_init(categories, reader->tree, aspect, reader->options->language);
+    bool has_names = aspect == ICA_ASPECT_SUBJECT && *reader->options->into;
+    enum ica_status status =
+        has_names && !categories->memory.failed ? read_names(reader, categories, err) : ICA_OK;
+    return categories->memory.failed ? ica_error_nomem(err, "the categories") : status;
+}
+
+static enum ica_status open_tables(struct reader *reader, const struct ica_engine *engine,
+                                   struct ica_error *err)
+{
+    const struct ica_model *model = &engine->embedder->model;
+    enum ica_status status =
+        engine->vocabulary ? ica_vocabulary_get_name_tree(engine->vocabulary, &reader->tree, err)
+                           : ICA_OK;
+    if (status) {
+        return status;
+    }
+    bool is_siglip = reader->tree && ica_vocabulary_fits(reader->tree->vocabulary, model);
+    if (!reader->tree ||
+        !(is_siglip || ica_weight_rows_fit(&reader->tree->vocabulary->projection, model))) {
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "The options \"by\" and \"into\" need the default model or %s, not %s.",
+            ICA_SIGLIP_MODEL, model->name);
+    }
+    if (engine->models && (is_siglip || ica_engine_has_siglip(engine))) {
+        reader->encoder = ica_model_set_text(
+            engine->models, is_siglip ? model : ica_second_embedder_model(engine->siglip));
+    }
+    return *reader->options->into
+               ? ica_vocabulary_get_search_tables(engine->vocabulary, &reader->tables, err)
+               : ICA_OK;
+}
+
+static enum ica_status read_levels(struct reader *reader, const struct ica_engine *engine,
+                                   struct ica_category_levels *out, struct ica_error *err)
+{
+    const struct ica_grouping_options *options = reader->options;
+    const struct ica_clustering_options *clustering = &options->clustering;
+    if (clustering->strategy != ICA_STRATEGY_AUTO || clustering->n_clusters > 0 ||
+        clustering->granularity != 0) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "The options \"by\" and \"into\" choose the groups, so they cannot be "
+                             "used with \"strategy\", \"clusters\" or \"granularity\".");
+    }
+    enum ica_status status = open_tables(reader, engine, err);
+    if (!status && *options->into && !strstr(options->by, "subject")) {
+        status = add_level(reader, ICA_ASPECT_SUBJECT, out, err);
+    }
+    for (size_t at = 0, n; !status && (n = ica_option_list_next(options->by, &at)); at += n) {
+        char name[ICA_MAX_OPTION_NAME];
+        int aspect = ICA_ASPECT_SUBJECT;
+        (void)snprintf(name, sizeof name, "%.*s", (int)n, options->by + at);
+        (void)ica_choice_find(ica_aspects, name, &aspect);
+        status = add_level(reader, (enum ica_aspect)aspect, out, err);
+    }
+    return status || out->n > 0 ? status : add_level(reader, ICA_ASPECT_SUBJECT, out, err);
+}
+
+enum ica_status ica_category_levels_read(struct ica_category_levels *out,
+                                         const struct ica_engine *engine,
+                                         const struct ica_grouping_options *options,
+                                         const struct ica_monitor *monitor, struct ica_error *err)
+{
+    struct reader reader = {.options = options, .monitor = monitor};
+    return read_levels(&reader, engine, out, err);
+}
+
+void ica_category_levels_clear(struct ica_category_levels *levels)
+{
+    while (levels->n > 0) {
+        ica_scratch_clear(&levels->items[--levels->n].memory);
+    }
+}
+
+enum ica_status ica_categories_check(const struct ica_engine *engine,
+                                     const struct ica_grouping_options *options,
+                                     struct ica_error *err)
+{
+    struct reader reader = {.options = options, .only_checks = true};
+    struct ica_category_levels levels = {0};
+    enum ica_status status =
+        ica_grouping_has_categories(options) ? read_levels(&reader, engine, &levels, err) : ICA_OK;
+    ica_category_levels_clear(&levels);
+    return status;
+}

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Turning the options `by` and `into` into categories. */
+#ifndef ICA_APPLICATION_RUNS_CATEGORIES_H
+#define ICA_APPLICATION_RUNS_CATEGORIES_H
+
+#include "application/runs/cluster_images.h"
+#include "domain/themes/categories.h"
+
+#define ICA_MAX_CATEGORY_LEVELS 2
+
+/* Starts all zero. The second level is nested in the first. A level with nothing but "Other photos"
+ * is the aspect `subject`, whose categories depend on the images. */
+struct ica_category_levels {
+    struct ica_categories items[ICA_MAX_CATEGORY_LEVELS];
+    size_t n;
+};
+
+/* `*out` is to be cleared whatever is returned. ICA_EINVALID (a word is not understood, a limit is
+ * exceeded, or the model or another option does not fit), ICA_EMODEL, ICA_ECANCELLED, ICA_ENOMEM.
+ */
+enum ica_status ica_category_levels_read(struct ica_category_levels *out,
+                                         const struct ica_engine *engine,
+                                         const struct ica_grouping_options *options,
+                                         const struct ica_monitor *monitor,
+                                         struct ica_error *err) ICA_MUST_CHECK;
+
+void ica_category_levels_clear(struct ica_category_levels *levels);
+
+/* Find the same errors without running a network. Options without categories pass. */
+enum ica_status ica_categories_check(const struct ica_engine *engine,
+                                     const struct ica_grouping_options *options,
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
+#endif

@@ -1,0 +1,221 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "application/runs/run_categories.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "application/runs/categories.h"
+#include "base/memory.h"
+#include "base/text.h"
+#include "domain/themes/classification.h"
+
+#define SEPARATOR ", " /* between the names of two levels: "dresses, red" */
+
+/* Where the images are at one level. The arrays have an entry per row. */
+struct level {
+    const struct ica_categories *categories;
+    struct ica_shelf *shelves; /* only for the aspect `subject` */
+    int32_t *examples;
+    int32_t *labels;
+    float *confidences;
+    size_t n_labels;
+};
+
+struct job {
+    const struct ica_run_grouping *grouping;
+    size_t n;
+    struct level levels[ICA_MAX_CATEGORY_LEVELS];
+    size_t n_levels;
+    int32_t *groups; /* per row, the labels of all levels as one number */
+    size_t n_groups;
+};
+
+/* The category that a group's text begins with at the outer level, or ends with at the inner. */
+static int32_t find_example(const struct ica_categories *categories, bool is_inner,
+                            const char *text)
+{
+    const size_t gap = strlen(SEPARATOR);
+    int32_t found = ICA_NO_EXAMPLE;
+    size_t longest = 0;
+    for (size_t c = 0, size = strlen(text); c < categories->n; c++) {
+        const char *name = categories->items[c].name;
+        size_t length = strlen(name);
+        bool is_part =
+            size > length + gap &&
+            memcmp(text + (is_inner ? size - length : 0), name, length) == 0 &&
+            memcmp(text + (is_inner ? size - length - gap : length), SEPARATOR, gap) == 0;
+        if ((is_part || (!is_inner && strcmp(text, name) == 0)) && length > longest) {
+            longest = length;
+            found = (int32_t)c;
+        }
+    }
+    return found;
+}
+
+static void add_level(struct job *job, const struct ica_categories *categories,
+                      const char *const examples[], const struct ica_result *result)
+{
+    struct ica_scratch *scratch = &job->grouping->scores->scratch;
+    struct level *level = &job->levels[job->n_levels++];
+    bool is_subject = categories->n == 1;
+    level->categories = categories;
+    level->shelves = is_subject ? ica_scratch_array(scratch, job->n, sizeof *level->shelves) : NULL;
+    level->examples = ica_scratch_array(scratch, job->n, sizeof *level->examples);
+    level->labels = ica_scratch_array(scratch, job->n, sizeof *level->labels);
+    level->confidences = ica_scratch_array(scratch, job->n, sizeof *level->confidences);
+    level->n_labels = is_subject ? 1 + ica_shelf_count(categories->tree) : categories->n;
+    job->n_groups *= level->n_labels;
+    for (size_t row = 0; row < job->n && !scratch->failed; row++) {
+        const char *text = examples ? examples[result->images[row].source] : NULL;
+        level->examples[row] =
+            text ? find_example(categories, job->n_levels > 1, text) : ICA_NO_EXAMPLE;
+    }
+}
+
+static enum ica_status sort_subjects(const struct job *job, const struct level *level,
+                                     struct ica_error *err)
+{
+    const struct ica_run_scores *scores = job->grouping->scores;
+    const struct ica_sorting sorting = {
+        .tree = scores->rows.tree, .scores = scores->scores, .n = job->n};
+    enum ica_status status = ica_sort_by_names(&sorting, level->shelves, err);
+    for (size_t row = 0; row < job->n && !status; row++) {
+        struct ica_shelf shelf = level->shelves[row];
+        bool is_other = shelf.theme == ICA_NO_THEME && shelf.name == ICA_NO_NAME;
+        level->labels[row] =
+            is_other ? ICA_OTHER_CATEGORY : 1 + (int32_t)ica_shelf_number(sorting.tree, shelf);
+        level->confidences[row] = 1;
+    }
+    return status;
+}
+
+static enum ica_status classify_level(const struct job *job, const struct level *level,
+                                      struct ica_error *err)
+{
+    struct ica_run_scores *scores = job->grouping->scores;
+    const struct ica_classification input = {.categories = level->categories,
+                                             .images = ica_run_scores_images(scores),
+                                             .colours = job->grouping->features->colours,
+                                             .scores = scores->scores,
+                                             .examples = level->examples};
+    bool needs_names = level->shelves || ica_aspect_depends_on_people(level->categories->aspect);
+    enum ica_status status = needs_names ? ica_run_scores_update(scores, err) : ICA_OK;
+    if (status) {
+        return status;
+    }
+    return level->shelves
+               ? sort_subjects(job, level, err)
+               : ica_classify(&input, scores->work, level->labels, level->confidences, err);
+}
+
+/* "Other photos" of the outer level are not divided. */
+static size_t depth_of(const struct job *job, size_t row)
+{
+    return job->levels[0].labels[row] == ICA_OTHER_CATEGORY ? 1 : job->n_levels;
+}
+
+static enum ica_status classify(const struct job *job, struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < job->n_levels && !status; i++) {
+        status = classify_level(job, &job->levels[i], err);
+    }
+    for (size_t row = 0; row < job->n && !status; row++) {
+        int32_t inner = depth_of(job, row) > 1 ? job->levels[1].labels[row] : 0;
+        job->groups[row] = job->levels[0].labels[row] + inner * (int32_t)job->levels[0].n_labels;
+    }
+    return status;
+}
+
+/* In a large set, a first classification shows where to spend SigLIP. */
+static enum ica_status find_groups(const struct job *job, struct ica_clustering *out,
+                                   struct ica_error *err)
+{
+    struct ica_run_scores *scores = job->grouping->scores;
+    struct ica_clustering_options options = job->grouping->options->clustering;
+    bool embeds_all =
+        job->grouping->options->effort == ICA_EFFORT_BEST || job->n <= ICA_SIGLIP_BUDGET;
+    enum ica_status status = embeds_all ? ica_run_scores_embed_all(scores, err) : ICA_OK;
+    size_t n_seen = ica_run_scores_count_seen(scores);
+    status = status ? status : classify(job, err);
+    status = status ? status
+                    : ica_run_scores_embed_spread(scores, job->groups, job->n_groups, job->n, err);
+    if (!status && ica_run_scores_count_seen(scores) > n_seen) {
+        status = classify(job, err);
+    }
+    const struct ica_found_groups found = {job->groups, job->n_groups, {.is_by_names = true}};
+    options.hierarchy = false; /* finer or coarser groups would not be the categories */
+    return status ? status
+                  : ica_clustering_of_found(scores->features, &found, &options, scores->work, out,
+                                            err);
+}
+
+static void write_name(const struct job *job, const struct level *level, size_t row,
+                       char name[ICA_MAX_THEME])
+{
+    char subject[ICA_MAX_DESCRIPTION];
+    bool is_shelf = level->shelves && level->labels[row] != ICA_OTHER_CATEGORY;
+    if (is_shelf) {
+        struct ica_shelf shelf = level->shelves[row];
+        bool is_alone = shelf.name == ICA_NO_NAME;
+        for (size_t i = 0; i < job->n && is_alone; i++) {
+            is_alone =
+                level->shelves[i].theme != shelf.theme || level->shelves[i].name == ICA_NO_NAME;
+        }
+        ica_shelf_write(level->categories->tree, shelf, is_alone, job->grouping->options->language,
+                        subject);
+    }
+    const char *text = is_shelf ? subject : level->categories->items[level->labels[row]].name;
+    (void)snprintf(name, ICA_MAX_THEME, "%.*s", (int)ica_text_cut(text, ICA_MAX_THEME - 1), text);
+}
+
+static void describe(const struct job *job, const struct ica_cluster *cluster,
+                     struct ica_description *out)
+{
+    char names[ICA_MAX_CATEGORY_LEVELS][ICA_MAX_THEME] = {{0}};
+    size_t depth = depth_of(job, cluster->medoid);
+    for (size_t i = 0; i < depth; i++) {
+        write_name(job, &job->levels[i], cluster->medoid, names[i]);
+        for (size_t m = 0; m < cluster->n_members; m++) {
+            out->score += (double)job->levels[i].confidences[cluster->members[m]];
+        }
+    }
+    out->score /= (double)(depth * cluster->n_members);
+    (void)snprintf(out->text, sizeof out->text, "%s%s%s", names[0], depth > 1 ? SEPARATOR : "",
+                   names[1]);
+    if (job->n_levels > 1) {
+        memcpy(out->theme, names[0], sizeof out->theme);
+        if (!*job->grouping->options->into) { /* the user's names stay as they were typed */
+            ica_text_capitalise(out->theme);
+        }
+    }
+}
+
+enum ica_status ica_run_classify(const struct ica_run_grouping *grouping,
+                                 const char *const examples[], struct ica_result *result,
+                                 struct ica_error *err)
+{
+    struct ica_run_scores *scores = grouping->scores;
+    struct ica_category_levels levels = {0};
+    struct job job = {.grouping = grouping, .n = result->n_images, .n_groups = 1};
+    enum ica_status status = ica_category_levels_read(&levels, scores->engine, grouping->options,
+                                                      scores->work.monitor, err);
+    for (size_t i = 0; i < levels.n && !status; i++) {
+        add_level(&job, &levels.items[i], examples, result);
+    }
+    job.groups = ica_scratch_array(&scores->scratch, job.n, sizeof *job.groups);
+    if (!status) {
+        status = job.groups ? find_groups(&job, &result->clustering, err)
+                            : ica_error_nomem(err, "the categories");
+    }
+    if (!status) {
+        result->descriptions =
+            ica_array_new(result->clustering.n_clusters, sizeof *result->descriptions);
+        status = result->descriptions ? ICA_OK : ica_error_nomem(err, "the descriptions");
+    }
+    for (size_t c = 0; c < result->clustering.n_clusters && result->descriptions; c++) {
+        describe(&job, &result->clustering.clusters[c], &result->descriptions[c]);
+    }
+    ica_category_levels_clear(&levels);
+    return status;
+}

@@ -1,0 +1,168 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "domain/themes/categories.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "domain/themes/contents.h"
+
+/* A phrase has no learnt bias. This one gave phrases the logits of the vocabulary's names. */
+#define PHRASE_BIAS 0.03
+
+static enum ica_colour_term colour_called(const char *english)
+{
+    enum ica_colour_term term = 0;
+    while (term < ICA_COLOUR_COUNT && strcmp(ica_colour_term_text(term), english) != 0) {
+        term++;
+    }
+    return term;
+}
+
+/* Make room for a category's prompts. NULL when memory is short. */
+static struct ica_category *reserve(struct ica_categories *self, size_t index, size_t n_prompts)
+{
+    struct ica_category *category = &self->items[index];
+    category->prompts = ica_scratch_array(&self->memory, n_prompts, sizeof *category->prompts);
+    category->offsets = ica_scratch_array(&self->memory, n_prompts, sizeof *category->offsets);
+    category->floor = -HUGE_VAL;
+    category->colour = ICA_COLOUR_COUNT;
+    return self->memory.failed ? NULL : category;
+}
+
+static void add_prompt(struct ica_category *category, const float *embedding, double offset)
+{
+    category->prompts[category->n_prompts] = embedding;
+    category->offsets[category->n_prompts++] = offset;
+}
+
+static void add_value(struct ica_categories *self, const struct ica_aspect_value *value,
+                      enum ica_language language)
+{
+    const struct ica_name_tree *tree = self->tree;
+    const char *english = value->names[ICA_LANGUAGE_EN];
+    size_t index = strcmp(english, "-") == 0 ? ICA_OTHER_CATEGORY : self->n++;
+    struct ica_category *category = reserve(self, index, value->n_prompts);
+    if (!category) {
+        return;
+    }
+    (void)snprintf(category->name, sizeof category->name, "%s", value->names[language]);
+    category->floor = value->floor;
+    category->colour = colour_called(english);
+    for (size_t i = value->first_prompt; i < value->first_prompt + value->n_prompts; i++) {
+        add_prompt(category, tree->value_embeddings + i * tree->vocabulary->dim, value->lead);
+    }
+}
+
+void ica_categories_init(struct ica_categories *self, const struct ica_name_tree *tree,
+                         enum ica_aspect aspect, enum ica_language language)
+{
+    *self = (struct ica_categories){.tree = tree, .aspect = aspect, .n = 1};
+    self->items = ica_scratch_array(&self->memory, 1 + ICA_MAX_CATEGORIES, sizeof *self->items);
+    if (!self->items || !reserve(self, ICA_OTHER_CATEGORY, 0)) {
+        return;
+    }
+    for (size_t i = 0; i < tree->n_values; i++) {
+        if (tree->values[i].aspect == aspect) {
+            add_value(self, &tree->values[i], language);
+        }
+    }
+    (void)snprintf(self->items[ICA_OTHER_CATEGORY].name, ICA_MAX_THEME, "%s",
+                   ica_other_theme(language));
+}
+
+void ica_category_set_phrase(struct ica_categories *self, size_t index, const float *embedding)
+{
+    struct ica_category *category = reserve(self, index, 1);
+    if (category) {
+        add_prompt(category, embedding, -ICA_LOGIT_PER_COSINE * PHRASE_BIAS);
+    }
+}
+
+/* Words whose logits are averaged. */
+struct blend {
+    const float *embeddings[ICA_MAX_QUERY_WORDS + 2];
+    size_t n;
+    double bias_sum;
+};
+
+static void blend_in(struct blend *blend, const float *embedding, double bias)
+{
+    if (embedding) {
+        blend->embeddings[blend->n++] = embedding;
+        blend->bias_sum += bias;
+    }
+}
+
+static void add_blend(struct ica_categories *self, struct ica_category *category,
+                      const struct blend *blend)
+{
+    size_t dim = self->tree->vocabulary->dim;
+    float *mean = ica_scratch_array(&self->memory, dim, sizeof *mean);
+    for (size_t i = 0; i < blend->n && mean; i++) {
+        for (size_t k = 0; k < dim; k++) {
+            mean[k] += blend->embeddings[i][k] / (float)blend->n;
+        }
+    }
+    add_prompt(category, mean, -ICA_LOGIT_PER_COSINE * blend->bias_sum / (double)blend->n);
+}
+
+/* Whether `name` is a kind of `noun`, with no narrower category between them. */
+static bool belongs_to(const struct ica_name_tree *tree, const struct ica_name *name, uint16_t noun,
+                       const bool is_taken[])
+{
+    bool belongs = name->embedding && ica_name_implies(name, noun);
+    for (size_t i = 0; i < name->n_broader && belongs; i++) {
+        uint16_t other = name->broader[i];
+        belongs = other == noun || !is_taken[other] || !ica_name_implies(&tree->names[other], noun);
+    }
+    return belongs;
+}
+
+/* The noun among the terms that stands for `name`, or NULL. */
+static const struct ica_name *find_noun(const struct ica_name_tree *tree,
+                                        const struct ica_parsed_query *terms,
+                                        const struct ica_name *name, const bool is_taken[])
+{
+    const struct ica_name *noun = NULL;
+    for (size_t i = 0; i < terms->n_terms; i++) {
+        const struct ica_query_term *term = &terms->terms[i];
+        if (!term->is_modifier && belongs_to(tree, name, (uint16_t)term->entry, is_taken)) {
+            noun = term->is_excluded ? NULL : &tree->names[term->entry];
+        }
+    }
+    return noun;
+}
+
+void ica_category_set_terms(struct ica_categories *self, size_t index,
+                            const struct ica_parsed_query *terms, const bool is_taken[])
+{
+    const struct ica_name_tree *tree = self->tree;
+    struct ica_category *category = reserve(self, index, tree->n_names);
+    struct blend modifiers = {0};
+    if (!category) {
+        return;
+    }
+    for (size_t i = 0; i < terms->n_terms; i++) {
+        const struct ica_query_term *term = &terms->terms[i];
+        const struct ica_vocabulary_entry *entry = &tree->vocabulary->entries[term->entry];
+        if (term->is_modifier && !term->is_excluded) {
+            blend_in(&modifiers, entry->embedding, fmin(entry->bias, PHRASE_BIAS));
+            category->colour =
+                entry->kind == ICA_ENTRY_COLOUR ? colour_called(entry->english) : category->colour;
+        }
+    }
+    for (size_t i = 0; i < tree->n_names; i++) {
+        const struct ica_name *name = &tree->names[i];
+        const struct ica_name *noun = find_noun(tree, terms, name, is_taken);
+        if (noun) {
+            struct blend blend = modifiers;
+            blend_in(&blend, noun->embedding, noun->bias);
+            blend_in(&blend, name->embedding, name->bias);
+            add_blend(self, category, &blend);
+        }
+    }
+    if (category->n_prompts == 0 && modifiers.n > 0) {
+        add_blend(self, category, &modifiers);
+    }
+}

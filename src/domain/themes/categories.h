@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The groups that images are classified into: the values of an aspect, or names that the user has
+ * typed. Each is described by prompts, which are text embeddings of SigLIP. */
+#ifndef ICA_DOMAIN_THEMES_CATEGORIES_H
+#define ICA_DOMAIN_THEMES_CATEGORIES_H
+
+#include "base/scratch.h"
+#include "domain/description/colours/colour_shares.h"
+#include "domain/description/description.h"
+#include "domain/description/words/name_tree.h"
+#include "domain/search/parsed_query.h"
+
+#define ICA_MAX_CATEGORIES   500   /* without "Other photos" */
+#define ICA_OTHER_CATEGORY   0     /* the index of "Other photos" */
+#define ICA_LOGIT_PER_COSINE 100.0 /* about SigLIP's own scale */
+
+struct ica_category {
+    char name[ICA_MAX_THEME];
+    size_t n_prompts;
+    const float **prompts;
+    double *offsets;             /* per prompt, added to its logit */
+    double floor;                /* the least logit of any image */
+    enum ica_colour_term colour; /* the pixels that speak for it; else ICA_COLOUR_COUNT */
+};
+
+/* When memory is short, the functions below set `memory.failed`. The owner clears `memory`. */
+struct ica_categories {
+    const struct ica_name_tree *tree;
+    enum ica_aspect aspect; /* ICA_ASPECT_SUBJECT for the user's own names */
+    struct ica_category *items;
+    size_t n;
+    struct ica_scratch memory;
+};
+
+/* Begin with "Other photos" and the values of the aspect, of which `subject` has none. */
+void ica_categories_init(struct ica_categories *self, const struct ica_name_tree *tree,
+                         enum ica_aspect aspect, enum ica_language language);
+
+/* Describe a category by the unit embedding of its name, which is borrowed. */
+void ica_category_set_phrase(struct ica_categories *self, size_t index, const float *embedding);
+
+/* Describe a category by the terms of its name, all of which are in the vocabulary. Its nouns are
+ * alternatives, and stand for their narrower names too, except those of another category: "pets"
+ * leaves the poodles to "dogs". `is_taken` flags the names of the tree that are a category. */
+void ica_category_set_terms(struct ica_categories *self, size_t index,
+                            const struct ica_parsed_query *terms, const bool is_taken[]);
+
+#endif

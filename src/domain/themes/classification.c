@@ -1,0 +1,398 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* An image's logit for a category is that of its best prompt. Then a few rounds, as in k-means, add
+ * its cosine to the mean of the category's other members.
+ *
+ * The user's own names are expected to occur, which allows two more steps. A part of each name's
+ * mean logit is removed, because some words match everything. And since no prompt describes "Other
+ * photos", an image goes there if it falls too far short of its category's best images.
+ *
+ * The constants were chosen on clothing, everyday photos and TrashNet (docs/group-by.md). */
+#include "domain/themes/classification.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "base/memory.h"
+#include "domain/clustering/canonical_order.h"
+#include "domain/description/zero_shot/estimator.h"
+#include "domain/stages.h"
+#include "domain/vectors/dot.h"
+#include "domain/vectors/unit_length.h"
+
+#define ROUNDS         5
+#define TYPICAL_COSINE 0.3 /* between a member and the mean of the others */
+#define MEAN_REMOVED   0.5
+#define CENTRE_PRIOR   50 /* the centre of a small set is its subject, so it is shrunk to zero */
+/* A category's bar is BAR_SLOPE times the mean of its N_BEST highest logits, less BAR_SLACK. */
+#define N_BEST      3
+#define BAR_SLOPE   0.7
+#define BAR_SLACK   1.75
+#define LOWEST_BAR  1.5
+#define OTHER_PRIOR 0.8 /* how much the bars follow the log of the share of other photos */
+/* The weight of a colour's pixels. Estimated embeddings hardly know colours. */
+#define PIXEL_WEIGHT          4.0
+#define ESTIMATE_PIXEL_WEIGHT 12.0
+#define NEUTRAL_SHARE         0.15 /* a colour with so many pixels neither gains nor loses */
+#define EXAMPLE_MARGIN        2.0 /* the lead that an example gives its category in a copy of itself */
+#define MAX_EXAMPLES          256 /* further ones only count as members */
+#define BLOCK                 ICA_ESTIMATE_BLOCK
+#define BLOCKS_PER_STEP       64 /* between two calls of the monitor */
+
+/* `pull` is the weight of the cosine to the members. Images are close if their subjects are, which
+ * says little about colour or light. */
+static const struct rule {
+    double pull;
+    enum { ANY_PHOTOS, ONLY_PEOPLE, NO_PEOPLE } applies_to;
+} rules[] = {
+    [ICA_ASPECT_SUBJECT] = {4, ANY_PHOTOS},     [ICA_ASPECT_COLOUR] = {0, NO_PEOPLE},
+    [ICA_ASPECT_SETTING] = {2, ANY_PHOTOS},     [ICA_ASPECT_ACTIVITY] = {4, ONLY_PEOPLE},
+    [ICA_ASPECT_STYLE] = {0, ANY_PHOTOS},       [ICA_ASPECT_MATERIAL] = {0, NO_PEOPLE},
+    [ICA_ASPECT_TIME_OF_DAY] = {0, ANY_PHOTOS},
+};
+
+/* What the set says about a category. */
+struct tally {
+    double handicap; /* taken off its logits */
+    double bar;      /* the logit below which an image does not fit */
+    double square;   /* the squared length of the sum of its members' vectors */
+};
+
+struct job;
+typedef void block_fn(struct job *job, size_t first, size_t n, struct ica_scratch *scratch);
+
+struct job {
+    const struct ica_classification *input;
+    struct rule rule;
+    bool has_own_names;
+    size_t n, n_categories, dim;
+    struct ica_estimator *estimator; /* NULL if SigLIP has seen every image */
+    size_t *order;                   /* the rows by content, in which all sums are taken */
+    float **vectors;                 /* per row its embedding; later centred and of length 1 */
+    float *logits;                   /* n x n_categories */
+    int32_t *labels;
+    float *confidences;
+    struct tally *tallies;
+    float **sums; /* per category, the sum of its members' vectors */
+    bool has_members;
+    double bar_shift;
+    size_t n_examples;
+    size_t examples[MAX_EXAMPLES]; /* rows */
+    double boosts[MAX_EXAMPLES];
+    /* The parallel loop in progress */
+    block_fn *visit;
+    size_t first_block;
+    bool has_failed[BLOCKS_PER_STEP];
+};
+
+bool ica_aspect_depends_on_people(enum ica_aspect aspect)
+{
+    return rules[aspect].applies_to != ANY_PHOTOS;
+}
+
+static void visit_block(void *context, size_t i)
+{
+    struct job *job = context;
+    struct ica_scratch scratch = {0};
+    size_t first = (job->first_block + i) * BLOCK;
+    job->visit(job, first, ica_size_min(BLOCK, job->n - first), &scratch);
+    job->has_failed[i] = scratch.failed;
+    ica_scratch_clear(&scratch);
+}
+
+static enum ica_status visit_all(struct job *job, block_fn *visit, struct ica_work work,
+                                 struct ica_error *err)
+{
+    size_t n_blocks = (job->n + BLOCK - 1) / BLOCK;
+    job->visit = visit;
+    for (job->first_block = 0; job->first_block < n_blocks; job->first_block += BLOCKS_PER_STEP) {
+        size_t n = ica_size_min(BLOCKS_PER_STEP, n_blocks - job->first_block);
+        ica_parallel_run(work.parallel, n, visit_block, job);
+        if (memchr(job->has_failed, true, n)) {
+            return ica_error_nomem(err, "the categories");
+        }
+        if (!ica_monitor_step(work.monitor, ICA_STAGE_CLUSTERING, job->first_block + n, n_blocks)) {
+            return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
+        }
+    }
+    return ICA_OK;
+}
+
+/* The products of `n` rows' vectors with the columns, row by row. NULL when memory is short. */
+static double *multiply(const struct job *job, size_t first, size_t n, const float *const columns[],
+                        size_t n_columns, struct ica_scratch *scratch)
+{
+    double *products = ica_scratch_array(scratch, n * n_columns, sizeof *products);
+    if (products && n_columns > 0) {
+        ica_dot_block_fast((const float *const *)job->vectors + first, n, columns, n_columns,
+                           job->dim, products);
+    }
+    return products;
+}
+
+/* ---- Comparing images with prompts ---- */
+
+static double logit_of(const struct job *job, size_t row, const struct ica_category *category,
+                       const double cosines[])
+{
+    double logit = category->floor;
+    for (size_t i = 0; i < category->n_prompts; i++) {
+        logit = fmax(logit, ICA_LOGIT_PER_COSINE * cosines[i] + category->offsets[i]);
+    }
+    if (category->colour == ICA_COLOUR_COUNT) {
+        return logit;
+    }
+    double share = job->input->colours[row].share[category->colour];
+    double weight = job->input->images.siglip[row] ? PIXEL_WEIGHT : ESTIMATE_PIXEL_WEIGHT;
+    return logit + weight * (sqrt(share) - sqrt(NEUTRAL_SHARE));
+}
+
+static void score_block(struct job *job, size_t first, size_t n, struct ica_scratch *scratch)
+{
+    const float *const *siglip = job->input->images.siglip;
+    scratch->failed =
+        job->estimator && !ica_estimator_apply(job->estimator, first, n, job->vectors[first]);
+    for (size_t row = first; row < first + n; row++) {
+        if (siglip[row]) { /* the estimator's smoothing would mix the colours of similar things */
+            (void)ica_unit_length(siglip[row], job->dim, job->vectors[row]);
+        }
+    }
+    for (size_t c = 0; c < job->n_categories; c++) {
+        const struct ica_category *category = &job->input->categories->items[c];
+        const double *cosines =
+            multiply(job, first, n, category->prompts, category->n_prompts, scratch);
+        for (size_t i = 0; i < n && cosines; i++) {
+            job->logits[(first + i) * job->n_categories + c] =
+                (float)logit_of(job, first + i, category, cosines + i * category->n_prompts);
+        }
+    }
+}
+
+static struct tally calibrate(const struct job *job, size_t category)
+{
+    double best[N_BEST] = {0};
+    double sum = 0;
+    for (size_t i = 0; i < job->n; i++) {
+        double logit = job->logits[job->order[i] * job->n_categories + category];
+        sum += isfinite(logit) ? logit : 0;
+        for (size_t k = 0; k < N_BEST && logit > best[N_BEST - 1]; k++) {
+            double lower = fmin(best[k], logit);
+            best[k] = fmax(best[k], logit);
+            logit = lower;
+        }
+    }
+    double bar = -BAR_SLACK;
+    for (size_t k = 0; k < N_BEST; k++) {
+        bar += BAR_SLOPE * best[k] / N_BEST;
+    }
+    return (struct tally){.handicap = MEAN_REMOVED * sum / (double)job->n,
+                          .bar = fmax(bar, LOWEST_BAR)};
+}
+
+/* ---- Comparing them with each other ---- */
+
+/* `centre` is working memory, all zero. */
+static void centre_vectors(const struct job *job, double centre[])
+{
+    for (size_t i = 0; i < job->n; i++) {
+        ica_add_scaled(centre, job->vectors[job->order[i]], 1 / (double)(job->n + CENTRE_PRIOR),
+                       job->dim);
+    }
+    for (size_t row = 0; row < job->n; row++) {
+        for (size_t k = 0; k < job->dim; k++) {
+            job->vectors[row][k] -= (float)centre[k];
+        }
+        (void)ica_unit_length(job->vectors[row], job->dim, job->vectors[row]);
+    }
+}
+
+/* `sum` is working memory. */
+static void tally_members(struct job *job, double sum[])
+{
+    for (size_t c = 0; c < job->n_categories; c++) {
+        double n_members = 0;
+        memset(sum, 0, job->dim * sizeof *sum);
+        for (size_t i = 0; i < job->n; i++) {
+            if (job->labels[job->order[i]] == (int32_t)c) {
+                ica_add_scaled(sum, job->vectors[job->order[i]], 1, job->dim);
+                n_members++;
+            }
+        }
+        for (size_t k = 0; k < job->dim; k++) {
+            job->sums[c][k] = (float)sum[k];
+        }
+        job->tallies[c].square = ica_dot(job->sums[c], job->sums[c], job->dim);
+        if (c == ICA_OTHER_CATEGORY) { /* the bars are made for a share of about a third */
+            job->bar_shift = OTHER_PRIOR * log(3 * (n_members / (double)job->n + 0.02));
+        }
+    }
+    job->has_members = true;
+}
+
+static size_t highest(const double values[], size_t n)
+{
+    size_t best = 0;
+    for (size_t i = 1; i < n; i++) {
+        best = values[i] > values[best] ? i : best;
+    }
+    return best;
+}
+
+/* Replace a row's products with the categories' sums by its scores for them. */
+static void weigh(const struct job *job, size_t row, double values[])
+{
+    for (size_t c = 0; c < job->n_categories; c++) {
+        double cosine = TYPICAL_COSINE;
+        if (job->has_members && c != ICA_OTHER_CATEGORY) {
+            /* The image is left out of its own category, and the 1 discounts a tiny one. */
+            double own = job->labels[row] == (int32_t)c;
+            cosine =
+                (values[c] - own) / sqrt(job->tallies[c].square + own * (1 - 2 * values[c]) + 1);
+        }
+        values[c] = (double)job->logits[row * job->n_categories + c] - job->tallies[c].handicap +
+                    job->rule.pull * (cosine - TYPICAL_COSINE);
+    }
+    if (job->has_own_names) {
+        const struct tally *best = &job->tallies[highest(values, job->n_categories)];
+        values[ICA_OTHER_CATEGORY] = best->bar + job->bar_shift - best->handicap;
+    }
+}
+
+/* Find what each example's category lacks to win there. */
+static void weigh_examples(struct job *job)
+{
+    double values[1 + ICA_MAX_CATEGORIES] = {0};
+    for (size_t e = 0; e < job->n_examples; e++) {
+        size_t row = job->examples[e];
+        for (size_t c = 0; c < job->n_categories; c++) {
+            values[c] = ica_dot(job->vectors[row], job->sums[c], job->dim);
+        }
+        weigh(job, row, values);
+        double lack =
+            values[highest(values, job->n_categories)] - values[job->input->examples[row]];
+        job->boosts[e] = isfinite(lack) ? lack + EXAMPLE_MARGIN : 0;
+    }
+}
+
+/* An example's boost fades with the cube of the cosine to it. The strongest per category counts. */
+static void add_boosts(const struct job *job, const double cosines[], double values[])
+{
+    double boosts[1 + ICA_MAX_CATEGORIES] = {0};
+    for (size_t e = 0; e < job->n_examples; e++) {
+        double *boost = &boosts[job->input->examples[job->examples[e]]];
+        *boost = fmax(*boost, job->boosts[e] * cosines[e] * cosines[e] * cosines[e]);
+    }
+    for (size_t c = 0; c < job->n_categories; c++) {
+        values[c] += boosts[c];
+    }
+}
+
+static bool applies(const struct job *job, size_t row)
+{
+    return !ica_features_is_blank(job->input->images.features, row) &&
+           (job->rule.applies_to == ANY_PHOTOS ||
+            job->input->scores[row].shows_person == (job->rule.applies_to == ONLY_PEOPLE));
+}
+
+static void assign(const struct job *job, size_t row, const double values[])
+{
+    int32_t example = job->input->examples[row];
+    if (example != ICA_NO_EXAMPLE || !applies(job, row)) {
+        job->labels[row] = example != ICA_NO_EXAMPLE ? example : ICA_OTHER_CATEGORY;
+        job->confidences[row] = 1;
+        return;
+    }
+    size_t best = highest(values, job->n_categories);
+    double total = 0;
+    for (size_t c = 0; c < job->n_categories; c++) {
+        total += exp(values[c] - values[best]);
+    }
+    job->labels[row] = (int32_t)best;
+    job->confidences[row] = (float)(1 / total);
+}
+
+static void assign_block(struct job *job, size_t first, size_t n, struct ica_scratch *scratch)
+{
+    const float *examples[MAX_EXAMPLES] = {0};
+    for (size_t e = 0; e < job->n_examples; e++) {
+        examples[e] = job->vectors[job->examples[e]];
+    }
+    const double *cosines = multiply(job, first, n, examples, job->n_examples, scratch);
+    double *products =
+        multiply(job, first, n, (const float *const *)job->sums, job->n_categories, scratch);
+    for (size_t i = 0; i < n && !scratch->failed; i++) {
+        double *values = products + i * job->n_categories;
+        weigh(job, first + i, values);
+        add_boosts(job, cosines + i * job->n_examples, values);
+        assign(job, first + i, values);
+    }
+}
+
+/* ---- The classification ---- */
+
+/* `sum` is working memory, all zero. */
+static enum ica_status refine(struct job *job, struct ica_work work, double sum[],
+                              struct ica_error *err)
+{
+    for (size_t c = 0; c < job->n_categories && job->has_own_names; c++) {
+        job->tallies[c] = calibrate(job, c);
+    }
+    for (size_t i = 0; i < job->n && job->n_examples < MAX_EXAMPLES; i++) {
+        if (job->input->examples[job->order[i]] != ICA_NO_EXAMPLE) {
+            job->examples[job->n_examples++] = job->order[i];
+        }
+    }
+    centre_vectors(job, sum);
+    for (int round = 0;; round++) {
+        weigh_examples(job);
+        enum ica_status status = visit_all(job, assign_block, work, err);
+        if (status || round == ROUNDS || job->rule.pull == 0) {
+            return status;
+        }
+        tally_members(job, sum);
+    }
+}
+
+/* Pointers to `n` consecutive rows. */
+static float **new_matrix(struct ica_scratch *scratch, size_t n, size_t dim)
+{
+    float *numbers = ica_scratch_array(scratch, n, dim * sizeof *numbers);
+    float **rows = ica_scratch_array(scratch, n, sizeof *rows);
+    for (size_t i = 0; i < n && rows; i++) {
+        rows[i] = numbers + i * dim;
+    }
+    return rows;
+}
+
+enum ica_status ica_classify(const struct ica_classification *input, struct ica_work work,
+                             int32_t labels[], float confidences[], struct ica_error *err)
+{
+    const struct ica_scoring *images = &input->images;
+    struct ica_scratch scratch = {0};
+    struct job job = {.input = input,
+                      .rule = rules[input->categories->aspect],
+                      .has_own_names = input->categories->aspect == ICA_ASPECT_SUBJECT,
+                      .n = images->features->n,
+                      .n_categories = input->categories->n,
+                      .dim = images->tree->vocabulary->dim};
+    job.labels = labels;
+    job.confidences = confidences;
+    job.order = ica_scratch_array(&scratch, job.n, sizeof *job.order);
+    job.vectors = new_matrix(&scratch, job.n, job.dim);
+    job.logits = ica_scratch_array(&scratch, job.n, job.n_categories * sizeof *job.logits);
+    job.tallies = ica_scratch_array(&scratch, job.n_categories, sizeof *job.tallies);
+    job.sums = new_matrix(&scratch, job.n_categories, job.dim);
+    double *sum = ica_scratch_array(&scratch, job.dim, sizeof *sum);
+    enum ica_status status = scratch.failed ? ica_error_nomem(err, "the categories")
+                                            : ica_canonical_order(images->features, job.order, err);
+    for (size_t row = 0; row < job.n && !status && !job.estimator; row++) {
+        if (!images->siglip[row]) {
+            status = ica_estimator_fit(&job.estimator, images->features, images->projection,
+                                       images->siglip, job.dim, work.parallel, err);
+        }
+    }
+    status = status ? status : visit_all(&job, score_block, work, err);
+    status = status ? status : refine(&job, work, sum, err);
+    ica_estimator_free(job.estimator);
+    ica_scratch_clear(&scratch);
+    return status;
+}

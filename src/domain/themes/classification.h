@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Transductive zero-shot classification: images are compared with the categories' prompts, and then
+ * with each other. The outcome does not depend on the order of the images. */
+#ifndef ICA_DOMAIN_THEMES_CLASSIFICATION_H
+#define ICA_DOMAIN_THEMES_CLASSIFICATION_H
+
+#include "domain/description/zero_shot/name_scores.h"
+#include "domain/themes/categories.h"
+
+#define ICA_NO_EXAMPLE (-1)
+
+/* Everything is borrowed. The arrays have one entry per image. */
+struct ica_classification {
+    const struct ica_categories *categories;
+    struct ica_scoring images;
+    const struct ica_colour_shares *colours;
+    const struct ica_name_scores *scores; /* needed only if the aspect depends on people */
+    const int32_t *examples;              /* the category that a user chose, or ICA_NO_EXAMPLE */
+};
+
+/* Whether the aspect applies only to photos of people, or only to other photos. */
+bool ica_aspect_depends_on_people(enum ica_aspect aspect);
+
+/* Set labels[i] to the index of each image's category, and confidences[i] to its share of the
+ * evidence. ICA_ECANCELLED, ICA_ENOMEM. */
+enum ica_status ica_classify(const struct ica_classification *input, struct ica_work work,
+                             int32_t labels[], float confidences[],
+                             struct ica_error *err) ICA_MUST_CHECK;
+
+#endif
