@@ -7,7 +7,7 @@ from itertools import chain, islice
 from urllib.parse import quote
 
 from .images import Image, as_file, name_of
-from .options import Option
+from .options import Option, as_one_value
 
 
 class Form:
@@ -44,7 +44,7 @@ class Form:
     def __iter__(self) -> Iterator[bytes]:
         for field, value in self._fields.items():
             if value is not None:
-                yield self._part(f'name="{field}"', str(value).encode())
+                yield self._part(f'name="{field}"', str(as_one_value(field, value)).encode())
         for image in self._images:
             name = self._name(image)
             self.names[name] = None

@@ -8,9 +8,17 @@ from typing import TypeAlias
 Option: TypeAlias = str | int | float | bool | os.PathLike[str] | list[str] | None
 
 
+def as_one_value(name: str, value: Option) -> Option:
+    """The lists `by` and `into` become one text. Each name gets a line, so that it may have commas."""
+    if name in ("by", "into") and isinstance(value, (list, tuple)):
+        return ",".join(value) if name == "by" else "".join(f"{item}\n" for item in value)
+    return value
+
+
 def as_texts(options: Mapping[str, Option]) -> Iterator[str]:
     """min_cluster_size=3 becomes "min-cluster-size=3"; a list gives an option several times, None not at all."""
-    for name, value in options.items():
+    for name, given in options.items():
+        value = as_one_value(name, given)
         for one in value if isinstance(value, (list, tuple)) else [value]:
             if one is not None:
                 yield f"{name.replace('_', '-')}={str(one).lower() if isinstance(one, bool) else one}"

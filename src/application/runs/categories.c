@@ -136,6 +136,9 @@ static enum ica_status describe_names(const struct reader *reader,
             is_taken[term->entry] = true;
         }
     }
+    if (ica_categories_adopt_colours(categories, parsed)) {
+        return ICA_OK;
+    }
     enum ica_status status = ICA_OK;
     for (size_t i = 1; i < categories->n && !status; i++) {
         status = describe_name(reader, categories, i, &parsed[i], is_taken, err);

@@ -98,7 +98,7 @@ static enum ica_status classify_level(const struct job *job, const struct level 
                                              .colours = job->grouping->features->colours,
                                              .scores = scores->scores,
                                              .examples = level->examples};
-    bool needs_names = level->shelves || ica_aspect_depends_on_people(level->categories->aspect);
+    bool needs_names = level->shelves || ica_classification_needs_scores(level->categories);
     enum ica_status status = needs_names ? ica_run_scores_update(scores, err) : ICA_OK;
     if (status) {
         return status;

@@ -36,19 +36,16 @@ static void add_prompt(struct ica_category *category, const float *embedding, do
     category->offsets[category->n_prompts++] = offset;
 }
 
-static void add_value(struct ica_categories *self, const struct ica_aspect_value *value,
-                      enum ica_language language)
+static void set_value(struct ica_categories *self, size_t index,
+                      const struct ica_aspect_value *value)
 {
     const struct ica_name_tree *tree = self->tree;
-    const char *english = value->names[ICA_LANGUAGE_EN];
-    size_t index = strcmp(english, "-") == 0 ? ICA_OTHER_CATEGORY : self->n++;
     struct ica_category *category = reserve(self, index, value->n_prompts);
     if (!category) {
         return;
     }
-    (void)snprintf(category->name, sizeof category->name, "%s", value->names[language]);
     category->floor = value->floor;
-    category->colour = colour_called(english);
+    category->colour = colour_called(value->names[ICA_LANGUAGE_EN]);
     for (size_t i = value->first_prompt; i < value->first_prompt + value->n_prompts; i++) {
         add_prompt(category, tree->value_embeddings + i * tree->vocabulary->dim, value->lead);
     }
@@ -63,8 +60,12 @@ void ica_categories_init(struct ica_categories *self, const struct ica_name_tree
         return;
     }
     for (size_t i = 0; i < tree->n_values; i++) {
-        if (tree->values[i].aspect == aspect) {
-            add_value(self, &tree->values[i], language);
+        const struct ica_aspect_value *value = &tree->values[i];
+        if (value->aspect == aspect) {
+            size_t index =
+                strcmp(value->names[language], "-") == 0 ? ICA_OTHER_CATEGORY : self->n++;
+            (void)snprintf(self->items[index].name, ICA_MAX_THEME, "%s", value->names[language]);
+            set_value(self, index, value);
         }
     }
     (void)snprintf(self->items[ICA_OTHER_CATEGORY].name, ICA_MAX_THEME, "%s",
@@ -138,6 +139,7 @@ void ica_category_set_terms(struct ica_categories *self, size_t index,
                             const struct ica_parsed_query *terms, const bool is_taken[])
 {
     const struct ica_name_tree *tree = self->tree;
+    bool *covers = ica_scratch_array(&self->memory, tree->n_names, sizeof *covers);
     struct ica_category *category = reserve(self, index, tree->n_names);
     struct blend modifiers = {0};
     if (!category) {
@@ -160,9 +162,50 @@ void ica_category_set_terms(struct ica_categories *self, size_t index,
             blend_in(&blend, noun->embedding, noun->bias);
             blend_in(&blend, name->embedding, name->bias);
             add_blend(self, category, &blend);
+            covers[i] = true;
         }
     }
+    category->covers = modifiers.n == 0 ? covers : NULL;
     if (category->n_prompts == 0 && modifiers.n > 0) {
         add_blend(self, category, &modifiers);
     }
+}
+
+/* The first category whose name is the value's word and no more; else `self->n`. */
+static size_t find_named(const struct ica_categories *self, const struct ica_parsed_query names[],
+                         const struct ica_aspect_value *value)
+{
+    for (size_t c = 1; c < self->n; c++) {
+        const struct ica_query_term *term = names[c].terms;
+        if (names[c].n_terms == 1 && term->entry != ICA_NO_TERM && !term->is_corrected &&
+            strcmp(self->tree->vocabulary->entries[term->entry].english,
+                   value->names[ICA_LANGUAGE_EN]) == 0) {
+            return c;
+        }
+    }
+    return self->n;
+}
+
+bool ica_categories_adopt_colours(struct ica_categories *self,
+                                  const struct ica_parsed_query names[])
+{
+    const struct ica_aspect_value *values = self->tree->values;
+    size_t n_named = 0;
+    for (size_t i = 0; i < self->tree->n_values; i++) {
+        n_named +=
+            values[i].aspect == ICA_ASPECT_COLOUR && find_named(self, names, &values[i]) < self->n;
+    }
+    if (n_named < self->n - 1) {
+        return false;
+    }
+    size_t n = self->n;
+    for (size_t i = 0; i < self->tree->n_values; i++) {
+        if (values[i].aspect == ICA_ASPECT_COLOUR) {
+            size_t index = find_named(self, names, &values[i]);
+            set_value(self, index < self->n ? index : n++, &values[i]);
+        }
+    }
+    self->n = n;
+    self->aspect = ICA_ASPECT_COLOUR;
+    return true;
 }

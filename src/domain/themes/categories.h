@@ -15,12 +15,13 @@
 #define ICA_LOGIT_PER_COSINE 100.0 /* about SigLIP's own scale */
 
 struct ica_category {
-    char name[ICA_MAX_THEME];
+    char name[ICA_MAX_THEME]; /* "" for a rival, whose images go to "Other photos" */
     size_t n_prompts;
     const float **prompts;
     double *offsets;             /* per prompt, added to its logit */
     double floor;                /* the least logit of any image */
     enum ica_colour_term colour; /* the pixels that speak for it; else ICA_COLOUR_COUNT */
+    bool *covers; /* per name of the tree, whether it implies the category; may be NULL */
 };
 
 /* When memory is short, the functions below set `memory.failed`. The owner clears `memory`. */
@@ -44,5 +45,10 @@ void ica_category_set_phrase(struct ica_categories *self, size_t index, const fl
  * leaves the poodles to "dogs". `is_taken` flags the names of the tree that are a category. */
 void ica_category_set_terms(struct ica_categories *self, size_t index,
                             const struct ica_parsed_query *terms, const bool is_taken[]);
+
+/* If the user's names are all plain colours, describe them as the aspect `colour` does, add the
+ * other colours as rivals, and return true. `names` has each category's parsed name. */
+bool ica_categories_adopt_colours(struct ica_categories *self,
+                                  const struct ica_parsed_query names[]);
 
 #endif

@@ -24,11 +24,12 @@
 #define MEAN_REMOVED   0.5
 #define CENTRE_PRIOR   50 /* the centre of a small set is its subject, so it is shrunk to zero */
 /* A category's bar is BAR_SLOPE times the mean of its N_BEST highest logits, less BAR_SLACK. */
-#define N_BEST      3
-#define BAR_SLOPE   0.7
-#define BAR_SLACK   1.75
-#define LOWEST_BAR  1.5
-#define OTHER_PRIOR 0.8 /* how much the bars follow the log of the share of other photos */
+#define N_BEST         3
+#define BAR_SLOPE      0.5
+#define BAR_SLACK      0.6
+#define LOWEST_BAR     2.0
+#define SUPPORT_WEIGHT 5.0
+#define OTHER_PRIOR    0.8 /* how much the bars follow the log of the share of other photos */
 /* The weight of a colour's pixels. Estimated embeddings hardly know colours. */
 #define PIXEL_WEIGHT          4.0
 #define ESTIMATE_PIXEL_WEIGHT 12.0
@@ -84,9 +85,13 @@ struct job {
     bool has_failed[BLOCKS_PER_STEP];
 };
 
-bool ica_aspect_depends_on_people(enum ica_aspect aspect)
+bool ica_classification_needs_scores(const struct ica_categories *categories)
 {
-    return rules[aspect].applies_to != ANY_PHOTOS;
+    bool needs = rules[categories->aspect].applies_to != ANY_PHOTOS;
+    for (size_t c = 0; c < categories->n; c++) {
+        needs |= categories->items[c].covers != NULL;
+    }
+    return needs;
 }
 
 static void visit_block(void *context, size_t i)
@@ -237,6 +242,19 @@ static size_t highest(const double values[], size_t n)
     return best;
 }
 
+/* The share of an image's best names that the category covers. It lowers the bar, because a broad
+ * word such as "people" matches most of its images weakly. */
+static double support(const struct job *job, size_t row, size_t category)
+{
+    const bool *covers = job->input->categories->items[category].covers;
+    double sum = 0;
+    for (size_t i = 0; covers && i < job->input->scores[row].n; i++) {
+        const struct ica_name_scores *scores = &job->input->scores[row];
+        sum += covers[scores->names[i]] ? (double)scores->shares[i] : 0;
+    }
+    return sum;
+}
+
 /* Replace a row's products with the categories' sums by its scores for them. */
 static void weigh(const struct job *job, size_t row, double values[])
 {
@@ -252,8 +270,10 @@ static void weigh(const struct job *job, size_t row, double values[])
                     job->rule.pull * (cosine - TYPICAL_COSINE);
     }
     if (job->has_own_names) {
-        const struct tally *best = &job->tallies[highest(values, job->n_categories)];
-        values[ICA_OTHER_CATEGORY] = best->bar + job->bar_shift - best->handicap;
+        size_t best = highest(values, job->n_categories);
+        values[ICA_OTHER_CATEGORY] = job->tallies[best].bar + job->bar_shift -
+                                     job->tallies[best].handicap -
+                                     SUPPORT_WEIGHT * support(job, row, best);
     }
 }
 
@@ -306,7 +326,8 @@ static void assign(const struct job *job, size_t row, const double values[])
     for (size_t c = 0; c < job->n_categories; c++) {
         total += exp(values[c] - values[best]);
     }
-    job->labels[row] = (int32_t)best;
+    job->labels[row] =
+        *job->input->categories->items[best].name ? (int32_t)best : ICA_OTHER_CATEGORY;
     job->confidences[row] = (float)(1 / total);
 }
 

@@ -14,12 +14,12 @@ struct ica_classification {
     const struct ica_categories *categories;
     struct ica_scoring images;
     const struct ica_colour_shares *colours;
-    const struct ica_name_scores *scores; /* needed only if the aspect depends on people */
+    const struct ica_name_scores *scores; /* see ica_classification_needs_scores() */
     const int32_t *examples;              /* the category that a user chose, or ICA_NO_EXAMPLE */
 };
 
-/* Whether the aspect applies only to photos of people, or only to other photos. */
-bool ica_aspect_depends_on_people(enum ica_aspect aspect);
+/* Whether the categories depend on what the vocabulary sees in an image, such as a person. */
+bool ica_classification_needs_scores(const struct ica_categories *categories);
 
 /* Set labels[i] to the index of each image's category, and confidences[i] to its share of the
  * evidence. ICA_ECANCELLED, ICA_ENOMEM. */
