@@ -91,7 +91,7 @@ static enum ica_status encode(const struct reader *reader, struct ica_categories
     return status;
 }
 
-/* The vocabulary does better than the text encoder on a word that it knows, and on "cats or dogs".
+/* The vocabulary does better than the text encoder on a noun that it knows, and on "cats or dogs".
  */
 static enum ica_status describe_name(const struct reader *reader, struct ica_categories *categories,
                                      size_t index, const struct ica_parsed_query *terms,
@@ -105,7 +105,8 @@ static enum ica_status describe_name(const struct reader *reader, struct ica_cat
     for (size_t i = 0; i < terms->n_terms; i++) {
         const struct ica_query_term *term = &terms->terms[i];
         bool is_known = term->entry != ICA_NO_TERM && !term->is_corrected;
-        if (reader->encoder && (!is_known || (i > 0 && !term->is_alternative))) {
+        if (reader->encoder &&
+            (!is_known || term->is_modifier || (i > 0 && !term->is_alternative))) {
             return reader->only_checks ? ICA_OK : encode(reader, categories, index, terms, err);
         }
         if (!is_known) {
