@@ -6,7 +6,7 @@
  * mean logit is removed, because some words match everything. And since no prompt describes "Other
  * photos", an image goes there if it falls too far short of its category's best images.
  *
- * The constants were chosen on clothing, everyday photos and TrashNet (docs/group-by.md). */
+ * The constants were chosen on the development sets that docs/group-by.md lists. */
 #include "domain/themes/classification.h"
 
 #include <math.h>
@@ -21,15 +21,18 @@
 
 #define ROUNDS         5
 #define TYPICAL_COSINE 0.3 /* between a member and the mean of the others */
-#define MEAN_REMOVED   0.5
+#define MEAN_REMOVED   0.75
 #define CENTRE_PRIOR   50 /* the centre of a small set is its subject, so it is shrunk to zero */
 /* A category's bar is BAR_SLOPE times the mean of its N_BEST highest logits, less BAR_SLACK. */
 #define N_BEST         3
 #define BAR_SLOPE      0.5
-#define BAR_SLACK      0.6
+#define BAR_SLACK      0.5
 #define LOWEST_BAR     2.0
 #define SUPPORT_WEIGHT 5.0
-#define OTHER_PRIOR    0.8 /* how much the bars follow the log of the share of other photos */
+/* All bars follow the log of the share of other photos, between these shares. */
+#define OTHER_PRIOR 2.0
+#define FEW_OTHERS  0.05
+#define MANY_OTHERS 0.5
 /* The weight of a colour's pixels. Estimated embeddings hardly know colours. */
 #define PIXEL_WEIGHT          4.0
 #define ESTIMATE_PIXEL_WEIGHT 12.0
@@ -210,6 +213,14 @@ static void centre_vectors(const struct job *job, double centre[])
     }
 }
 
+/* Where nearly everything fits, a weak match is likelier a poor photo than a foreign one. The bars
+ * stand unchanged if a third fits nothing, which a tiny set is taken to be near. */
+static void shift_bars(struct job *job, double n_others)
+{
+    double share = (n_others + 1) / ((double)job->n + 3);
+    job->bar_shift = OTHER_PRIOR * log(3 * fmin(fmax(share, FEW_OTHERS), MANY_OTHERS));
+}
+
 /* `sum` is working memory. */
 static void tally_members(struct job *job, double sum[])
 {
@@ -226,8 +237,8 @@ static void tally_members(struct job *job, double sum[])
             job->sums[c][k] = (float)sum[k];
         }
         job->tallies[c].square = ica_dot(job->sums[c], job->sums[c], job->dim);
-        if (c == ICA_OTHER_CATEGORY) { /* the bars are made for a share of about a third */
-            job->bar_shift = OTHER_PRIOR * log(3 * (n_members / (double)job->n + 0.02));
+        if (c == ICA_OTHER_CATEGORY) {
+            shift_bars(job, n_members);
         }
     }
     job->has_members = true;
@@ -363,6 +374,7 @@ static enum ica_status refine(struct job *job, struct ica_work work, double sum[
         }
     }
     centre_vectors(job, sum);
+    shift_bars(job, 0);
     for (int round = 0;; round++) {
         weigh_examples(job);
         enum ica_status status = visit_all(job, assign_block, work, err);
