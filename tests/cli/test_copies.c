@@ -13,7 +13,7 @@
 #include "cli/copies/companions.h"
 #include "cli/copies/copy_file.h"
 #include "cli/copies/copy_folder.h"
-#include "cli/copies/portable_name.h"
+#include "domain/file_names/portable_name.h"
 #include "support/test_random.h"
 
 #define MAX_PATH 256

@@ -9,7 +9,7 @@
 #include "cli/collections/collection_verbs.h"
 #include "cli/collections/image_names.h"
 #include "cli/console.h"
-#include "cli/copies/taken_names.h"
+#include "domain/file_names/taken_names.h"
 
 #define MAX_LIST_BYTES ((size_t)1 << 30)
 #define MAX_NAMED      10 /* of each kind of trouble */

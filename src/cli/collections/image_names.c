@@ -8,7 +8,7 @@
 
 #include "base/memory.h"
 #include "base/text.h"
-#include "cli/copies/portable_name.h"
+#include "domain/file_names/portable_name.h"
 
 struct ica_image_name {
     const char *text; /* part of a key; not terminated */

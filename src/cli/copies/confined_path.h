@@ -6,7 +6,7 @@
 #include <stdbool.h>
 
 #include "base/error.h"
-#include "cli/copies/taken_names.h"
+#include "domain/file_names/taken_names.h"
 
 #define ICA_CONFINED_NAME_SIZE 4096
 

@@ -7,8 +7,8 @@
 
 #include "base/error.h"
 #include "cli/copies/companions.h"
-#include "cli/copies/portable_name.h"
-#include "cli/copies/taken_names.h"
+#include "domain/file_names/portable_name.h"
+#include "domain/file_names/taken_names.h"
 
 struct ica_copy_folder {
     int fd;

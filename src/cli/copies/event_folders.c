@@ -7,9 +7,9 @@
 
 #include "base/memory.h"
 #include "base/text.h"
-#include "cli/copies/taken_names.h"
 #include "domain/events/calendar.h"
 #include "domain/events/title.h"
+#include "domain/file_names/taken_names.h"
 
 #define UNDATED "undated"
 

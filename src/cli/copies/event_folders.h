@@ -5,8 +5,8 @@
 #ifndef ICA_CLI_COPIES_EVENT_FOLDERS_H
 #define ICA_CLI_COPIES_EVENT_FOLDERS_H
 
-#include "cli/copies/portable_name.h"
 #include "domain/events/capture.h"
+#include "domain/file_names/portable_name.h"
 #include "domain/result.h"
 
 #define ICA_UNCLUSTERED_FOLDER "unclustered"

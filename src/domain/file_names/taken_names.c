@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "cli/copies/taken_names.h"
+#include "domain/file_names/taken_names.h"
 
 #include <search.h>
 #include <stdio.h>
@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "cli/copies/portable_name.h"
+#include "domain/file_names/portable_name.h"
 
 static int by_key(const void *a, const void *b)
 {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Names for files and folders that every system and file system takes: Windows, macOS and Linux,
  * FAT and exFAT too. The page has the same rules in web/js/export/folder-names.js. */
-#ifndef ICA_CLI_COPIES_PORTABLE_NAME_H
-#define ICA_CLI_COPIES_PORTABLE_NAME_H
+#ifndef ICA_DOMAIN_FILE_NAMES_PORTABLE_NAME_H
+#define ICA_DOMAIN_FILE_NAMES_PORTABLE_NAME_H
 
 #include <stdbool.h>
 #include <stddef.h>

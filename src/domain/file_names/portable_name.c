@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Names that every system takes. Rules of Windows: "Naming Files, Paths, and Namespaces" in its
  * documentation; FAT and exFAT refuse the same characters. */
-#include "cli/copies/portable_name.h"
+#include "domain/file_names/portable_name.h"
 
 #include <string.h>
 #include <strings.h>

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The names that are taken in a folder. They are compared as the least exact file system does, so
  * that what is put there can be copied to any other. */
-#ifndef ICA_CLI_COPIES_TAKEN_NAMES_H
-#define ICA_CLI_COPIES_TAKEN_NAMES_H
+#ifndef ICA_DOMAIN_FILE_NAMES_TAKEN_NAMES_H
+#define ICA_DOMAIN_FILE_NAMES_TAKEN_NAMES_H
 
 #include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"
-#include "cli/copies/portable_name.h"
+#include "domain/file_names/portable_name.h"
 
 /* That of a stem, which ends with a dot as no file's does, says to which photo's files that stem
  * belongs. */
