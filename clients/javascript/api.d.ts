@@ -108,18 +108,53 @@ export interface components {
                 /** @description The number that have this label. */
                 alike: number;
             }[];
+            /** @description The classes of folders and decisions, sorted. */
+            classes: string[];
+            /** @description Whether the top-level folders are splits, such as `train` and `test`. */
+            has_splits: boolean;
             /** @description The number of images that are probably mislabelled. */
             doubtful: number;
             /** @description Most confident first. */
             doubts: {
                 /** @description The image's number. */
                 image: number;
-                /** @description The current label. */
+                /** @description Its path within the collection. */
+                path: string;
+                /** @description The class of its folder. */
                 label: string | null;
+                /** @description The class that a user chose or confirmed. */
+                decided: string | null;
+                /** @description Whether it is set aside. */
+                excluded: boolean;
                 /** @description The label of its nearest neighbours. */
                 likely: string | null;
                 /** @description How much nearer those neighbours are. */
                 certainty: number;
+            }[];
+        };
+        /** @description Images with their corrected labels. */
+        Dataset: {
+            /** @description Sorted by path; leaks by `duplicate_set` first. */
+            images: {
+                /** @description The image's number. */
+                image: number;
+                /** @description Its path within the collection. */
+                path: string;
+                /** @description The name of its split's folder. */
+                split: string | null;
+                /** @description Its class after corrections. */
+                label: string | null;
+                /** @description The class of its folder. */
+                original_label: string | null;
+                /**
+                 * @description Only `kept` and `relabelled` images are exported.
+                 * @enum {string}
+                 */
+                status: "kept" | "relabelled" | "excluded" | "hidden" | "unreadable" | "leak" | "duplicate";
+                /** @description A number that it shares with its near-duplicates. */
+                duplicate_set: number | null;
+                /** @description Its unique, portable path in class folders; null if it is omitted. */
+                target: string | null;
             }[];
         };
         /** @description Two groupings of the same images. */
@@ -593,7 +628,7 @@ export interface components {
             images?: number[];
             /** @description `cull`: for each of `images`, the image that is kept in its place: itself if it stays, another one that stays by this decision, or 0 for none. Without it, all are set aside. */
             instead?: number[];
-            /** @description `name`, `describe`: the new text; omit it to restore the generated one. `label`: `right` or `wrong`; omit it to clear the verdict. `theme`: the name of a theme, up to 127 bytes. */
+            /** @description `name`, `describe`: the new text; omit it to restore the generated one. `label`: `class:NAME`, `right` (the folder's class) or `wrong` (the suggested class); omit it to clear the verdict. `theme`: the name of a theme, up to 127 bytes. */
             text?: string;
             /**
              * @description `hide`, `pin`: false unhides or unpins.
@@ -1782,6 +1817,32 @@ export interface components {
              */
             limit?: number;
         };
+        DatasetQuery: {
+            /**
+             * @description In `coco` and `fiftyone`, a class has the same number in every split.
+             * @default json
+             * @enum {string}
+             */
+            format?: "json" | "csv" | "coco" | "fiftyone";
+            /**
+             * @description `kept`: the dataset. `changes`: relabelled and omitted images. `leaks`: images with a near-duplicate in another split.
+             * @default kept
+             * @enum {string}
+             */
+            rows?: "kept" | "changes" | "leaks";
+            /** @description Only the split with this folder name. */
+            split?: string;
+            /**
+             * @description Omit training images that have a near-duplicate in a validation or test split.
+             * @default false
+             */
+            drop_leaks?: boolean;
+            /**
+             * @description Keep one of the near-duplicates that share a split and a class.
+             * @default false
+             */
+            drop_duplicates?: boolean;
+        };
         CompareGroupingsQuery: {
             /**
              * @description The grouping to compare from; 0 is the first.
@@ -1848,6 +1909,7 @@ export type Match = components['schemas']['Match'];
 export type CollectionHits = components['schemas']['CollectionHits'];
 export type Agreement = components['schemas']['Agreement'];
 export type Labels = components['schemas']['Labels'];
+export type Dataset = components['schemas']['Dataset'];
 export type Comparison = components['schemas']['Comparison'];
 export type Timeline = components['schemas']['Timeline'];
 export type Map = components['schemas']['Map'];
@@ -1936,6 +1998,7 @@ export type SearchCollectionQuery = components['schemas']['SearchCollectionQuery
 export type IssuesQuery = components['schemas']['IssuesQuery'];
 export type OutliersQuery = components['schemas']['OutliersQuery'];
 export type LabelsQuery = components['schemas']['LabelsQuery'];
+export type DatasetQuery = components['schemas']['DatasetQuery'];
 export type CompareGroupingsQuery = components['schemas']['CompareGroupingsQuery'];
 export type TimelineQuery = components['schemas']['TimelineQuery'];
 export type MapQuery = components['schemas']['MapQuery'];

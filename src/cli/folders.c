@@ -6,6 +6,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -112,22 +113,40 @@ static bool is_group_or_theme_folder(int parent, const char *name)
                                    contents.n > 0 && contents.is_grouped);
 }
 
+/* Create the folder and its parents where they are missing, and see what it holds. */
+static enum ica_status make_target(const char *path, struct contents *contents,
+                                   struct ica_error *err)
+{
+    char copy[PATH_MAX];
+    (void)snprintf(copy, sizeof copy, "%s", path);
+    ica_file_make_folders(copy);
+    enum ica_status status =
+        mkdir(path, 0777) == 0 || errno == EEXIST
+            ? look_into(AT_FDCWD, path, is_group_or_theme_folder, contents, err)
+            : ica_error_set_errno(err, errno);
+    return status ? ica_error_prefix(err, status, "Folder %.300s: ", path) : ICA_OK;
+}
+
+static enum ica_status refuse_target(const char *path, struct ica_error *err)
+{
+    return ica_error_set(err, ICA_EINVALID,
+                         "Folder %.300s is not empty. Choose a new or empty folder.", path);
+}
+
 enum ica_status ica_folders_prepare(const char *path, bool in_groups, struct ica_error *err)
 {
-    struct contents contents;
-    if (mkdir(path, 0777) == 0) {
-        return ICA_OK;
-    }
-    enum ica_status status =
-        errno == EEXIST ? look_into(AT_FDCWD, path, is_group_or_theme_folder, &contents, err)
-                        : ica_error_set_errno(err, errno);
-    if (status) {
-        return ica_error_prefix(err, status, "Folder %.300s: ", path);
-    }
-    return contents.n == 0 || contents.is_unfinished || !in_groups || contents.is_grouped
-               ? ICA_OK
-               : ica_error_set(err, ICA_EINVALID,
-                               "Folder %.300s is not empty. Choose a new or empty folder.", path);
+    struct contents contents = {0};
+    enum ica_status status = make_target(path, &contents, err);
+    return status || contents.n == 0 || contents.is_unfinished || !in_groups || contents.is_grouped
+               ? status
+               : refuse_target(path, err);
+}
+
+enum ica_status ica_folders_prepare_empty(const char *path, struct ica_error *err)
+{
+    struct contents contents = {0};
+    enum ica_status status = make_target(path, &contents, err);
+    return status || contents.n == 0 ? status : refuse_target(path, err);
 }
 
 /* ---- Names of the groups' folders -------------------------------------------------------------

@@ -43,6 +43,9 @@ struct ica_folders ica_folders_wanted(const struct ica_settings *settings,
 enum ica_status ica_folders_prepare(const char *path, bool in_groups,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
+/* The same for a folder that must be new or empty. */
+enum ica_status ica_folders_prepare_empty(const char *path, struct ica_error *err) ICA_MUST_CHECK;
+
 /* Put each image into a folder of its group: "00 black shoes", "01 dogs", ..., and "unclustered".
  * With `by_theme` these are "Dogs/01 dogs in the snow", ..., and "unclustered".
  * Events are named by date instead (copies/event_folders.h) and get their videos; those that fit

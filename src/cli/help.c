@@ -16,7 +16,7 @@
 #define MAX_FORMATS 512
 
 #define USAGE_INDENT      18 /* a command and its arguments */
-#define SUBCOMMAND_INDENT 12
+#define SUBCOMMAND_INDENT 14
 
 static const char overview[] = "\n" ICA_HELP_ABOUT "\nExamples:\n"
                                "  image-cluster-ai cluster holiday/\n"

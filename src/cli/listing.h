@@ -7,6 +7,7 @@
 #include <jansson.h>
 
 #include "cli/settings.h"
+#include "support/json/listing_rows.h"
 
 #define ICA_TABLE_ONLY      "table"
 #define ICA_TABLE_OR_JSON   "table, json"
@@ -22,16 +23,8 @@ enum ica_status ica_format_check(const struct ica_settings *settings, const char
 /* Whether the format is JSON or CSV. */
 bool ica_listing_is_wanted(const struct ica_settings *settings);
 
-/* A JSON string of any bytes, such as a path; null for NULL. */
-json_t *ica_listing_text(const char *bytes);
-
-/* Append `row` to the array `*rows`, which takes it over. If either is NULL or memory is short,
- * both are released and `*rows` becomes NULL: only ica_listing_print() needs to be checked. */
-void ica_listing_add(json_t **rows, json_t *row);
-
 /* Print `document` as JSON, or the objects of its array `member` as CSV, and release it. `columns`
- * is the CSV header, such as "path,score", and names the members to print; an array of texts or
- * integers is joined by spaces. ICA_ENOMEM, also if `document` is NULL; ICA_EIO. */
+ * is as for ica_listing_append_csv(). ICA_ENOMEM, also if `document` is NULL; ICA_EIO. */
 enum ica_status ica_listing_print(const struct ica_settings *settings, json_t *document,
                                   const char *member, const char *columns,
                                   struct ica_error *err) ICA_MUST_CHECK;

@@ -20,6 +20,7 @@ enum ica_status ica_output_file_check(const char *path, struct ica_error *err)
     if (!folder) {
         return ica_error_nomem(err, "a path");
     }
+    ica_file_make_folders(folder);
     char *slash = strrchr(folder, '/');
     if (slash) {
         slash[slash == folder] = 0;

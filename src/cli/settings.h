@@ -100,8 +100,11 @@ struct ica_settings {
     const char *blobs;       /* an S3 URL or a folder for their uploads; "": with the collections */
     const char *server;      /* whose collections are meant; "": those here */
     const char *key_file;    /* with the key to show to it; "": see secret.h */
-    bool rest;               /* of duplicates: only what need not be kept is printed */
-    const char *move_rest;   /* the folder that it is moved to; "": it stays */
+    const char *split;       /* the only split of a dataset to export; "": all */
+    bool drop_leaks;
+    bool drop_duplicates;
+    bool rest;             /* of duplicates: only what need not be kept is printed */
+    const char *move_rest; /* the folder that it is moved to; "": it stays */
     enum ica_sidecar_names sidecar_names;
     const char *accept;      /* the sections whose clean-up suggestions are taken; "": none */
     const char *move_to;     /* the folder that set-aside photos are moved to; "": they stay */

@@ -8,6 +8,7 @@
 #include "adapters/stores/sqlite/server_state/server_state.h"
 #include "program/backend.h"
 #include "program/database.h"
+#include "program/reports.h"
 
 struct ica_http_backend ica_program_http_backend(const struct ica_backend *backend)
 {
@@ -38,6 +39,7 @@ struct ica_http_config ica_program_server_config(const struct program *program,
         .max_requests = (size_t)settings->max_requests,
         .library = backend.library,
         .search_json = &ica_json_search_report,
+        .reports = ica_reports,
         .collections = backend.collections,
         .jobs = backend.jobs,
         .events = program->events,

@@ -371,7 +371,7 @@ static void test_only_empty_folders_are_taken(void **state)
     enter_new_folder(folder);
     assert_int_equal(ica_folders_prepare("in", true, &err), ICA_EINVALID);
     assert_non_null(strstr(err.text, "not empty"));
-    assert_int_equal(ica_folders_prepare("none/out", true, &err), ICA_ENOTFOUND);
+    assert_int_equal(ica_folders_prepare("none/out", true, &err), ICA_OK);
     assert_int_equal(ica_folders_prepare("in/a.jpg", true, &err), ICA_ENOTFOUND);
     assert_int_equal(ica_folders_prepare("out", true, &err), ICA_OK);
     assert_int_equal(ica_folders_prepare("out", true, &err), ICA_OK);

@@ -485,8 +485,8 @@ class CliTest(unittest.TestCase):
                           "--pixels", "exact", "--max-pixels", "4000000000")
         self.assert_fails(NOT_FOUND, "no/where", "cluster", "no/where")
         self.assert_fails(NOT_FOUND, "no.ini", "cluster", "photos", "--config", "no.ini")
-        self.assert_fails(NOT_FOUND, "--gallery no/page.html", "cluster", "photos", "--gallery",
-                          "no/page.html")
+        self.assert_fails(NOT_FOUND, "--gallery /dev/null/no/page.html", "cluster", "photos", "--gallery",
+                          "/dev/null/no/page.html")
 
     def test_full_disk_is_an_error(self):
         if not os.path.exists("/dev/full"):

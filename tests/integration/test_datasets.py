@@ -4,13 +4,11 @@ FiftyOneImageClassificationDatasetImporter, which is too large to install here."
 import json
 import os
 import subprocess
-import sys
 
-import pinned_tools
 import server as support
 from collection_server import CollectionTest, photo
+from planted_dataset import read_coco
 
-TOOLS = os.path.join(pinned_tools.DEPS, "dataset-readers")
 NAMES = ("turned.jpg", "a.png", "a.webp", "tagged.png", "sub/v1.2.png", "sub/b.png")
 UPRIGHT = (48, 32)  # of orientation-6.jpg
 
@@ -47,16 +45,13 @@ class Datasets(CollectionTest):
         self.command("import", "photos", listed)
         with_ungrouped = self.command("show", "photos", "--grouping", "2", "--format", "fiftyone")
         self.assertEqual(list(json.loads(with_ungrouped)["labels"].values()).count(None), 4)
-        for text in (with_ungrouped, *self.exports("fiftyone")):
+        for text in (with_ungrouped, self.command("export", "photos", "--format", "fiftyone"), *self.exports("fiftyone")):
             self.assertEqual(fiftyone_files(json.loads(text)["labels"], self.photos), sorted(NAMES))
 
     def test_pycocotools(self):
-        self.assertIsNone(pinned_tools.install(os.path.join(support.HERE, "dataset-readers.txt"), TOOLS))
-        sys.path.insert(0, TOOLS)
-        from pycocotools.coco import COCO
         for text in self.exports("coco"):
             (self.folder / "set.json").write_text(text, encoding="utf-8")
-            coco = COCO(self.folder / "set.json")
+            coco = read_coco(self.folder / "set.json")
             coco.info()
             self.assertEqual(coco.getCatIds(supNms=["group"]), coco.getCatIds())
             images = {image["file_name"]: image for image in coco.imgs.values()}

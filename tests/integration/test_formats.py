@@ -32,9 +32,11 @@ COMMANDS = {
     "collections merge": (["photos", "0", "{other}"], BOTH),
     **{f"collections {verb}": (["photos"], BOTH) for verb in (
         "update", "show", "duplicates", "bursts", "clean-up", "issues", "outliers", "labels", "groupings", "import",
-        "regroup", "share")},
+        "regroup", "share", "export")},
     "collections set-theme": (["photos", "0", "={format}"], BOTH),
     "collections rename-theme": (["photos", "=csv", "=csv"], BOTH),
+    "collections changes": (["photos"], BOTH),
+    "collections leaks": (["photos"], BOTH),
     "collections themes": (["photos"], BOTH),
     "collections transfer": (["photos", "anna"], BOTH),
     "collections unshare": (["photos", "bob"], BOTH),
@@ -48,6 +50,7 @@ COMMANDS = {
 }
 LIST_NOTHING = {"index update", "index remove", "collections remove", "collections backup", "collections restore",
                 "collections sidecars", "collections migrate", "models add", "models pull", "models verify", "models remove",
+                "collections relabel", "collections exclude", "collections include",
                 "models default", "concepts add", "concepts remove", "keys create", "keys rotate", "keys revoke"}
 
 

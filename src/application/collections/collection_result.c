@@ -9,6 +9,8 @@
 #include "application/collections/derived/copy_check.h"
 #include "application/collections/derived/derived_result.h"
 #include "application/collections/derived/duplicate_sets.h"
+#include "application/collections/derived/folder_labels.h"
+#include "application/collections/grouping_import.h"
 #include "application/collections/grouping_settings.h"
 #include "application/collections/previews.h"
 #include "application/runs/copy_confirmation.h"
@@ -57,6 +59,52 @@ static enum ica_status find_shown(struct shown *shown, const struct ica_snapshot
     }
     free(label_of);
     return ICA_OK;
+}
+
+static int32_t find_named_group(const struct ica_decided_groups *groups, const char *name,
+                                size_t length)
+{
+    for (size_t g = 0; g < groups->n_groups; g++) {
+        const char *text = groups->items[g].text;
+        if (text && strlen(text) == length && strncmp(text, name, length) == 0) {
+            return (int32_t)g;
+        }
+    }
+    return ICA_NOISE;
+}
+
+/* A grouping that was imported from the folders follows later label decisions. An image whose new
+ * class has no group there is exported without one, rather than with its wrong label. */
+static enum ica_status relabel_shown(struct shown *shown, struct ica_collections *collections,
+                                     const struct ica_snapshot *snapshot,
+                                     const struct ica_result_wish *wish, struct ica_error *err)
+{
+    const struct ica_grouping *grouping = &snapshot->groupings->items[wish->grouping];
+    const struct ica_decided_groups *groups = &snapshot->groups[wish->grouping];
+    if (strcmp(grouping->reason, ICA_IMPORTED_REASON) != 0) {
+        return ICA_OK;
+    }
+    struct ica_dataset dataset;
+    enum ica_status status =
+        ica_corrected_labels_find(&dataset, collections, snapshot, wish->monitor, err);
+    for (size_t i = 0; i < shown->n && !status; i++) {
+        const struct ica_sample *sample =
+            &dataset.samples[ica_snapshot_find_image(snapshot, shown->numbers[i])];
+        const char *path = sample->image->path;
+        size_t length = sample->label_offset + strlen(sample->original_label);
+        if (!sample->verdict || find_named_group(groups, path, length) == ICA_NOISE) {
+            continue;
+        }
+        char *folder = ica_sample_folder(sample);
+        if (folder) {
+            shown->labels[i] = find_named_group(groups, folder, strlen(folder));
+        } else {
+            status = ica_error_nomem(err, "a folder");
+        }
+        free(folder);
+    }
+    ica_dataset_clear(&dataset);
+    return status;
 }
 
 static void shown_clear(struct shown *shown)
@@ -468,6 +516,7 @@ enum ica_status ica_collection_result_make(struct ica_collection_result *out,
                                                            wish->monitor, &shown.sets, err)
                                  : ICA_OK;
     status = status ? status : find_shown(&shown, snapshot, wish, err);
+    status = status ? status : relabel_shown(&shown, collections, snapshot, wish, err);
     bool is_narrowed = wish->only_duplicates && shown.sets && shown.n > 0;
     if (!status && is_narrowed) {
         status = keep_duplicates(&shown, snapshot, err);

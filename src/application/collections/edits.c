@@ -9,6 +9,7 @@
 #include "application/collections/lookups.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "domain/dataset/dataset.h"
 #include "domain/description/description.h"
 
 /* ---- Decisions ------------------------------------------------------------------------------- */
@@ -139,9 +140,8 @@ static enum ica_status check_edit(const struct edit_maker *maker, struct ica_err
     if (maker->images.n < images_needed(edit->kind)) {
         return ica_error_set(err, ICA_EINVALID, "The decision lists too few images.");
     }
-    if (edit->kind == ICA_DECISION_LABEL && size && strcmp(edit->text, "right") != 0 &&
-        strcmp(edit->text, "wrong") != 0) {
-        return ica_error_set(err, ICA_EINVALID, "A label must be \"right\" or \"wrong\".");
+    if (edit->kind == ICA_DECISION_LABEL && size && ica_verdict_check(edit->text, err)) {
+        return ICA_EINVALID;
     }
     if (size > ICA_MAX_DECISION_TEXT || (size && !ica_text_is_utf8(edit->text, size))) {
         return ica_error_set(err, ICA_EINVALID, "The text must be UTF-8 of at most %d bytes.",

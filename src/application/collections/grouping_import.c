@@ -8,6 +8,7 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/clustering/index_sort.h"
+#include "domain/dataset/dataset.h"
 
 struct ica_grouping_import {
     const struct ica_snapshot *snapshot;
@@ -64,16 +65,20 @@ enum ica_status ica_grouping_import_put(struct ica_grouping_import *self, int64_
 
 enum ica_status ica_grouping_import_folders(struct ica_grouping_import *self, struct ica_error *err)
 {
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < self->snapshot->images->n && !status; i++) {
-        const char *path = self->snapshot->images->items[i].path;
-        const char *slash = strrchr(path, '/');
-        char *folder = slash ? strndup(path, (size_t)(slash - path)) : NULL;
-        if (slash) {
-            status = folder ? put(self, i, folder, folder, err) : ica_error_nomem(err, "a folder");
+    const struct ica_snapshot_images *images = self->snapshot->images;
+    struct ica_dataset dataset;
+    enum ica_status status = ica_dataset_make(&dataset, images->items, images->numbers, images->n,
+                                              self->snapshot->decisions, err);
+    for (size_t i = 0; i < dataset.n && !status; i++) {
+        char *folder = ica_sample_folder(&dataset.samples[i]);
+        if (!folder) {
+            status = ica_error_nomem(err, "a folder");
+        } else if (*folder) {
+            status = put(self, i, folder, folder, err);
         }
         free(folder);
     }
+    ica_dataset_clear(&dataset);
     return status;
 }
 
@@ -131,7 +136,7 @@ enum ica_status ica_grouping_import_save(struct ica_grouping_import *self,
         .id = n_groupings > 0 ? snapshot->groupings->items[n_groupings - 1].id + 1 : 1,
         .name = name,
         .settings = "",
-        .reason = "These groups were imported."};
+        .reason = ICA_IMPORTED_REASON};
     size_t *order = ica_array_new(n, sizeof *order);
     struct ica_assignment *assignments = ica_array_new(n, sizeof *assignments);
     struct ica_group_text *texts = ica_array_new(n, sizeof *texts);

@@ -5,6 +5,9 @@
 
 #include "application/collections/collections.h"
 
+/* Stored as the `reason` of such a grouping, which is recognised by it. */
+#define ICA_IMPORTED_REASON "These groups were imported."
+
 struct ica_grouping_import;
 
 /* Of a collection as it is now, which must outlive it. No image is in a group yet. ICA_ENOMEM. */
@@ -21,7 +24,8 @@ enum ica_status ica_grouping_import_put(struct ica_grouping_import *self, int64_
                                         const char *group, const char *name,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* Put each image into the group of its folder. ICA_ENOMEM. */
+/* Put each image into the group of its folder, or of the class that it was relabelled as.
+ * ICA_ENOMEM. */
 enum ica_status ica_grouping_import_folders(struct ica_grouping_import *self,
                                             struct ica_error *err) ICA_MUST_CHECK;
 

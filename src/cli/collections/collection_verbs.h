@@ -34,6 +34,11 @@ enum ica_status ica_collection_check_target(const struct ica_collection_command 
                                             const struct ica_snapshot *snapshot, const char *target,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
+/* The same check for --copy-to or --link-to; links also need local files. */
+enum ica_status ica_collection_check_copies(const struct ica_collection_command *command,
+                                            const struct ica_snapshot *snapshot,
+                                            struct ica_error *err) ICA_MUST_CHECK;
+
 /* The snapshot of a collection; to be released. */
 enum ica_status ica_collection_load(const struct ica_collection_command *command, const char *id,
                                     struct ica_snapshot **snapshot,
@@ -122,6 +127,18 @@ enum ica_status ica_collections_issues_verb(const struct ica_collection_command 
 enum ica_status ica_collections_outliers_verb(const struct ica_collection_command *command,
                                               struct ica_error *err);
 enum ica_status ica_collections_labels_verb(const struct ica_collection_command *command,
+                                            struct ica_error *err);
+enum ica_status ica_collections_relabel_verb(const struct ica_collection_command *command,
+                                             struct ica_error *err);
+enum ica_status ica_collections_exclude_verb(const struct ica_collection_command *command,
+                                             struct ica_error *err);
+enum ica_status ica_collections_include_verb(const struct ica_collection_command *command,
+                                             struct ica_error *err);
+enum ica_status ica_collections_leaks_verb(const struct ica_collection_command *command,
+                                           struct ica_error *err);
+enum ica_status ica_collections_changes_verb(const struct ica_collection_command *command,
+                                             struct ica_error *err);
+enum ica_status ica_collections_export_verb(const struct ica_collection_command *command,
                                             struct ica_error *err);
 enum ica_status ica_collections_groupings_verb(const struct ica_collection_command *command,
                                                struct ica_error *err);

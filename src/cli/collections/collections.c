@@ -19,7 +19,7 @@ enum need {
     CLOSED = 4, /* it works on the store's files, without opening it */
     /* Its --format is table, json or csv, unless: */
     NO_LIST = 8,  /* it lists nothing */
-    REPORTS = 16, /* it has the formats of `cluster` */
+    REPORTS = 16, /* it has more formats, and checks them itself */
 };
 
 struct verb {
@@ -45,6 +45,13 @@ static const struct verb verbs[] = {
     {"issues", ica_collections_issues_verb, 0, 1, 1, "a collection"},
     {"outliers", ica_collections_outliers_verb, MODELS, 1, 1, "a collection"},
     {"labels", ica_collections_labels_verb, MODELS | HERE, 1, 1, "a collection"},
+    {"relabel", ica_collections_relabel_verb, NO_LIST, 3, SIZE_MAX,
+     "a collection, a class and images"},
+    {"exclude", ica_collections_exclude_verb, NO_LIST, 2, SIZE_MAX, "a collection and images"},
+    {"include", ica_collections_include_verb, NO_LIST, 2, SIZE_MAX, "a collection and images"},
+    {"leaks", ica_collections_leaks_verb, MODELS | HERE, 1, 1, "a collection"},
+    {"changes", ica_collections_changes_verb, MODELS | HERE, 1, 1, "a collection"},
+    {"export", ica_collections_export_verb, MODELS | HERE | REPORTS, 1, 1, "a collection"},
     {"groupings", ica_collections_groupings_verb, 0, 1, 1, "a collection"},
     {"compare", ica_collections_compare_verb, 0, 3, 3, "a collection and two groupings"},
     {"import", ica_collections_import_verb, HERE, 1, 2, "a collection and a list of groups"},
@@ -145,6 +152,20 @@ enum ica_status ica_collection_check_target(const struct ica_collection_command 
                                "%.300s is in the collection store. Choose a folder outside it.",
                                target)
                : ICA_OK;
+}
+
+enum ica_status ica_collection_check_copies(const struct ica_collection_command *command,
+                                            const struct ica_snapshot *snapshot,
+                                            struct ica_error *err)
+{
+    const struct ica_settings *settings = command->settings;
+    const struct ica_blob_store *blobs = ica_collections_config(command->tools.collections)->blobs;
+    if (*settings->link_to && !*snapshot->collection.folder && !blobs->ops->locate) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "--link-to cannot link to images in a bucket: use --copy-to.");
+    }
+    return ica_collection_check_target(
+        command, snapshot, *settings->link_to ? settings->link_to : settings->copy_to, err);
 }
 
 /* ---- Which collection ------------------------------------------------------------------------ */

@@ -6,6 +6,8 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "cli/collections/collection_verbs.h"
+#include "cli/console.h"
+#include "domain/dataset/classes.h"
 
 /* ---- What the arguments name ----------------------------------------------------------------- */
 
@@ -180,6 +182,87 @@ enum ica_status ica_collections_split_verb(const struct ica_collection_command *
                                            struct ica_error *err)
 {
     return gather(command, 1, err);
+}
+
+/* ---- Dataset corrections ---- */
+
+/* A new class is allowed, but it may be a typing mistake. */
+static void mention_new_class(const struct ica_snapshot *snapshot, const char *name)
+{
+    const struct ica_snapshot_images *images = snapshot->images;
+    struct ica_dataset dataset;
+    struct ica_classes classes = {0};
+    if (!ica_dataset_make(&dataset, images->items, images->numbers, images->n, snapshot->decisions,
+                          NULL) &&
+        !ica_classes_find(&classes, &dataset, ICA_CLASSES_ALL, NULL) &&
+        ica_class_number(&classes, name) < 0) {
+        ica_complain("\"%s\" is a new class; `collections undo` takes it back", name);
+    }
+    ica_classes_clear(&classes);
+    ica_dataset_clear(&dataset);
+}
+
+enum correction { RELABEL, EXCLUDE, INCLUDE };
+
+static enum ica_status correct(const struct ica_collection_command *command,
+                               enum correction correction, struct ica_error *err)
+{
+    static const char *const done[] = {
+        [RELABEL] = "labelled", [EXCLUDE] = "excluded", [INCLUDE] = "included"};
+    struct ica_collection_client *client = command->tools.client;
+    struct ica_snapshot *snapshot;
+    size_t grouping;
+    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
+    if (status) {
+        return status;
+    }
+    size_t first = correction == RELABEL ? 2 : 1;
+    size_t n = command->n_arguments - first;
+    int64_t *images = ica_array_new(n, sizeof *images);
+    char text[ICA_MAX_DECISION_TEXT] = "";
+    if (correction == RELABEL) {
+        (void)snprintf(text, sizeof text, ICA_CLASS_PREFIX "%s", command->arguments[1]);
+    }
+    status = images ? find_images(snapshot, command->arguments + first, n, images, err)
+                    : ica_error_nomem(err, "the images");
+    if (!status) {
+        n = ica_numbers_sort_unique(images, n);
+        const struct ica_edit edit = {.kind = correction == RELABEL ? ICA_DECISION_LABEL
+                                                                    : ICA_DECISION_CULL,
+                                      .images = images,
+                                      .n_images = n,
+                                      .instead = correction == INCLUDE ? images : NULL,
+                                      .text = text};
+        status = client->ops->edit(client, snapshot->collection.id, snapshot->collection.revision,
+                                   &edit, err);
+    }
+    if (!status && !command->settings->quiet) {
+        ica_complain("%zu image%s %s", n, ica_plural(n), done[correction]);
+        if (correction == RELABEL) {
+            mention_new_class(snapshot, command->arguments[1]);
+        }
+    }
+    free(images);
+    ica_snapshot_release(snapshot);
+    return status;
+}
+
+enum ica_status ica_collections_relabel_verb(const struct ica_collection_command *command,
+                                             struct ica_error *err)
+{
+    return correct(command, RELABEL, err);
+}
+
+enum ica_status ica_collections_exclude_verb(const struct ica_collection_command *command,
+                                             struct ica_error *err)
+{
+    return correct(command, EXCLUDE, err);
+}
+
+enum ica_status ica_collections_include_verb(const struct ica_collection_command *command,
+                                             struct ica_error *err)
+{
+    return correct(command, INCLUDE, err);
 }
 
 /* ---- Undo ------------------------------------------------------------------------------------ */

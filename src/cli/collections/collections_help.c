@@ -122,11 +122,56 @@ const struct ica_command_info ica_collections_subcommands[] = {
     {.name = "labels", .summary = "find mislabelled images",
      .usage = {"[OPTION]... COLLECTION"},
      .text = "Treats each image's folder as its label. Reports how well the groups agree with\n"
-             "the labels, and lists the images that are probably mislabelled.\n",
+             "the labels, and lists the probably mislabelled images still to be reviewed.\n",
      .examples = "  image-cluster-ai collections labels dataset\n"
                  "  image-cluster-ai collections labels dataset -f csv > mislabelled.csv\n",
      .options = {{.name = "limit"}, {.name = "grouping"},
                  {.name = "format", .help = "output format: table, json or csv"}}},
+
+    {.name = "relabel", .summary = "correct or confirm the class of images",
+     .usage = {"[OPTION]... COLLECTION CLASS IMAGE..."},
+     .text = "Gives images a class, which may be new, for `collections export`. IMAGE is a\n"
+             "path within the collection's folder. No file is moved.\n",
+     .examples = "  image-cluster-ai collections relabel dataset dog train/cat/17.jpg\n",
+     .options = {{.name = "server"}}},
+
+    {.name = "exclude", .summary = "leave images out of every export",
+     .usage = {"[OPTION]... COLLECTION IMAGE..."},
+     .text = "Sets images aside, so that exports leave them out. No file is moved.\n",
+     .examples = "  image-cluster-ai collections exclude dataset train/cat/blank.png\n",
+     .options = {{.name = "server"}}},
+
+    {.name = "include", .summary = "bring back excluded images",
+     .usage = {"[OPTION]... COLLECTION IMAGE..."},
+     .text = "Brings back images that were excluded or set aside.\n",
+     .examples = "  image-cluster-ai collections include dataset train/cat/blank.png\n",
+     .options = {{.name = "server"}}},
+
+    {.name = "leaks", .summary = "list near-duplicates that cross dataset splits",
+     .usage = {"[OPTION]... COLLECTION"},
+     .text = "Lists the images that have a near-duplicate in another split. Splits are\n"
+             "top-level folders such as train, val and test.\n",
+     .examples = "  image-cluster-ai collections leaks dataset\n",
+     .options = {{.name = "format", .help = "output format: table, json or csv"}}},
+
+    {.name = "export", .summary = "export the dataset with its corrected labels",
+     .usage = {"[OPTION]... COLLECTION"},
+     .text = "Exports the images by split and class, with your corrections. The table counts\n"
+             "the images of each class. To export groups instead, use `collections show`.\n",
+     .examples = "  image-cluster-ai collections export dataset --drop-leaks --copy-to clean/\n"
+                 "  image-cluster-ai collections export dataset --split val -f coco > val.json\n",
+     .options = {{.name = "format", .help = "output format: table, json, csv, coco or fiftyone"},
+                 {.name = "copy-to", .help = "copy the images to DIR/SPLIT/CLASS (new or empty)"},
+                 {.name = "link-to"}, {.name = "split"}, {.name = "drop-leaks"},
+                 {.name = "drop-duplicates"}}},
+
+    {.name = "changes", .summary = "list how the export differs from the folders",
+     .usage = {"[OPTION]... COLLECTION"},
+     .text = "Lists the images that `collections export` relabels or omits when it is given\n"
+             "the same options.\n",
+     .examples = "  image-cluster-ai collections changes dataset --drop-leaks -f csv > changes.csv\n",
+     .options = {{.name = "format", .help = "output format: table, json or csv"}, {.name = "split"},
+                 {.name = "drop-leaks"}, {.name = "drop-duplicates"}}},
 
     {.name = "rename", .summary = "rename a group",
      .usage = {"[OPTION]... COLLECTION GROUP NAME"},

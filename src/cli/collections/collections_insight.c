@@ -163,7 +163,7 @@ static enum ica_status append_labels(struct ica_buffer *out, const struct ica_sn
                                      const struct ica_folder_labels *labels, size_t limit,
                                      struct ica_error *err)
 {
-    if (labels->n_names == 0) {
+    if (labels->classes.n == 0) {
         return ica_buffer_append_text(
             out, "No images are in subfolders, so there are no labels to compare with.\n", err);
     }
@@ -172,17 +172,29 @@ static enum ica_status append_labels(struct ica_buffer *out, const struct ica_sn
         out, err,
         "%zu folders as labels. Agreement with the groups: adjusted Rand index %.3f, precision "
         "%.3f,\nrecall %.3f, purity %.3f. %zu image%s probably mislabelled%s\n",
-        labels->n_names, agreement->rand_index, agreement->precision, agreement->recall,
+        labels->classes.n, agreement->rand_index, agreement->precision, agreement->recall,
         agreement->purity, labels->doubts.n, labels->doubts.n == 1 ? " is" : "s are",
         labels->doubts.n ? ", most likely first:" : ".");
     for (size_t i = 0; i < labels->doubts.n && i < limit && !status; i++) {
         const struct ica_label_doubt *doubt = &labels->doubts.items[i];
         char rest[ICA_MAX_COLLECTION_PATH];
-        (void)snprintf(rest, sizeof rest, "  looks like %s", labels->names[doubt->likely]);
+        (void)snprintf(rest, sizeof rest, "  looks like %s", labels->classes.names[doubt->likely]);
         status = append_line(out, doubt->certainty, snapshot->images->items[doubt->image].path,
                              rest, err);
     }
     return status;
+}
+
+static void drop_reviewed(struct ica_folder_labels *labels)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < labels->doubts.n; i++) {
+        const struct ica_sample *sample = &labels->dataset.samples[labels->doubts.items[i].image];
+        if (!sample->verdict && sample->omission != ICA_OMIT_EXCLUDED) {
+            labels->doubts.items[n++] = labels->doubts.items[i];
+        }
+    }
+    labels->doubts.n = n;
 }
 
 /* The list of mislabelled images omits those that resemble no label at all. */
@@ -190,6 +202,10 @@ static void mention_junk(const struct ica_collection_command *command,
                          const struct ica_snapshot *snapshot)
 {
     size_t n = ica_outliers_count_junk(snapshot->images);
+    for (size_t i = 0; i < snapshot->images->n && n > 0; i++) {
+        n -=
+            snapshot->marks[i].is_aside && ica_quality_is_junk(&snapshot->images->items[i].quality);
+    }
     if (n > 0) {
         ica_complain("%zu %s blank or unlike all others: see `collections outliers %s`", n,
                      n == 1 ? "image is" : "images are", command->arguments[0]);
@@ -207,12 +223,12 @@ static json_t *labels_json(const struct ica_snapshot *snapshot,
         ica_listing_add(&rows,
                         json_pack("{s:o, s:o, s:o, s:f}", "path",
                                   ica_listing_text(snapshot->images->items[doubt->image].path),
-                                  "label", ica_listing_text(labels->names[doubt->label]), "likely",
-                                  ica_listing_text(labels->names[doubt->likely]), "certainty",
-                                  doubt->certainty));
+                                  "label", ica_listing_text(labels->classes.names[doubt->label]),
+                                  "likely", ica_listing_text(labels->classes.names[doubt->likely]),
+                                  "certainty", doubt->certainty));
     }
-    return json_pack("{s:I, s:o, s:o}", "labels", (json_int_t)labels->n_names, "agreement",
-                     labels->n_names ? ica_json_agreement(&labels->agreement) : json_null(),
+    return json_pack("{s:I, s:o, s:o}", "labels", (json_int_t)labels->classes.n, "agreement",
+                     labels->classes.n ? ica_json_agreement(&labels->agreement) : json_null(),
                      "images", rows);
 }
 
@@ -230,6 +246,9 @@ enum ica_status ica_collections_labels_verb(const struct ica_collection_command 
     ica_buffer_init(&text, MAX_TEXT_BYTES);
     status =
         ica_folder_labels_find(&labels, command->tools.collections, snapshot, grouping, NULL, err);
+    if (!status) {
+        drop_reviewed(&labels);
+    }
     const struct ica_settings *settings = command->settings;
     if (!status && ica_listing_is_wanted(settings)) {
         status = ica_listing_print(settings, labels_json(snapshot, &labels, settings), "images",
@@ -238,7 +257,7 @@ enum ica_status ica_collections_labels_verb(const struct ica_collection_command 
         status = print(&text, append_labels(&text, snapshot, &labels, (size_t)settings->limit, err),
                        err);
     }
-    if (!status && labels.n_names > 0 && !settings->quiet) {
+    if (!status && labels.classes.n > 0 && !settings->quiet) {
         mention_junk(command, snapshot);
     }
     ica_folder_labels_clear(&labels);

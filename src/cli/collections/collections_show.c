@@ -486,13 +486,8 @@ static enum ica_status write_result(const struct ica_collection_command *command
         .previews = ica_output_thumbnail_side(command->settings, snapshot->images->n) > 0,
         .monitor = &progress.monitor,
     };
-    enum ica_status status = ica_collection_check_target(
-        command, snapshot, *settings->link_to ? settings->link_to : settings->copy_to, err);
     struct ica_blob_store *blobs = ica_collections_config(command->tools.collections)->blobs;
-    if (!status && *settings->link_to && !*snapshot->collection.folder && !blobs->ops->locate) {
-        status = ica_error_set(err, ICA_EINVALID,
-                               "--link-to cannot link to images in a bucket: use --copy-to.");
-    }
+    enum ica_status status = ica_collection_check_copies(command, snapshot, err);
     if (!status) {
         status = ica_output_prepare(&output, command->reports, settings, err);
     }
@@ -529,6 +524,11 @@ enum ica_status ica_collections_show_verb(const struct ica_collection_command *c
     const struct ica_settings *settings = command->settings;
     bool is_table = strcmp(settings->format, "table") == 0 && !*settings->gallery &&
                     !*settings->copy_to && !*settings->link_to;
+    if (settings->drop_leaks || settings->drop_duplicates || *settings->split) {
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "--drop-leaks, --drop-duplicates and --split are for `collections export`.");
+    }
     struct ica_snapshot *snapshot;
     size_t grouping;
     enum ica_status status =

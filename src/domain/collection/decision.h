@@ -25,7 +25,7 @@ enum ica_decision_kind {
     ICA_DECISION_PIN,      /* it comes first; likewise */
     ICA_DECISION_DISTINCT, /* these images are no copies of each other */
     ICA_DECISION_KEEP,     /* these images stay; their other copies can go */
-    ICA_DECISION_LABEL,    /* their folder is "right" or "wrong"; "" = not judged */
+    ICA_DECISION_LABEL,    /* their class: "right", "wrong" or "class:NAME"; "" = not reviewed */
     ICA_DECISION_FITS,     /* they belong to the group, though they are unusual there */
     ICA_DECISION_CULL,     /* each of them stays or is set aside: see `instead` */
     ICA_DECISION_FINE,     /* they stay, and their quality flags are dismissed */

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "application/collections/derived/folder_labels.h"
-#include "base/text.h"
 #include "domain/agreement/regrouped.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
@@ -14,6 +13,7 @@
 #include "http/request/validators.h"
 #include "http/server/client_monitor.h"
 #include "support/json/agreement_json.h"
+#include "support/json/listing_rows.h"
 
 #define N_ROWS(table) (sizeof(table) / sizeof *(table))
 #define MAX_GROUPING  1000000
@@ -40,17 +40,36 @@ static const struct ica_option labels_options[] = {
 
 static json_t *label_name(const struct ica_folder_labels *labels, int64_t label)
 {
-    if (label < 0) {
-        return json_null();
-    }
-    char *clean = ica_text_copy_exact(labels->names[label], strlen(labels->names[label]));
-    json_t *json = clean ? json_string(clean) : NULL;
-    free(clean);
-    return json;
+    return ica_listing_text(label < 0 ? NULL : labels->classes.names[label]);
 }
 
-static json_t *labels_json(const struct ica_snapshot *snapshot,
-                           const struct ica_folder_labels *labels, size_t limit)
+static json_t *classes_json(const struct ica_dataset *dataset)
+{
+    struct ica_classes classes;
+    json_t *names =
+        ica_classes_find(&classes, dataset, ICA_CLASSES_ALL, NULL) ? NULL : json_array();
+    for (size_t c = 0; c < classes.n; c++) {
+        ica_listing_add(&names, ica_listing_text(classes.names[c]));
+    }
+    ica_classes_clear(&classes);
+    return names;
+}
+
+static json_t *doubt_json(const struct ica_folder_labels *labels,
+                          const struct ica_label_doubt *doubt)
+{
+    const struct ica_sample *sample = &labels->dataset.samples[doubt->image];
+    return json_pack("{s:I, s:o, s:o, s:o, s:f, s:o, s:b}",                               //
+                     "image", (json_int_t)sample->image->number,                          //
+                     "path", ica_listing_text(sample->image->path),                       //
+                     "label", label_name(labels, doubt->label),                           //
+                     "likely", label_name(labels, doubt->likely),                         //
+                     "certainty", doubt->certainty,                                       //
+                     "decided", ica_listing_text(sample->verdict ? sample->label : NULL), //
+                     "excluded", sample->omission == ICA_OMIT_EXCLUDED);
+}
+
+static json_t *labels_json(const struct ica_folder_labels *labels, size_t limit)
 {
     json_t *groups = json_array();
     json_t *doubts = json_array();
@@ -62,16 +81,12 @@ static json_t *labels_json(const struct ica_snapshot *snapshot,
                               (json_int_t)group->n_images, "alike", (json_int_t)group->n_alike));
     }
     for (size_t i = 0; i < labels->doubts.n && i < limit; i++) {
-        const struct ica_label_doubt *doubt = &labels->doubts.items[i];
-        doubts = ica_http_json_append(
-            doubts, json_pack("{s:I, s:o, s:o, s:f}", "image",
-                              (json_int_t)snapshot->images->numbers[doubt->image], "label",
-                              label_name(labels, doubt->label), "likely",
-                              label_name(labels, doubt->likely), "certainty", doubt->certainty));
+        doubts = ica_http_json_append(doubts, doubt_json(labels, &labels->doubts.items[i]));
     }
-    return json_pack("{s:I, s:o, s:o, s:I, s:o}", "labels", (json_int_t)labels->n_names,
+    return json_pack("{s:I, s:o, s:o, s:I, s:o, s:o, s:b}", "labels", (json_int_t)labels->classes.n,
                      "agreement", ica_json_agreement(&labels->agreement), "groups", groups,
-                     "doubtful", (json_int_t)labels->doubts.n, "doubts", doubts);
+                     "doubtful", (json_int_t)labels->doubts.n, "doubts", doubts, "classes",
+                     classes_json(&labels->dataset), "has_splits", labels->dataset.has_splits);
 }
 
 enum MHD_Result ica_http_labels_reply(struct ica_http_request *request)
@@ -92,7 +107,7 @@ enum MHD_Result ica_http_labels_reply(struct ica_http_request *request)
     const struct ica_monitor monitor = ica_http_client_monitor(request);
     enum ica_status status = ica_folder_labels_find(&labels, request->service->config.collections,
                                                     snapshot, grouping, &monitor, &error);
-    json_t *answer = status ? NULL : labels_json(snapshot, &labels, (size_t)wanted.limit);
+    json_t *answer = status ? NULL : labels_json(&labels, (size_t)wanted.limit);
     ica_folder_labels_clear(&labels);
     ica_snapshot_release(snapshot);
     return status ? ica_http_reply_collection_failure(request, &error)

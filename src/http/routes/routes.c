@@ -108,6 +108,8 @@ const struct ica_http_route ica_http_api_routes[] = {
      .is_private = true},
     {"GET", "/v1/collections/{id}/labels", .reply = ica_http_labels_reply, .is_long = true,
      .is_private = true},
+    {"GET", "/v1/collections/{id}/dataset", .reply = ica_http_dataset_reply, .is_long = true,
+     .is_private = true},
     {"GET", "/v1/collections/{id}/comparison", .reply = ica_http_comparison_reply,
      .is_private = true},
     {"GET", "/v1/collections/{id}/timeline", .reply = ica_http_timeline_reply, .is_private = true},

@@ -47,6 +47,7 @@ struct ica_http_config {
     /* For GET /v1/search and its like; NULL: the server keeps no library */
     struct ica_library *library;
     const struct ica_search_report *search_json;
+    const struct ica_report *const *reports; /* for dataset exports; NULL ends the list */
     /* Collections, and what works on them; NULL: the server keeps none for those who can reach it
      */
     struct ica_collections *collections;

@@ -2,53 +2,44 @@
 #include "application/collections/derived/folder_labels.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "application/collections/derived/derived_result.h"
 #include "base/memory.h"
-#include "domain/clustering/index_sort.h"
 
-/* Length of the path's folders; 0 if it lies in none. */
-static size_t folder_length(const char *path)
-{
-    const char *slash = strrchr(path, '/');
-    return slash ? (size_t)(slash - path) : 0;
-}
-
-static int compare_folders(const void *context, size_t a, size_t b)
-{
-    const struct ica_collection_image *images = context;
-    size_t left = folder_length(images[a].path);
-    size_t right = folder_length(images[b].path);
-    int order = strncmp(images[a].path, images[b].path, ica_size_min(left, right));
-    return order ? order : (left > right) - (left < right);
-}
-
-/* Number the folders by their names. */
-static enum ica_status label(struct ica_folder_labels *out, const struct ica_snapshot *snapshot,
-                             struct ica_error *err)
+static enum ica_status make_dataset(struct ica_dataset *out, const struct ica_snapshot *snapshot,
+                                    struct ica_error *err)
 {
     const struct ica_snapshot_images *images = snapshot->images;
-    size_t *order = ica_array_new(images->n, sizeof *order);
-    out->labels = ica_array_new(images->n, sizeof *out->labels);
-    out->names = ica_array_new(images->n, sizeof *out->names);
-    if (!order || !out->labels || !out->names) {
-        free(order);
+    const struct ica_decided_groups *groups = &snapshot->groups[0];
+    enum ica_status status =
+        ica_dataset_make(out, images->items, images->numbers, images->n, snapshot->decisions, err);
+    for (size_t g = 0; g < groups->n_groups && !status; g++) {
+        for (size_t m = 0; groups->items[g].is_hidden && m < groups->items[g].n_members; m++) {
+            out->samples[groups->items[g].members[m]].omission = ICA_OMIT_HIDDEN;
+        }
+    }
+    for (size_t i = 0; i < out->n; i++) {
+        if (images->items[i].problem) {
+            out->samples[i].omission = ICA_OMIT_UNREADABLE;
+        } else if (snapshot->marks[i].is_aside) {
+            out->samples[i].omission = ICA_OMIT_EXCLUDED;
+        }
+    }
+    return status;
+}
+
+static enum ica_status number_labels(struct ica_folder_labels *out, struct ica_error *err)
+{
+    out->labels = ica_array_new(out->dataset.n, sizeof *out->labels);
+    if (!out->labels) {
         return ica_error_nomem(err, "the labels");
     }
-    ica_index_fill(order, images->n);
-    bool good = ica_index_sort(order, images->n, compare_folders, images->items);
-    for (size_t i = 0; i < images->n && good; i++) {
-        const char *path = images->items[order[i]].path;
-        size_t length = folder_length(path);
-        bool is_new = i == 0 || compare_folders(images->items, order[i - 1], order[i]) != 0;
-        if (length > 0 && is_new) {
-            good = (out->names[out->n_names++] = strndup(path, length)) != NULL;
-        }
-        out->labels[order[i]] = length > 0 ? (int64_t)out->n_names - 1 : -1;
+    enum ica_status status =
+        ica_classes_find(&out->classes, &out->dataset, ICA_CLASSES_ORIGINAL, err);
+    for (size_t i = 0; i < out->dataset.n && !status; i++) {
+        out->labels[i] = ica_class_number(&out->classes, out->dataset.samples[i].original_label);
     }
-    free(order);
-    return good ? ICA_OK : ica_error_nomem(err, "the labels");
+    return status;
 }
 
 /* Look for doubtful labels among the images that a model has seen. */
@@ -93,8 +84,8 @@ static bool are_valid(const struct ica_folder_labels *labels, size_t n_images)
     bool good = labels->doubts.items != NULL;
     for (size_t i = 0; i < labels->doubts.n && good; i++) {
         const struct ica_label_doubt *doubt = &labels->doubts.items[i];
-        good = doubt->image < n_images && (uint64_t)doubt->label < labels->n_names &&
-               (uint64_t)doubt->likely < labels->n_names;
+        good = doubt->image < n_images && (uint64_t)doubt->label < labels->classes.n &&
+               (uint64_t)doubt->likely < labels->classes.n;
     }
     return good;
 }
@@ -105,8 +96,9 @@ static enum ica_status get_doubts(struct ica_folder_labels *out,
                                   const struct ica_snapshot *snapshot, size_t grouping,
                                   const struct ica_monitor *monitor, struct ica_error *err)
 {
-    const struct ica_derived_result stored =
+    struct ica_derived_result stored =
         ica_derived_result_of_groups(collections, snapshot, grouping, "label-doubts");
+    ica_sha256_add(&stored.inputs, out->labels, out->dataset.n * sizeof *out->labels);
     struct ica_label_doubts *doubts = &out->doubts;
     void *items = NULL;
     enum ica_status status =
@@ -128,20 +120,48 @@ enum ica_status ica_folder_labels_find(struct ica_folder_labels *out,
                                        const struct ica_snapshot *snapshot, size_t grouping,
                                        const struct ica_monitor *monitor, struct ica_error *err)
 {
-    enum ica_status status = label(out, snapshot, err);
+    enum ica_status status = make_dataset(&out->dataset, snapshot, err);
+    status = status ? status : number_labels(out, err);
     if (!status) {
         status = ica_agreement_find(snapshot->groups[grouping].groups, out->labels,
                                     snapshot->images->n, &out->agreement, err);
     }
-    return status ? status : get_doubts(out, collections, snapshot, grouping, monitor, err);
+    status = status ? status : get_doubts(out, collections, snapshot, grouping, monitor, err);
+    for (size_t i = 0; i < out->doubts.n && !status; i++) {
+        struct ica_sample *sample = &out->dataset.samples[out->doubts.items[i].image];
+        if (sample->verdict == ICA_VERDICT_WRONG) {
+            sample->label = out->classes.names[out->doubts.items[i].likely];
+        }
+    }
+    return status;
+}
+
+enum ica_status ica_corrected_labels_find(struct ica_dataset *out,
+                                          struct ica_collections *collections,
+                                          const struct ica_snapshot *snapshot,
+                                          const struct ica_monitor *monitor, struct ica_error *err)
+{
+    enum ica_status status = make_dataset(out, snapshot, err);
+    bool needs_suggestions = false;
+    for (size_t i = 0; i < out->n; i++) {
+        needs_suggestions |= out->samples[i].verdict == ICA_VERDICT_WRONG;
+    }
+    if (status || !needs_suggestions) {
+        return status;
+    }
+    struct ica_folder_labels labels = {0};
+    status = ica_folder_labels_find(&labels, collections, snapshot, 0, monitor, err);
+    ica_dataset_clear(out);
+    *out = labels.dataset;
+    labels.dataset = (struct ica_dataset){0};
+    ica_folder_labels_clear(&labels);
+    return status;
 }
 
 void ica_folder_labels_clear(struct ica_folder_labels *labels)
 {
-    for (size_t i = 0; i < labels->n_names; i++) {
-        free(labels->names[i]);
-    }
-    free(labels->names);
+    ica_classes_clear(&labels->classes);
+    ica_dataset_clear(&labels->dataset);
     free(labels->labels);
     ica_agreement_clear(&labels->agreement);
     ica_label_doubts_clear(&labels->doubts);

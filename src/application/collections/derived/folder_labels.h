@@ -7,24 +7,32 @@
 #include "application/collections/collections.h"
 #include "domain/agreement/agreement.h"
 #include "domain/agreement/label_doubts.h"
+#include "domain/dataset/classes.h"
 
 /* Starts all zero. */
 struct ica_folder_labels {
-    size_t n_names;
-    char **names;    /* owned: of the labels, "shoes" or "shop/shoes" */
-    int64_t *labels; /* owned, per image of the snapshot: index of its name, or -1 */
+    struct ica_dataset dataset; /* a sample per image of the snapshot */
+    struct ica_classes classes; /* of the folders, before corrections */
+    int64_t *labels;            /* owned, per image: the index of its folder's class, or -1 */
     struct ica_agreement agreement;
     struct ica_label_doubts doubts; /* images are indices in the snapshot */
 };
 
-/* Label each image by the folder that it is in, directly, and compare that with a grouping of the
- * snapshot. `*out` is to be cleared whatever is returned. ICA_ECANCELLED, ICA_ENOMEM, and what the
- * store fails with. */
+/* Compare the folders' classes with a grouping of the snapshot. Doubts ignore corrections, so the
+ * list stays the same during a review. `*out` is to be cleared whatever is returned.
+ * ICA_ECANCELLED, ICA_ENOMEM, and what the store fails with. */
 enum ica_status ica_folder_labels_find(struct ica_folder_labels *out,
                                        struct ica_collections *collections,
                                        const struct ica_snapshot *snapshot, size_t grouping,
                                        const struct ica_monitor *monitor,
                                        struct ica_error *err) ICA_MUST_CHECK;
+
+/* Only the dataset with its corrected labels, which borrows from the snapshot. Fails likewise. */
+enum ica_status ica_corrected_labels_find(struct ica_dataset *out,
+                                          struct ica_collections *collections,
+                                          const struct ica_snapshot *snapshot,
+                                          const struct ica_monitor *monitor,
+                                          struct ica_error *err) ICA_MUST_CHECK;
 
 void ica_folder_labels_clear(struct ica_folder_labels *labels);
 

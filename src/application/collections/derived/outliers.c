@@ -215,7 +215,8 @@ static size_t choose(const struct finder *finder, struct ica_outlier out[])
 {
     struct ica_top_k top = {out, 0, finder->query->limit, sizeof *out, compare};
     for (size_t i = 0; i < finder->snapshot->images->n; i++) {
-        if (is_wanted(finder, i)) {
+        bool is_excluded = finder->snapshot->marks[i].is_aside && !finder->query->images;
+        if (is_wanted(finder, i) && !is_excluded) {
             const struct rating *rating = &finder->ratings[i];
             ica_top_k_offer(&top, &(struct ica_outlier){i, score_of(finder, i), rating->nearest});
         }

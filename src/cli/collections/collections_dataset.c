@@ -1,0 +1,322 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The verbs `export`, `changes` and `leaks`. */
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "application/collections/derived/dataset_export.h"
+#include "base/file_io.h"
+#include "cli/collections/collection_verbs.h"
+#include "cli/console.h"
+#include "cli/copies/copy_file.h"
+#include "cli/folders.h"
+#include "cli/listing.h"
+#include "support/json/dataset_json.h"
+
+#define MAX_TEXT_BYTES ((size_t)1 << 30)
+
+struct plan {
+    const struct ica_collection_command *command;
+    struct ica_snapshot *snapshot;
+    struct ica_dataset_query query;
+    struct ica_dataset dataset;
+};
+
+/* ---- Class folders ---- */
+
+static enum ica_status put_file(const char *source, const struct ica_folders *folders,
+                                const char *target, struct ica_error *err)
+{
+    char *path = ica_file_path(folders->path, target);
+    if (!path) {
+        return ica_error_nomem(err, "a path");
+    }
+    ica_file_make_folders(path);
+    char *slash = strrchr(path, '/');
+    *slash = 0;
+    int folder = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    enum ica_status status = folder < 0
+                                 ? ica_error_set_errno(err, errno)
+                                 : ica_copy_file(source, folders->link, folder, slash + 1, err);
+    if (folder >= 0) {
+        (void)close(folder);
+    }
+    free(path);
+    return status;
+}
+
+static enum ica_status put_sample(const struct plan *plan, const struct ica_folders *folders,
+                                  const struct ica_sample *sample, struct ica_error *err)
+{
+    const char *root = plan->snapshot->collection.folder;
+    if (*root) {
+        char *source = ica_file_path(root, sample->image->path);
+        enum ica_status status = source ? put_file(source, folders, sample->target, err)
+                                        : ica_error_nomem(err, "a path");
+        free(source);
+        return status;
+    }
+    const struct ica_upload upload = {
+        .blobs = ica_collections_config(plan->command->tools.collections)->blobs,
+        .image = sample->image};
+    struct ica_upload_files files;
+    enum ica_status status = ica_upload_open(&upload, !folders->link, &files, err);
+    status = status ? status : put_file(files.image.path, folders, sample->target, err);
+    ica_upload_files_close(&files);
+    return status;
+}
+
+/* The folder must be empty: an earlier export would leave relabelled images in their old class. */
+static enum ica_status fill_folders(const struct plan *plan, const struct ica_folders *folders,
+                                    struct ica_error *err)
+{
+    enum ica_status status = ica_collection_check_copies(plan->command, plan->snapshot, err);
+    status = status ? status : ica_folders_prepare_empty(folders->path, err);
+    for (size_t i = 0; i < plan->dataset.n && !status; i++) {
+        const struct ica_sample *sample = &plan->dataset.samples[i];
+        if (!ica_monitor_step(&folders->progress->monitor, "copying", i, plan->dataset.n)) {
+            return ica_error_set(err, ICA_ECANCELLED,
+                                 "The export was cancelled, and is incomplete.");
+        }
+        status = ica_sample_is_selected(sample, &plan->query)
+                     ? put_sample(plan, folders, sample, err)
+                     : ICA_OK;
+        if (status) {
+            return ica_error_prefix(err, status,
+                                    "The export is incomplete. %.300s: ", sample->image->path);
+        }
+    }
+    return status;
+}
+
+/* ---- Tables ---- */
+
+static const char *text_of(const json_t *row, const char *column)
+{
+    const char *text = json_string_value(json_object_get(row, column));
+    return text ? text : "";
+}
+
+static enum ica_status end_line(struct ica_buffer *out, const char *text, struct ica_error *err)
+{
+    enum ica_status status = ica_console_append(out, text, SIZE_MAX, err);
+    return status ? status : ica_buffer_append_text(out, "\n", err);
+}
+
+static enum ica_status append_changes(struct ica_buffer *out, const json_t *rows,
+                                      struct ica_error *err)
+{
+    size_t n = json_array_size(rows);
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < n && !status; i++) {
+        const json_t *row = json_array_get(rows, i);
+        bool is_kept = *text_of(row, "target");
+        char line[2 * ICA_MAX_COLLECTION_PATH];
+        (void)snprintf(line, sizeof line, "%-10s  %s%s%s", text_of(row, "status"),
+                       text_of(row, "path"), is_kept ? " -> " : "",
+                       is_kept ? text_of(row, "label") : "");
+        status = end_line(out, line, err);
+    }
+    return status ? status : ica_buffer_printf(out, err, "%zu change%s\n", n, ica_plural(n));
+}
+
+static enum ica_status append_leaks(struct ica_buffer *out, const json_t *rows,
+                                    struct ica_error *err)
+{
+    size_t n_sets = 0;
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < json_array_size(rows) && !status; i++) {
+        const json_t *row = json_array_get(rows, i);
+        status = end_line(out, text_of(row, "path"), err);
+        if (!status && !json_equal(json_object_get(row, "duplicate_set"),
+                                   json_object_get(json_array_get(rows, i + 1), "duplicate_set"))) {
+            n_sets++;
+            status = end_line(out, "", err);
+        }
+    }
+    return status ? status
+                  : ica_buffer_printf(out, err,
+                                      "%zu set%s of near-duplicates in more than one split\n",
+                                      n_sets, ica_plural(n_sets));
+}
+
+/* The member `key` of `object`. If there is none, `initial` becomes it; else that is released. */
+static json_t *member_or(json_t *object, const char *key, json_t *initial)
+{
+    if (json_object_get(object, key)) {
+        json_decref(initial);
+    } else {
+        (void)json_object_set_new(object, key, initial);
+    }
+    return json_object_get(object, key);
+}
+
+static bool count(json_t *counts, const char *key)
+{
+    json_t *number = member_or(counts, key, json_integer(0));
+    return json_integer_set(number, json_integer_value(number) + 1) == 0;
+}
+
+/* A line with a number for each split; `*lacks` is set if one of them is 0. */
+static enum ica_status append_counts(struct ica_buffer *out, json_t *totals, const json_t *counts,
+                                     const char *label, bool *lacks, struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (void *at = json_object_iter(totals); at && !status;
+         at = json_object_iter_next(totals, at)) {
+        json_int_t n = json_integer_value(json_object_get(counts, json_object_iter_key(at)));
+        *lacks |= n == 0 && *label;
+        status = ica_buffer_printf(out, err, "%10lld  ", (long long)n);
+    }
+    return status ? status : end_line(out, *label ? label : "(no class)", err);
+}
+
+static enum ica_status append_classes(struct ica_buffer *out, const json_t *rows,
+                                      struct ica_error *err)
+{
+    json_t *totals = json_object();  /* {split: images} */
+    json_t *classes = json_object(); /* {class: {split: images}} */
+    bool lacks = false;
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < json_array_size(rows) && !status; i++) {
+        const json_t *row = json_array_get(rows, i);
+        const char *split = *text_of(row, "split") ? text_of(row, "split") : "images";
+        if (!count(totals, split) ||
+            !count(member_or(classes, text_of(row, "label"), json_object()), split)) {
+            status = ica_error_nomem(err, "the classes");
+        }
+    }
+    for (void *at = json_object_iter(totals); at && !status;
+         at = json_object_iter_next(totals, at)) {
+        status = ica_buffer_printf(out, err, "%10s  ", json_object_iter_key(at));
+    }
+    status = status ? status : end_line(out, "class", err);
+    for (void *at = json_object_iter(classes); at && !status;
+         at = json_object_iter_next(classes, at)) {
+        status = append_counts(out, totals, json_object_iter_value(at), json_object_iter_key(at),
+                               &lacks, err);
+    }
+    status = status ? status : append_counts(out, totals, totals, "(total)", &lacks, err);
+    if (!status && lacks) {
+        status = end_line(
+            out, "A split lacks a class, so ImageFolder would number its classes differently.",
+            err);
+    }
+    json_decref(totals);
+    json_decref(classes);
+    return status;
+}
+
+static enum ica_status append_table(struct ica_buffer *out, const struct plan *plan,
+                                    struct ica_error *err)
+{
+    json_t *rows = ica_json_samples(&plan->dataset, &plan->query);
+    enum ica_status status = !rows ? ica_error_nomem(err, "the list")
+                             : plan->query.rows == ICA_ROWS_CHANGES ? append_changes(out, rows, err)
+                             : plan->query.rows == ICA_ROWS_LEAKS   ? append_leaks(out, rows, err)
+                                                                  : append_classes(out, rows, err);
+    json_decref(rows);
+    return status;
+}
+
+/* ---- Verbs ---- */
+
+static enum ica_status print(const struct plan *plan, struct ica_error *err)
+{
+    const struct ica_settings *settings = plan->command->settings;
+    if (ica_listing_is_wanted(settings)) {
+        return ica_listing_print_rows(settings, ica_json_samples(&plan->dataset, &plan->query),
+                                      "images", ICA_DATASET_COLUMNS, err);
+    }
+    struct ica_buffer text;
+    enum ica_status status;
+    ica_buffer_init(&text, MAX_TEXT_BYTES);
+    if (strcmp(settings->format, "coco") == 0 || strcmp(settings->format, "fiftyone") == 0) {
+        const struct ica_report *report = ica_report_find(plan->command->reports, settings->format);
+        status = ica_dataset_export_report(&plan->dataset, &plan->query, report,
+                                           plan->snapshot->collection.folder, &text, err);
+    } else {
+        status = append_table(&text, plan, err);
+    }
+    status = status ? status : ica_console_print_data(&text, err);
+    ica_buffer_clear(&text);
+    return status;
+}
+
+static void warn_of_leaks(const struct plan *plan)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < plan->dataset.n; i++) {
+        const struct ica_sample *sample = &plan->dataset.samples[i];
+        n += sample->is_leak && sample->is_training && !sample->omission &&
+             ica_sample_is_selected(sample, &plan->query);
+    }
+    if (n > 0 && plan->query.rows != ICA_ROWS_CHANGES) {
+        ica_complain(
+            "%zu training image%s a near-duplicate in another split: export with --drop-leaks", n,
+            n == 1 ? " has" : "s have");
+    }
+    if (!plan->dataset.has_splits &&
+        (plan->query.drops_leaks || plan->query.rows == ICA_ROWS_LEAKS)) {
+        ica_complain("no splits found: leaks need top-level folders such as train, val and test");
+    }
+}
+
+static enum ica_status run(const struct ica_collection_command *command, enum ica_dataset_rows rows,
+                           struct ica_error *err)
+{
+    const struct ica_settings *settings = command->settings;
+    struct plan plan = {.command = command,
+                        .query = {.rows = (int)rows,
+                                  .split = settings->split,
+                                  .drops_leaks = settings->drop_leaks,
+                                  .drops_duplicates = settings->drop_duplicates}};
+    struct ica_progress progress;
+    size_t grouping;
+    enum ica_status status = ica_collection_look(command, &plan.snapshot, &grouping, err);
+    if (status) {
+        return status;
+    }
+    ica_progress_init(&progress, command->tools.clock, 0, settings->quiet);
+    const struct ica_folders folders = ica_folders_wanted(settings, &progress);
+    status = ica_dataset_export_plan(&plan.dataset, command->tools.collections, plan.snapshot,
+                                     &plan.query, &progress.monitor, err);
+    if (!status && rows == ICA_ROWS_KEPT && *folders.path) {
+        status = fill_folders(&plan, &folders, err);
+    }
+    ica_progress_erase(&progress);
+    status = status ? status : print(&plan, err);
+    if (!status && !settings->quiet) {
+        warn_of_leaks(&plan);
+    }
+    ica_dataset_clear(&plan.dataset);
+    ica_snapshot_release(plan.snapshot);
+    return status;
+}
+
+enum ica_status ica_collections_export_verb(const struct ica_collection_command *command,
+                                            struct ica_error *err)
+{
+    if (*command->settings->grouping_name) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "`collections export` takes its classes from the folders. To export a "
+                             "grouping, use `collections show`.");
+    }
+    enum ica_status status =
+        ica_format_check(command->settings, "export", ICA_LISTING_FORMATS ", coco, fiftyone", err);
+    return status ? status : run(command, ICA_ROWS_KEPT, err);
+}
+
+enum ica_status ica_collections_changes_verb(const struct ica_collection_command *command,
+                                             struct ica_error *err)
+{
+    return run(command, ICA_ROWS_CHANGES, err);
+}
+
+enum ica_status ica_collections_leaks_verb(const struct ica_collection_command *command,
+                                           struct ica_error *err)
+{
+    return run(command, ICA_ROWS_LEAKS, err);
+}

@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A collection as a classification dataset: folders give each image a split and a class, as in
+ * "train/cat/1.jpg", and label decisions correct the class. */
+#ifndef ICA_DOMAIN_DATASET_DATASET_H
+#define ICA_DOMAIN_DATASET_DATASET_H
+
+#include "base/error.h"
+#include "domain/collection/collection.h"
+#include "domain/collection/decision.h"
+
+/* The text of a label decision that names a class begins with this: "class:cat". */
+#define ICA_CLASS_PREFIX   "class:"
+#define ICA_MAX_CLASS_NAME 255 /* bytes */
+
+enum ica_verdict {
+    ICA_VERDICT_NONE,
+    ICA_VERDICT_RIGHT, /* the folder's class */
+    ICA_VERDICT_WRONG, /* the class that the search for label errors suggests */
+    ICA_VERDICT_CLASS, /* the class that the decision names */
+};
+
+/* Why an export leaves an image out. */
+enum ica_omission {
+    ICA_OMIT_NONE,
+    ICA_OMIT_EXCLUDED,
+    ICA_OMIT_HIDDEN,
+    ICA_OMIT_UNREADABLE,
+    ICA_OMIT_LEAK,
+    ICA_OMIT_DUPLICATE,
+};
+
+struct ica_sample {
+    const struct ica_collection_image *image;
+    char *split;          /* owned; its folder's name, or "" */
+    char *original_label; /* owned; the folders below the split, or "" */
+    size_t label_offset;  /* where those folders begin in the image's path */
+    const char *label;    /* after corrections; borrowed from a sample or a decision */
+    enum ica_verdict verdict;
+    enum ica_omission omission;
+    bool is_training;
+    bool is_leak;         /* it has a near-duplicate in another split */
+    size_t duplicate_set; /* from 1; 0 without a near-duplicate */
+    char *target;         /* owned; its path in class folders; NULL if it is omitted */
+};
+
+/* Starts all zero. */
+struct ica_dataset {
+    size_t n;
+    struct ica_sample *samples; /* owned */
+    bool has_splits;
+};
+
+enum ica_dataset_rows {
+    ICA_ROWS_KEPT,
+    ICA_ROWS_CHANGES, /* relabelled and omitted images */
+    ICA_ROWS_LEAKS,
+};
+
+struct ica_dataset_query {
+    int rows;          /* enum ica_dataset_rows */
+    const char *split; /* NULL or "": all */
+    bool drops_leaks;
+    bool drops_duplicates;
+};
+
+/* ICA_EINVALID unless `text` is valid for a label decision. */
+enum ica_status ica_verdict_check(const char *text, struct ica_error *err) ICA_MUST_CHECK;
+
+/* One sample for each of the `n` images, whose `numbers` ascend. Borrows the images and decisions.
+ * `*out` is to be cleared whatever is returned. ICA_ENOMEM. */
+enum ica_status ica_dataset_make(struct ica_dataset *out,
+                                 const struct ica_collection_image images[],
+                                 const int64_t numbers[], size_t n,
+                                 const struct ica_decisions *decisions,
+                                 struct ica_error *err) ICA_MUST_CHECK;
+
+/* Record that the `n` samples, the best copy first, form the near-duplicate set `number`, and omit
+ * those that the query drops. */
+void ica_samples_mark_duplicates(struct ica_sample *const set[], size_t n, size_t number,
+                                 const struct ica_dataset_query *query);
+
+bool ica_sample_is_relabelled(const struct ica_sample *sample);
+
+/* Whether the query lists the sample. */
+bool ica_sample_is_selected(const struct ica_sample *sample, const struct ica_dataset_query *query);
+
+/* "kept", "relabelled", or the reason for omitting it, such as "excluded". */
+const char *ica_sample_status(const struct ica_sample *sample);
+
+/* The folder that the image belongs in, such as "train/dog". Owned; NULL when memory is short. */
+char *ica_sample_folder(const struct ica_sample *sample);
+
+void ica_dataset_clear(struct ica_dataset *dataset);
+
+#endif

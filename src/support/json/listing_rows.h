@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Lists as arrays of JSON objects, which can also be written as CSV. */
+#ifndef ICA_SUPPORT_JSON_LISTING_ROWS_H
+#define ICA_SUPPORT_JSON_LISTING_ROWS_H
+
+#include <jansson.h>
+
+#include "base/buffer.h"
+
+/* A JSON string of any bytes, such as a path; null for NULL. */
+json_t *ica_listing_text(const char *bytes);
+
+/* Append `row` to the array `*rows`, which takes it over. If either is NULL or memory is short,
+ * both are released and `*rows` becomes NULL: only the finished array needs to be checked. */
+void ica_listing_add(json_t **rows, json_t *row);
+
+/* `columns` is the CSV header, such as "path,score", and names the members to write; an array of
+ * texts or integers is joined by spaces. Fails like the buffer. */
+enum ica_status ica_listing_append_csv(struct ica_buffer *out, const json_t *rows,
+                                       const char *columns, struct ica_error *err) ICA_MUST_CHECK;
+
+#endif
