@@ -76,10 +76,10 @@ async function undo(page) {
 }
 
 /** The names in the archive that a button makes. */
-async function archiveOf(page, key) {
+async function archiveOf(page, key, nameOf = basename) {
   await page.evaluate(() => { delete window.showSaveFilePicker; });
   const [download] = await Promise.all([page.waitForEvent("download"), button(page, key).click()]);
-  return readArchive(await download.path()).map(({ name }) => basename(name));
+  return readArchive(await download.path()).map(({ name }) => nameOf(name));
 }
 
 async function assertGood(page, what) {
@@ -325,6 +325,11 @@ pageTest("an image that fits its group least is moved, or left", at("outliers"),
   await view.getByTitle(name).waitFor({ state: "detached" });
   await undo(page);
   await view.getByTitle(name).waitFor();
+  await card.getByRole("button", { name: t("outliers.move", { group: titleOf(other) }) }).focus();
+  await page.keyboard.press("x");
+  await view.getByTitle(name).waitFor({ state: "detached" });
+  await undo(page);
+  await view.getByTitle(name).waitFor();
   await card.getByRole("button", { name: t("outliers.fits") }).click();
   await view.getByTitle(name).waitFor({ state: "detached" });
   await page.reload();
@@ -332,22 +337,40 @@ pageTest("an image that fits its group least is moved, or left", at("outliers"),
   assert.equal(await view.getByTitle(name).count(), 0, "not asked again");
 });
 
-pageTest("images in a wrong folder are found, judged and listed", at("labels"), {}, async (page, width) => {
+pageTest("images in a wrong folder are reviewed by keyboard and exported", at("labels"), {}, async (page) => {
   const view = page.locator("ic-labels");
   const misplaced = samples().at(-1);
   const words = t("labels.doubt", { label: kindOf(samples()[0]), likely: kindOf(misplaced) });
   const card = view.locator(".doubt", { hasText: words });
   await card.waitFor();
   await assertGood(page, "folders");
-  assert.deepEqual(await card.locator(".doubt-choices button").allTextContents(),
-    [t("labels.right", { label: kindOf(samples()[0]) }), t("labels.wrong", { label: kindOf(misplaced) })]);
-  await card.locator(".doubt-picture").focus();
-  await page.keyboard.press("w");
-  await card.locator(".verdict-wrong[aria-pressed=true]").waitFor();
+  const press = async (key) => {
+    await card.locator(".doubt-picture").focus();
+    await page.keyboard.press(key);
+  };
+  const chosen = (key, label) => card.getByRole("button", { name: t(key, { label }), pressed: true }).waitFor();
+  await press("r");
+  await chosen("labels.right", kindOf(samples()[0]));
+  await press("w");
+  await chosen("labels.wrong", kindOf(misplaced));
+  await press("x");
+  await chosen("labels.exclude");
   await page.reload();
-  await card.locator(".verdict-wrong[aria-pressed=true]").waitFor();
-  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "copies.csv").click()]);
-  const lines = readFileSync(await download.path(), "utf8").split("\r\n");
-  const line = lines.find((one) => one.includes(basename(misplaced)));
-  assert.ok(line?.startsWith(photos.path) && line.endsWith(",wrong"), `${width}: ${line}`);
+  await chosen("labels.exclude");
+  await press("c");
+  await page.keyboard.type("<b>lamp");
+  await page.keyboard.press("Enter");
+  await chosen("labels.wrong", "<b>lamp");
+  await page.reload();
+  await chosen("labels.wrong", "<b>lamp");
+
+  await button(page, "labels.export").click();
+  await assertGood(page, "dataset export");
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "labels.changes").click()]);
+  const target = `_b_lamp/${basename(misplaced)}`;
+  assert.deepEqual(readFileSync(await download.path(), "utf8").split("\r\n").slice(1),
+    [`${kindOf(samples()[0])}/${basename(misplaced)},,<b>lamp,${kindOf(samples()[0])},relabelled,,${target}`, ""]);
+  const names = await archiveOf(page, "labels.folders", String);
+  assert.equal(names.length, count);
+  assert.ok(names.includes(target), names.join());
 });

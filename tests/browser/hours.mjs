@@ -167,7 +167,9 @@ pageTest("a data team's hour", () => server.url, HOW, async (page) => {
     await page.locator("ic-labels [role=status]", { hasText: /^30 / }).waitFor();
   });
   await team.comeBack();
-  const wrong = linesOf(await team.download("copies.csv")).filter((line) => line.endsWith(",wrong"));
+  await team.button("labels.export").click();
+  const wrong = linesOf(await team.download("labels.changes")).filter((line) => line.includes(",relabelled,"));
+  await page.keyboard.press("Escape");
   assert.ok(wrong.length >= 25, `${wrong.length} of 30 wrong labels`);
   await team.step("team: unusual images", () => team.visit("outliers.title"));
   await team.step("team: two groupings", async () => {

@@ -485,6 +485,17 @@ export const acceptCleanUp = (id, revision, sections) => ask(pathOf(id, "clean-u
 /** Folder names against groups. @type {(id: string, which?: {grouping?: number, limit?: number}, how?: How) => Promise<any>} */
 export const labels = (id, which, how) => ask(withQuery(pathOf(id, "labels"), which), how);
 
+/**
+ * @typedef {{format?: string, rows?: string, drop_leaks?: boolean, drop_duplicates?: boolean}} DatasetQuery
+ * @typedef {{image: number, path: string, duplicate_set: number|null, target: string|null}} Sample
+ */
+
+/** Address of the corrected dataset. @type {(id: string, which: DatasetQuery) => string} */
+export const datasetUrl = (id, which) => withQuery(pathOf(id, "dataset"), which);
+
+/** @type {(id: string, which: DatasetQuery, how?: How) => Promise<Sample[]>} */
+export const samples = async (id, which, how) => (await ask(datasetUrl(id, which), how)).images;
+
 /** Two groupings side by side. @type {(id: string, which: {before: number, after: number}, how?: How) => Promise<any>} */
 export const comparison = (id, which, how) => ask(withQuery(pathOf(id, "comparison"), which), how);
 

@@ -4,7 +4,7 @@
 import { originalUrl, previewUrl, sidecarUrl } from "../api/collections.js";
 
 /** A file on the server, which is fetched only by who wants its bytes. */
-class RemoteFile {
+export class RemoteFile {
   /** @param {string} url @param {number} size @param {string} [date] ISO 8601 */
   constructor(url, size, date) {
     this.url = url;

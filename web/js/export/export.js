@@ -14,12 +14,14 @@ import { zipParts } from "./zip.js";
 const PIECE_LENGTH = 1 << 18; // characters of a page
 const PARTS_PER_PIECE = 256; // of an archive
 const CSV_NAME = "groups.csv";
-const BYTE_ORDER_MARK = "\uFEFF"; // without it, Excel shows accents as other letters
+export const BYTE_ORDER_MARK = "\uFEFF"; // without it, Excel shows accents as other letters
 
 /**
  * @typedef {object} ExportOptions
  * @property {(state: {done: number, total: number}) => void} [onProgress] bytes or images
  * @property {string[]} [only] the images of an archive, if not all
+ * @property {() => Promise<{image: number, target: string}[]>} [samples] an archive has these images at
+ *   these paths instead of the groups
  * @property {string} [title] what the file is called
  * @property {AbortSignal} [signal]
  * @property {(id: string, error: Error) => void} [onUnreadable] an image whose file cannot be read
@@ -112,9 +114,8 @@ function* archiveFiles(table, folders, images, onRenamed) {
   }
 }
 
-/** @returns {AsyncGenerator<Uint8Array|Blob>} the archive in parts, files as they were chosen */
-export async function* exportZipParts(collection, images, options = {}) {
-  const { onProgress, signal, onUnreadable, onRenamed, only } = options;
+/** The files of an archive of groups, and their size. */
+async function groupFiles(collection, images, { onRenamed, only }) {
   const whole = collection.toDocument(); // as it is now: the reader may go on editing
   const all = foldersOf(collection, whole.clusters.length);
   const [folders, result] = only ? narrowed(collection, all, whole, only) : [all, whole];
@@ -123,8 +124,23 @@ export async function* exportZipParts(collection, images, options = {}) {
   const table = { name: CSV_NAME, blob: tableOf(result), date: new Date() };
   const total = ids.map((id) => images.get(id)).filter(Boolean).flatMap(filesOf)
     .reduce((sum, { file }) => sum + file.size, table.blob.size);
+  return { files: archiveFiles(table, folders, images, onRenamed), total };
+}
+
+/** The files of an archive of class folders, and their size. */
+function sampleFiles(samples, images) {
+  const date = new Date();
+  const files = samples.map(({ image, target }) =>
+    ({ id: String(image), name: target, blob: images.get(String(image)).file, date }));
+  return { files, total: files.reduce((sum, { blob }) => sum + blob.size, 0) };
+}
+
+/** @returns {AsyncGenerator<Uint8Array|Blob>} the archive in parts, files as they were chosen */
+export async function* exportZipParts(collection, images, options = {}) {
+  const { onProgress, signal, onUnreadable, samples } = options;
+  const { files, total } = samples ? sampleFiles(await samples(), images) : await groupFiles(collection, images, options);
   let done = 0;
-  yield* zipParts(archiveFiles(table, folders, images, onRenamed), {
+  yield* zipParts(files, {
     signal,
     onBytes: (bytes) => {
       done += bytes;
@@ -177,11 +193,11 @@ function suggestedName(kind, title) {
  *   closed the dialog; leftOut are paths of images that could not be read any more, renamed such as
  *   "a:b.jpg → a_b.jpg"
  */
-export async function exportAs(kind, collection, images, { onProgress, signal, only, title } = {}) {
+export async function exportAs(kind, collection, images, { onProgress, signal, only, samples, title } = {}) {
   const name = suggestedName(kind, title);
   const leftOut = [];
   const renamed = [];
-  const options = { onProgress, signal, only, onUnreadable: (id) => leftOut.push(images.get(id).path),
+  const options = { onProgress, signal, only, samples, onUnreadable: (id) => leftOut.push(images.get(id).path),
     onRenamed: (path, given) => renamed.push(`${path} → ${given}`) };
   if (kind === "zip" && canSaveAs()) {
     const handle = await saveAs(name, { "application/zip": [".zip"] });

@@ -16,6 +16,14 @@ const plain = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").toLocaleLow
 
 const matching = (rows, typed) => rows.filter(({ title }) => plain(title).includes(plain(typed)));
 
+/** An exact match comes first, because Enter takes the first row. `newWords` offers a title that is not `taken`. */
+function matchingOrNew(rows, title, taken, newWords) {
+  const isTyped = (name) => plain(name) === plain(title);
+  const found = matching(rows, title).sort((a, b) => isTyped(b.key) - isTyped(a.key));
+  const isNew = newWords && title && !taken.some(isTyped);
+  return isNew ? [...found, { key: title, sign: "add", title: t(newWords, { title }) }] : found;
+}
+
 /** The rows to choose from: new and alone first (for images), then the groups, likely ones first. */
 function rowsFor(actions, { kind, keys }) {
   const { collection } = actions;
@@ -65,15 +73,21 @@ export function askTheme(actions, words, { except, canAdd = false }) {
   const { themes } = actions.collection;
   const rows = themes.filter(({ name }) => name !== except)
     .map(({ name, size, groups }) => ({ key: name, title: name, cover: groups[0].cover, count: size }));
-  const find = (typed) => {
-    const title = cleanThemeName(typed);
-    const isTyped = (name) => plain(name) === plain(title);
-    const found = matching(rows, title).sort((a, b) => isTyped(b.key) - isTyped(a.key)); // Enter takes the first
-    const isNew = canAdd && title && !themes.some(({ name }) => isTyped(name));
-    return isNew ? [...found, { key: title, sign: "add", title: t("themes.new", { title }) }] : found;
-  };
+  const find = (typed) => matchingOrNew(rows, cleanThemeName(typed), themes.map(({ name }) => name), canAdd && "themes.new");
   return ask(actions, words, find, { list: t("themes.title"),
     search: t(canAdd ? "themes.searchOrAdd" : "themes.search"), none: t("themes.noneFound") });
+}
+
+/**
+ * Ask for one of a dataset's classes, or a new one.
+ * @param {HTMLElement} words the question
+ * @param {string[]} classes
+ * @returns {Promise<string|null>} null if the dialog was cancelled
+ */
+export function askClass(words, classes) {
+  const rows = classes.map((name) => ({ key: name, title: name, sign: "folder" }));
+  return ask(null, words, (typed) => matchingOrNew(rows, typed, classes, "labels.newClass"),
+    { list: t("labels.title"), search: t("labels.search"), none: "" });
 }
 
 /** The dialog; `find` gives the rows for what was typed. */

@@ -217,6 +217,12 @@ export class CollectionView extends HTMLElement {
     return this.#exporting.run("zip", this.whole, this.whole.images, { only, title });
   }
 
+  /** Save the corrected dataset as a ZIP archive of class folders. @param {import("../../api/collections.js").DatasetQuery} query */
+  exportDataset(query) {
+    const samples = () => this.client.samples(this.collection.id, query);
+    return this.#exporting.run("zip", this.whole, this.whole.images, { samples, title: "dataset" });
+  }
+
   /** Take the last decisions back, and read everything anew. @param {number} [steps] */
   undo(steps = 1) {
     return this.attempt(async () => {

@@ -2,61 +2,48 @@
 // <ic-labels>: folder names taken for labels: how far the groups agree, and which images may lie in the
 // wrong folder, each to be judged.
 
-import { download } from "../../export/download.js";
 import { plural, t } from "../../i18n.js";
-import { pathOf, toTable } from "../../insight/lists.js";
 import { CollectionView, viewOf } from "../collection/collection-view.js";
 import { button, element } from "../element.js";
 import { icon } from "../icons.js";
+import { askClass } from "../move-dialog.js";
 import { showPicture } from "../picture-dialog.js";
 import { listenForKeys } from "../shortcuts.js";
 import { VirtualGrid } from "../virtual-grid.js";
+import { showExport, showLeaks } from "./dataset-dialogs.js";
 
-/**
- * @typedef {import("../../api/collections.js").Image} Image
- * @typedef {{image: number, label: string|null, likely: string|null, certainty: number}} Doubt
- * @typedef {"right"|"wrong"} Verdict whether the image lies in the right folder
- * @typedef {{doubt: Doubt, image: Image}} Row
- */
+/** @typedef {{image: number, path: string, label: string, likely: string, decided: string|null, excluded: boolean}} Row */
 
 const MOST = 2000; // doubtful images, the surest first
-const ROW_PX = 164;
-
-/** @type {(label: string|null) => string} */
-const nameOf = (label) => label || t("labels.top");
+const ROW_PX = 208;
 
 export class LabelsView extends CollectionView {
   /** @type {any} as the server answers it */
   #found = null;
   /** @type {Row[]} */
   #rows = [];
-  /** @type {Record<string, string|null>} by the number of the image */
-  #verdicts = {};
   #grid = new VirtualGrid();
   #progress = element("p", { className: "hint", role: "status" });
 
   connectedCallback() {
     super.connectedCallback();
-    /** @type {(verdict: Verdict) => () => unknown} */
-    const judge = (verdict) => () => {
-      const row = this.#rows.find(({ image }) => String(image.id) === this.#grid.current);
-      return row && this.#judge(row, verdict, true);
+    /** @type {(act: (row: Row) => unknown) => () => unknown} */
+    const withFocused = (act) => () => {
+      const row = this.#rows.find(({ image }) => String(image) === this.#grid.current);
+      return row && act(row);
     };
-    listenForKeys({ r: judge("right"), w: judge("wrong") }, this.life);
+    /** @type {(act: (row: Row) => unknown) => () => unknown} */
+    const thenNext = (act) => withFocused((row) => {
+      act(row);
+      this.#focusAfter(row);
+    });
+    listenForKeys({ r: thenNext((row) => this.#label(row, row.label)), w: thenNext((row) => this.#label(row, row.likely)),
+      x: thenNext((row) => this.#exclude(row, true)), c: withFocused((row) => this.#choose(row)) }, this.life);
   }
 
   async load() {
-    const { id } = this.collection;
-    this.#found = await this.client.labels(id, { limit: MOST }, { signal: this.life });
-    this.#verdicts = await this.decidedOfImages("label", ({ text }) => text);
-    /** @type {Doubt[]} */
-    const doubts = this.#found.doubts;
-    const images = new Map((await this.imagesOf(doubts.map(({ image }) => image)))
-      .map((image) => [image.id, image]));
-    this.#rows = doubts.flatMap((doubt) => {
-      const image = images.get(doubt.image);
-      return image ? [{ doubt, image }] : [];
-    });
+    this.#found = await this.client.labels(this.collection.id, { limit: MOST }, { signal: this.life });
+    this.#rows = this.#found.doubts;
   }
 
   draw() {
@@ -66,13 +53,13 @@ export class LabelsView extends CollectionView {
       return;
     }
     this.#grid.configure({ role: "list", label: t("labels.list"), gap: 12, minColumn: 330,
-      rowHeight: () => ROW_PX, key: ({ image }) => String(image.id),
-      version: ({ image }) => this.#verdicts[image.id], render: (row) => this.#card(row) });
+      rowHeight: () => ROW_PX, key: ({ image }) => String(image), render: (row) => this.#card(row) });
     this.fill(heading,
       element("div", { className: "view-head" },
         element("div", {}, element("p", { className: "view-lead" }, this.#sentence()), this.#progress),
-        this.#rows.length > 0 && element("div", { className: "view-tools" },
-          button("button small", [icon("download", 18), t("copies.csv")], () => this.#export()))),
+        element("div", { className: "view-tools" },
+          this.#found.has_splits && button("button small", t("labels.leaks"), () => this.attempt(() => showLeaks(this))),
+          button("button small", [icon("download", 18), t("labels.export")], () => showExport(this, this.#found.has_splits)))),
       this.#rows.length > 0 && element("p", { className: "hint keys-hint" }, t("labels.keys")),
       this.#grid);
     this.#grid.items = this.#rows;
@@ -91,53 +78,73 @@ export class LabelsView extends CollectionView {
   }
 
   #count() {
-    const done = this.#rows.filter(({ image }) => this.#verdicts[image.id]).length;
+    const done = this.#rows.filter(({ decided, excluded }) => decided || excluded).length;
     this.#progress.textContent = this.#rows.length === 0 ? ""
       : plural("labels.judged", this.#rows.length, { done });
   }
 
   /** @param {Row} row */
   #card(row) {
-    const { doubt, image } = row;
-    const verdict = this.#verdicts[image.id];
-    const short = image.name.split("/").at(-1) ?? image.name;
-    /** @type {(value: Verdict, label: string|null) => HTMLElement} */
-    const choice = (value, label) => {
-      const text = t(`labels.${value}`, { label: nameOf(label) });
-      return button(`button small verdict-${value}`, element("span", {}, text), () => this.#judge(row, value),
-        { title: text, "aria-pressed": String(verdict === value), "aria-label": `${text}: ${short}` });
-    };
-    return element("div", { className: `doubt ${verdict ?? ""}` },
-      button("doubt-picture", this.preview(image.id), () => showPicture(this, image),
-        { "aria-label": image.name }),
+    const { image, path, label, likely, excluded } = row;
+    const decided = excluded ? null : row.decided;
+    const isOther = decided !== null && decided !== label && decided !== likely;
+    /** @type {(text: string, isPressed: boolean, act: () => unknown) => HTMLElement} */
+    const choice = (text, isPressed, act) => button("button small", element("span", {}, text), act,
+      { title: text, "aria-pressed": String(isPressed), "aria-label": `${text}: ${path}` });
+    /** A second click takes the choice back. @type {(words: string, name: string) => HTMLElement} */
+    const classChoice = (words, name) =>
+      choice(t(words, { label: name }), decided === name, () => this.#label(row, decided === name ? null : name));
+    const enlarge = async () => (await this.imagesOf([image])).forEach((found) => showPicture(this, found));
+    return element("div", { className: "doubt" },
+      button("doubt-picture", this.preview(image), () => this.attempt(enlarge), { "aria-label": path }),
       element("div", { className: "doubt-words" },
-        element("p", { className: "doubt-name", title: image.name }, short),
-        element("p", { className: "doubt-groups" }, t("labels.doubt",
-          { label: nameOf(doubt.label), likely: nameOf(doubt.likely) }))),
-      element("div", { className: "doubt-choices" }, choice("right", doubt.label), choice("wrong", doubt.likely)));
+        element("p", { className: "doubt-name", title: path }, path.slice(path.lastIndexOf("/") + 1)),
+        element("p", { className: "doubt-groups" }, t("labels.doubt", { label, likely }))),
+      element("div", { className: "doubt-choices" },
+        classChoice("labels.right", label), classChoice("labels.wrong", likely),
+        choice(isOther ? t("labels.wrong", { label: decided }) : t("labels.another"), isOther, () => this.#choose(row)),
+        choice(t("labels.exclude"), excluded, () => this.#exclude(row, !excluded))));
   }
 
-  /** Judge, or take the same judgement back. @param {Row} row @param {Verdict} verdict @param {boolean} [goesOn] */
-  #judge({ image }, verdict, goesOn = false) {
-    const text = this.#verdicts[image.id] === verdict ? null : verdict;
-    this.attempt(async () => {
-      await this.decide({ kind: "label", images: [image.id], ...(text && { text }) });
-      this.#verdicts[image.id] = text;
-      this.#grid.refresh([String(image.id)]);
+  /** @param {Row} row */
+  async #choose(row) {
+    const { classes } = this.#found;
+    const name = await askClass(element("span", { className: "class-question" },
+      this.preview(row.image), t("labels.choose", { name: row.path })), classes);
+    if (name !== null) {
+      this.#found.classes = [...new Set([...classes, name])];
+      this.#label(row, name);
+      this.#focusAfter(row);
+    }
+  }
+
+  /** Give the image a class, which also brings it back if it is excluded. @param {Row} row @param {string|null} name */
+  async #label(row, name) {
+    const text = name === row.label ? "right" : `class:${name}`;
+    await this.#save(row, { kind: "label", ...(name !== null && { text }) }, { decided: name });
+    if (row.excluded && row.decided === name) {
+      await this.#exclude(row, false);
+    }
+  }
+
+  /** @param {Row} row @param {boolean} excluded */
+  #exclude(row, excluded) {
+    return this.#save(row, { kind: "cull", instead: [excluded ? 0 : row.image] }, { excluded });
+  }
+
+  /** @param {Row} row @param {import("../../api/collections.js").Decision} decision @param {Partial<Row>} outcome */
+  #save(row, decision, outcome) {
+    return this.attempt(async () => {
+      await this.decide({ ...decision, images: [row.image] });
+      Object.assign(row, outcome);
+      this.#grid.refresh([String(row.image)]);
       this.#count();
     });
-    const next = this.#rows[this.#rows.findIndex((row) => row.image === image) + 1];
-    if (goesOn && next) {
-      this.#grid.focusItem(String(next.image.id));
-    }
-    return true;
   }
 
-  #export() {
-    const rows = this.#rows.map(({ doubt, image }) => [pathOf(this.collection, image), doubt.label,
-      doubt.likely, Number(doubt.certainty.toPrecision(4)), this.#verdicts[image.id] ?? ""]);
-    download(new Blob([toTable(["path", "label", "likely", "certainty", "verdict"], rows)],
-      { type: "text/csv" }), `${t("labels.fileName")}.csv`);
+  /** @param {Row} row */
+  #focusAfter(row) {
+    this.#grid.focusItem(String((this.#rows[this.#rows.indexOf(row) + 1] ?? row).image));
   }
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// <ic-outliers>: images that fit their groups least, each to be moved, put on its own or left.
+// <ic-outliers>: images that fit their groups least, each to be moved, ungrouped, kept or excluded.
 
 import { plural, t } from "../../i18n.js";
 import { CollectionView, titleOf, viewOf } from "../collection/collection-view.js";
@@ -16,7 +16,7 @@ import { VirtualGrid } from "../virtual-grid.js";
 
 const MOST = 500;
 const LEAST_SCORE = 0.3; // below, an image is much like the others of its group
-const ROW_PX = 164;
+const ROW_PX = 208;
 
 export class OutliersView extends CollectionView {
   /** @type {Outlier[]} the worst first */
@@ -35,6 +35,7 @@ export class OutliersView extends CollectionView {
     };
     listenForKeys({ m: withFocused((image) => image.nearest !== null && this.#move(image, image.nearest)),
       a: withFocused((image) => image.group !== null && this.#move(image, null)),
+      x: withFocused((image) => this.#exclude(image)),
       f: withFocused((image) => image.group !== null && this.#leave(image)) }, this.life);
   }
 
@@ -81,16 +82,26 @@ export class OutliersView extends CollectionView {
     const where = group === null ? t("outliers.ungrouped") : t(other ? "outliers.doubt" : "outliers.doubtAlone",
       { group: titleOf(this.#groups.get(group)), other: titleOf(other) });
     /** @type {(words: string, act: () => unknown) => HTMLElement} */
-    const choice = (words, act) => button("button small", words, act, { "aria-label": `${words}: ${short}` });
+    const choice = (words, act) => button("button small", element("span", {}, words), act,
+      { title: words, "aria-label": `${words}: ${short}` });
     return element("div", { className: "doubt" },
       button("doubt-picture", this.preview(id), () => showPicture(this, image), { "aria-label": name }),
       element("div", { className: "doubt-words" },
         element("p", { className: "doubt-name", title: name }, short),
         element("p", { className: "doubt-groups" }, [flagsWithScores(image.quality), where].filter(Boolean).join(" · "))),
       element("div", { className: "doubt-choices" },
-        other && choice(t("lightbox.moveThere"), () => this.#move(image, nearest)),
+        other && choice(t("outliers.move", { group: titleOf(other) }), () => this.#move(image, nearest)),
         group !== null && choice(t("outliers.alone"), () => this.#move(image, null)),
-        group !== null && choice(t("outliers.fits"), () => this.#leave(image))));
+        group !== null && choice(t("outliers.fits"), () => this.#leave(image)),
+        choice(t("labels.exclude"), () => this.#exclude(image))));
+  }
+
+  /** @param {Outlier} image */
+  async #exclude(image) {
+    if (await this.attempt(() => this.decide({ kind: "cull", images: [image.id] }))) {
+      this.#goOn(image);
+      this.tell(t("outliers.excluded", { name: image.name }), { label: t("edit.undo"), act: () => this.undo() });
+    }
   }
 
   /** Put an image into a group, or on its own. @param {Outlier} image @param {number|null} group */
