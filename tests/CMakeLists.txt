@@ -196,7 +196,7 @@ elseif(ICA_SANITIZE)
     http v1 load urls access # requests and uploads
     outside_facts sidecars collection_lists checkpoints backup openai # files and answers from outside
     cli collections collection_walk clean_up event_groupings search_filters # one for each other subsystem
-    smolvlm workers postgres blobs)
+    smolvlm workers postgres blobs labels)
 else()
   file(GLOB integration CONFIGURE_DEPENDS integration/test_*.py)
   list(TRANSFORM integration REPLACE ".*/test_(.*)\\.py$" "\\1")
@@ -254,7 +254,7 @@ endif()
 
 # The Python package, over the library that is built here. Python cannot load an instrumented library.
 if(NOT ICA_SANITIZE)
-  foreach(name package client datasets duplicates grouping distributed ray_cluster)
+  foreach(name package client curation datasets duplicates grouping distributed ray_cluster)
     add_test(NAME python/${name} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/python/test_${name}.py -v)
     set_tests_properties(python/${name} PROPERTIES
       SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS python

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from .bursts import Burst
     from .collection import Collection, open_collection
+    from .curation import Mislabelled, Outlier, Records, Sample
     from .engine import Engine, cluster, embed
     from .errors import Error, InvalidInputError, UnknownWordsWarning
     from .estimators import HDBSCAN, AutoCluster
@@ -22,13 +23,15 @@ if TYPE_CHECKING:
     from .vectors import neighbours
 
 __all__ = [
-    "HDBSCAN", "AutoCluster", "Burst", "Collection", "Engine", "Error", "Group", "Hit", "Hits", "InvalidInputError", "Place",
-    "Quality", "Result", "SearchFilter", "Theme", "UnknownWordsWarning", "cluster", "embed", "neighbours", "open_collection", "search",
+    "HDBSCAN", "AutoCluster", "Burst", "Collection", "Engine", "Error", "Group", "Hit", "Hits", "InvalidInputError", "Mislabelled",
+    "Outlier", "Place", "Quality", "Records", "Result", "Sample", "SearchFilter", "Theme", "UnknownWordsWarning",
+    "cluster", "embed", "neighbours", "open_collection", "search",
 ]
 
 _MODULES = {
     "Burst": "bursts",
     "Collection": "collection", "open_collection": "collection",
+    "Mislabelled": "curation", "Outlier": "curation", "Records": "curation", "Sample": "curation",
     "Engine": "engine", "cluster": "engine", "embed": "engine",
     "Error": "errors", "InvalidInputError": "errors", "UnknownWordsWarning": "errors",
     "HDBSCAN": "estimators", "AutoCluster": "estimators",

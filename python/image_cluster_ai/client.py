@@ -119,6 +119,11 @@ class Client:
         with self.request(method, path, **request) as response, _connected(self.url):
             return json.load(response)
 
+    def download(self, path: str, **query: object) -> bytes:
+        """Send a GET request and return the body of its response."""
+        with self.request("GET", path, query=query) as response, _connected(self.url):
+            return response.read()
+
     def events(self, response: HTTPResponse) -> Iterator[tuple[str, Any]]:
         """Yield the name and data of each server-sent event. Stop at the final event: the end of the stream raises Error."""
         event = ""

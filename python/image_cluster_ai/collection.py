@@ -4,17 +4,20 @@
 import html
 import json
 import os
+from collections.abc import Mapping
+from pathlib import Path
 from typing import Any
 
 from . import program
 from .bursts import Burst, bursts_of
+from .curation import Curation, DuplicateSets, Mislabelled, Outlier, Records, Rows
 from .errors import NOT_FOUND, Error
 from .options import Option, as_texts
 from .result import Group, Place, Quality, Theme, groups_of, places_of, quality_of
 from .searching import Hits, hits_of
 
 
-class Collection:
+class Collection(Curation):
     """A local collection. A group is identified by its number or its description, an image by its path within the folder."""
 
     def __init__(self, name: str, **options: Option) -> None:
@@ -88,6 +91,40 @@ class Collection:
     def set_theme(self, group: int | str, theme: str) -> None:
         """Move a group to a theme, which may be new."""
         self._run("set-theme", group, theme)
+
+    @property
+    def duplicates(self) -> DuplicateSets:
+        """Sets of near-duplicates."""
+        sets: dict[int, list[str]] = {}
+        for image in json.loads(self._run("duplicates", format="json"))["images"]:
+            sets.setdefault(image["set"], []).append(image["path"])
+        return DuplicateSets(sets.values())
+
+    def label_errors(self) -> Records[Mislabelled]:
+        return Records(Mislabelled, json.loads(self._run("labels", format="json"))["images"])
+
+    def outliers(self, limit: int = 20) -> Records[Outlier]:
+        images = json.loads(self._run("outliers", limit=limit, format="json"))["images"]
+        return Records(Outlier, ({**image, "score": image["outlier_score"], "flags": (image["quality"] or {}).get("flags", [])}
+                                 for image in images))
+
+    def relabel(self, label: str, *images: str) -> None:
+        if images:
+            self._run("relabel", label, *images)
+
+    def exclude(self, *images: str) -> None:
+        if images:
+            self._run("exclude", *images)
+
+    def include(self, *images: str) -> None:
+        if images:
+            self._run("include", *images)
+
+    def _dataset(self, rows: Rows, format: str, options: Mapping[str, Option]) -> bytes:
+        return self._run("export" if rows == "kept" else rows, format=format, **options).encode()
+
+    def _write_folders(self, folder: Path, link: bool, options: Mapping[str, Option]) -> None:
+        self._run("export", **{"link_to" if link else "copy_to": folder}, **options)
 
     def undo(self) -> None:
         self._run("undo")

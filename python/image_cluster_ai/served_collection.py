@@ -2,11 +2,13 @@
 """Collections on a running server."""
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
+from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal
 
 from .bursts import Burst, bursts_of
-from .errors import NOT_FOUND, Error, make_error
+from .curation import Curation, DuplicateSets, Mislabelled, Outlier, Records, Rows
+from .errors import NOT_FOUND, Error, InvalidInputError, make_error
 from .images import Image
 from .options import Option
 from .result import Group, Place, Quality, Theme, places_of, quality_of
@@ -16,10 +18,11 @@ if TYPE_CHECKING:
     from .client import Client
 
 _PAGE = 1000
+_MOST_DOUBTS = 10_000
 _ALL = 1_000_000
 
 
-class Collection:
+class Collection(Curation):
     """A collection on a server. A group is identified by its label or its description, an image by its name."""
 
     def __init__(self, client: "Client", id: str) -> None:
@@ -81,10 +84,10 @@ class Collection:
         return quality_of(self._list("images"), "name")
 
     @property
-    def duplicates(self) -> list[list[str]]:
+    def duplicates(self) -> DuplicateSets:
         """Sets of near-duplicates."""
         names = {number: name for name, number in self.images.items()}
-        return [[names[image] for image in found["images"]] for found in self._read("/duplicates")["sets"]]
+        return DuplicateSets([names[image] for image in found["images"]] for found in self._read("/duplicates")["sets"])
 
     @property
     def bursts(self) -> list[Burst]:
@@ -147,8 +150,9 @@ class Collection:
                 return int(known["id"])
         raise make_error(f'Group "{group}" not found.', NOT_FOUND)
 
-    def _numbers(self, images: Iterable[str]) -> list[int]:
-        numbers = self.images
+    def _numbers(self, images: tuple[str, ...]) -> list[int]:
+        query = {"name": images[0]} if len(images) == 1 else {}  # a loop over single images must not list all each time
+        numbers = {image["name"]: image["id"] for image in self._list("images", **query)}
         return [numbers[image] for image in images]
 
     def rename(self, group: int | str, name: str) -> None:
@@ -172,6 +176,50 @@ class Collection:
     def set_theme(self, group: int | str, theme: str) -> None:
         """Move a group to a theme, which may be new."""
         self._change("/decisions", {"kind": "theme", "group": self._label(group), "text": theme})
+
+    def label_errors(self) -> Records[Mislabelled]:
+        doubts = self._read("/labels", limit=_MOST_DOUBTS)["doubts"]
+        return Records(Mislabelled, (doubt for doubt in doubts if not doubt["decided"] and not doubt["excluded"]))
+
+    def outliers(self, limit: int = 20) -> Records[Outlier]:
+        return Records(Outlier, ({**image, "path": image["name"], "flags": (image["quality"] or {}).get("flags", [])}
+                                 for image in self._read("/outliers", limit=limit)["images"]))
+
+    def _distinct_numbers(self, images: tuple[str, ...]) -> list[int]:
+        try:
+            return sorted(set(self._numbers(images)))
+        except KeyError as error:
+            raise make_error(f"Image {error.args[0]} not found in the collection.", NOT_FOUND) from None
+
+    def relabel(self, label: str, *images: str) -> None:
+        if numbers := self._distinct_numbers(images):
+            self._change("/decisions", {"kind": "label", "images": numbers, "text": f"class:{label}"})
+
+    def exclude(self, *images: str) -> None:
+        if numbers := self._distinct_numbers(images):
+            self._change("/decisions", {"kind": "cull", "images": numbers})
+
+    def include(self, *images: str) -> None:
+        if numbers := self._distinct_numbers(images):
+            self._change("/decisions", {"kind": "cull", "images": numbers, "instead": numbers})
+
+    def _dataset(self, rows: Rows, format: str, options: Mapping[str, Option]) -> bytes:
+        return self._client.download(f"{self._path}/dataset", rows=rows, format=format, **options)
+
+    def _write_folders(self, folder: Path, link: bool, options: Mapping[str, Option]) -> None:
+        if link:
+            raise InvalidInputError('Images on a server cannot be linked to. Use the format "folders".')
+        if folder.exists() and any(folder.iterdir()):
+            raise InvalidInputError(f"Folder {folder} is not empty. Choose a new or empty folder.")
+        root = folder.resolve()
+        if (source := self._read("")["folder"]) and Path(source).exists() and root.is_relative_to(source):
+            raise InvalidInputError(f"{folder} is in the collection's folder. Choose a folder outside it.")
+        for sample in self._read("/dataset", **options)["images"]:
+            target = (root / sample["target"]).resolve()
+            if not target.is_relative_to(root):
+                raise Error(f"The server named a file outside the folder: {sample['target']}")
+            target.parent.mkdir(parents=True, exist_ok=True)
+            target.write_bytes(self._client.download(f"{self._path}/images/{sample['image']}/original"))
 
     def undo(self) -> None:
         self._change("/undo")

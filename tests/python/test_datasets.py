@@ -349,6 +349,21 @@ class Report(unittest.TestCase):
         self.assertEqual(report.make_thumbnails(engine, [bad]), {})
 
 
+class CorrectedLabels(unittest.TestCase):
+    def test_decisions_reach_parquet(self):
+        with tempfile.TemporaryDirectory() as folder:
+            data = pathlib.Path(folder, "data")
+            (data / "cat").mkdir(parents=True)
+            for number in range(3):
+                (data / f"cat/{number}.jpg").write_bytes(SAMPLES[5 * number].read_bytes())
+            dataset = ica.open_collection(data, collections=f"{folder}/store")
+            dataset.exclude("cat/0.jpg")
+            dataset.relabel("dog", "cat/1.jpg")
+            dataset.export(f"{folder}/out/clean.parquet")
+            table = pq.read_table(f"{folder}/out/clean.parquet", columns=["path", "label", "split"])
+        self.assertEqual(table.to_pydict(), {"path": ["cat/1.jpg", "cat/2.jpg"], "label": ["dog", "cat"], "split": [None, None]})
+
+
 if __name__ == "__main__":
     ray_environment.require()
     ray_environment.use_checkout()

@@ -41,10 +41,11 @@ class Documentation(unittest.TestCase):
             shutil.copytree(ROOT / "samples", pathlib.Path(folder, "photos"))
             done = subprocess.run(
                 [sys.executable, "-c", "\n".join(examples)], cwd=folder, capture_output=True, text=True, check=False,
-                env={**os.environ, "HOME": folder, "XDG_DATA_HOME": folder, "XDG_CACHE_HOME": folder, "ICA_NO_CACHE": "0",
+                env={**os.environ, "HOME": folder, "TMPDIR": folder, "XDG_DATA_HOME": folder, "XDG_CACHE_HOME": folder, "ICA_NO_CACHE": "0",
                      "PYTHONPATH": os.pathsep.join(PACKAGES)})
             self.assertEqual(done.returncode, 0, done.stderr)
             self.assertIn("30 images in 6 groups", done.stdout)
+            self.assertIn("30 images exported", done.stdout)
             self.assertIn("<title>", pathlib.Path(folder, "groups.html").read_text(encoding="utf-8"))
 
 

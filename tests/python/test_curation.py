@@ -1,0 +1,77 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The dataset guide in Python, on a local and on a served collection."""
+import json
+import pathlib
+import sys
+import tempfile
+import unittest
+
+from test_package import PACKAGES, missing
+
+sys.path[:0] = PACKAGES
+import server as support
+from planted_dataset import CHANGES, files_in, plant
+
+DROP = {"drop_leaks": True, "drop_duplicates": True}
+
+
+class Curation(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.data, self.store, self.out = (pathlib.Path(folder.name, name) for name in ("data", "store", "new/out"))
+        self.clean = plant(self.data)
+
+    def review(self, dataset):
+        error = dataset.label_errors()[0]
+        self.assertEqual((error.path, error.label, error.likely), ("train/clock/mug-1.jpg", "clock", "mug"))
+        [blank] = dataset.outliers(limit=1)
+        self.assertIn("blank", blank.flags)
+        self.assertEqual(dataset.duplicates.to_pandas()["set"].tolist(), [0, 0, 1, 1])
+        self.assertEqual(dataset.leaks().to_pandas()["split"].tolist(), ["test", "train"])
+        dataset.relabel(error.likely, error.path)
+        dataset.exclude(blank.path, error.path)
+        dataset.include(error.path)
+        dataset.exclude()
+        with self.assertRaisesRegex(ica.Error, "not found"):
+            dataset.exclude("nowhere.jpg")
+        self.assertEqual(dataset.label_errors().to_pandas()["likely"].tolist(), [])
+        self.assertNotIn(blank, dataset.outliers())
+        self.assertEqual({change.path: change.status for change in dataset.changes(**DROP)}, CHANGES)
+
+    def export(self, dataset):
+        dataset.export(self.out / "all.csv", **DROP)
+        self.assertEqual(pd.read_csv(self.out / "all.csv").set_index("target")["label"].to_dict(),
+                         {path: path.split("/")[1] for path in self.clean})
+        for kind, member in (("coco", "annotations"), ("fiftyone", "labels")):
+            dataset.export(self.out / "train.json", kind, split="train", **DROP)
+            self.assertEqual(len(json.loads((self.out / "train.json").read_bytes())[member]), 18)
+        dataset.export(self.out / "copies", **DROP)
+        self.assertEqual(files_in(self.out / "copies"), self.clean)
+        for path in (self.out / "copies", self.out / "all.xls", self.data / "inside"):
+            self.assertRaises(ica.InvalidInputError, dataset.export, path)
+
+    def test_local(self):
+        dataset = ica.open_collection(self.data, collections=self.store)
+        self.review(dataset)
+        self.export(dataset)
+        dataset.export(self.out / "links", "links")
+        self.assertTrue((self.out / "links/train/mug/mug-1.jpg").samefile(self.data / "train/clock/mug-1.jpg"))
+
+    def test_served(self):
+        with support.Server("--collections", str(self.store)) as server:
+            dataset = Client(f"http://127.0.0.1:{server.port}").open_collection("dataset", folder=str(self.data))
+            dataset.update()
+            self.review(dataset)
+            self.export(dataset)
+            self.assertRaises(ica.InvalidInputError, dataset.export, self.out / "links", "links")
+
+
+if __name__ == "__main__":
+    if REASON := missing():
+        print(f"skipped: {REASON}")
+        sys.exit(77)
+    import image_cluster_ai as ica
+    import pandas as pd
+    from image_cluster_ai.client import Client
+    unittest.main(verbosity=2)
