@@ -14,13 +14,10 @@ import camera_roll
 import drawn_pictures
 import server as support
 from collection_server import Keeper
+from planted_dataset import CHANGES, files_in, image_folder, plant, read_coco
 
 GUIDES = pathlib.Path(support.HERE).parents[1] / "docs" / "guides"
 BLACK = drawn_pictures.encode([[0] * 200] * 200)
-
-
-def files_in(folder):
-    return {str(path.relative_to(folder)): path.read_bytes() for path in folder.rglob("*") if path.is_file()}
 
 
 class Guides(unittest.TestCase):
@@ -149,33 +146,34 @@ class Guides(unittest.TestCase):
     def test_dataset(self):
         self.open_guide("dataset.md")
         data = self.home / "data"
-        for name, content in support.samples():
-            folder = data / ("clock" if name == "mug-1.jpg" else name.rpartition("-")[0])
-            folder.mkdir(parents=True, exist_ok=True)
-            (folder / name).write_bytes(content)
-        shutil.copy(data / "balloon/balloon-1.jpg", data / "balloon/balloon-1 (1).jpg")
-        (data / "candle/black.png").write_bytes(BLACK)
+        clean = plant(data)
+        originals = files_in(data)
 
         groups = self.step("collections add")
         self.assertNotIn("balloon-1 (1).jpg", groups)
         self.assertIn("clock/mug-1.jpg", self.step("labels"))
         self.assertRegex(self.shell("image-cluster-ai collections labels dataset 2>&1"),
                          r"blank or unlike all others: see `collections outliers dataset`")
-        self.assertIn("clock/mug-1.jpg", self.table("mislabelled.csv")[0].values())
-        self.assertEqual(re.findall(r"\S+\.(?:jpg|png)", self.step("outliers"))[0], "candle/black.png")
-        self.assertIn("candle/black.png", self.table("issues.csv")[0].values())
-        self.step("--move-rest")
-        self.assertEqual([path.name for path in (self.home / "removed").rglob("*.jpg")], ["balloon-1 (1).jpg"])
-        self.assertNotIn("clock/mug-1.jpg", self.step("mv "))
+        self.assertIn("train/clock/mug-1.jpg", self.table("mislabelled.csv")[0].values())
+        self.assertEqual(re.findall(r"\S+\.(?:jpg|png)", self.step("outliers"))[0], "train/candle/black.png")
+        self.assertIn("train/candle/black.png", self.table("issues.csv")[0].values())
+        self.assertIn("0 images are probably mislabelled", self.step("relabel"))
+        self.assertIn("test/mushroom/mushroom-5.jpg\ntrain/mushroom/leak.jpg\n\n1 set ", self.step("leaks"))
         self.assertIn("merged", self.step("compare"))
 
         self.step("coco")
-        coco = json.loads((self.home / "dataset.json").read_text(encoding="utf-8"))
-        classes = {category["id"]: category["name"] for category in coco["categories"]}
-        paths = {image["id"]: image["file_name"] for image in coco["images"]}
-        self.assertEqual({paths[one["image_id"]]: classes[one["category_id"]] for one in coco["annotations"]},
-                         {path: os.path.dirname(path) for path in files_in(data)})
-        self.assertEqual(len((self.home / "embeddings.ndjson").read_text(encoding="utf-8").splitlines()), 31)
+        out = self.home / "out"
+        self.assertEqual(files_in(data), originals)
+        self.assertEqual(files_in(out / "clean"), clean)
+        self.assertEqual({row["path"]: row["status"] for row in self.table("out/changes.csv")}, CHANGES)
+        coco = read_coco(out / "train.json")
+        labels = {coco.imgs[one["image_id"]]["file_name"]: one["category_id"] for one in coco.anns.values()}
+        self.assertLessEqual(labels.keys(), originals.keys())
+        self.assertEqual({os.path.basename(path): label - 1 for path, label in labels.items()}, image_folder(out / "clean/train"))
+        for split in ("train", "val", "test"):
+            for name, index in image_folder(out / "clean" / split).items():
+                self.assertEqual(coco.cats[index + 1]["name"], name.rpartition("-")[0])
+        self.assertEqual(len((out / "embeddings.ndjson").read_text(encoding="utf-8").splitlines()), len(clean))
         self.assertEqual(self.blocks, [])
 
 
