@@ -99,6 +99,12 @@ class Published(unittest.TestCase):
         self.assertEqual(sorted(pathlib.Path(line).name for line in found.splitlines()),
                          [f"mug-{i}.jpg" for i in range(1, 6)])
 
+    def test_any_phrase_is_a_category(self):
+        phrases = {"something to drink coffee from": "mug", "things that tell the time": "clock"}
+        found = clusters(hub.pull(SIGLIP), "efficientnet-lite2", "--into", ",".join(phrases))
+        self.assertEqual({cluster["description"]: names(cluster) for cluster in found if cluster["description"] in phrases},
+                         {phrase: [f"{kind}-{i}.jpg" for i in range(1, 6)] for phrase, kind in phrases.items()})
+
     def test_siglip_reranks_the_default_model(self):
         store = hub.pull(SIGLIP)
         with tempfile.TemporaryDirectory() as folder:

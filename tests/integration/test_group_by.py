@@ -1,0 +1,93 @@
+# SPDX-License-Identifier: Apache-2.0
+"""`--by` and `--into` in a single run, without SigLIP."""
+import json
+import pathlib
+import subprocess
+import tempfile
+import unittest
+
+import server as support
+
+OTHER = "Other photos"
+FILES = sorted(str(path) for path in pathlib.Path(support.SAMPLES).glob("*.jpg"))
+
+
+def run(*flags, files=FILES):
+    return subprocess.run([support.PROGRAM, "cluster", "-q", "-f", "json", *flags, *files], capture_output=True, text=True, check=False)
+
+
+def groups_of(document):
+    return {group["description"]: {pathlib.Path(image).stem for image in group["image_ids"]} for group in document["clusters"]}
+
+
+def shots(*kinds):
+    return {f"{kind}-{n + 1}" for kind in kinds for n in range(5)}
+
+
+class GroupBy(unittest.TestCase):
+    def result(self, *flags, files=FILES):
+        done = run(*flags, files=files)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return json.loads(done.stdout)
+
+    def groups(self, *flags, files=FILES):
+        return groups_of(self.result(*flags, files=files))
+
+    def test_groups_are_called_as_typed_and_the_rest_is_other(self):
+        self.assertEqual(self.groups("--into", " CLOCKS,canecas ,, clocks, Other photos, receipts"),
+                         {"CLOCKS": shots("clock"), "canecas": shots("mug"),
+                          OTHER: shots("balloon", "candle", "mushroom", "traffic-light")})
+
+    def test_a_name_may_have_alternatives(self):
+        self.assertEqual(self.groups("--into", "clocks or mugs")["clocks or mugs"], shots("clock", "mug"))
+
+    def test_a_single_image_is_sorted_too(self):
+        mug = [f"{support.SAMPLES}/mug-1.jpg"]
+        self.assertEqual(self.groups("--into", "clocks, mugs", files=mug), {"mugs": {"mug-1"}})
+        self.assertEqual(self.groups("--into", "dogs", files=mug), {OTHER: {"mug-1"}})
+
+    def test_a_file_of_names_as_people_save_it(self):
+        expected = self.groups("--into", "relógios, mugs")
+        for text, encoding in (("relógios\r\n\r\nmugs\r\n", "utf-16"), ("relógios,mugs\n", "utf-8-sig"), ("relógios,\rmugs,", "cp1252")):
+            with self.subTest(encoding), tempfile.NamedTemporaryFile(suffix=".TXT") as file:
+                pathlib.Path(file.name).write_bytes(text.encode(encoding))
+                self.assertEqual(self.groups("--into", file.name), expected)
+
+    def test_every_aspect_ignores_the_order_of_the_images(self):
+        for aspect in ("colour", "setting", "style", "time-of-day", "subject,colour"):
+            with self.subTest(aspect):
+                self.assertEqual(self.groups("--by", aspect), self.groups("--by", aspect, files=FILES[::-1]))
+
+    def test_things_have_no_activity(self):
+        self.assertEqual(list(self.groups("--by", "activity")), [OTHER])
+
+    def test_colours_as_an_aspect_as_names_and_nested(self):
+        colours = self.groups("--by", "colour")
+        self.assertEqual(self.groups("--by", "colour", "--language", "es")["rojo"], colours["red"])
+        self.assertEqual(self.groups("--into", "Red")["Red"], colours["red"])
+        nested = self.result("--into", "mugs", "--by", "colour")
+        self.assertEqual([theme["description"] for theme in nested["themes"]], ["mugs", OTHER])
+        for colour, images in colours.items():
+            self.assertEqual(groups_of(nested).get(f"mugs, {colour}", set()), images & shots("mug"))
+
+    def test_errors_name_their_cause(self):
+        for flags, message in ((["--into", "mugs, recepts"], 'Unknown word "recepts"; did you mean "receipts"'),
+                               (["--into", ",,"], "at least one name"),
+                               (["--into", "?!"], "does not say what"),
+                               (["--into", "é" * 64], "127 bytes"),
+                               (["--into", ",".join(map(str, range(501)))], "500 names"),
+                               (["--into", "mugs," * 1000], "4096 bytes"),
+                               (["--into", "missing.txt"], "missing.txt"),
+                               (["--by", "smell"], "one of subject, colour"),
+                               (["--by", "colour,colour"], "two different aspects"),
+                               (["--by", "colour,style", "--into", "mugs"], "two different aspects"),
+                               (["--by", "colour", "--clusters", "3"], "cannot be used with"),
+                               (["--by", "colour", *support.SMALL_MODEL], "need the default model")):
+            with self.subTest(message):
+                done = run(*flags)
+                self.assertEqual(done.returncode, 2)
+                self.assertIn(message, done.stderr)
+
+
+if __name__ == "__main__":
+    support.main()
