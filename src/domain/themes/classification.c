@@ -37,6 +37,7 @@
 #define PIXEL_WEIGHT          4.0
 #define ESTIMATE_PIXEL_WEIGHT 12.0
 #define NEUTRAL_SHARE         0.15 /* a colour with so many pixels neither gains nor loses */
+#define GARMENT_SHARE         0.3F /* few ordinary photos of people have so much evidence of clothing */
 #define EXAMPLE_MARGIN        2.0 /* the lead that an example gives its category in a copy of itself */
 #define MAX_EXAMPLES          256 /* further ones only count as members */
 #define BLOCK                 ICA_ESTIMATE_BLOCK
@@ -68,6 +69,7 @@ struct job {
     const struct ica_classification *input;
     struct rule rule;
     bool has_own_names;
+    bool is_catalogue;
     size_t n, n_categories, dim;
     struct ica_estimator *estimator; /* NULL if SigLIP has seen every image */
     size_t *order;                   /* the rows by content, in which all sums are taken */
@@ -317,11 +319,27 @@ static void add_boosts(const struct job *job, const double cosines[], double val
     }
 }
 
+static bool is_catalogue(const struct job *job)
+{
+    size_t n_garments = 0;
+    for (size_t row = 0; row < job->n; row++) {
+        n_garments += job->input->scores[row].clothing >= GARMENT_SHARE;
+    }
+    return 2 * n_garments > job->n;
+}
+
+/* In a catalogue of garments, a person is there to show one. */
+static bool is_of_person(const struct job *job, size_t row)
+{
+    const struct ica_name_scores *scores = &job->input->scores[row];
+    return scores->shows_person && !(job->is_catalogue && scores->clothing >= GARMENT_SHARE);
+}
+
 static bool applies(const struct job *job, size_t row)
 {
     return !ica_features_is_blank(job->input->images.features, row) &&
            (job->rule.applies_to == ANY_PHOTOS ||
-            job->input->scores[row].shows_person == (job->rule.applies_to == ONLY_PEOPLE));
+            is_of_person(job, row) == (job->rule.applies_to == ONLY_PEOPLE));
 }
 
 static void assign(const struct job *job, size_t row, const double values[])
@@ -407,6 +425,7 @@ enum ica_status ica_classify(const struct ica_classification *input, struct ica_
                       .n = images->features->n,
                       .n_categories = input->categories->n,
                       .dim = images->tree->vocabulary->dim};
+    job.is_catalogue = job.rule.applies_to == NO_PEOPLE && is_catalogue(&job);
     job.labels = labels;
     job.confidences = confidences;
     job.order = ica_scratch_array(&scratch, job.n, sizeof *job.order);

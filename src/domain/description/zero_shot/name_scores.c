@@ -268,7 +268,8 @@ static void score_image(const struct ica_scoring *scoring, size_t row, const flo
         doubt_animals(scoring, row, cosines);
     }
     list_names(scoring, row, cosines, out);
-    if (weigh_subjects(tree, out).clothing < CLOTHING_SHARE) {
+    out->clothing = (float)weigh_subjects(tree, out).clothing;
+    if ((double)out->clothing < CLOTHING_SHARE) {
         look_for_people(scoring, row, embedding, cosines, out);
     }
     out->adjective = find_adjective(tree->vocabulary, embedding, out->is_estimate);

@@ -16,10 +16,11 @@
 struct ica_name_scores {
     uint16_t names[ICA_MAX_SCORED_NAMES];
     float shares[ICA_MAX_SCORED_NAMES]; /* of the evidence; they sum to at most 1 */
-    uint16_t n;                         /* 0 for a blank image, or if nothing is known */
-    uint16_t adjective;                 /* the modifier of its material or pattern, if clear */
-    bool is_estimate;                   /* SigLIP has not seen the image */
-    bool shows_person;                  /* as its subject; it then has no names of things */
+    float clothing;     /* the share that spoke for garments, before a person ruled them out */
+    uint16_t n;         /* 0 for a blank image, or if nothing is known */
+    uint16_t adjective; /* the modifier of its material or pattern, if clear */
+    bool is_estimate;   /* SigLIP has not seen the image */
+    bool shows_person;  /* as its subject; it then has no names of things */
 };
 
 /* Everything is borrowed, and has one entry per row of `features`. */
