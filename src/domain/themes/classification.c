@@ -20,7 +20,8 @@
 #include "domain/vectors/unit_length.h"
 
 #define ROUNDS         5
-#define TYPICAL_COSINE 0.3 /* between a member and the mean of the others */
+#define TYPICAL_COSINE 0.3    /* between a member and the mean of the others */
+#define TYPICAL_LOGIT  (-4.0) /* between an image and the mean of all names */
 #define MEAN_REMOVED   0.75
 #define CENTRE_PRIOR   50 /* the centre of a small set is its subject, so it is shrunk to zero */
 /* A category's bar is BAR_SLOPE times the mean of its N_BEST highest logits, less BAR_SLACK. */
@@ -48,11 +49,11 @@
 static const struct rule {
     double pull;
     enum { ANY_PHOTOS, ONLY_PEOPLE, NO_PEOPLE } applies_to;
+    double least_confidence; /* a value whose images have less on average does not occur */
 } rules[] = {
-    [ICA_ASPECT_SUBJECT] = {4, ANY_PHOTOS},     [ICA_ASPECT_COLOUR] = {0, NO_PEOPLE},
-    [ICA_ASPECT_SETTING] = {2, ANY_PHOTOS},     [ICA_ASPECT_ACTIVITY] = {4, ONLY_PEOPLE},
-    [ICA_ASPECT_STYLE] = {0, ANY_PHOTOS},       [ICA_ASPECT_MATERIAL] = {0, NO_PEOPLE},
-    [ICA_ASPECT_TIME_OF_DAY] = {0, ANY_PHOTOS},
+    [ICA_ASPECT_SUBJECT] = {4, ANY_PHOTOS, 0},    [ICA_ASPECT_COLOUR] = {0, NO_PEOPLE, 0},
+    [ICA_ASPECT_SETTING] = {2, ANY_PHOTOS, 0.53}, [ICA_ASPECT_ACTIVITY] = {4, ONLY_PEOPLE, 0},
+    [ICA_ASPECT_STYLE] = {0, ANY_PHOTOS, 0},      [ICA_ASPECT_TIME_OF_DAY] = {0, ANY_PHOTOS, 0},
 };
 
 /* What the set says about a category. */
@@ -74,6 +75,7 @@ struct job {
     struct ica_estimator *estimator; /* NULL if SigLIP has seen every image */
     size_t *order;                   /* the rows by content, in which all sums are taken */
     float **vectors;                 /* per row its embedding; later centred and of length 1 */
+    double *mean_name;               /* the mean embedding of the vocabulary's names */
     float *logits;                   /* n x n_categories */
     int32_t *labels;
     float *confidences;
@@ -156,15 +158,36 @@ static double logit_of(const struct job *job, size_t row, const struct ica_categ
     return logit + weight * (sqrt(share) - sqrt(NEUTRAL_SHARE));
 }
 
+static void find_mean_name(const struct job *job)
+{
+    const struct ica_vocabulary *vocabulary = job->input->images.tree->vocabulary;
+    for (size_t i = 0; i < vocabulary->n_names; i++) {
+        if (vocabulary->entries[i].embedding) {
+            ica_add_scaled(job->mean_name, vocabulary->entries[i].embedding,
+                           1 / (double)vocabulary->n_names, job->dim);
+        }
+    }
+}
+
+/* Some images, such as studio shots, are far from every text and would pass no bar. */
+static double lift_of(const struct job *job, size_t row)
+{
+    double logit =
+        ICA_LOGIT_PER_COSINE * ica_dot_mixed(job->mean_name, job->vectors[row], job->dim);
+    return job->has_own_names ? fmax(0, TYPICAL_LOGIT - logit) : 0;
+}
+
 static void score_block(struct job *job, size_t first, size_t n, struct ica_scratch *scratch)
 {
     const float *const *siglip = job->input->images.siglip;
+    double lifts[BLOCK] = {0};
     scratch->failed =
         job->estimator && !ica_estimator_apply(job->estimator, first, n, job->vectors[first]);
     for (size_t row = first; row < first + n; row++) {
         if (siglip[row]) { /* the estimator's smoothing would mix the colours of similar things */
             (void)ica_unit_length(siglip[row], job->dim, job->vectors[row]);
         }
+        lifts[row - first] = lift_of(job, row);
     }
     for (size_t c = 0; c < job->n_categories; c++) {
         const struct ica_category *category = &job->input->categories->items[c];
@@ -172,7 +195,8 @@ static void score_block(struct job *job, size_t first, size_t n, struct ica_scra
             multiply(job, first, n, category->prompts, category->n_prompts, scratch);
         for (size_t i = 0; i < n && cosines; i++) {
             job->logits[(first + i) * job->n_categories + c] =
-                (float)logit_of(job, first + i, category, cosines + i * category->n_prompts);
+                (float)(lifts[i] +
+                        logit_of(job, first + i, category, cosines + i * category->n_prompts));
         }
     }
 }
@@ -403,6 +427,20 @@ static enum ica_status refine(struct job *job, struct ica_work work, double sum[
     }
 }
 
+static void drop_doubtful_values(const struct job *job)
+{
+    double surplus[1 + ICA_MAX_CATEGORIES] = {0};
+    for (size_t i = 0; i < job->n; i++) {
+        size_t row = job->order[i];
+        bool is_example = job->input->examples[row] != ICA_NO_EXAMPLE;
+        surplus[job->labels[row]] +=
+            is_example ? HUGE_VAL : (double)job->confidences[row] - job->rule.least_confidence;
+    }
+    for (size_t row = 0; row < job->n; row++) {
+        job->labels[row] = surplus[job->labels[row]] < 0 ? ICA_OTHER_CATEGORY : job->labels[row];
+    }
+}
+
 /* Pointers to `n` consecutive rows. */
 static float **new_matrix(struct ica_scratch *scratch, size_t n, size_t dim)
 {
@@ -433,6 +471,7 @@ enum ica_status ica_classify(const struct ica_classification *input, struct ica_
     job.logits = ica_scratch_array(&scratch, job.n, job.n_categories * sizeof *job.logits);
     job.tallies = ica_scratch_array(&scratch, job.n_categories, sizeof *job.tallies);
     job.sums = new_matrix(&scratch, job.n_categories, job.dim);
+    job.mean_name = ica_scratch_array(&scratch, job.dim, sizeof *job.mean_name);
     double *sum = ica_scratch_array(&scratch, job.dim, sizeof *sum);
     enum ica_status status = scratch.failed ? ica_error_nomem(err, "the categories")
                                             : ica_canonical_order(images->features, job.order, err);
@@ -442,8 +481,14 @@ enum ica_status ica_classify(const struct ica_classification *input, struct ica_
                                        images->siglip, job.dim, work.parallel, err);
         }
     }
-    status = status ? status : visit_all(&job, score_block, work, err);
+    if (!status) {
+        find_mean_name(&job);
+        status = visit_all(&job, score_block, work, err);
+    }
     status = status ? status : refine(&job, work, sum, err);
+    if (!status) {
+        drop_doubtful_values(&job);
+    }
     ica_estimator_free(job.estimator);
     ica_scratch_clear(&scratch);
     return status;

@@ -10,7 +10,6 @@ const struct ica_choice ica_aspects[] = {
     {"setting", ICA_ASPECT_SETTING},
     {"activity", ICA_ASPECT_ACTIVITY},
     {"style", ICA_ASPECT_STYLE},
-    {"material", ICA_ASPECT_MATERIAL},
     {"time-of-day", ICA_ASPECT_TIME_OF_DAY},
     {0},
 };
