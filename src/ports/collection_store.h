@@ -68,6 +68,9 @@ struct ica_collection_change {
     /* Only its texts are put, each in place of one for the same group and decision; nothing else
      * may change with it. Those who saw the revision before may still make their changes. */
     const struct ica_grouping *grouping_texts;
+    /* `grouping` only moves images between the categories that it had. Here too, those who saw the
+     * revision before may still make their changes. */
+    bool keeps_groups;
     int64_t removed_grouping;            /* 0: none */
     const struct ica_decision *decision; /* a new one; those that are undone now are past */
     int64_t toggled_decision; /* the number of one that is undone, or redone if it was; 0: none */

@@ -78,6 +78,16 @@ class BackgroundPass(CollectionTest):
         server.send_json("POST", address + "/update", {})
         self.assertEqual(server.wait()[0]["state"], "done")
 
+    def test_categories_are_sorted_again_when_it_ends(self):
+        self.flags = ("--collections", str(self.store), "--models-dir", str(self.models))  # the default model
+        self.write(photos(("red", 2), ("blue", 2)))
+        self.assertEqual(self.run_with_models("add", self.photos, "--by", "colour", "--effort", "quick").returncode, 0)
+        n_reviewed = "SELECT captures_stamp & 0xFFFFFFFF FROM groupings"
+        self.assertEqual(self.query(n_reviewed), [(0,)])
+        self.install()
+        with Keeper(*self.flags):
+            self.until(lambda: self.query(n_reviewed) == [(4,)])
+
     def test_it_follows_new_and_changed_images_and_keeps_the_revision(self):
         address = self.add(("red", 3), ("blue", 3))
         self.install()

@@ -408,11 +408,14 @@ static enum ica_status confirm_copies(struct ica_result *result,
 /* ---- All of it ------------------------------------------------------------------------------- */
 
 /* Whether the groups are those that the strategy found: no user has moved an image. */
-static bool is_as_found(const struct ica_snapshot *snapshot)
+static bool is_as_found(const struct ica_snapshot *snapshot, size_t grouping)
 {
+    int64_t scope = ica_grouping_scope(&snapshot->groupings->items[grouping]);
     for (size_t i = 0; i < snapshot->decisions->n; i++) {
         const struct ica_decision *decision = &snapshot->decisions->items[i];
-        if (decision->kind == ICA_DECISION_GATHER && decision->holds) {
+        bool holds =
+            grouping == 0 ? decision->holds : !decision->is_undone && decision->scope == scope;
+        if (decision->kind == ICA_DECISION_GATHER && holds) {
             return false;
         }
     }
@@ -485,7 +488,7 @@ static enum ica_status make(struct ica_collection_result *out, struct ica_collec
         name_clusters(out, snapshot, wish->grouping, shown);
         set_themes(&out->result, &snapshot->groups[wish->grouping], shown);
     }
-    if (is_as_found(snapshot)) {
+    if (is_as_found(snapshot, wish->grouping)) {
         (void)snprintf(out->result.reason, sizeof out->result.reason, "%s",
                        snapshot->groupings->items[wish->grouping].reason);
     } else {

@@ -9,6 +9,7 @@
 
 #include "application/collections/grouping_settings.h"
 #include "application/collections/search/collection_source.h"
+#include "application/runs/categories.h"
 #include "base/memory.h"
 #include "base/random_id.h"
 #include "base/text.h"
@@ -99,14 +100,17 @@ enum ica_status ica_collections_check_settings(const struct ica_collections *sel
     enum ica_status status =
         ica_grouping_settings_read(settings, &self->config.grouping, &options, err);
     ica_grouping_settings_model(settings, model);
-    if (!status && *model &&
-        !(self->engine.models && ica_model_set_embedder(self->engine.models, model))) {
+    struct ica_engine engine = self->engine;
+    if (*model) {
+        engine.embedder = engine.models ? ica_model_set_embedder(engine.models, model) : NULL;
+    }
+    if (!status && *model && !engine.embedder) {
         return ica_error_set(err, ICA_EINVALID,
                              "The model \"%s\" is not installed: `image-cluster-ai models` lists "
                              "the models.",
                              model);
     }
-    return status;
+    return status ? status : ica_categories_check(&engine, &options, err);
 }
 
 /* The folder's one name, absolute and without links; whoever has the folder knows it. */

@@ -213,7 +213,7 @@ static enum ica_status make_decision(struct ica_change_maker *base,
     maker->decision = (struct ica_decision){
         .number = history.last_decision + 1,
         .kind = edit->kind,
-        .is_by_event = grouping.is_by_event,
+        .scope = grouping.scope,
         .decided_s = (int64_t)time(NULL),
         .group = is_new      ? next_group
                  : has_group ? edit->group

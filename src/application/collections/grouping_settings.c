@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/text.h"
+
 #define EMBEDDINGS "embeddings"
 
 static const struct ica_option *find(const char *name)
@@ -37,8 +39,8 @@ static enum ica_status set(const char *name, const char *value, struct ica_group
     }
     ica_option_expectation(option, expected, sizeof expected);
     return ica_error_set(err, ICA_EINVALID,
-                         "The option \"%s\" has the invalid value \"%.40s\": expected %s.", name,
-                         value, expected);
+                         "The option \"%s\" has the invalid value \"%.*s\": expected %s.", name,
+                         (int)ica_text_cut(value, 40), value, expected);
 }
 
 enum ica_status ica_grouping_settings_read(const char *settings,
@@ -54,45 +56,33 @@ enum ica_status ica_grouping_settings_read(const char *settings,
                              ICA_MAX_GROUPING_SETTINGS);
     }
     (void)snprintf(text, sizeof text, "%s", settings);
-    for (char *rest = text, *pair; !status && (pair = strsep(&rest, "&"));) {
-        char *value = strchr(pair, '=');
-        if (value) {
-            *value++ = 0;
-        }
-        status = *pair ? set(pair, value ? value : "", out, err) : ICA_OK;
+    char *rest = text;
+    for (const char *name, *value; !status && (name = ica_settings_text_next(&rest, &value));) {
+        status = *name ? set(name, value, out, err) : ICA_OK;
     }
     return status ? status : ica_clustering_options_check(&out->clustering, err);
 }
 
 void ica_grouping_settings_model(const char *settings, char model[ICA_MAX_MODEL_NAME])
 {
-    static const char key[] = EMBEDDINGS "=";
-    model[0] = 0;
-    for (const char *pair = settings; *pair; pair += strspn(pair, "&")) {
-        size_t length = strcspn(pair, "&");
-        if (strncmp(pair, key, strlen(key)) == 0) {
-            (void)snprintf(model, ICA_MAX_MODEL_NAME, "%.*s", (int)(length - strlen(key)),
-                           pair + strlen(key));
-        }
-        pair += length;
-    }
+    ica_settings_text_get(settings, EMBEDDINGS, model, ICA_MAX_MODEL_NAME);
 }
 
 void ica_grouping_settings_write(const struct ica_grouping_options *options, const char *model,
                                  char settings[ICA_MAX_GROUPING_SETTINGS + 1])
 {
-    size_t size = ICA_MAX_GROUPING_SETTINGS + 1;
     settings[0] = 0;
-    size_t used = *model ? (size_t)snprintf(settings, size, EMBEDDINGS "=%s", model) : 0;
-    for (size_t i = 0; i < ica_n_grouping_options() && used < size; i++) {
+    if (*model) {
+        (void)ica_settings_text_add(settings, EMBEDDINGS, model);
+    }
+    for (size_t i = 0; i < ica_n_grouping_options(); i++) {
         const struct ica_option *option = ica_grouping_option_at(i);
         char name[ICA_MAX_OPTION_NAME];
-        char value[40];
+        char value[ICA_MAX_OPTION_LIST];
         if (options->given >> i & 1) {
             ica_option_field_name(option, name);
             ica_option_value(option, (const char *)options + option->offset, value, sizeof value);
-            used += (size_t)snprintf(settings + used, size - used, "%s%s=%s", used ? "&" : "", name,
-                                     value);
+            (void)ica_settings_text_add(settings, name, value); /* valid options always fit */
         }
     }
 }

@@ -6,9 +6,8 @@
 
 #include "application/runs/grouping_options.h"
 #include "base/error.h"
+#include "domain/collection/settings_text.h"
 #include "domain/model.h"
-
-#define ICA_MAX_GROUPING_SETTINGS 1000
 
 /* Options as a text says, and by `defaults` else. The describer's name is static. ICA_EINVALID: the
  * message names the option and what is allowed. */

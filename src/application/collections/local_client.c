@@ -10,6 +10,7 @@
 #include "application/collections/derived/outliers.h"
 #include "application/collections/naming/group_names.h"
 #include "application/collections/search/collection_search.h"
+#include "application/collections/update/grouping_update.h"
 #include "application/jobs/upkeep.h"
 #include "base/log.h"
 #include "base/memory.h"
@@ -156,6 +157,7 @@ static void name_changed_groups(struct ica_collections *collections, const char 
         return;
     }
     if (ica_group_names_refresh(collections, id, before, &can_refine, &error) ||
+        (can_refine && ica_groupings_follow_examples(collections, id, &error)) ||
         (can_refine && ica_group_names_refine(collections, id, NULL, &error))) {
         ica_log(ICA_LOG_WARNING, "collections", "The groups keep their old names: %s", error.text);
     }

@@ -31,7 +31,7 @@ static enum ica_status note_grouping(void *context, const struct ica_grouping_su
     if (search->wanted ? summary->grouping.id == search->wanted : found->n_groupings == 0) {
         found->id = summary->grouping.id;
         found->n_groups = summary->n_groups;
-        found->is_by_event = ica_grouping_is_by_event(summary->grouping.settings);
+        found->scope = ica_grouping_scope(&summary->grouping);
     }
     found->n_groupings++;
     found->last_id = summary->grouping.id;

@@ -18,7 +18,7 @@ enum ica_status ica_number_list_add(struct ica_number_list *list, int64_t number
 struct ica_found_grouping {
     int64_t id; /* 0: there is no such grouping */
     size_t n_groups;
-    bool is_by_event;
+    int64_t scope;      /* ica_grouping_scope() */
     size_t n_groupings; /* of the collection */
     int64_t last_id;    /* of its groupings */
 };

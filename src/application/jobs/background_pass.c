@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "application/collections/update/grouping_shelves.h"
+#include "application/collections/update/grouping_update.h"
 #include "application/collections/update/second_embedding.h"
 #include "base/deadline.h"
 #include "base/log.h"

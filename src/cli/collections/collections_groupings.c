@@ -20,7 +20,8 @@ const char *ica_collection_grouping_name(const struct ica_grouping *grouping)
         ica_grouping_settings_read(grouping->settings, &defaults, &options, NULL)) {
         return grouping->name;
     }
-    return ica_strategy_name(options.clustering.strategy);
+    return ica_grouping_has_categories(&options) ? "categories"
+                                                 : ica_strategy_name(options.clustering.strategy);
 }
 
 /* How many groupings have that name; `*index` gets one of them. Names that users gave count first.

@@ -22,6 +22,7 @@ const struct ica_command_info ica_collections_subcommands[] = {
                  "  image-cluster-ai collections add ~/Pictures --strategy events --language pt\n",
      .options = {{.name = "name", .help = "name of the collection; by default, the folder's name"},
                  {.name = "exclude"},
+                 {.name = "by"}, {.name = "into"},
                  {.name = "strategy", .help = "clustering algorithm; auto needs no tuning, and "
                                               "events groups by date and place"},
                  {.name = "clusters"}, {.name = "granularity"}, {.name = "language"},
@@ -243,8 +244,11 @@ const struct ica_command_info ica_collections_subcommands[] = {
      .examples = "  # Make the groups finer\n"
                  "  image-cluster-ai collections regroup family --granularity 0.3\n"
                  "  # Add a second grouping, by trip and occasion\n"
-                 "  image-cluster-ai collections regroup family --name trips --strategy events\n",
+                 "  image-cluster-ai collections regroup family --name trips --strategy events\n"
+                 "  # Sort into your own categories; photos that you move there become examples\n"
+                 "  image-cluster-ai collections regroup shop --name aisles --into \"hats, shoes\"\n",
      .options = {{.name = "name", .help = "add a grouping with this name"}, {.name = "grouping"},
+                 {.name = "by"}, {.name = "into"},
                  {.name = "strategy", .help = "clustering algorithm; auto needs no tuning, and "
                                               "events groups by date and place"},
                  {.name = "clusters"}, {.name = "granularity"}, {.name = "language"},

@@ -302,14 +302,23 @@ enum ica_status ica_collections_add_verb(const struct ica_collection_command *co
     return status;
 }
 
-/* Events stay events unless another strategy is named: `--granularity 0.25` asks for their days. */
-static void keep_events(struct ica_grouping_options *options)
+/* Events stay events and categories stay categories, unless `wanted` says how to group instead:
+ * `--granularity 0.25` asks for the events' days. */
+static void keep_kind(const char *old, const struct ica_grouping_options *wanted,
+                      char settings[ICA_MAX_GROUPING_SETTINGS + 1])
 {
+    static const char *const names[] = {"strategy", "by", "into"};
+    char value[ICA_MAX_OPTION_LIST];
+    bool keeps = ica_grouping_is_by_event(old) || ica_grouping_is_by_category(old);
     for (size_t i = 0; i < ica_n_grouping_options(); i++) {
-        if (strcmp(ica_grouping_option_at(i)->name, "strategy") == 0 &&
-            !(options->given >> i & 1)) {
-            options->given |= 1U << i;
-            options->clustering.strategy = ICA_STRATEGY_EVENTS;
+        for (size_t k = 0; k < sizeof names / sizeof *names && wanted->given >> i & 1; k++) {
+            keeps &= strcmp(ica_grouping_option_at(i)->name, names[k]) != 0;
+        }
+    }
+    for (size_t k = 0; k < sizeof names / sizeof *names && keeps; k++) {
+        ica_settings_text_get(old, names[k], value, sizeof value);
+        if (*value) {
+            (void)ica_settings_text_add(settings, names[k], value);
         }
     }
 }
@@ -326,11 +335,11 @@ enum ica_status ica_collections_regroup_verb(const struct ica_collection_command
     }
     const char *name = *command->settings->name ? command->settings->name : NULL;
     int64_t grouping = name ? 0 : snapshot->groupings->items[index].id; /* 0: a new one */
-    struct ica_grouping_options wanted = command->settings->grouping;
-    if (!name && ica_grouping_is_by_event(snapshot->groupings->items[index].settings)) {
-        keep_events(&wanted);
+    const struct ica_grouping_options *wanted = &command->settings->grouping;
+    ica_grouping_settings_write(wanted, command->settings->embeddings, options);
+    if (!name) {
+        keep_kind(snapshot->groupings->items[index].settings, wanted, options);
     }
-    ica_grouping_settings_write(&wanted, command->settings->embeddings, options);
     status = command->tools.client->ops->put_grouping(
         command->tools.client, snapshot->collection.id, &grouping, name, options, err);
     if (!status) {

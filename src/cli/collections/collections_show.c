@@ -153,8 +153,10 @@ static void offer_regrouping(const struct ica_collection_command *command,
 {
     struct ica_collection_client *client = command->tools.client;
     char model[ICA_MAX_MODEL_NAME];
-    ica_grouping_settings_model(snapshot->groupings->items[grouping].settings, model);
-    if (grouping == 0 && !*model && !command->settings->quiet &&
+    const char *settings = snapshot->groupings->items[grouping].settings;
+    ica_grouping_settings_model(settings, model);
+    if (grouping == 0 && !ica_grouping_is_by_category(settings) && !*model &&
+        !command->settings->quiet &&
         !client->ops->finished_model(client, snapshot->collection.id, model, NULL) && *model) {
         ica_complain("SigLIP has embedded this collection. For better groups that keep your "
                      "decisions: image-cluster-ai collections regroup %s --embeddings %s",

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "domain/collection/settings_text.h"
 #include "domain/themes/contents.h"
 
 static int compare(int64_t a, int64_t b)
@@ -49,21 +50,51 @@ size_t ica_numbers_sort_unique(int64_t numbers[], size_t n)
     return n_unique;
 }
 
-static bool has_setting(const char *settings, const char *wanted)
+uint64_t ica_stamp_mix(uint64_t hash, uint64_t value)
 {
-    for (const char *at = settings; *at; at += *at == '&') {
-        size_t length = strcspn(at, "&");
-        if (length == strlen(wanted) && strncmp(at, wanted, length) == 0) {
-            return true;
-        }
-        at += length;
-    }
-    return false;
+    return (hash ^ hash >> 32 ^ value) * UINT64_C(0x9E3779B97F4A7C15);
+}
+
+static bool has_setting(const char *settings, const char *name, const char *wanted)
+{
+    char value[ICA_MAX_OPTION_NAME];
+    ica_settings_text_get(settings, name, value, sizeof value);
+    return strcmp(value, wanted) == 0;
 }
 
 bool ica_grouping_is_by_event(const char *settings)
 {
-    return has_setting(settings, "strategy=events");
+    return has_setting(settings, "strategy", "events");
+}
+
+bool ica_grouping_is_by_category(const char *settings)
+{
+    return !has_setting(settings, "into", "") ||
+           !(has_setting(settings, "by", "") || has_setting(settings, "by", "subject"));
+}
+
+int64_t ica_grouping_scope(const struct ica_grouping *grouping)
+{
+    if (!ica_grouping_is_by_category(grouping->settings)) {
+        return ica_grouping_is_by_event(grouping->settings);
+    }
+    char by[ICA_MAX_OPTION_NAME];
+    ica_settings_text_get(grouping->settings, "by", by, sizeof by);
+    uint64_t hash = ica_stamp_mix(0, (uint64_t)grouping->id);
+    for (const char *at = *by ? by : "subject"; *at; at++) {
+        hash = ica_stamp_mix(hash, (unsigned char)*at);
+    }
+    return (int64_t)(hash >> 1 | 2);
+}
+
+const char *ica_grouping_fixed_text(const struct ica_grouping *grouping, int64_t group)
+{
+    const struct ica_group_text wanted = {.group = group};
+    const struct ica_group_text *found = grouping->n_texts == 0
+                                             ? NULL
+                                             : bsearch(&wanted, grouping->texts, grouping->n_texts,
+                                                       sizeof wanted, ica_group_text_compare);
+    return found && found->origin == ICA_TEXT_FIXED ? found->text : NULL;
 }
 
 bool ica_grouping_has_themes(const struct ica_grouping *grouping)
@@ -86,7 +117,7 @@ const char *ica_grouping_other_theme(const struct ica_grouping *grouping)
             return grouping->texts[i].theme;
         }
     }
-    return ica_other_theme(has_setting(grouping->settings, "language=pt")   ? ICA_LANGUAGE_PT
-                           : has_setting(grouping->settings, "language=es") ? ICA_LANGUAGE_ES
-                                                                            : ICA_LANGUAGE_EN);
+    return ica_other_theme(has_setting(grouping->settings, "language", "pt")   ? ICA_LANGUAGE_PT
+                           : has_setting(grouping->settings, "language", "es") ? ICA_LANGUAGE_ES
+                                                                               : ICA_LANGUAGE_EN);
 }

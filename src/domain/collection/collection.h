@@ -37,7 +37,7 @@ struct ica_collection {
     int64_t images_revision;
     int64_t groupings_revision;
     int64_t decisions_revision;
-    int64_t n_text_revisions; /* the last so many revisions changed only the program's texts */
+    int64_t n_text_revisions; /* the last so many revisions conflict with no other change */
     bool has_news; /* images have come or changed since, of which readers were not told yet */
 };
 
@@ -91,10 +91,10 @@ struct ica_map_place {
 
 /* The values are stored. */
 enum ica_text_origin {
-    ICA_TEXT_IMPORTED, /* it is never replaced */
-    ICA_TEXT_QUICK,    /* a describer that looks at pictures may replace it */
-    ICA_TEXT_FINAL,    /* such a describer wrote it */
-    ICA_TEXT_SORTED,   /* final too: the members were chosen for this name */
+    ICA_TEXT_FIXED,  /* imported, or the name of a category; it is never replaced */
+    ICA_TEXT_QUICK,  /* a describer that looks at pictures may replace it */
+    ICA_TEXT_FINAL,  /* such a describer wrote it */
+    ICA_TEXT_SORTED, /* final too: the members were chosen for this name */
 };
 
 /* What the program calls a group. A group can have several texts: the one with the highest
@@ -122,6 +122,10 @@ struct ica_grouping {
     union {
         int64_t captures_stamp; /* events: a hash of the images' dates and positions */
         int64_t n_reviewed;     /* sorted by names: the number of SigLIP embeddings, at least 1 */
+        struct {
+            uint32_t n_reviewed; /* the number of SigLIP embeddings */
+            uint32_t stamp;      /* a hash of the images and the examples */
+        } categories;
     };
     size_t n_assignments;
     const struct ica_assignment *assignments; /* ascending by image; images without one are new */
@@ -131,6 +135,20 @@ struct ica_grouping {
 
 /* Whether its settings have "strategy=events". */
 bool ica_grouping_is_by_event(const char *settings);
+
+/* Whether its settings have `into`, or `by` with anything but the subject. */
+bool ica_grouping_is_by_category(const char *settings);
+
+/* Groupings with the same scope share their decisions about groups. The number is stored: 0 for all
+ * groupings by content, and 1 for all by event. Each grouping by category has a scope of its own,
+ * which changes with `by` but outlasts an edit of the names in `into`. */
+int64_t ica_grouping_scope(const struct ica_grouping *grouping);
+
+/* The text of origin ICA_TEXT_FIXED that a group has; NULL if it has none. */
+const char *ica_grouping_fixed_text(const struct ica_grouping *grouping, int64_t group);
+
+/* Mix a value into a hash, which starts at 0. Such hashes are stored. */
+uint64_t ica_stamp_mix(uint64_t hash, uint64_t value);
 
 /* Whether any of its texts has a theme. */
 bool ica_grouping_has_themes(const struct ica_grouping *grouping);

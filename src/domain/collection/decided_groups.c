@@ -247,6 +247,9 @@ static bool gather(struct fold *fold, const struct ica_decision *decision)
 static struct ica_decided_group *find_meant(struct fold *fold, const struct ica_decision *decision)
 {
     size_t slot = ica_number_find(fold->ids, fold->n_slots, decision->group);
+    if (decision->n_witnesses == 0 && slot != NOWHERE) {
+        return &fold->items[slot];
+    }
     struct majority group = find_majority(fold, decision->witnesses, decision->n_witnesses, slot);
     if (group.slot == NOWHERE || 2 * group.n_there <= group.n_present) {
         return NULL;

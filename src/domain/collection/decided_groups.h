@@ -48,7 +48,8 @@ struct ica_decided_groups {
  *
  * Images are gathered where most of the group's witnesses are now. What is said of a group holds
  * for the one that has more than half of them, unless it is more than twice as large as the group
- * was: that is another one. Images that came later do not count.
+ * was: that is another one. Images that came later do not count. A decision without witnesses
+ * means the group with its id.
  *
  * In a grouping with themes, every group has one: that of its texts, that of most of the images it
  * was founded with, or else "Other photos". Renaming a theme to the name of another merges them.

@@ -6,7 +6,6 @@
 
 #include "base/memory.h"
 #include "base/text.h"
-#include "domain/collection/collection.h"
 
 const struct ica_choice ica_decision_kinds[] = {
     {"gather", ICA_DECISION_GATHER},     {"name", ICA_DECISION_NAME},
@@ -103,9 +102,11 @@ void ica_decisions_clear(struct ica_decisions *decisions)
     *decisions = (struct ica_decisions){0};
 }
 
-bool ica_decisions_for_kind(const struct ica_decision decisions[], size_t n, bool is_by_event,
-                            struct ica_decision out[])
+bool ica_decisions_for_grouping(const struct ica_decision decisions[], size_t n,
+                                const struct ica_grouping *grouping, struct ica_decision out[])
 {
+    int64_t scope = ica_grouping_scope(grouping);
+    bool is_by_category = ica_grouping_is_by_category(grouping->settings);
     int64_t *founded = ica_array_new(n, sizeof *founded);
     bool *is_hidden = ica_array_new(n, sizeof *is_hidden); /* per founded group */
     bool has_memory = founded && is_hidden;
@@ -120,16 +121,20 @@ bool ica_decisions_for_kind(const struct ica_decision decisions[], size_t n, boo
         const struct ica_decision *decision = &decisions[i];
         size_t slot = ica_number_find(founded, n_founded, decision->group);
         if (slot != SIZE_MAX && decision->kind == ICA_DECISION_HIDE && !decision->is_undone &&
-            decision->is_by_event != is_by_event) {
+            decision->scope != scope) {
             is_hidden[slot] = *decision->text != 0;
         }
     }
     for (size_t i = 0; i < n && has_memory; i++) {
         size_t slot = ica_number_find(founded, n_founded, decisions[i].group);
         out[i] = decisions[i];
-        out[i].is_undone |= out[i].is_by_event != is_by_event &&
-                            ica_decision_has_group(out[i].kind) &&
-                            (slot == SIZE_MAX || !is_hidden[slot]);
+        if (out[i].scope != scope) {
+            out[i].is_undone |=
+                ica_decision_has_group(out[i].kind) && (slot == SIZE_MAX || !is_hidden[slot]);
+        } else if (is_by_category && out[i].group >= 0 && slot == SIZE_MAX) {
+            out[i].n_witnesses = 0;
+            out[i].is_undone |= !ica_grouping_fixed_text(grouping, out[i].group);
+        }
     }
     free(founded);
     free(is_hidden);

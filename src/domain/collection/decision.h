@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What users decide about the groups of a collection. A decision holds for all of its groupings of
- * one kind, by content or by event, and for every later one: it names images, not assignments in a
+ * one scope (ica_grouping_scope()), and for every later one: it names images, not assignments in a
  * list, and a group by its id and some of the images that were in it. */
 #ifndef ICA_DOMAIN_COLLECTION_DECISION_H
 #define ICA_DOMAIN_COLLECTION_DECISION_H
@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "base/choice.h"
+#include "domain/collection/collection.h"
 
 #define ICA_MAX_DECISION_TEXT 2000
 #define ICA_MAX_WITNESSES     256
@@ -36,8 +37,8 @@ struct ica_decision {
     int64_t number; /* > 0; later decisions have higher ones */
     enum ica_decision_kind kind;
     bool is_undone;
-    bool is_by_event;         /* it was made in a grouping by events */
     bool is_past;             /* it was undone before another decision, and cannot be redone */
+    int64_t scope;            /* that of the grouping in which it was made */
     int64_t decided_s;        /* since the epoch */
     int64_t group;            /* its id then; ICA_NO_CLUSTER: images are gathered into none */
     int64_t last_image;       /* the highest number of an image then */
@@ -94,12 +95,14 @@ const struct ica_decision *ica_decision_on_copies(const struct ica_decision deci
                                                   size_t n_decisions, const int64_t copies[],
                                                   size_t n_copies);
 
-/* Copy the `n` decisions to `out` for a grouping by events or by content. Those about groups of the
- * other kind count as undone there: merging "cats" and "dogs" must not make one event of all pets.
- * The exception is a group that the user has founded and hidden, which is how photos are put away.
+/* Copy the `n` decisions to `out` as they apply to a grouping. Those about groups of another scope
+ * count as undone there: merging "cats" and "dogs" must not make one event or one colour of all
+ * pets. The exception is a group that the user has founded and hidden, which is how photos are put
+ * away. A category stays the same whichever images it has, so decisions about one lose their
+ * witnesses, and count as undone once the grouping lacks it.
  * `out` borrows their lists and texts. False when out of memory. */
-bool ica_decisions_for_kind(const struct ica_decision decisions[], size_t n, bool is_by_event,
-                            struct ica_decision out[]);
+bool ica_decisions_for_grouping(const struct ica_decision decisions[], size_t n,
+                                const struct ica_grouping *grouping, struct ica_decision out[]);
 
 /* False when out of memory. */
 bool ica_decisions_add(struct ica_decisions *decisions, const struct ica_decision *decision);

@@ -122,7 +122,8 @@ static bool read_body(struct ica_http_request *request, struct body *body)
     return ica_http_members_end(&members);
 }
 
-/* Quick texts now, better ones by a job. The change stands whatever happens here. */
+/* Quick texts now; a job brings better ones and sorts categories again. The change stands whatever
+ * happens here. */
 static void name_changed_groups(const struct ica_http_config *config, const char *id,
                                 const struct ica_group_census *before)
 {

@@ -7,6 +7,7 @@
 #include "adapters/network/remote_collections/remote_json.h"
 #include "base/memory.h"
 #include "support/json/quality_json.h"
+#include "support/json/settings_json.h"
 
 struct remote_reader {
     struct ica_collection_reader base;
@@ -71,9 +72,11 @@ static enum ica_status groupings(struct ica_collection_reader *self, ica_visit_g
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < json_array_size(all) && !status; i++) {
         const json_t *json = json_array_get(all, i);
+        char settings[ICA_MAX_GROUPING_SETTINGS + 1];
+        (void)ica_json_settings_text(json_object_get(json, "settings"), settings);
         const struct ica_grouping grouping = {.id = ica_remote_number(json, "id"),
                                               .name = ica_remote_text(json, "name"),
-                                              .settings = "",
+                                              .settings = settings,
                                               .reason = ica_remote_text(json, "reason"),
                                               .is_due = json_is_true(json_object_get(json, "due"))};
         status = visit(context, &grouping, err);

@@ -393,8 +393,14 @@ static const char themes[] = "ALTER TABLE group_texts ADD theme" TEXT " NOT NULL
 static const char traits[] = "ALTER TABLE images ADD traits bigint NOT NULL DEFAULT 0;"
                              "UPDATE images SET facts_stamp = -1;";
 
+/* Groupings by category have their own decisions: see ica_grouping_scope(). */
+static const char scopes[] =
+    "ALTER TABLE decisions RENAME is_by_event TO scope;"
+    "ALTER TABLE decisions ALTER scope DROP DEFAULT, ALTER scope TYPE bigint USING scope::integer,"
+    "  ALTER scope SET DEFAULT 0;";
+
 const struct ica_postgres_migration ica_postgres_migrations[] = {
     {1, images}, {1, embeddings},      {1, groupings},    {1, assignments}, {1, jobs},
     {1, events}, {1, embedding_queue}, {1, server_state}, {1, access_keys}, {1, vector_indexes},
-    {2, themes}, {3, traits},          {0, NULL},
+    {2, themes}, {3, traits},          {4, scopes},       {0, NULL},
 };

@@ -3,7 +3,7 @@
 #ifndef ICA_ADAPTERS_STORES_POSTGRES_TABLES_H
 #define ICA_ADAPTERS_STORES_POSTGRES_TABLES_H
 
-#define ICA_POSTGRES_FORMAT 3
+#define ICA_POSTGRES_FORMAT 4
 
 /* Notified by each transaction that adds to `events`. */
 #define ICA_POSTGRES_EVENT_CHANNEL "ica_events"

@@ -113,7 +113,7 @@ void ica_event_titles_check(const struct ica_event_titles *titles, struct ica_gr
         struct ica_surveyed_group *group = &survey->groups[g];
         struct ica_cluster event = event_of(titles, group->id);
         struct ica_period period;
-        if (group->members.n > 0 && group->origin != ICA_TEXT_IMPORTED &&
+        if (group->members.n > 0 && group->origin != ICA_TEXT_FIXED &&
             ica_period_find(titles->captures, event.members, event.n_members, &period)) {
             group->is_outdated |=
                 !ica_title_has_period(group->description.text, &period, titles->context.language);

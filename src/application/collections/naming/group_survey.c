@@ -115,7 +115,7 @@ static bool is_as_found(const struct tally *tally)
 static bool text_fits(const struct tally *tally)
 {
     const struct ica_member_sample *described = &tally->text->members;
-    if (tally->text->origin == ICA_TEXT_IMPORTED) {
+    if (tally->text->origin == ICA_TEXT_FIXED) {
         return true;
     }
     if (described->n == 0) {

@@ -78,10 +78,10 @@ static enum ica_status add_rivals(struct batch *batch, struct ica_error *err)
     return status;
 }
 
-/* An imported text stays, and so does the final text of a group that nobody has changed. */
+/* A fixed text stays, and so does the final text of a group that nobody has changed. */
 static bool is_settled(const struct ica_surveyed_group *group)
 {
-    return group->origin == ICA_TEXT_IMPORTED ||
+    return group->origin == ICA_TEXT_FIXED ||
            (group->origin != ICA_TEXT_QUICK && group->is_as_found);
 }
 

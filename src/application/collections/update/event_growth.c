@@ -34,7 +34,7 @@ int64_t ica_captures_stamp(const struct ica_snapshot_images *images)
         };
         for (size_t k = 0; k < sizeof values / sizeof *values && images->items[i].is_embedded;
              k++) {
-            hash = (hash ^ hash >> 32 ^ values[k]) * UINT64_C(0x9E3779B97F4A7C15);
+            hash = ica_stamp_mix(hash, values[k]);
         }
     }
     return (int64_t)(hash >> 1 | 1);

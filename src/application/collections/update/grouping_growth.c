@@ -318,7 +318,12 @@ enum ica_status ica_grouping_put(struct ica_collections *collections,
 {
     struct ica_collection_store *store = ica_collections_config(collections)->store;
     const struct ica_collection *seen = &snapshot->collection;
-    const struct ica_collection_change change = {.grouping = grouping, .next_group = next_group};
+    size_t old = ica_snapshot_find_grouping(snapshot, grouping->id);
+    const struct ica_collection_change change = {
+        .grouping = grouping,
+        .next_group = next_group,
+        .keeps_groups = ica_grouping_is_by_category(grouping->settings) && old != SIZE_MAX &&
+                        !snapshot->groupings->items[old].is_due && next_group == seen->next_group};
     enum ica_status status = ICA_ECONFLICT;
     while (status == ICA_ECONFLICT) {
         struct ica_collection now;

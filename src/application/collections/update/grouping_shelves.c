@@ -13,11 +13,6 @@
 #include "application/collections/update/grouping_growth.h"
 #include "application/runs/run_scores.h"
 
-/* A review is due after SigLIP has seen another quarter of the collection, or at the end of the
- * pass another twentieth. */
-#define REVIEW_PARTS      4
-#define LAST_REVIEW_PARTS 20
-
 /* What is known of a group id. */
 struct group {
     bool has_shelf;
@@ -109,9 +104,10 @@ static void find_corrections(struct shelving *self)
             self->groups[found->group].is_touched = true;
         }
     }
+    int64_t scope = ica_grouping_scope(self->grouping);
     for (size_t d = 0; d < snapshot->decisions->n; d++) {
         const struct ica_decision *decision = &snapshot->decisions->items[d];
-        bool places = ica_decision_has_group(decision->kind) || decision->kind == ICA_DECISION_FITS;
+        bool places = ica_decision_has_group(decision->kind) && decision->scope == scope;
         for (size_t k = 0;
              places && !decision->is_undone && k < decision->n_images + decision->n_witnesses;
              k++) {
@@ -316,59 +312,14 @@ enum ica_status ica_grouping_shelve_new(struct ica_collections *collections,
     return status;
 }
 
-struct review {
-    struct ica_queue_progress progress;
-    bool is_due;
-};
-
-static bool is_due(const struct ica_queue_progress *progress, const struct ica_grouping *grouping)
+enum ica_status ica_grouping_review_shelves(struct ica_collections *collections,
+                                            const struct ica_snapshot *snapshot, size_t grouping,
+                                            size_t n_embedded, const struct ica_monitor *monitor,
+                                            struct ica_error *err)
 {
-    int64_t parts = progress->done == progress->total ? LAST_REVIEW_PARTS : REVIEW_PARTS;
-    return !ica_grouping_is_by_event(grouping->settings) && grouping->n_reviewed > 0 &&
-           !grouping->is_due &&
-           ((int64_t)progress->done - grouping->n_reviewed) * parts >= (int64_t)progress->total;
-}
-
-static enum ica_status note_due(void *context, const struct ica_grouping_summary *summary,
-                                struct ica_error *err)
-{
-    struct review *review = context;
-    (void)err;
-    review->is_due |= is_due(&review->progress, &summary->grouping);
-    return ICA_OK;
-}
-
-enum ica_status ica_groupings_review(struct ica_collections *collections, const char *id,
-                                     const struct ica_monitor *monitor, struct ica_error *err)
-{
-    const struct ica_collections_config *config = ica_collections_config(collections);
-    struct ica_embedding_queue *queue = config->store->queue;
-    struct review review = {0};
-    struct ica_collection_queries *queries = NULL;
-    struct ica_snapshot *snapshot = NULL;
-    if (!ica_model_is_called(&config->background->model, ICA_SIGLIP_MODEL)) {
-        return ICA_OK; /* the vocabulary has no embeddings of SigLIP 2 */
-    }
-    enum ica_status status =
-        queue->ops->progress(queue, &config->background->model, id, &review.progress, err);
-    status = status ? status : ica_collections_query(collections, id, &queries, err);
-    status = status ? status : queries->ops->groupings(queries, note_due, &review, err);
-    ica_collection_queries_close(queries);
-    if (status || !review.is_due) {
-        return status;
-    }
-    status = ica_collections_snapshot(collections, id, &snapshot, err);
-    /* Storing a grouping outdates the snapshot, so any other waits for the next call. */
-    for (size_t g = 0; !status && g < snapshot->groupings->n; g++) {
-        struct shelving self = shelving_of(collections, snapshot, g);
-        if (is_due(&review.progress, self.grouping)) {
-            self.is_review = true;
-            self.out.n_reviewed = (int64_t)review.progress.done;
-            status = read_options(&self, err);
-            status = status ? status : shelve(&self, NULL, monitor, err);
-            break;
-        }
-    }
-    ica_snapshot_release(snapshot);
-    return status;
+    struct shelving self = shelving_of(collections, snapshot, grouping);
+    self.is_review = true;
+    self.out.n_reviewed = (int64_t)n_embedded;
+    enum ica_status status = read_options(&self, err);
+    return status ? status : shelve(&self, NULL, monitor, err);
 }

@@ -15,12 +15,12 @@ enum ica_status ica_grouping_shelve_new(struct ica_collections *collections,
                                         const struct ica_monitor *monitor,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* Review the sorted groupings of a collection, if the background pass has embedded enough of its
- * images since they were last reviewed. An image moves only if its group's name proves wrong, or if
- * it had none and gets one. Groups and images that a user has corrected stay as they are. Fails in
- * the same ways. */
-enum ica_status ica_groupings_review(struct ica_collections *collections, const char *id,
-                                     const struct ica_monitor *monitor,
-                                     struct ica_error *err) ICA_MUST_CHECK;
+/* Review that grouping now that SigLIP has embedded `n_embedded` images. An image moves only if its
+ * group's name proves wrong, or if it had none and gets one. Groups and images that a user has
+ * corrected stay as they are. Fails in the same ways. */
+enum ica_status ica_grouping_review_shelves(struct ica_collections *collections,
+                                            const struct ica_snapshot *snapshot, size_t grouping,
+                                            size_t n_embedded, const struct ica_monitor *monitor,
+                                            struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -6,14 +6,22 @@
 
 #include "application/collections/collection_run.h"
 #include "application/collections/grouping_settings.h"
+#include "application/collections/lookups.h"
+#include "application/collections/update/category_examples.h"
 #include "application/collections/update/event_growth.h"
 #include "application/collections/update/grouping_growth.h"
 #include "application/collections/update/grouping_model.h"
 #include "application/collections/update/grouping_shelves.h"
+#include "base/log.h"
 #include "base/memory.h"
 
 #define FIRST_TRIAL_SIZE 128
 #define LAST_TRIAL_SIZE  1024
+
+/* A review is due after SigLIP has seen another quarter of the collection, or at the end of the
+ * pass another twentieth. */
+#define REVIEW_PARTS      4
+#define LAST_REVIEW_PARTS 20
 
 struct update {
     struct ica_collections *collections;
@@ -25,7 +33,10 @@ struct update {
     bool is_described;           /* by the run that finds the groups */
     enum ica_text_origin origin; /* how the stored group names were made */
     bool is_trial;               /* the groups are stored only if they are sorted by names */
-    bool is_growth;              /* events are found again because the images changed */
+    bool is_growth;              /* events or categories are found again with the same settings */
+    bool is_by_category;
+    size_t n_reviewed; /* images that the background pass has embedded, if this is its review */
+    struct ica_category_examples examples;
     int32_t *labels; /* owned, per row of the run: the cluster, or a group that was kept */
     int64_t *ids;    /* owned, per label */
     struct ica_assignment *assignments; /* owned */
@@ -60,6 +71,22 @@ static void find_old_groups(const struct update *update, const struct ica_collec
     }
 }
 
+/* A category that has lost its images keeps its text and so its id, as do groups that users made.
+ */
+static void keep_other_texts(struct update *update, size_t n_ids)
+{
+    const struct ica_grouping *old = &update->snapshot->groupings->items[update->grouping];
+    for (size_t i = 0; i < old->n_texts; i++) {
+        bool is_found = false;
+        for (size_t c = 0; c < n_ids; c++) {
+            is_found |= update->ids[c] == old->texts[i].group;
+        }
+        if (!is_found) {
+            update->texts[update->out.n_texts++] = old->texts[i];
+        }
+    }
+}
+
 /* Images that a strategy leaves alone are in no group. */
 static void take_result(struct update *update, const struct ica_collection_run *run,
                         const struct ica_result *result)
@@ -85,11 +112,35 @@ static void take_result(struct update *update, const struct ica_collection_run *
                                         .origin = update->origin};
         }
     }
+    if (update->is_by_category && update->is_growth) {
+        keep_other_texts(update, result->clustering.n_clusters);
+    }
     qsort(update->assignments, out->n_assignments, sizeof *update->assignments,
           ica_assignment_compare);
     qsort(update->texts, out->n_texts, sizeof *update->texts, ica_group_text_compare);
     out->assignments = update->assignments;
     out->texts = update->texts;
+}
+
+/* A category keeps the id that its text has had, whichever images it has now. */
+static enum ica_status identify_categories(struct update *update, const struct ica_result *result,
+                                           struct ica_error *err)
+{
+    const struct ica_grouping *old = &update->snapshot->groupings->items[update->grouping];
+    update->ids = ica_array_new(result->clustering.n_clusters, sizeof *update->ids);
+    if (!update->ids) {
+        return ica_error_nomem(err, "a grouping");
+    }
+    for (size_t c = 0; c < result->clustering.n_clusters; c++) {
+        size_t i = 0;
+        while (i < old->n_texts &&
+               (old->texts[i].origin != ICA_TEXT_FIXED ||
+                strcmp(old->texts[i].text, result->descriptions[c].text) != 0)) {
+            i++;
+        }
+        update->ids[c] = i < old->n_texts ? old->texts[i].group : update->next_group++;
+    }
+    return ICA_OK;
 }
 
 /* Which groups continue old ones. */
@@ -103,6 +154,10 @@ static enum ica_status name_groups(struct update *update, const struct ica_colle
     for (size_t i = 0; i < run->n && !status; i++) {
         int32_t cluster = result->clustering.memberships[i].cluster;
         labels[i] = result->clustering.clusters[cluster].unclustered ? ICA_NOISE : cluster;
+    }
+    if (!status && update->is_by_category) {
+        free(old_ids);
+        return identify_categories(update, result, err);
     }
     if (!status) {
         find_old_groups(update, run, old_ids);
@@ -131,6 +186,11 @@ static enum ica_status choose_describer(struct update *update, const struct ica_
     const struct ica_vocabulary *vocabulary = NULL;
     char model[ICA_MAX_MODEL_NAME];
     enum ica_status status = ica_engine_settle_options(engine, options, &describer, err);
+    if (update->is_by_category) {
+        update->is_described = true;
+        update->origin = ICA_TEXT_FIXED;
+        return status;
+    }
     if (!status && engine->vocabulary) {
         status = ica_vocabulary_get(engine->vocabulary, &vocabulary, err);
     }
@@ -158,8 +218,8 @@ static enum ica_status store_result(struct update *update, const struct ica_coll
                                     const struct ica_result *result, struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
+    size_t max_texts = result->clustering.n_clusters + update->out.n_texts;
     update->out.n_assignments = 0;
-    update->out.n_texts = 0;
     update->out.is_due = false;
     update->out.captures_stamp = ica_grouping_is_by_event(update->out.settings)
                                      ? ica_captures_stamp(update->snapshot->images)
@@ -167,9 +227,17 @@ static enum ica_status store_result(struct update *update, const struct ica_coll
     if (update->origin == ICA_TEXT_SORTED) {
         update->out.n_reviewed = run->n_siglip > 0 ? (int64_t)run->n_siglip : 1;
     }
+    if (update->is_by_category) {
+        update->out.categories.n_reviewed =
+            (uint32_t)(update->n_reviewed > 0 ? update->n_reviewed : run->n_siglip);
+        update->out.categories.stamp = update->examples.stamp;
+    }
+    if (run->n > 0 || !update->is_by_category) { /* categories outlast an empty collection */
+        update->out.n_texts = 0;
+    }
     if (run->n > 0) {
         update->assignments = ica_array_new(run->n, sizeof *update->assignments);
-        update->texts = ica_array_new(result->clustering.n_clusters, sizeof *update->texts);
+        update->texts = ica_array_new(max_texts, sizeof *update->texts);
         status = update->assignments && update->texts ? name_groups(update, run, result, err)
                                                       : ica_error_nomem(err, "a grouping");
     }
@@ -180,6 +248,16 @@ static enum ica_status store_result(struct update *update, const struct ica_coll
     return status ? status
                   : ica_grouping_put(update->collections, update->snapshot, &update->out,
                                      update->next_group, err);
+}
+
+/* The run lacks the images that are not embedded, so the examples move up to its rows. */
+static void give_examples(struct update *update, const struct ica_collection_run *run)
+{
+    const char **texts = update->examples.texts;
+    for (size_t row = 0; row < run->n; row++) {
+        texts[row] = texts[run->images[row] - update->snapshot->images->items];
+    }
+    ica_run_set_examples(run->run, texts);
 }
 
 /* Group all that was seen, anew. */
@@ -200,6 +278,9 @@ static enum ica_status regroup(struct update *update, struct ica_error *err)
     }
     if (!status && options.effort != ICA_EFFORT_QUICK) {
         status = ica_collection_run_add_siglip(&run, update->collections, err);
+    }
+    if (!status && update->is_by_category) {
+        give_examples(update, &run);
     }
     update->is_growth = !update->out.is_due && !update->is_trial;
     if (!status && run.n > 0) {
@@ -232,16 +313,45 @@ static bool may_need_themes(const struct update *update)
         has_doubled |= grouping->n_assignments < size && update->snapshot->images->n >= size;
     }
     return has_doubled && update->snapshot->decisions->n == 0 &&
-           (grouping->n_texts == 0 || grouping->texts[0].origin != ICA_TEXT_IMPORTED) &&
+           (grouping->n_texts == 0 || grouping->texts[0].origin != ICA_TEXT_FIXED) &&
            !ica_grouping_settings_read(grouping->settings,
                                        &ica_collections_config(update->collections)->grouping,
                                        &options, NULL) &&
            options.clustering.strategy == ICA_STRATEGY_AUTO && options.themes != ICA_THEMES_OFF;
 }
 
+static enum ica_status sort_into_categories(struct update *update, struct ica_error *err)
+{
+    bool is_due = update->out.is_due;
+    struct ica_error failure = {0};
+    update->is_by_category = true;
+    enum ica_status status =
+        ica_category_examples_find(update->snapshot, update->grouping, &update->examples, err);
+    if (status || (!is_due && update->n_reviewed == 0 &&
+                   update->out.categories.stamp == update->examples.stamp)) {
+        return status;
+    }
+    status = regroup(update, &failure);
+    /* Names that need a model which this process lacks must not hold up the rest of an update. */
+    if (status == ICA_EINVALID && !is_due) {
+        ica_log(ICA_LOG_WARNING, "collections", "Grouping %lld was not sorted again: %s",
+                (long long)update->out.id, failure.text);
+        return ICA_OK;
+    }
+    return status ? ica_error_set(err, status, "%s", failure.text) : ICA_OK;
+}
+
 static enum ica_status bring_up_to_date(struct update *update, struct ica_error *err)
 {
     const struct ica_grouping *grouping = &update->out;
+    if (ica_grouping_is_by_category(grouping->settings)) {
+        return sort_into_categories(update, err);
+    }
+    if (!grouping->is_due && update->n_reviewed > 0 &&
+        !ica_grouping_is_by_event(grouping->settings)) {
+        return ica_grouping_review_shelves(update->collections, update->snapshot, update->grouping,
+                                           update->n_reviewed, update->monitor, err);
+    }
     if (!grouping->is_due && ica_grouping_is_sorted(grouping)) {
         return ica_grouping_shelve_new(update->collections, update->snapshot, update->grouping,
                                        update->monitor, err);
@@ -258,12 +368,11 @@ static enum ica_status bring_up_to_date(struct update *update, struct ica_error 
 }
 
 /* The model was chosen before the snapshot, so settings that changed in between are a conflict. */
-static enum ica_status update_once(struct ica_collections *collections, const char *id,
-                                   int64_t grouping, int64_t groupings_revision,
-                                   const struct ica_monitor *monitor, struct ica_error *err)
+static enum ica_status update_once(struct update update, const char *id, int64_t grouping,
+                                   int64_t groupings_revision, struct ica_error *err)
 {
-    struct update update = {.collections = collections, .monitor = monitor};
-    enum ica_status status = ica_collections_snapshot(collections, id, &update.snapshot, err);
+    enum ica_status status =
+        ica_collections_snapshot(update.collections, id, &update.snapshot, err);
     if (status) {
         return status;
     }
@@ -275,6 +384,7 @@ static enum ica_status update_once(struct ica_collections *collections, const ch
         update.next_group = update.snapshot->collection.next_group;
         status = bring_up_to_date(&update, err);
     }
+    free(update.examples.texts);
     free(update.labels);
     free(update.ids);
     free(update.assignments);
@@ -285,9 +395,9 @@ static enum ica_status update_once(struct ica_collections *collections, const ch
 
 #define MAX_ATTEMPTS 8 /* where users change the collection meanwhile */
 
-enum ica_status ica_grouping_update(struct ica_collections *collections, const char *id,
-                                    int64_t grouping, const struct ica_monitor *monitor,
-                                    struct ica_error *err)
+static enum ica_status update_grouping(struct ica_collections *collections, const char *id,
+                                       int64_t grouping, size_t n_reviewed,
+                                       const struct ica_monitor *monitor, struct ica_error *err)
 {
     struct ica_collection_store *store = ica_collections_config(collections)->store;
     enum ica_status status = ICA_ECONFLICT;
@@ -295,13 +405,89 @@ enum ica_status ica_grouping_update(struct ica_collections *collections, const c
         struct ica_collection before;
         struct ica_collections *with_model = NULL;
         status = ica_collection_read(store, id, &before, err);
-        if (!status) {
+        if (!status &&
+            n_reviewed == 0) { /* a review must not wait for a model to embed all images */
             status = ica_grouping_model_open(&with_model, collections, id, grouping, monitor, err);
         }
         if (!status) {
-            status = update_once(with_model, id, grouping, before.groupings_revision, monitor, err);
+            const struct update update = {.collections = with_model ? with_model : collections,
+                                          .monitor = monitor,
+                                          .n_reviewed = n_reviewed};
+            status = update_once(update, id, grouping, before.groupings_revision, err);
         }
         ica_collections_close(with_model);
     }
     return status;
+}
+
+enum ica_status ica_grouping_update(struct ica_collections *collections, const char *id,
+                                    int64_t grouping, const struct ica_monitor *monitor,
+                                    struct ica_error *err)
+{
+    return update_grouping(collections, id, grouping, 0, monitor, err);
+}
+
+/* ---- Updates outside a job ------------------------------------------------------------------- */
+
+struct selection {
+    const struct ica_queue_progress *progress; /* NULL: select the groupings by category */
+    struct ica_number_list ids;
+};
+
+static bool is_review_due(const struct ica_queue_progress *progress,
+                          const struct ica_grouping *grouping)
+{
+    bool is_by_category = ica_grouping_is_by_category(grouping->settings);
+    int64_t n_reviewed = is_by_category ? grouping->categories.n_reviewed : grouping->n_reviewed;
+    int64_t parts = progress->done == progress->total ? LAST_REVIEW_PARTS : REVIEW_PARTS;
+    return !ica_grouping_is_by_event(grouping->settings) && (is_by_category || n_reviewed > 0) &&
+           ((int64_t)progress->done - n_reviewed) * parts >= (int64_t)progress->total;
+}
+
+static enum ica_status select_grouping(void *context, const struct ica_grouping_summary *summary,
+                                       struct ica_error *err)
+{
+    struct selection *selection = context;
+    const struct ica_grouping *grouping = &summary->grouping;
+    bool is_wanted = selection->progress ? is_review_due(selection->progress, grouping)
+                                         : ica_grouping_is_by_category(grouping->settings);
+    return is_wanted && !grouping->is_due ? ica_number_list_add(&selection->ids, grouping->id, err)
+                                          : ICA_OK;
+}
+
+static enum ica_status update_selected(struct ica_collections *collections, const char *id,
+                                       const struct ica_queue_progress *progress,
+                                       const struct ica_monitor *monitor, struct ica_error *err)
+{
+    struct selection selection = {.progress = progress};
+    struct ica_collection_queries *queries = NULL;
+    enum ica_status status = ica_collections_query(collections, id, &queries, err);
+    status = status ? status : queries->ops->groupings(queries, select_grouping, &selection, err);
+    ica_collection_queries_close(queries);
+    for (size_t i = 0; i < selection.ids.n && !status; i++) {
+        status = update_grouping(collections, id, selection.ids.items[i],
+                                 progress ? progress->done : 0, monitor, err);
+    }
+    free(selection.ids.items);
+    return status;
+}
+
+enum ica_status ica_groupings_follow_examples(struct ica_collections *collections, const char *id,
+                                              struct ica_error *err)
+{
+    return update_selected(collections, id, NULL, NULL, err);
+}
+
+enum ica_status ica_groupings_review(struct ica_collections *collections, const char *id,
+                                     const struct ica_monitor *monitor, struct ica_error *err)
+{
+    const struct ica_collections_config *config = ica_collections_config(collections);
+    struct ica_embedding_queue *queue = config->store->queue;
+    struct ica_queue_progress progress = {0};
+    if (!ica_model_is_called(&config->background->model, ICA_SIGLIP_MODEL)) {
+        return ICA_OK; /* the vocabulary has no embeddings of SigLIP 2 */
+    }
+    enum ica_status status =
+        queue->ops->progress(queue, &config->background->model, id, &progress, err);
+    return status ? status : update_selected(collections, id, &progress, monitor, err);
 }

@@ -6,11 +6,21 @@
 #include "application/collections/collections.h"
 
 /* Group all images anew if the grouping is due; groups that persist keep their ids. Else put new
- * images into the groups that there are, or found new ones; for events see event_growth.h. Nothing
- * is decoded unless the grouping has its own model (grouping_model.h). ICA_ENOTFOUND,
- * ICA_ECANCELLED, ICA_ENOMEM, and what the store fails with. */
+ * images into the groups that there are, or found new ones; see also event_growth.h and
+ * category_examples.h. Nothing is decoded unless the grouping has its own model (grouping_model.h).
+ * ICA_ENOTFOUND, ICA_ECANCELLED, ICA_ENOMEM, and what the store fails with. */
 enum ica_status ica_grouping_update(struct ica_collections *collections, const char *id,
                                     int64_t grouping, const struct ica_monitor *monitor,
                                     struct ica_error *err) ICA_MUST_CHECK;
+
+/* Update only the groupings by category, after a user has moved images. Fails in the same ways. */
+enum ica_status ica_groupings_follow_examples(struct ica_collections *collections, const char *id,
+                                              struct ica_error *err) ICA_MUST_CHECK;
+
+/* Review the groupings that are sorted by names or by category, if the background pass has embedded
+ * enough of the images since their last review. Fails in the same ways. */
+enum ica_status ica_groupings_review(struct ica_collections *collections, const char *id,
+                                     const struct ica_monitor *monitor,
+                                     struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

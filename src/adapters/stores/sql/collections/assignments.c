@@ -143,8 +143,7 @@ static enum ica_status replay_grouping(void *context, const struct ica_grouping 
     size_t n = update->decisions.n;
     struct ica_decision *own = ica_array_new(n, sizeof *own);
     if (!status) {
-        bool is_by_event = ica_grouping_is_by_event(grouping->settings);
-        status = own && ica_decisions_for_kind(update->decisions.items, n, is_by_event, own)
+        status = own && ica_decisions_for_grouping(update->decisions.items, n, grouping, own)
                      ? ica_assignment_rows_decide(&rows, grouping, own, n, &outcome, err)
                      : ica_error_nomem(err, "the groups");
     }
@@ -264,9 +263,9 @@ static enum ica_status apply_decision(struct update *update, int64_t grouping,
     return status;
 }
 
-/* A decision reaches a grouping of the other kind only if it is about a hidden group. */
-static enum ica_status decide_in_other_kind(struct update *update, int64_t grouping,
-                                            struct ica_error *err)
+/* A decision reaches a grouping of another scope only if it is about a hidden group. */
+static enum ica_status decide_in_other_scope(struct update *update, int64_t grouping,
+                                             struct ica_error *err)
 {
     const struct ica_sql sql = {
         "SELECT count(*) FROM decisions WHERE collection = ?1 AND kind = 'hide' AND group_id = ?2",
@@ -287,8 +286,9 @@ static enum ica_status decide_in_grouping(void *context, struct ica_statement *r
 {
     struct update *update = context;
     int64_t grouping = ica_column_int64(row, 0);
-    if (ica_grouping_is_by_event(ica_row_text(row, 2)) != update->decision->is_by_event) {
-        return decide_in_other_kind(update, grouping, err);
+    const struct ica_grouping head = {.id = grouping, .settings = ica_row_text(row, 2)};
+    if (ica_grouping_scope(&head) != update->decision->scope) {
+        return decide_in_other_scope(update, grouping, err);
     }
     /* Only a replay works out themes. */
     bool sets_themes = update->decision->kind == ICA_DECISION_THEME ||

@@ -482,7 +482,7 @@ static enum ica_status visit_decision(void *context, struct ica_statement *row,
         .group_size = (size_t)ica_column_int64(row, 6),
         .text = ica_row_text(row, 9),
         .holds = ica_column_int(row, 10) != 0,
-        .is_by_event = ica_column_int(row, 11) != 0,
+        .scope = ica_column_int64(row, 11),
         .theme = ica_column_string(row, 12),
     };
     int64_t *witnesses = numbers_at(row, 7, &decision.n_witnesses);
@@ -514,7 +514,7 @@ enum ica_status ica_collection_read_decisions(const struct ica_database *databas
     return visit_rows(database,
                       "SELECT number, kind, is_undone, decided, group_id, last_image, group_size,"
                       "  witnesses, images, text, is_undone = 0 AND number NOT IN"
-                      "  (SELECT number FROM void_decisions WHERE collection = ?1), is_by_event,"
+                      "  (SELECT number FROM void_decisions WHERE collection = ?1), scope,"
                       "  theme FROM decisions WHERE collection = ?1 ORDER BY number",
                       id, NULL, visit_decision, &rows, err);
 }

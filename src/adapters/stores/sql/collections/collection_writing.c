@@ -151,7 +151,7 @@ static enum ica_status add_decision(const struct ica_database *database, const c
         status = ica_database_prepare(
             database,
             "INSERT INTO decisions (collection, number, kind, is_undone, decided, group_id,"
-            "  last_image, group_size, witnesses, images, text, is_by_event, theme)"
+            "  last_image, group_size, witnesses, images, text, scope, theme)"
             " VALUES (?1, ?2, ?3, 0, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12)",
             &binder.statement, err);
     }
@@ -169,7 +169,7 @@ static enum ica_status add_decision(const struct ica_database *database, const c
                             sizeof(int64_t));
         ica_binder_blob(&binder, decision->images, decision->n_images * sizeof *decision->images);
         ica_binder_text(&binder, decision->text);
-        ica_binder_bool(&binder, decision->is_by_event);
+        ica_binder_int(&binder, decision->scope);
         ica_binder_text(&binder, decision->theme);
         status = ica_database_execute(database, binder.statement, err);
     }
@@ -242,7 +242,7 @@ static enum ica_status put_head(const struct ica_database *database, const char 
         ica_binder_int(&binder, change->next_image);
         ica_binder_int(&binder, change->next_group);
         ica_binder_bool(&binder, has_images);
-        ica_binder_bool(&binder, change->grouping_texts != NULL);
+        ica_binder_bool(&binder, change->grouping_texts || change->keeps_groups);
         status = ica_database_execute(database, binder.statement, err);
     }
     ica_statement_free(binder.statement);

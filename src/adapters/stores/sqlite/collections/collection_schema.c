@@ -403,7 +403,11 @@ static const struct ica_upgrade upgrades[] = {
     /* Traits, captions and people. ICA_OUTDATED_FACTS makes the next update read them. */
     {.version = 12,
      .sql = "ALTER TABLE images ADD COLUMN traits INTEGER NOT NULL DEFAULT 0;"
-            "UPDATE images SET facts_stamp = -1;",
+            "UPDATE images SET facts_stamp = -1;"},
+
+    /* Groupings by category have their own decisions: see ica_grouping_scope(). */
+    {.version = 13,
+     .sql = "ALTER TABLE decisions RENAME COLUMN is_by_event TO scope;",
      .run = ica_assignments_build}, /* it reads images and groupings in the newest format */
 };
 
@@ -488,8 +492,7 @@ static enum ica_status adapt_to_format_10(const struct ica_database *database,
 {
     static const char format_10_views[] =
         "CREATE TEMP VIEW groupings AS SELECT *, 0 AS captures_stamp FROM main.groupings;"
-        "CREATE TEMP VIEW decisions AS SELECT *, 0 AS is_by_event, NULL AS theme"
-        "  FROM main.decisions;"
+        "CREATE TEMP VIEW decisions AS SELECT *, 0 AS scope, NULL AS theme FROM main.decisions;"
         "DROP VIEW temp.images;" IMAGES_OF_FORMAT_9;
     static const char groups_view[] =
         "CREATE TEMP VIEW groups AS SELECT *, (SELECT ifnull(min(nullif(taken_at, '')), '')"
@@ -503,14 +506,19 @@ static enum ica_status adapt_to_format_10(const struct ica_database *database,
     return status ? status : adapt_to_format_9(database, err);
 }
 
+#define DECISIONS_VIEW(theme)                                                                      \
+    "CREATE TEMP VIEW decisions AS SELECT collection, number, kind, is_undone, decided, group_id," \
+    "  last_image, group_size, witnesses, images, text, is_by_event AS scope, " theme " AS theme"  \
+    "  FROM main.decisions;"
+
 static enum ica_status adapt_to_format_11(const struct ica_database *database,
                                           struct ica_error *err)
 {
     static const char texts_view[] =
         "CREATE TEMP VIEW group_texts AS SELECT *, '' AS theme FROM main.group_texts;";
     static const char format_11_views[] =
-        "CREATE TEMP VIEW groups AS SELECT *, NULL AS theme FROM main.groups;"
-        "CREATE TEMP VIEW decisions AS SELECT *, NULL AS theme FROM main.decisions;";
+        "CREATE TEMP VIEW groups AS SELECT *, NULL AS theme FROM main.groups;" DECISIONS_VIEW(
+            "NULL");
     enum ica_status status = ica_database_run(database, texts_view, err);
     if (status) {
         return status;
@@ -522,11 +530,16 @@ static enum ica_status adapt_to_format_11(const struct ica_database *database,
 
 static enum ica_status adapt(const struct ica_database *database, struct ica_error *err)
 {
-    static const char for_all_formats[] =
-        "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = OFF;" IMAGES_OF_FORMAT_11;
-    enum ica_status status = ica_database_run(database, for_all_formats, err);
-    return status || can_run(database, "SELECT theme FROM main.decisions LIMIT 0")
-               ? status
+    enum ica_status status =
+        ica_database_run(database, "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = OFF;", err);
+    if (!status && !can_run(database, "SELECT traits FROM main.images LIMIT 0")) {
+        status = ica_database_run(database, IMAGES_OF_FORMAT_11, err);
+    }
+    if (status) {
+        return status;
+    }
+    return can_run(database, "SELECT theme FROM main.decisions LIMIT 0")
+               ? ica_database_run(database, DECISIONS_VIEW("theme"), err)
                : adapt_to_format_11(database, err);
 }
 
@@ -537,7 +550,7 @@ const struct ica_schema ica_collection_schema = {
     .settings = settings,
     .upgrades = upgrades,
     .n_upgrades = sizeof upgrades / sizeof *upgrades,
-    .version = 12,
+    .version = 13,
     .adapt = adapt,
     .check_write = ica_job_lease_check,
 };
