@@ -27,15 +27,7 @@ after(async () => {
   photos.remove();
 });
 
-const side = (page, key) => page.getByRole("button", { name: t(key), exact: true, pressed: true });
 const openView = (page, key) => page.locator(".kept-views").getByRole("link", { name: t(key), exact: true }).click();
-
-/** Press one side of the switch, and wait for its groups. */
-async function showBy(client, key) {
-  await client.button(key).click();
-  await side(client.page, key).waitFor();
-  await client.cards.first().waitFor();
-}
 
 /** The trips are whole and titled, and the newest event comes first. */
 async function assertEvents(client) {
@@ -62,9 +54,9 @@ pageTest("a camera roll becomes events, is searched, cleaned up and exported", (
     await context.test("a result switches to events and back, and each side keeps its names", async () => {
       await client.cluster(all.map((name) => join(photos.path, name)));
       await client.rename((await client.groups())[0].key, "Favourites");
-      await showBy(client, "byEvent.event");
+      await client.groupBy(t("groupBy.event"));
       await assertEvents(client);
-      await showBy(client, "byEvent.content");
+      await client.groupBy(t("groupBy.aspect.subject"));
       await client.wall.getByText("Favourites").waitFor();
     });
 
@@ -72,15 +64,15 @@ pageTest("a camera roll becomes events, is searched, cleaned up and exported", (
       await client.button("kept.keepThis").click();
       await client.button("kept.keep").click();
       await page.locator("ic-collection").getByText("Favourites").waitFor();
-      await showBy(client, "byEvent.event");
+      await client.groupBy(t("groupBy.event"));
       await assertEvents(client);
       await assertFits(page, "events");
       await assertAccessible(page, "events");
       await page.reload();
-      await side(page, "byEvent.event").waitFor();
-      await showBy(client, "byEvent.content");
+      await client.waitForGrouping(t("groupBy.event"));
+      await client.groupBy(t("groupBy.aspect.subject"));
       await client.wall.getByText("Favourites").waitFor();
-      await showBy(client, "byEvent.event");
+      await client.groupBy(t("groupBy.event"));
       await assertEvents(client);
     });
 
@@ -163,7 +155,7 @@ pageTest("a camera roll becomes events, is searched, cleaned up and exported", (
       await page.route("**/access", (route) => route.fulfill({ json: { role: "read" } }));
       await page.reload();
       await page.getByText(t("kept.readOnly")).waitFor();
-      await showBy(client, "byEvent.content");
+      await client.groupBy(t("groupBy.aspect.subject"));
       await client.wall.getByText("Favourites").waitFor();
     });
   });

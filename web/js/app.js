@@ -1,6 +1,7 @@
 // The page: choose images, let the server work, show the groups.
 
 import { ApiError, clusterWithPreview, info, session } from "./api/client.js";
+import { criterionOf, withCriterion } from "./collection/criterion.js";
 import { LastResult, photosOf } from "./collection/last-result.js";
 import { startLanguage, t } from "./i18n.js";
 import { ImageStore } from "./images/image-store.js";
@@ -25,11 +26,11 @@ let results = null; // <ic-results>, once there was a result
 
 let images = new ImageStore();
 let shown = null; // {collection, images, how, options, names} of the last result
-let other = null; // the same images by content if `shown` is by event, or the reverse
+const others = new Map(); // earlier results for the same images, by criterion
 let kept = null; // <ic-collection>, once one was opened
 let list = null; // <ic-collections>, once the server was asked
 let canKeep = false; // whether the server keeps collections for this page
-let switchOptions; // set while the work was started by the switch between content and events
+let switchOptions; // set while the work was started by the menu "Group by"
 let abort = null; // set while there is work
 let server = null; // what GET /v1/info says
 
@@ -170,7 +171,8 @@ async function keepResult(view) {
   if (id !== null) {
     shown.names.close();
     sent.clear();
-    shown = other = null; // the collection has it all
+    shown = null; // the collection has it all
+    others.clear();
     if (last.holds(collection)) {
       last.forget();
     }
@@ -269,8 +271,11 @@ async function forgetResult() {
 
 // ---- Working ----
 
-/** @param {Record<string, string>} [otherOptions] in place of the chooser's, for the images of the result shown */
-async function work(otherOptions) {
+/**
+ * @param {Record<string, string>} [otherOptions] in place of the chooser's, for the images of the result shown
+ * @param {boolean} [throwsRefusal] if the server refuses them, return to the result and reject
+ */
+async function work(otherOptions, throwsRefusal = false) {
   const { options: chosen, originals } = chooser.settings;
   const options = otherOptions ?? chosen;
   switchOptions = otherOptions;
@@ -299,18 +304,28 @@ async function work(otherOptions) {
     results ??= new Results();
     last.save(collection, [...images], { options, seconds, isPreview: final !== null });
     names = new ResultNames(collection, images, options);
-    other = otherOptions ? shown : null;
+    if (otherOptions) {
+      others.set(criterionOf(shown.options), shown);
+    } else {
+      others.clear();
+    }
     finish(collection, { seconds, notes }, options, names);
     if (final) {
       names.awaitFinal(final, abort).then((hasCome) => hasCome && last.finish(collection));
     }
   } catch (error) {
+    if (throwsRefusal && error.code === "refused") {
+      progress.stop();
+      leaveWork();
+      throw error;
+    }
     await giveUp(error);
+  } finally {
+    abort = null;
   }
-  abort = null;
 }
 
-/** Back to where the work was started: the chooser, or the result whose switch was pressed. */
+/** Back to where the work was started: the chooser, or the result that was to be grouped differently. */
 function leaveWork() {
   if (switchOptions) {
     showResults();
@@ -348,31 +363,32 @@ async function giveUp(error) {
 
 /** Put the results into the page, from which a kept collection takes them. */
 function drawResults() {
-  const { collection, images: sent, how } = shown;
+  const { collection, images: sent, how, options } = shown;
   progress.after(results);
   results.hidden = false;
   results.addEventListener("restart", restart); // once, however often this is said
   const hasDates = collection.byEvent || collection.answer.images.some(({ taken_at: date }) => date);
-  results.show(collection, sent, { ...how, showBy: hasDates ? showBy : undefined });
+  results.show(collection, sent, { ...how, groupings: { shown: () => options, canAdd: true, hasDates, choose: showBy,
+    existing: () => [...others.values(), { options }].map((one) => one.options) } });
 }
 
-/** Switch between content and events. The first time, the images are sent again. */
-async function showBy(byEvent) {
+/** Group by something else. The first time, the images are sent again. */
+async function showBy(wanted) {
+  const other = others.get(criterionOf(wanted));
   if (!other) {
-    const { language, describer } = shown.options;
     images = chooser.store = shown.images;
-    await work({ strategy: byEvent ? "events" : "auto", ...(language && { language }),
-      ...(describer && { describer }) });
+    await work(withCriterion(shown.options, wanted), true);
     return;
   }
   const [, , { ResultNames }] = await loadResults();
   shown.names.close();
-  [shown, other] = [other, shown];
+  others.set(criterionOf(shown.options), shown);
+  shown = other;
   const { collection, images: sent, options, how: { seconds } } = shown;
   shown.names = new ResultNames(collection, sent, options);
   last.save(collection, [...sent], { options, seconds, isPreview: false });
   drawResults();
-  results.querySelector(".grouping-switch [aria-pressed=true]").focus();
+  results.focusGroupBy();
 }
 
 function finish(collection, how, options, names) {

@@ -119,6 +119,22 @@ export class Client {
     this.answer = JSON.parse(/^event: result\ndata: (.*)$/m.exec(events)[1]);
   }
 
+  /** Pick an entry of the menu "Group by". */
+  async pickGrouping(name) {
+    await this.page.locator(".group-by > button").click();
+    await this.page.locator("#group-by-menu").getByText(name, { exact: true }).click();
+  }
+
+  async waitForGrouping(name) {
+    await this.page.locator(".group-by > button").getByText(name, { exact: true }).waitFor();
+    await this.cards.first().waitFor();
+  }
+
+  async groupBy(name) {
+    await this.pickGrouping(name);
+    await this.waitForGrouping(name);
+  }
+
   /** All groups as {key, title, count}; scrolls, for only those near the screen are in the page. */
   async groups() {
     const found = new Map();

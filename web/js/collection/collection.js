@@ -33,6 +33,8 @@ function touched(before, after) {
 
 /** Sends "change" after every edit. Each image is in exactly one place at all times. */
 export class Collection extends EventTarget {
+  /** Whether the groups are categories, which keep their names whichever images they have. */
+  byCategory = false;
   #answer;
   #cutter;
   #history;
@@ -318,7 +320,8 @@ export class Collection extends EventTarget {
   /** @returns {import("./group.js").Group[]} the groups that need a new description */
   get outdated() {
     const days = (ids) => this.datesOf(this.endsOf(ids)).map((date) => date.slice(0, 10)).join();
-    return this.answer.describer === "none" ? [] : this.clusters.filter((group) => this.#texts.isOutdated(group)
+    const nameable = this.byCategory ? this.clusters.filter(({ description }) => !description) : this.clusters;
+    return this.answer.describer === "none" ? [] : nameable.filter((group) => this.#texts.isOutdated(group)
       || (group.basis !== group.ids && days(group.basis) !== days(group.ids)));
   }
 

@@ -7,10 +7,11 @@ import { ApiError } from "../api/client.js";
 import { sidecarOf } from "../images/companions.js";
 
 /**
- * @typedef {{ids: string[], renamed: boolean, edited?: boolean, title: string}} Shown a group that the reader sees
+ * @typedef {{ids: string[], renamed: boolean, edited?: boolean, title: string, description?: string}} Shown
+ *   a group that the reader sees
  * @typedef {{id: number, name?: string|null, theme?: string|null, members: number[]}} Kept a group of the server
  * @typedef {{clusters: Shown[], unclustered: string[], themeEdits: import("./themes.js").ThemeEdit[],
- *   themeOf: (group: Shown) => string|null}} Result
+ *   themeOf: (group: Shown) => string|null, byCategory?: boolean}} Result
  * @typedef {{group: number|null, images: number[], name: string|null}} Step `images` go into `group`,
  *   null for a new one, which is called `name` then
  */
@@ -44,22 +45,23 @@ function pairs(shown, kept) {
 
 /**
  * What is to be decided so that the kept groups are those shown, under the names that their user gave.
- * @param {{clusters: Shown[], unclustered: string[]}} shown
+ * @param {{clusters: Shown[], unclustered: string[], byCategory?: boolean}} shown
  * @param {Map<string, number>} numbers of the images on the server; others are left out
  * @param {Kept[]} kept
  * @returns {{steps: Step[], alone: number[]}} `alone`: images that are to be in no group
  */
-export function planDecisions({ clusters, unclustered }, numbers, kept) {
+export function planDecisions({ clusters, unclustered, byCategory }, numbers, kept) {
   /** @type {(ids: string[]) => number[]} */
   const numbersOf = (ids) => ids.flatMap((id) => numbers.get(id) ?? []);
   const shown = clusters.map(({ ids }) => numbersOf(ids));
   const partners = pairs(shown, kept);
-  const steps = clusters.map(({ renamed, edited, title }, index) => {
-    const partner = partners.get(index);
+  const steps = clusters.map(({ renamed, edited, title, description }, index) => {
+    const partner = byCategory ? kept.find(({ name }) => name === description || name === title) : partners.get(index);
     const there = new Set(partner?.members);
-    const isMerged = edited && title && title.toLowerCase() !== partner?.name?.toLowerCase(); // "Cats and dogs"
+    const needsName = (edited || byCategory) && title // such as "Cats and dogs" after a merge
+      && title.toLowerCase() !== partner?.name?.toLowerCase();
     return { group: partner?.id ?? null, images: shown[index].filter((image) => !there.has(image)),
-      name: renamed || isMerged ? title : null };
+      name: renamed || needsName ? title : null };
   }).filter(({ group, images, name }) => images.length > 0 || (group !== null && name !== null));
   const grouped = new Set(kept.flatMap(({ members }) => members));
   return { steps, alone: numbersOf(unclustered).filter((image) => grouped.has(image)) };
@@ -134,6 +136,22 @@ async function decideAll(id, shown, numbers) {
 }
 
 /**
+ * The server sorts categories again after each move, so a group may come or go between two decisions.
+ * @type {typeof decideAll}
+ */
+async function decideAllWithRetries(id, shown, numbers) {
+  for (let retries = shown.clusters.length; ; retries--) {
+    try {
+      return await decideAll(id, shown, numbers);
+    } catch (error) {
+      if (retries === 0 || !(error instanceof ApiError) || !["changed", "missing"].includes(error.code)) {
+        throw error;
+      }
+    }
+  }
+}
+
+/**
  * Keep a result: its images are sent, and its groups and names become those of a collection. If that
  * fails or is cancelled, nothing is kept.
  * @param {Result} shown
@@ -168,7 +186,7 @@ export async function keep(shown, images, { name, settings, onProgress, signal }
       await follow((await api.changeGrouping(id, revision, grouping.id,
         { settings: { granularity: "0", ...settings } })).job);
     }
-    await decideAll(id, shown, numbers);
+    await decideAllWithRetries(id, shown, numbers);
     return id;
   } catch (error) {
     await api.forgetCollection(id).catch(() => {});

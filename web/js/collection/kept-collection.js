@@ -4,9 +4,10 @@
 
 import * as api from "../api/collections.js";
 import { ApiError } from "../api/client.js";
+import { criterionOf, isByCategory, withCriterion } from "./criterion.js";
 import { KeptImages } from "./kept-images.js";
 import { readState } from "./kept-reading.js";
-import { actionOf, groupingBy, lastDone, nextToRedo, placesOf } from "./kept-state.js";
+import { actionOf, lastDone, nextToRedo, placesOf } from "./kept-state.js";
 import { listThemes, OTHER_THEME, renameAction, withThemes } from "./themes.js";
 
 /**
@@ -135,9 +136,12 @@ export class KeptCollection extends EventTarget {
     return this.grouping?.settings.strategy === "events";
   }
 
-  /** Its grouping by events or by content, if it has one. @param {boolean} byEvent */
-  groupingBy(byEvent) {
-    return groupingBy(this.#state.collection.groupings, byEvent);
+  get byCategory() {
+    return isByCategory(this.grouping?.settings ?? {});
+  }
+
+  get groupings() {
+    return this.#state.collection.groupings;
   }
 
   /** How far SigLIP is with embedding it; null where the server does not do that. */
@@ -191,9 +195,9 @@ export class KeptCollection extends EventTarget {
     return this.clusters.reduce((sum, { ids }) => sum + ids.length, this.unclustered.length);
   }
 
-  /** Whether images were moved or groups merged. */
+  /** Whether moves or merges have outdated the server's reason. Categories get a new one after each. */
   get rearranged() {
-    return this.#state.decisions.some(({ kind, undone, holds }) => kind === "gather" && !undone && holds);
+    return !this.byCategory && this.#state.decisions.some(({ kind, undone, holds }) => kind === "gather" && !undone && holds);
   }
 
   get edited() {
@@ -393,7 +397,7 @@ export class KeptCollection extends EventTarget {
         typeof then === "function" && then();
         this.dispatchEvent(new CollectionEvent(kind));
         if (REGROUPING.includes(kind)) {
-          this.check().catch(() => {}); // a job may bring better names
+          this.check().catch(() => {}); // a job may bring better names, or sort categories again
         }
       } catch (error) {
         if (error instanceof ApiError && error.code === "changed") {
@@ -419,10 +423,10 @@ export class KeptCollection extends EventTarget {
 
   async #read(grouping = this.grouping.id) {
     const { records, ...state } = await readState(this.id, grouping);
-    const [before, wasByEvent] = [this.grouping.id, this.byEvent];
+    const [before, criterion] = [this.grouping.id, criterionOf(this.grouping.settings)];
     this.images.learn(records);
     this.#take(state);
-    if (this.grouping.id !== before || this.byEvent !== wasByEvent) {
+    if (this.grouping.id !== before || criterionOf(this.grouping.settings) !== criterion) {
       this.dispatchEvent(new Event("grouping"));
     }
   }
@@ -462,17 +466,22 @@ export class KeptCollection extends EventTarget {
 
   // ---- The grouping ----
 
-  /** Show the groups by event or by content; they are made on first use. @param {boolean} byEvent */
-  async showBy(byEvent) {
+  /**
+   * Show the first grouping with that criterion; it is made on first use. Rejects if the server refuses it.
+   * @param {import("./criterion.js").Settings} wanted
+   * @param {boolean} isEdit change the grouping that is shown instead, which keeps its corrections
+   */
+  async showBy(wanted, isEdit) {
     clearTimeout(this.#timer); // the slider's last move was meant for the groups that are left
     this.#level = null;
     try {
       const { id, job } = await this.#inTurn(async () => {
-        const { groupings } = await api.collection(this.id);
-        const { language, describer } = this.grouping.settings;
-        const settings = { strategy: byEvent ? "events" : "auto", ...(language && { language }),
-          ...(describer && { describer }) };
-        return { job: null, ...groupingBy(groupings, byEvent) ?? await api.createGrouping(this.id, { settings }) };
+        const { groupings, revision } = await api.collection(this.id);
+        const { id: shown, settings } = this.grouping;
+        const existing = groupings.find((one) => criterionOf(one.settings) === criterionOf(wanted));
+        return existing ? { id: existing.id, job: null }
+          : isEdit ? api.changeGrouping(this.id, revision, shown, { settings: { ...settings, ...wanted } })
+          : api.createGrouping(this.id, { settings: withCriterion(settings, wanted) });
       });
       if (job) {
         this.job = job;
@@ -481,12 +490,15 @@ export class KeptCollection extends EventTarget {
       await this.#inTurn(() => this.#read(id));
       await (job && this.follow(job));
     } catch (error) {
+      if (error instanceof ApiError && error.code === "refused") {
+        throw error;
+      }
       this.#tell(error);
     }
   }
 
   get levels() {
-    return this.byEvent ? EVENT_GRANULARITIES : GRANULARITIES;
+    return this.byCategory ? [0] : this.byEvent ? EVENT_GRANULARITIES : GRANULARITIES;
   }
 
   get chosenLevelIndex() {

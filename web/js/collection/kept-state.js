@@ -26,14 +26,6 @@ export function readGroup({ id, name, named_by_user: renamed, images, flagged, c
   return Object.freeze({ ...group, hidden, pinned, date: date ?? "", theme: theme ?? null });
 }
 
-/**
- * The first grouping by events, or the first by content.
- * @type {(groupings: import("../api/collections.js").Grouping[], byEvent: boolean) =>
- *   import("../api/collections.js").Grouping|undefined}
- */
-export const groupingBy = (groupings, byEvent) =>
-  groupings.find(({ settings }) => (settings.strategy === "events") === byEvent);
-
 /** The places of all images: the key of their group, or null. */
 /** @type {(groups: KeptGroup[], others: string[]) => Map<string, string|null>} */
 export function placesOf(groups, others) {

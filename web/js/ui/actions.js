@@ -1,7 +1,7 @@
 // What the reader can do with the result, whichever button, key or gesture asks for it.
 
 import { inOrder, oldestFirst } from "../collection/order.js";
-import { cleanThemeName } from "../collection/themes.js";
+import { cleanThemeName, OTHER_THEME } from "../collection/themes.js";
 import { plural, t } from "../i18n.js";
 import { keep, kept } from "../insight/kept.js";
 import { button, element } from "./element.js";
@@ -76,7 +76,9 @@ export class Actions {
   }
 
   #sorted(groups) {
-    return inOrder(groups, this.order, (group) => this.collection.dateOf(group));
+    const sorted = inOrder(groups, this.order, (group) => this.collection.dateOf(group));
+    const isLast = ({ title, pinned }) => !pinned && title === OTHER_THEME[this.collection.language];
+    return this.collection.byCategory ? [...sorted].sort((a, b) => isLast(a) - isLast(b)) : sorted;
   }
 
   /** The key of the words for the images that are in no group; with "Why" it explains them. */

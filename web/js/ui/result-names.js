@@ -3,6 +3,7 @@
 // edited groups, and the offer to install SigLIP.
 
 import { describerOf } from "../api/describe.js";
+import { isByCategory } from "../collection/criterion.js";
 import { keepNamed } from "../collection/namer.js";
 import { t } from "../i18n.js";
 import { WorkBar } from "./collection/work-bar.js";
@@ -25,6 +26,7 @@ export class ResultNames {
     this.#collection = collection;
     this.#isDefault = !options.describer && options.effort !== "quick";
     this.#work.node.classList.add("naming");
+    collection.byCategory = isByCategory(options);
     keepNamed(collection, describerOf(images, options, signal), signal);
     document.addEventListener("siglip", () => this.#isDefault && collection.expireDescriptions(), { signal });
   }

@@ -10,7 +10,7 @@ import { DropTray } from "./drop-tray.js";
 import { button, element } from "./element.js";
 import { ExportMenu } from "./export-menu.js";
 import { GranularitySlider } from "./granularity-slider.js";
-import { groupingSwitch } from "./grouping-switch.js";
+import { GroupBy } from "./group-by.js";
 import { icon } from "./icons.js";
 import { LightBox } from "./light-box.js";
 import { ALL_GROUPS, ALONE, UNUSUAL } from "./route.js";
@@ -35,6 +35,7 @@ export class Results extends HTMLElement {
   #jumps;
   #wallBar;
   #head;
+  #groupBy;
   #themeHead;
   #themeSwitch;
   #order;
@@ -66,7 +67,7 @@ export class Results extends HTMLElement {
    * @param {object} [how]
    * @param {number} [how.seconds] how long it took
    * @param {() => HTMLElement[]} [how.notes] what stands below the sentence
-   * @param {(byEvent: boolean) => unknown} [how.showBy] switches between content and events
+   * @param {import("./group-by.js").Groupings} [how.groupings] what the menu "Group by" offers
    */
   show(collection, images, how = {}) {
     this.#leave();
@@ -82,6 +83,10 @@ export class Results extends HTMLElement {
     this.#actions.route.addEventListener("change", () => this.#go());
     this.addEventListener("click", (event) => this.#clearIfBeside(event), { signal });
     listenForKeys(this.#keys(), signal);
+  }
+
+  focusGroupBy() {
+    this.#groupBy?.focus();
   }
 
   #leave() {
@@ -102,7 +107,7 @@ export class Results extends HTMLElement {
     this.#deselectGroups();
     this.#rebuild();
     if (hadFocus) {
-      this.#head.querySelector("[aria-pressed=true]")?.focus();
+      this.focusGroupBy();
     }
   }
 
@@ -121,8 +126,9 @@ export class Results extends HTMLElement {
     const unused = (collection.answer.warnings ?? []).map(({ option, message }) =>
       element("p", { className: "hint", title: message },
         t("wall.unused", { option: t(`choose.option.${option}.label`) })));
+    this.#groupBy = this.#how.groupings && new GroupBy(this.#how.groupings);
     this.#head = element("header", { className: "results-head" },
-      this.#how.showBy && groupingSwitch(collection.byEvent, this.#how.showBy), this.#title, this.#reason,
+      ...this.#groupBy?.nodes ?? [], this.#title, this.#reason,
       ...unused, ...this.#how.notes?.() ?? []);
     this.#slider = new GranularitySlider(collection);
     this.#wall = new ClusterWall(actions);

@@ -3,6 +3,7 @@
 
 import { info } from "../../api/client.js";
 import { createCollection, MAX_NAME_LENGTH } from "../../api/collections.js";
+import { pick } from "../../collection/criterion.js";
 import { plural, t } from "../../i18n.js";
 import { ClusterOptions } from "../cluster-options.js";
 import { button, element } from "../element.js";
@@ -96,10 +97,10 @@ export async function askSettings({ title, hint, submit }, settings, use) {
  * @returns {Promise<void>}
  */
 export function askOptions(collection) {
-  const { granularity, embeddings, ...settings } = collection.grouping.settings;
+  const { settings } = collection.grouping;
   return askSettings({ title: t("kept.options"), hint: t("kept.optionsWhy"), submit: t("kept.group") }, settings,
-    (chosen) => collection.regroup({ ...chosen, ...(granularity && { granularity }),
-      ...(embeddings && { embeddings }) }));
+    (chosen) => collection.regroup({ ...chosen, ...pick(settings, ["granularity", "embeddings"]),
+      ...(chosen.strategy === "auto" && pick(settings, ["by", "into"])) }));
 }
 
 /**

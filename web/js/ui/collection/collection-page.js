@@ -55,15 +55,19 @@ const REGROUP = "regroup-offer"; // the reader has declined it
 /** @param {KeptCollection} collection */
 function showGroups(collection) {
   const results = new Results();
-  const canSwitch = collection.role !== "read" || collection.groupingBy(!collection.byEvent);
-  results.show(collection, collection.images, { notes: () => [siglipOffer()],
-    showBy: canSwitch ? (byEvent) => collection.showBy(byEvent) : undefined });
+  results.show(collection, collection.images, { notes: () => [siglipOffer()], groupings: {
+    shown: () => collection.grouping.settings,
+    existing: () => collection.groupings.map(({ settings }) => settings),
+    canAdd: collection.role !== "read",
+    hasDates: true,
+    choose: (wanted, isEdit) => collection.showBy(wanted, isEdit),
+  } });
   return results;
 }
 
 /** @param {KeptCollection} collection */
-const canRegroup = ({ background, grouping, role, isBusy }) =>
-  isComplete(background) && !grouping.settings.embeddings && role !== "read" && !isBusy;
+const canRegroup = ({ background, grouping, byCategory, role, isBusy }) =>
+  isComplete(background) && !grouping.settings.embeddings && !byCategory && role !== "read" && !isBusy;
 
 /**
  * Regroup with the same options.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // <ic-comparison>: two groupings of a collection side by side: which group became which, and what moved.
 
+import { criterionName, isByCategory } from "../../collection/criterion.js";
 import { formatNumber, plural, t } from "../../i18n.js";
 import { askSettings } from "../collection/collection-dialogs.js";
 import { CollectionView, titleOf, viewOf } from "../collection/collection-view.js";
@@ -27,7 +28,8 @@ const CAPTION_PX = 44;
 /** What a grouping is called, or how it was made. @type {(grouping: Grouping) => string} */
 function nameOf({ id, name, settings, groups }) {
   const { strategy = "auto", clusters } = settings;
-  const how = [t(`choose.option.strategy.${strategy}`), clusters].filter(Boolean).join(", ");
+  const how = isByCategory(settings) ? criterionName(settings)
+    : [t(`choose.option.strategy.${strategy}`), clusters].filter(Boolean).join(", ");
   return `${id}. ${name || how} (${plural("wall.groupCount", groups)})`;
 }
 

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// What photos are grouped by: their subject, their event, an aspect such as colour, or the user's own
+// categories. It is part of a grouping's settings. Pure.
+
+import { t } from "../i18n.js";
+
+/** @typedef {Record<string, string>} Settings */
+
+/** The settings of these names that have a value. @type {(settings: Settings, names: string[]) => Settings} */
+export const pick = (settings, names) =>
+  Object.fromEntries(names.filter((name) => settings[name]).map((name) => [name, settings[name]]));
+
+/** The items of a list, as the server reads them. */
+const itemsOf = (list = "") => list.split(list.includes("\n") ? "\n" : ",").map((item) => item.trim()).filter(Boolean);
+
+/** Whether the groups are categories with fixed names. @param {Settings} settings */
+export const isByCategory = ({ by, into }) => Boolean(into) || (by || "subject") !== "subject";
+
+/** Equal for settings with the same criterion. @param {Settings} settings */
+export const criterionOf = ({ strategy, by, into }) =>
+  JSON.stringify([strategy === "events", itemsOf(by || "subject"), itemsOf(into)]);
+
+/**
+ * The settings for grouping the same photos by something else.
+ * @type {(settings: Settings, wanted: Settings) => Settings}
+ */
+export const withCriterion = (settings, wanted) =>
+  ({ strategy: "auto", ...pick(settings, ["language", "describer", "effort"]), ...wanted });
+
+/** "Colour", "Subject › Colour" or "hats, shoes". @param {Settings} settings */
+export function criterionName({ strategy, by, into }) {
+  const aspects = itemsOf(by || "subject").filter((aspect) => !into || aspect !== "subject");
+  return strategy === "events" ? t("groupBy.event")
+    : [itemsOf(into).join(", "), ...aspects.map((aspect) => t(`groupBy.aspect.${aspect}`))].filter(Boolean).join(" › ");
+}
