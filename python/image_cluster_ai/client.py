@@ -23,7 +23,7 @@ import numpy.typing as npt
 from .errors import NOT_FOUND, Error, make_error
 from .form import Form
 from .images import Image, split_paths
-from .options import Option
+from .options import Option, as_one_value
 from .result import Result
 from .searching import Hits, hits_of
 from .served_collection import Collection
@@ -198,5 +198,6 @@ class Client:
         for known in sorted(listed, key=lambda one: one.get("role") != "owner"):  # the key's own before shared ones
             if known["name"] == name:
                 return Collection(self, known["id"])
+        settings = {option: as_one_value(option, value) for option, value in settings.items()}
         wanted = {"name": name, "settings": settings, **({"folder": folder} if folder else {})}
         return Collection(self, self.read("POST", "/v1/collections", body=wanted)["id"])

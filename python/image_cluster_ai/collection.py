@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Collections: folders whose groups and corrections are stored."""
 
+import copy
 import html
 import json
 import os
@@ -64,6 +65,20 @@ class Collection(Curation):
     def update(self) -> None:
         """Rescan the folder for new, changed and deleted images."""
         self._run("update")
+
+    def grouping(self, name: int | str) -> "Collection":
+        """The same collection, seen and corrected through the grouping with this name or number."""
+        other = copy.copy(self)
+        other._options = [*self._options, f"--grouping={name}"]
+        return other
+
+    def regroup(self, name: str | None = None, **options: Option) -> "Collection":
+        """Group again with these options, such as `by="colour"` or `into=["hats", "shoes"]`. With a `name`, that adds a
+        grouping beside this one. Returns the collection as seen through the resulting grouping."""
+        # What the collection was created with must not be nested in what is asked for now.
+        self._options = [option for option in self._options if not option.startswith(("--by=", "--into=", "--strategy="))]
+        self._run("regroup", name=name, **options)
+        return self.grouping(json.loads(self._run("groupings", format="json"))["groupings"][-1]["id"]) if name else self
 
     def search(self, query: str, *, limit: int = 20, **options: Option) -> Hits:
         """Search by text, or by the path of one of the collection's images; best match first. Options are `threshold` and,

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Collections on a running server."""
 
+import copy
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
@@ -10,7 +11,7 @@ from .bursts import Burst, bursts_of
 from .curation import Curation, DuplicateSets, Mislabelled, Outlier, Records, Rows
 from .errors import NOT_FOUND, Error, InvalidInputError, make_error
 from .images import Image
-from .options import Option
+from .options import Option, as_one_value
 from .result import Group, Place, Quality, Theme, places_of, quality_of
 from .searching import Hits, hits_of
 
@@ -20,6 +21,7 @@ if TYPE_CHECKING:
 _PAGE = 1000
 _MOST_DOUBTS = 10_000
 _ALL = 1_000_000
+_CRITERION = {"strategy", "by", "into"}  # the options that say what images are grouped by
 
 
 class Collection(Curation):
@@ -28,6 +30,7 @@ class Collection(Curation):
     def __init__(self, client: "Client", id: str) -> None:
         self._client = client
         self._path = f"/v1/collections/{id}"
+        self._grouping = 0  # the first
 
     def _read(self, path: str, **query: object) -> Any:
         return self._client.read("GET", self._path + path, query=query)
@@ -64,14 +67,14 @@ class Collection(Curation):
         names = {number: name for name, number in self.images.items()}
         return [Group(group["id"], group["name"] or "", [names[image] for image in group["members"]], [names[group["cover"]]],
                       group.get("first_taken_at"), group.get("last_taken_at"), group.get("theme"))
-                for group in self._list("groups", members=_ALL)]
+                for group in self._list("groups", grouping=self._grouping, members=_ALL)]
 
     @property
     def themes(self) -> list[Theme]:
         """The groups by theme: the largest theme first, but "Other photos" last. Empty if there are no themes."""
         groups = self.groups
         return [Theme(theme["description"], [group for group in groups if group.theme == theme["description"]])
-                for theme in self._read("/themes")["themes"]]
+                for theme in self._read("/themes", grouping=self._grouping)["themes"]]
 
     @property
     def places(self) -> dict[str, Place]:
@@ -115,6 +118,29 @@ class Collection(Curation):
         """Rescan the folder for new, changed and deleted images."""
         self._finish(self._client.read("POST", f"{self._path}/update"))
 
+    def grouping(self, name: int | str) -> "Collection":
+        """The same collection, seen and corrected through the grouping with this name or number."""
+        for known in self._read("")["groupings"]:
+            if name in (known["id"], known["name"]):
+                other = copy.copy(self)
+                other._grouping = known["id"]
+                return other
+        raise make_error(f'Grouping "{name}" not found.', NOT_FOUND)
+
+    def regroup(self, name: str | None = None, **options: Option) -> "Collection":
+        """Group again with these options, such as `by="colour"` or `into=["hats", "shoes"]`. With a `name`, that adds a
+        grouping beside this one. Returns the collection as seen through the resulting grouping."""
+        settings = {option: as_one_value(option, value) for option, value in options.items() if value is not None}
+        if name:
+            made = self._client.read("POST", f"{self._path}/groupings", body={"name": name, "settings": settings})
+        else:
+            old = next(known for known in self._read("")["groupings"] if self._grouping in (0, known["id"]))
+            if not settings.keys() & _CRITERION:
+                settings.update((option, old["settings"][option]) for option in old["settings"].keys() & _CRITERION)
+            made = self._change(f"/groupings/{old['id']}", {"settings": settings}, "PATCH")
+        self._finish(made["job"])
+        return self.grouping(made["id"])
+
     def relocate(self, folder: str) -> None:
         """Set the folder's new path on the server, and update the collection."""
         self._change("", {"folder": folder}, "PATCH")
@@ -136,16 +162,18 @@ class Collection(Curation):
         progress: dict[str, Any] | None = self._read("").get("background")
         return progress
 
-    def _change(self, path: str, body: dict[str, Any] | None = None, method: str = "POST") -> None:
+    def _change(self, path: str, body: dict[str, Any] | None = None, method: str = "POST") -> Any:
+        if body and path == "/decisions":
+            body = {**body, "grouping": self._grouping}
         with self._client.request("GET", self._path) as response:
             # A proxy that compresses an answer makes its ETag weak or adds a suffix; If-Match needs the original.
             revision = re.sub(r'^W/|-\w+(?="$)', "", response.headers["ETag"])
-        self._client.read(method, self._path + path, body=body, headers={"If-Match": revision})
+        return self._client.read(method, self._path + path, body=body, headers={"If-Match": revision})
 
     def _label(self, group: int | str) -> int:
         if isinstance(group, int):
             return group
-        for known in self._list("groups", members=1):
+        for known in self._list("groups", grouping=self._grouping, members=1):
             if known["name"] == group:
                 return int(known["id"])
         raise make_error(f'Group "{group}" not found.', NOT_FOUND)
@@ -183,7 +211,7 @@ class Collection(Curation):
 
     def outliers(self, limit: int = 20) -> Records[Outlier]:
         return Records(Outlier, ({**image, "path": image["name"], "flags": (image["quality"] or {}).get("flags", [])}
-                                 for image in self._read("/outliers", limit=limit)["images"]))
+                                 for image in self._read("/outliers", grouping=self._grouping, limit=limit)["images"]))
 
     def _distinct_numbers(self, images: tuple[str, ...]) -> list[int]:
         try:

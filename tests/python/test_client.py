@@ -144,6 +144,19 @@ class Served(unittest.TestCase):
                 self.assertCountEqual(themes["Ours"], [first, second])
                 self.assertNotIn("Theirs", themes)
 
+    def test_a_collection_is_sorted_into_categories(self):
+        def names(collection):
+            return {group.description for group in collection.groups} - {"Other photos"}
+
+        with tempfile.TemporaryDirectory() as folder, support.Server("--collections", f"{folder}/served") as server:  # the default model
+            served = client.Client(f"http://127.0.0.1:{server.port}").open_collection("Shop", folder=support.SAMPLES, into=["Candles"])
+            local = ica.open_collection(support.SAMPLES, collections=f"{folder}/local", models_dir=f"{folder}/models", into=["Candles"])
+            for shop in (served, local):
+                aisles = shop.regroup("aisles", into=["Mugs", "Clocks"])
+                aisles.rename("Mugs", "Kitchen")
+                self.assertEqual(names(aisles.regroup(effort="quick")), {"Kitchen", "Clocks"})
+                self.assertEqual((names(shop), names(shop.grouping("aisles"))), ({"Candles"}, {"Kitchen", "Clocks"}))
+
     def test_a_collection_behind_limits_and_a_compressing_proxy(self):
         with tempfile.TemporaryDirectory() as folder:
             keys = f"--keys={folder}/keys.json"
