@@ -83,15 +83,6 @@ static bool has_quick_texts(const struct ica_group_survey *survey)
     return has_one;
 }
 
-static bool has_examined_groups(const struct ica_group_survey *survey)
-{
-    bool has_one = false;
-    for (size_t g = 0; g < survey->n && !has_one; g++) {
-        has_one = survey->groups[g].members.n > 0;
-    }
-    return has_one;
-}
-
 static enum ica_status name_surveyed(struct pass *pass, struct ica_naming *naming,
                                      struct ica_error *err)
 {
@@ -100,8 +91,9 @@ static enum ica_status name_surveyed(struct pass *pass, struct ica_naming *namin
     struct ica_describer *describer = NULL;
     enum ica_status status =
         ica_grouping_settings_read(naming->survey.settings, &config->grouping, options, err);
-    pass->can_refine |= pass->before.n > 0 && ica_grouping_has_categories(options) &&
-                        has_examined_groups(&naming->survey);
+    /* The census cannot tell whether examples have changed: after an undo, they stay where they are
+     * until the grouping is sorted again. */
+    pass->can_refine |= pass->before.n > 0 && ica_grouping_has_categories(options);
     /* Categories have fixed texts. A group that a user adds to them is named by its subject. */
     options->by[0] = options->into[0] = 0;
     if (status || strcmp(options->describer, ICA_NO_DESCRIBER) == 0) {

@@ -8,9 +8,8 @@
 
 /* Describe the groups that have no text or have changed much, with the quick describer. With
  * `before`, which may be NULL, only the groups that an edit has touched since are examined.
- * `*can_refine`, which may be NULL, says whether ica_group_names_refine() has work to do, or the
- * edit has changed a grouping by category, which is then due to be sorted again. Fails
- * like a run and the store. */
+ * `*can_refine`, which may be NULL, says whether ica_group_names_refine() has work to do, or, after
+ * an edit, ica_groupings_follow_examples() may have. Fails like a run and the store. */
 enum ica_status ica_group_names_refresh(struct ica_collections *collections, const char *id,
                                         const struct ica_group_census *before, bool *can_refine,
                                         struct ica_error *err) ICA_MUST_CHECK;
