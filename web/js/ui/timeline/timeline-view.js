@@ -107,7 +107,7 @@ class TimelineParts {
   async #load() {
     const collection = this.#collection;
     const turn = ++this.#loads;
-    const grouping = collection.groupingBy(true)?.id;
+    const grouping = collection.groupings.find(({ settings }) => settings.strategy === "events")?.id;
     const how = { signal: this.#signal };
     try {
       const [{ periods }, events] = await Promise.all([api.timeline(collection.id, { grouping, language }, how),
