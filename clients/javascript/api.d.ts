@@ -321,14 +321,14 @@ export interface components {
             /** @description A folder on the server; only for local clients. */
             folder?: string;
             /**
-             * @description Grouping options, with the field names and defaults of `POST /v1/cluster`. `embeddings` names an installed model whose embeddings are used instead of those of the server's model.
+             * @description Grouping options, with the field names and defaults of `POST /v1/cluster`. `embeddings` names an installed model whose embeddings are used instead of those of the server's model. `into` may also be an array of names.
              * @example {
              *       "strategy": "kmeans",
              *       "clusters": 12
              *     }
              */
             settings?: {
-                [key: string]: string | number | boolean;
+                [key: string]: string | number | boolean | string[];
             };
         };
         NewName: {
@@ -341,14 +341,14 @@ export interface components {
             /** @description The name. */
             name?: string;
             /**
-             * @description Grouping options, with the field names and defaults of `POST /v1/cluster`. `embeddings` names an installed model whose embeddings are used instead of those of the server's model.
+             * @description Grouping options, with the field names and defaults of `POST /v1/cluster`. `embeddings` names an installed model whose embeddings are used instead of those of the server's model. `into` may also be an array of names.
              * @example {
              *       "strategy": "kmeans",
              *       "clusters": 12
              *     }
              */
             settings?: {
-                [key: string]: string | number | boolean;
+                [key: string]: string | number | boolean | string[];
             };
             /** @description Instead of settings: predefined groups, for example from another program. Images not listed are ungrouped. */
             groups?: {
@@ -899,6 +899,16 @@ export interface components {
              * @enum {string}
              */
             themes?: "auto" | "on" | "off";
+            /**
+             * @description What to group by; `subject,colour` nests one aspect in another.
+             * @default subject
+             */
+            by?: string;
+            /**
+             * @description Sort into your own groups, such as `receipts, pets, whiteboards`. Names are separated by commas or by line breaks. On the command line, a value that ends in `.txt` or `.csv` is a file of names.
+             * @default
+             */
+            into?: string;
             /**
              * @description Embedding model from `/v1/models`: a name, or `name@version`. Defaults to the model in `/v1/info`. It must precede the first file, because images are embedded while the upload is still in progress.
              * @example efficientnet-lite2
