@@ -91,6 +91,11 @@ static enum ica_status name_surveyed(struct pass *pass, struct ica_naming *namin
     struct ica_describer *describer = NULL;
     enum ica_status status =
         ica_grouping_settings_read(naming->survey.settings, &config->grouping, options, err);
+    /* The census cannot tell whether examples have changed: after an undo, they stay where they are
+     * until the grouping is sorted again. */
+    pass->can_refine |= pass->before.n > 0 && ica_grouping_has_categories(options);
+    /* Categories have fixed texts. A group that a user adds to them is named by its subject. */
+    options->by[0] = options->into[0] = 0;
     if (status || strcmp(options->describer, ICA_NO_DESCRIBER) == 0) {
         return status;
     }
