@@ -289,7 +289,6 @@ export default {
       setting: "Setting",
       activity: "Activity",
       style: "Style",
-      material: "Material",
       "time-of-day": "Time of day",
     },
     own: "Your own categories …",

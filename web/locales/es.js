@@ -295,7 +295,6 @@ export default {
       setting: "Entorno",
       activity: "Actividad",
       style: "Estilo",
-      material: "Material",
       "time-of-day": "Momento del día",
     },
     own: "Tus propias categorías …",

@@ -296,7 +296,6 @@ export default {
       setting: "Ambiente",
       activity: "Atividade",
       style: "Estilo",
-      material: "Material",
       "time-of-day": "Hora do dia",
     },
     own: "Suas próprias categorias …",
