@@ -134,7 +134,8 @@ def fill_decisions(database: sqlite3.Connection, collection: str, n_groups: int,
         members = array.array("q", range(group * GROUP, (group + 1) * GROUP)).tobytes()
         return collection, number, int(number == n), group, n_groups * GROUP, GROUP, members, f"album {number}"
 
-    database.executemany("INSERT INTO decisions VALUES (?, ?, 'name', ?, 0, ?, ?, ?, ?, x'', ?, 0)",
+    columns = ", ".join(name for _, name, *_ in database.execute("PRAGMA table_info(decisions)").fetchall()[:11])  # later ones have defaults
+    database.executemany(f"INSERT INTO decisions ({columns}) VALUES (?, ?, 'name', ?, 0, ?, ?, ?, ?, x'', ?)",
                          map(decision, range(1, n + 1)))
 
 
@@ -272,6 +273,17 @@ def measure_adding(client: Client, path: str, photos: list[str]) -> None:
     print(f"adding {len(photos)} photos: {total_s - embedding_s:.2f} s beside {embedding_s:.2f} s of embedding")
 
 
+def measure_regrouping(client: Client, path: str) -> None:
+    for settings in ({"by": "setting"}, {"by": "colour"}, {"into": "receipts, pets, whiteboards"}):
+        start_s, before_s = time.monotonic(), client.processor_s()
+        client.ask("POST", path + "/groupings", json.dumps({"settings": settings}).encode(), Content_Type="application/json")
+        while any(grouping["due"] for grouping in client.ask("GET", path)[0]["groupings"]):
+            time.sleep(0.1)
+        print(f"grouping {settings}: {time.monotonic() - start_s:.1f} s, {client.processor_s() - before_s:.1f} s of processor time", flush=True)
+        while any(job["state"] in ("queued", "running") for job in client.ask("GET", "/v1/jobs")[0]["jobs"]):
+            time.sleep(0.1)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
@@ -307,6 +319,7 @@ def main() -> None:
             measure_text(client, path, "without SigLIP")
             if options.photo[1:]:
                 measure_adding(client, path, options.photo[1:])
+            measure_regrouping(client, path)
         if options.siglip:
             measure_text_with_siglip(options.program, folder, path, options.siglip, options.images)
         if options.page:

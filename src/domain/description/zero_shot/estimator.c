@@ -143,16 +143,48 @@ struct block {
     float *vectors[ICA_ESTIMATE_BLOCK];
 };
 
+/* Projecting a block at once reads the weights once, which is several times faster. */
+static void project(const struct ica_estimator *self, const struct block *block,
+                    struct ica_scratch *scratch)
+{
+    const struct ica_weight_rows *projection = self->projection;
+    const float **weights = ica_scratch_array(scratch, self->dim, sizeof *weights);
+    double *products = ica_scratch_array(scratch, block->n * self->dim, sizeof *products);
+    float *units = ica_scratch_array(scratch, block->n, projection->dim * sizeof *units);
+    const float *images[ICA_ESTIMATE_BLOCK] = {0};
+    if (scratch->failed) {
+        return;
+    }
+    for (size_t k = 0; k < self->dim; k++) {
+        weights[k] = projection->weights + k * projection->dim;
+    }
+    for (size_t i = 0; i < block->n; i++) {
+        (void)ica_unit_length(self->first.embeddings[block->rows[i]], projection->dim,
+                              units + i * projection->dim);
+        images[i] = units + i * projection->dim;
+    }
+    ica_dot_block_fast(images, block->n, weights, self->dim, projection->dim, products);
+    for (size_t i = 0; i < block->n; i++) {
+        for (size_t k = 0; k < self->dim; k++) {
+            block->vectors[i][k] = projection->biases[k] + (float)products[i * self->dim + k];
+        }
+    }
+}
+
 static void write_priors(const struct ica_estimator *self, const struct block *block,
                          struct ica_scratch *scratch)
 {
     const struct sample *references = &self->references;
     const double *cosines = compare(&self->first, block->rows, block->n, references, scratch);
+    if (self->projection) {
+        project(self, block, scratch);
+    }
     for (size_t i = 0; i < block->n && !scratch->failed; i++) {
-        float *vector = memset(block->vectors[i], 0, self->dim * sizeof *vector);
         if (self->projection) {
-            ica_weight_rows_apply(self->projection, self->first.embeddings[block->rows[i]], vector);
-            smooth(references, cosines + i * references->n, PRIOR_GAIN, vector, self->dim);
+            smooth(references, cosines + i * references->n, PRIOR_GAIN, block->vectors[i],
+                   self->dim);
+        } else {
+            memset(block->vectors[i], 0, self->dim * sizeof(float));
         }
     }
 }
