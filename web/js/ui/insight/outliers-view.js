@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // <ic-outliers>: images that fit their groups least, each to be moved, ungrouped, kept or excluded.
 
+import { criterionOf } from "../../collection/criterion.js";
 import { plural, t } from "../../i18n.js";
 import { CollectionView, titleOf, viewOf } from "../collection/collection-view.js";
 import { flagsWithScores } from "../../insight/quality.js";
@@ -41,7 +42,8 @@ export class OutliersView extends CollectionView {
 
   /** By content if there is such a grouping: a photo belongs to its event whatever it shows. */
   get #grouping() {
-    return this.whole.groupingBy(false) ?? this.whole.grouping;
+    const { groupings, grouping } = this.whole;
+    return groupings.find(({ settings }) => criterionOf(settings) === criterionOf({})) ?? grouping;
   }
 
   async load() {
