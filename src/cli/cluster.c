@@ -72,6 +72,7 @@ enum ica_status ica_command_cluster(struct ica_program *program,
     }
     if (!status) {
         output.found = &job.feed.found;
+        output.takeout = program->takeout;
         status = ica_output_write(&output, &job.result, job.feed.names, &job.progress, err);
         if (status != ICA_ECANCELLED && !settings->quiet) {
             ica_output_warn(&output, &job.result, job.feed.found.n_repeated);

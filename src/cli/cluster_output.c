@@ -83,6 +83,7 @@ static enum ica_status fill_folders(const struct ica_output *output,
     struct ica_folders folders = ica_folders_wanted(output->settings, progress);
     folders.uploads = output->uploads;
     folders.found = output->found;
+    folders.takeout = output->takeout;
     folders.withheld = output->withheld;
     return *folders.path ? ica_folders_fill(&folders, result, names, err) : ICA_OK;
 }

@@ -20,6 +20,7 @@ struct ica_output {
     const struct ica_report *gallery; /* NULL: none wanted */
     const struct ica_upload *uploads; /* see struct ica_folders; NULL after ica_output_prepare() */
     const struct ica_found_list *found;  /* likewise */
+    ica_takeout_read *takeout;           /* reads the dates of the videos among them */
     struct ica_withheld_images withheld; /* likewise */
     /* Of a collection: the folder that ids are relative to, "" for uploads. NULL: ids are paths. */
     const char *folder;

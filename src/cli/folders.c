@@ -560,7 +560,7 @@ static enum ica_status add_videos(struct filling *filling, const char *const ima
     if (status || videos->n == 0) {
         return status;
     }
-    status = ica_video_files_match(videos, &photos, err);
+    status = ica_video_files_match(videos, &photos, filling->folders->takeout, err);
     /* A video that fits no event may be a hidden one's. */
     filling->n_videos =
         withheld->n_hidden > 0 ? ica_video_files_first(videos, ICA_NO_EVENT) : videos->n;

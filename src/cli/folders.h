@@ -29,6 +29,7 @@ struct ica_folders {
     const struct ica_upload *uploads; /* one for each file, which is the store's; or NULL */
     /* All files among the images, or NULL. Events take their videos from these. */
     const struct ica_found_list *found;
+    ica_takeout_read *takeout;           /* reads the dates of videos; may be NULL */
     struct ica_withheld_images withheld; /* borrowed */
 };
 

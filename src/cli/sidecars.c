@@ -74,19 +74,17 @@ static enum ica_status read_folder(const struct ica_fact_readers *readers,
     return status;
 }
 
-static enum ica_status add_facts(void *context, struct ica_result *result, struct ica_error *err)
+enum ica_status ica_sidecars_read(const struct ica_sidecars *sidecars,
+                                  struct ica_result_image images[], size_t n, struct ica_error *err)
 {
-    const struct ica_sidecars *sidecars = context;
-    size_t n = result->n_images;
     struct photo *photos = ica_array_new(n, sizeof *photos);
     if (!photos) {
         return ica_error_nomem(err, "the list of images");
     }
     for (size_t i = 0; i < n; i++) {
-        const char *path = sidecars->names[result->images[i].source];
+        const char *path = sidecars->names[images[i].source];
         const char *slash = strrchr(path, '/');
-        photos[i] =
-            (struct photo){path, slash ? (size_t)(slash + 1 - path) : 0, &result->images[i]};
+        photos[i] = (struct photo){path, slash ? (size_t)(slash + 1 - path) : 0, &images[i]};
     }
     qsort(photos, n, sizeof *photos, by_folder);
     enum ica_status status = ICA_OK;
@@ -98,6 +96,11 @@ static enum ica_status add_facts(void *context, struct ica_result *result, struc
     }
     free(photos);
     return status;
+}
+
+static enum ica_status add_facts(void *context, struct ica_result *result, struct ica_error *err)
+{
+    return ica_sidecars_read(context, result->images, result->n_images, err);
 }
 
 void ica_sidecars_attach(struct ica_sidecars *sidecars, struct ica_run *run)

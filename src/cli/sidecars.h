@@ -11,6 +11,11 @@ struct ica_sidecars {
     const char *const *names; /* the paths that the run was given */
 };
 
+/* Add to the facts and notes of each image what the files beside names[source] say. ICA_ENOMEM. */
+enum ica_status ica_sidecars_read(const struct ica_sidecars *sidecars,
+                                  struct ica_result_image images[], size_t n,
+                                  struct ica_error *err) ICA_MUST_CHECK;
+
 /* Have the run read the files beside its images (outside_facts.h). `sidecars` is borrowed until the
  * run has finished. */
 void ica_sidecars_attach(struct ica_sidecars *sidecars, struct ica_run *run);

@@ -109,7 +109,8 @@ static struct parts split(const char *path)
 }
 
 /* Look for STEM.JPG.supplemental-metadata(1).json, cut anywhere that Takeout may cut it, or for
- * STEM(1).json. The stem ends at `stem`; the counter is the path from `counter` to its suffix. */
+ * STEM(1).json or STEM.supplemental-metadata(1).json. The stem ends at `stem`; the counter is the
+ * path from `counter` to its suffix. */
 static void find_json(const struct ica_fact_files *index, const struct parts *parts, size_t stem,
                       size_t counter, struct ica_photo_files *out)
 {
@@ -127,6 +128,10 @@ static void find_json(const struct ica_fact_files *index, const struct parts *pa
     }
     if (!out->json) {
         out->json = find(index, whole, stem, stem, end);
+    }
+    if (!out->json) {
+        (void)snprintf(whole + stem, sizeof whole - stem, SUPPLEMENT);
+        out->json = find(index, whole, strlen(whole), stem, end);
     }
 }
 
@@ -149,6 +154,10 @@ struct ica_photo_files ica_fact_files_of(const struct ica_fact_files *index, con
         find_json(index, &parts, parts.suffix, parts.suffix, &literal);
         bool is_better = literal.json && (!found.json || literal.title_bytes == 0);
         found = is_better ? literal : found;
+    }
+    /* Numbered copies of a name that Takeout has cut can share one JSON file. */
+    if (!found.json && parts.counter < parts.suffix && parts.mark - parts.name >= MIN_CUT_BYTES) {
+        find_json(index, &parts, parts.mark, parts.suffix, &found);
     }
     return found;
 }

@@ -510,6 +510,7 @@ static enum ica_status write_result(const struct ica_collection_command *command
     if (!status) {
         output.uploads = sources.uploads;
         output.found = &sources.found;
+        output.takeout = command->program->takeout;
         output.withheld = sources.withheld;
         status = ica_output_write(&output, &made.result, (const char *const *)sources.paths,
                                   &progress, err);

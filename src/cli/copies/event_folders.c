@@ -53,7 +53,9 @@ static void write_name(const struct ica_result *result, const struct event *even
         struct ica_date date = ica_date_of_day(event->period.first_day);
         int minutes = (int)((event->period.start_s - event->period.first_day * ICA_DAY_S) / 60);
         int n = snprintf(prefix, sizeof prefix, "%04d-%02d-%02d", date.year, date.month, date.day);
-        if (with_time) {
+        if (event->period.precision) {
+            prefix[ica_date_length(event->period.precision)] = '\0';
+        } else if (with_time) {
             (void)snprintf(prefix + n, sizeof prefix - (size_t)n, " %02d.%02d", minutes / 60,
                            minutes % 60);
         }
@@ -68,7 +70,8 @@ static void write_name(const struct ica_result *result, const struct event *even
 
 static bool is_same_day(const struct event *a, const struct event *b)
 {
-    return a->has_date && b->has_date && a->period.first_day == b->period.first_day;
+    return a->has_date && b->has_date && !a->period.precision && !b->period.precision &&
+           a->period.first_day == b->period.first_day;
 }
 
 static bool has_real_date(const struct ica_cluster *cluster, const struct ica_capture captures[])
@@ -125,7 +128,8 @@ enum ica_status ica_event_folders_name(const struct ica_result *result,
 
 bool ica_is_event_folder_name(const char *name)
 {
+    size_t length = strspn(name, "0123456789-");
     return strncmp(name, UNDATED, strlen(UNDATED)) == 0 ||
            (strspn(name, "0123456789") == 4 && name[4] == '-' &&
-            strspn(name, "0123456789-") == strlen("2025-07-12"));
+            (length == strlen("2025-07-12") || length == strlen("2025-07")));
 }

@@ -9,13 +9,14 @@
 #include <unistd.h>
 
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "cli/console.h"
 #include "cli/interrupt.h"
+#include "cli/sidecars.h"
 #include "domain/events/calendar.h"
 #include "domain/image/format.h"
 #include "domain/image/local_time.h"
 #include "domain/image/mp4_date.h"
-#include "domain/image/name_date.h"
 
 #define MAX_NAMED 10
 #define COMPANION 0 /* in place of an event, while the list is made */
@@ -88,7 +89,6 @@ static void read_date(const char *path, struct ica_image_info *info)
     }
     if (fstat(fd, &facts) == 0) {
         ica_mp4_take_date(&(struct ica_mp4_file){(uint64_t)facts.st_size, &fd, read_at}, info);
-        ica_photo_take_name_date(info, path);
         if (!*info->taken_at) {
             ica_photo_set_moment(info, ICA_DATE_CHANGED, facts.st_mtime);
         }
@@ -96,19 +96,24 @@ static void read_date(const char *path, struct ica_image_info *info)
     (void)close(fd);
 }
 
-static size_t find_event(const char *path, const struct ica_video_matcher *matcher)
+/* `info` has the date from the name or from Takeout, if there is one. */
+static size_t find_event(const char *path, struct ica_image_info info,
+                         const struct ica_video_matcher *matcher)
 {
-    struct ica_image_info info = {.format = ""};
-    read_date(path, &info);
+    bool is_from_takeout = info.facts.date_kind == ICA_DATE_DIGITIZED;
+    if (!is_from_takeout) {
+        read_date(path, &info);
+    }
     const struct ica_capture capture = ica_capture_of(&info);
-    if (!capture.has_date) {
+    if (!capture.has_date || capture.precision) {
         return ICA_NO_EVENT;
     }
     bool has_offset = *info.facts.utc_offset;
     struct ica_video_time video = {
         .time_s = capture.clock_s,
         .has_time = capture.has_time || has_offset,
-        .is_utc = has_offset && info.facts.date_kind != ICA_DATE_TAKEN,
+        .is_utc = has_offset && capture.offset_s == 0 && info.facts.date_kind != ICA_DATE_TAKEN,
+        .may_be_local = !is_from_takeout && info.facts.date_kind == ICA_DATE_DIGITIZED,
     };
     video.time_s += video.has_time ? 0 : ICA_DAY_S / 2;
     struct tm here;
@@ -119,16 +124,34 @@ static size_t find_event(const char *path, const struct ica_video_matcher *match
 }
 
 enum ica_status ica_video_files_match(struct ica_video_files *videos,
-                                      const struct ica_event_photos *photos, struct ica_error *err)
+                                      const struct ica_event_photos *photos,
+                                      ica_takeout_read *takeout, struct ica_error *err)
 {
+    struct ica_scratch scratch = {0};
+    const char **paths = ica_scratch_array(&scratch, videos->n, sizeof *paths);
+    struct ica_result_image *facts = ica_scratch_array(&scratch, videos->n, sizeof *facts);
+    if (scratch.failed) {
+        ica_scratch_clear(&scratch);
+        return ica_error_nomem(err, "the list of videos");
+    }
+    for (size_t i = 0; i < videos->n; i++) {
+        paths[i] = videos->items[i].path;
+        facts[i].source = i;
+    }
+    const struct ica_sidecars sidecars = {{.takeout = takeout}, paths};
     struct ica_video_matcher matcher;
     enum ica_status status = ica_video_matcher_init(&matcher, photos, err);
+    status = status ? status : ica_sidecars_read(&sidecars, facts, videos->n, err);
     for (size_t i = 0; i < videos->n && !status; i++) {
-        videos->items[i].event = find_event(videos->items[i].path, &matcher);
+        videos->items[i].event = find_event(paths[i], facts[i].info, &matcher);
         if (ica_interrupted()) {
             status = ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
         }
     }
+    for (size_t i = 0; i < videos->n; i++) {
+        free(facts[i].notes);
+    }
+    ica_scratch_clear(&scratch);
     ica_video_matcher_clear(&matcher);
     qsort(videos->items, videos->n, sizeof *videos->items, by_event);
     return status;

@@ -5,6 +5,7 @@
 
 #include "cli/copies/companions.h"
 #include "domain/events/video_events.h"
+#include "ports/takeout.h"
 #include "support/files/walk.h"
 
 /* The images of a collection that are not copied. Their videos are not copied either. */
@@ -34,10 +35,11 @@ void ica_video_files_drop_companions(struct ica_video_files *videos,
                                      const struct ica_companions *companions,
                                      const char *const images[], size_t n_images);
 
-/* Read their dates and give them their events. The date is the one in the file, else that in its
- * name, else its modification time. ICA_ECANCELLED, ICA_ENOMEM. */
+/* Read their dates and give them their events. The date is Takeout's, else the one in the file,
+ * else that in its name, else its modification time. ICA_ECANCELLED, ICA_ENOMEM. */
 enum ica_status ica_video_files_match(struct ica_video_files *videos,
                                       const struct ica_event_photos *photos,
+                                      ica_takeout_read *takeout,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
 /* The index of the first video of `event` or of a later one. */

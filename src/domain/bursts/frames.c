@@ -10,6 +10,7 @@
 #include "domain/bursts/best_shot.h"
 #include "domain/bursts/same_scene.h"
 #include "domain/image/local_time.h"
+#include "domain/image/photo_date.h"
 #include "domain/image/photo_name.h"
 #include "domain/image/same_picture.h"
 #include "domain/vectors/dot.h"
@@ -48,7 +49,8 @@ static const struct rule {
 
 bool ica_frame_clock(const struct ica_image_info *info, int64_t *clock_s)
 {
-    return info->facts.date_kind >= ICA_DATE_DIGITIZED && ica_photo_clock_s(info, clock_s);
+    return info->facts.date_kind >= ICA_DATE_DIGITIZED && !ica_date_precision(info->taken_at) &&
+           ica_photo_clock_s(info, clock_s);
 }
 
 static double distance_of(const struct ica_frame *a, const struct ica_frame *b)

@@ -39,8 +39,9 @@ struct ica_capture ica_capture_of(const struct ica_image_info *info)
         capture.position = (struct ica_position){facts->latitude, facts->longitude};
     }
     capture.has_date = ica_photo_clock_s(info, &capture.clock_s);
-    capture.has_time =
-        capture.has_date && (capture.clock_s % ICA_DAY_S != 0 || !capture.is_secondhand);
+    capture.precision = ica_date_precision(info->taken_at);
+    capture.has_time = capture.has_date && !capture.precision &&
+                       (capture.clock_s % ICA_DAY_S != 0 || !capture.is_secondhand);
     capture.has_offset = capture.has_time && ica_photo_offset_s(info, &capture.offset_s);
     return capture;
 }
@@ -63,13 +64,13 @@ bool ica_capture_has_default_date(const struct ica_capture *capture)
         int64_t days = ica_day_of_time(capture->clock_s) - first_days[i];
         is_default |= days >= 0 && days <= ICA_RESET_DAYS;
     }
-    return capture->has_date && is_default;
+    return capture->has_date && !capture->precision && is_default;
 }
 
 static double flags_of(const struct ica_capture *capture)
 {
     return capture->has_date + 2 * capture->has_time + 4 * capture->has_offset +
-           8 * capture->has_position + 16 * capture->is_secondhand;
+           8 * capture->has_position + 16 * capture->is_secondhand + 32 * capture->precision;
 }
 
 int ica_capture_compare(const struct ica_capture *a, const struct ica_capture *b)

@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "domain/image/image.h"
+#include "domain/image/photo_date.h"
 
 #define ICA_NO_EVENT   SIZE_MAX
 #define ICA_RESET_DAYS 45 /* that a clock may run after a reset before its dates count */
@@ -20,6 +20,7 @@ struct ica_position {
 struct ica_capture {
     bool has_date;
     bool has_time; /* false for a date alone, as in IMG-20250712-WA0001 */
+    enum ica_date_precision precision;
     bool has_offset;
     bool has_position;
     bool is_secondhand; /* a screenshot or a received picture: its date is not that of a shot */

@@ -18,6 +18,7 @@
 #include "domain/clustering/rating.h"
 #include "domain/events/camera_clocks.h"
 #include "domain/events/event_tree.h"
+#include "domain/events/partial_dates.h"
 #include "domain/events/segmentation.h"
 #include "domain/events/undated.h"
 
@@ -33,6 +34,7 @@ static enum ica_status find_events(struct ica_roll *roll, const struct ica_event
     status = status ? status : ica_roll_segment(roll, &homes, err);
     status = status ? status : ica_clustering_look(work.monitor, roll->n, roll->n, err);
     ica_homes_clear(&homes);
+    status = status ? status : ica_roll_place_partial(roll, err);
     return status ? status : ica_roll_place_undated(roll, lookalikes, err);
 }
 
@@ -125,6 +127,7 @@ enum ica_status ica_events_run(const struct ica_events_input *input, struct ica_
     status =
         status ? status : ica_roll_correct_clocks(&roll, &lookalikes, &findings->n_retimed, err);
     if (!status && input->groups) {
+        status = ica_roll_place_partial(&roll, err);
         take_groups(&roll, input);
     } else if (!status) {
         status = find_events(&roll, input, &lookalikes, work, err);

@@ -18,6 +18,9 @@ struct span {
 
 static int reliability_of(const struct ica_capture *capture)
 {
+    if (capture->precision) {
+        return 0;
+    }
     if (ica_capture_has_default_date(capture)) {
         return 1;
     }
@@ -41,6 +44,36 @@ static struct span span_of(const struct ica_capture captures[], const size_t mem
     return span;
 }
 
+int64_t ica_period_last_day(int64_t first_day, enum ica_date_precision precision)
+{
+    if (!precision) {
+        return first_day;
+    }
+    struct ica_date date = ica_date_of_day(first_day);
+    date.month = precision == ICA_PRECISION_YEAR ? 12 : date.month;
+    date.day = ica_days_in_month(date.year, date.month);
+    return ica_day_number(date);
+}
+
+static bool find_partial(const struct ica_capture captures[], const size_t members[], size_t n,
+                         struct ica_period *out)
+{
+    struct ica_period all = {.start_s = INT64_MAX, .end_s = INT64_MIN, .last_day = INT64_MIN};
+    for (size_t i = 0; i < n; i++) {
+        const struct ica_capture *one = &captures[members[i]];
+        if (one->precision) {
+            int64_t last_day = ica_period_last_day(ica_day_of_time(one->clock_s), one->precision);
+            all.start_s = one->clock_s < all.start_s ? one->clock_s : all.start_s;
+            all.end_s = one->clock_s > all.end_s ? one->clock_s : all.end_s;
+            all.first_day = ica_day_of_time(all.start_s);
+            all.last_day = last_day > all.last_day ? last_day : all.last_day;
+            all.precision = one->precision > all.precision ? one->precision : all.precision;
+            *out = all;
+        }
+    }
+    return all.precision != ICA_PRECISION_FULL;
+}
+
 bool ica_period_find(const struct ica_capture captures[], const size_t members[], size_t n,
                      struct ica_period *out)
 {
@@ -48,6 +81,9 @@ bool ica_period_find(const struct ica_capture captures[], const size_t members[]
     for (size_t i = 0; i < n; i++) {
         int reliability = reliability_of(&captures[members[i]]);
         best = reliability > best ? reliability : best;
+    }
+    if (best <= 1 && find_partial(captures, members, n, out)) {
+        return true;
     }
     if (best == 0) {
         return false;
@@ -58,7 +94,7 @@ bool ica_period_find(const struct ica_capture captures[], const size_t members[]
     int64_t first_day = ica_day_of_time(span.from_s);
     int64_t last_day = ica_day_of_time(span.to_s - NIGHT_END_S);
     *out = (struct ica_period){span.from_s, span.to_s, first_day,
-                               last_day > first_day ? last_day : first_day};
+                               last_day > first_day ? last_day : first_day, ICA_PRECISION_FULL};
     return true;
 }
 

@@ -17,6 +17,7 @@ struct ica_period {
     int64_t end_s;     /* that of the last one */
     int64_t first_day; /* day numbers: calendar.h */
     int64_t last_day;  /* a night that ends in the small hours counts for its evening */
+    enum ica_date_precision precision; /* It is partial if all dates are. */
 };
 
 /* The period of captures[members[i]]; false if none has a date. Photos with a position have the
@@ -24,6 +25,9 @@ struct ica_period {
  * reliable date that is more than a month from theirs is ignored. */
 bool ica_period_find(const struct ica_capture captures[], const size_t members[], size_t n,
                      struct ica_period *out);
+
+/* The last day that a date may stand for, given its first. */
+int64_t ica_period_last_day(int64_t first_day, enum ica_date_precision precision);
 
 /* A clock time as "2025-07-12T10:05:00", or in the form of `taken_at`, "2025:07:12 10:05:00". */
 void ica_clock_write(int64_t clock_s, bool is_iso, char text[ICA_TAKEN_AT_SIZE]);

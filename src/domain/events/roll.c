@@ -208,7 +208,7 @@ enum ica_status ica_roll_init(struct ica_roll *roll, const struct ica_capture ca
         int64_t clock_s = ica_capture_time_s(capture);
         roll->shots[i] = (struct ica_shot){.capture = capture,
                                            .row = i,
-                                           .is_dated = capture->has_date,
+                                           .is_dated = capture->has_date && !capture->precision,
                                            .utc_s = clock_s,
                                            .local_s = clock_s,
                                            .event = ICA_NO_EVENT};

@@ -55,7 +55,7 @@ static bool is_mostly_during(const struct ica_title_context *context,
     size_t n = 0;
     for (size_t m = 0; m < event->n_members; m++) {
         const struct ica_capture *capture = &context->captures[event->members[m]];
-        n += capture->has_date && !capture->is_secondhand && is_during(capture->clock_s);
+        n += capture->has_time && !capture->is_secondhand && is_during(capture->clock_s);
     }
     return (double)n >= MIN_DATE_SHARE * (double)event->n_members;
 }
@@ -119,7 +119,7 @@ static bool is_everyday(const struct ica_cluster *event, const struct ica_period
                         const struct ica_venue *venue)
 {
     int64_t days = ica_period_days(period);
-    return days > MAX_FEAST_DAYS && is_within_month(period) &&
+    return !period->precision && days > MAX_FEAST_DAYS && is_within_month(period) &&
            (venue->n_places > 0 ? venue->is_home
                                 : (double)event->n_members <= MAX_EVERYDAY_PACE * (double)days);
 }

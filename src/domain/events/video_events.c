@@ -7,8 +7,9 @@
 #include "domain/events/calendar.h"
 
 #define MAX_GAP_S       (6 * ICA_HOUR_S)
-#define MAX_PAUSE_S     (7 * ICA_DAY_S) /* within an event; longer in one that a user merged */
-#define ZONE_NEIGHBOURS 256             /* photos on each side that are asked for their time zone */
+#define MAX_PAUSE_S     (7 * ICA_DAY_S)     /* within an event; longer in one that a user merged */
+#define UTC_BONUS_S     (30 * ICA_MINUTE_S) /* Most videos are from phones, which do write UTC. */
+#define ZONE_NEIGHBOURS 256 /* photos on each side that are asked for their time zone */
 
 struct ica_dated_photo {
     int64_t clock_s;
@@ -58,13 +59,13 @@ enum ica_status ica_video_matcher_init(struct ica_video_matcher *matcher,
     for (size_t c = 0; c < events->n_clusters; c++) {
         const struct ica_cluster *event = &events->clusters[c];
         for (size_t m = 0; m < event->n_members && !event->unclustered; m++) {
-            if (captures[event->members[m]].has_date) {
+            if (captures[event->members[m]].has_date && !captures[event->members[m]].precision) {
                 matcher->photos[matcher->n++] = photo_of(&captures[event->members[m]], c);
             }
         }
     }
     for (size_t i = 0; i < photos->n_hidden; i++) {
-        if (photos->hidden[i].has_date) {
+        if (photos->hidden[i].has_date && !photos->hidden[i].precision) {
             matcher->photos[matcher->n++] = photo_of(&photos->hidden[i], ICA_NO_EVENT);
         }
     }
@@ -105,20 +106,37 @@ static int32_t offset_at(const struct ica_video_matcher *matcher, struct ica_vid
     return offset_s;
 }
 
-size_t ica_video_event(const struct ica_video_matcher *matcher, struct ica_video_time video)
+/* The nearest photo, or NULL if it is out of reach. */
+static const struct ica_dated_photo *photo_near(const struct ica_video_matcher *matcher,
+                                                int64_t clock_s, bool has_time)
 {
-    int64_t clock_s = video.time_s + (video.is_utc ? offset_at(matcher, video) : 0);
     size_t next = first_not_before(matcher, clock_s);
     const struct ica_dated_photo *before = next > 0 ? &matcher->photos[next - 1] : NULL;
     const struct ica_dated_photo *after = next < matcher->n ? &matcher->photos[next] : NULL;
     int64_t since_s = before ? clock_s - before->clock_s : INT64_MAX;
     int64_t until_s = after ? after->clock_s - clock_s : INT64_MAX;
     const struct ica_dated_photo *nearest = since_s <= until_s ? before : after;
-    int64_t reach_s = video.has_time ? MAX_GAP_S : ICA_DAY_S / 2;
+    int64_t reach_s = has_time ? MAX_GAP_S : ICA_DAY_S / 2;
     if (before && after && before->event == after->event) {
         reach_s = MAX_PAUSE_S;
     }
-    return nearest && (since_s <= reach_s || until_s <= reach_s) ? nearest->event : ICA_NO_EVENT;
+    return since_s <= reach_s || until_s <= reach_s ? nearest : NULL;
+}
+
+size_t ica_video_event(const struct ica_video_matcher *matcher, struct ica_video_time video)
+{
+    int64_t clock_s = video.time_s + (video.is_utc ? offset_at(matcher, video) : 0);
+    const struct ica_dated_photo *photo = photo_near(matcher, clock_s, video.has_time);
+    const struct ica_dated_photo *local =
+        video.may_be_local ? photo_near(matcher, video.time_s, video.has_time) : NULL;
+    if (!photo) {
+        return local ? local->event : ICA_NO_EVENT;
+    }
+    /* A guess must not bring a video of a hidden event to light. */
+    bool is_local =
+        local && photo->event != ICA_NO_EVENT &&
+        llabs(local->clock_s - video.time_s) + UTC_BONUS_S < llabs(photo->clock_s - clock_s);
+    return is_local ? local->event : photo->event;
 }
 
 void ica_video_matcher_clear(struct ica_video_matcher *matcher)

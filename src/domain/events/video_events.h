@@ -10,6 +10,7 @@ struct ica_video_time {
     int64_t time_s; /* since the epoch; noon if only the day is known */
     bool has_time;
     bool is_utc;           /* else it is what a clock showed there */
+    bool may_be_local;     /* Many cameras write local time where the format asks for UTC. */
     int32_t home_offset_s; /* from UTC; used where the photos do not reveal their time zone */
 };
 
@@ -33,7 +34,8 @@ enum ica_status ica_video_matcher_init(struct ica_video_matcher *matcher,
 
 /* The cluster that has photos just before and just after the video, else that of the nearest photo
  * within 6 hours (on the same day, for a video without a time), else ICA_NO_EVENT, as for a hidden
- * event. O(log n). */
+ * event. A time that may be local is read so if that brings it clearly closer to a photo. O(log n).
+ */
 size_t ica_video_event(const struct ica_video_matcher *matcher, struct ica_video_time video);
 
 void ica_video_matcher_clear(struct ica_video_matcher *matcher);

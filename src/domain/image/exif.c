@@ -6,6 +6,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "domain/image/photo_date.h"
 #include "domain/image/tiff_block.h"
 
 #define TAG_ORIENTATION    0x0112
@@ -167,6 +168,9 @@ static void take_texts(const struct span texts[N_TEXTS], struct ica_image_info *
         ica_photo_take_date(info, (enum ica_date_kind)kind, date->bytes, date->size, offset->bytes,
                             offset->size);
     }
+    if (!*info->facts.utc_offset) { /* A camera that records its time zone knows the time. */
+        ica_photo_recognise_placeholder(info);
+    }
     ica_photo_take_camera(&info->facts, texts[MAKE].bytes, texts[MAKE].size, texts[MODEL].bytes,
                           texts[MODEL].size);
     ica_photo_take_lens(&info->facts, texts[LENS].bytes, texts[LENS].size);
@@ -263,5 +267,8 @@ void ica_image_date(const struct ica_image_info *info, char date[ICA_TAKEN_AT_SI
     if (*date) {
         date[4] = date[7] = '-';
         date[10] = 'T';
+        enum ica_date_precision precision = ica_date_precision(date);
+        date[6] = precision == ICA_PRECISION_YEAR ? '1' : date[6];
+        date[9] = precision ? '1' : date[9];
     }
 }

@@ -6,6 +6,8 @@
 #include <string.h>
 #include <time.h>
 
+#include "domain/image/exif.h"
+
 #define UTC         "+00:00"
 #define FIRST_S     INT64_C(-2208988800) /* 1900 */
 #define END_S       INT64_C(7258118400)  /* 2200 */
@@ -25,7 +27,8 @@ static int digits_at(const char *text, size_t from, size_t n)
 
 bool ica_photo_clock_s(const struct ica_image_info *info, int64_t *out)
 {
-    const char *text = info->taken_at;
+    char text[ICA_TAKEN_AT_SIZE];
+    ica_image_date(info, text);
     if (strlen(text) != ICA_TAKEN_AT_SIZE - 1) {
         return false;
     }

@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Dates as cameras and programs write them. */
+#include "domain/image/photo_date.h"
+
 #include <stdio.h>
 #include <string.h>
 
-#include "domain/image/image.h"
+/* Four digits outside this range are unlikely to be the year of a photo. */
+#define FIRST_YEAR 1800
+#define LAST_YEAR  2199
 
 /* A text while it is read. */
 struct cursor {
@@ -106,6 +110,32 @@ static void take_offset(struct cursor *cursor, char out[ICA_UTC_OFFSET_SIZE])
     }
 }
 
+/* XMP omits the unknown parts of a date, and EXIF has zeros or blanks in their place. */
+static bool is_rest_unknown(struct cursor rest)
+{
+    while (skip(&rest, "0 :-T")) {
+    }
+    return rest.at == rest.end || !*rest.at;
+}
+
+static bool take_parts(struct cursor *cursor, unsigned parts[N_PARTS])
+{
+    if (!take_number(cursor, 4, &parts[YEAR])) {
+        return false;
+    }
+    for (int part = MONTH; part <= DAY; part++) {
+        bool has_more = skip(cursor, ":-/.");
+        if (has_more ? cursor->end - cursor->at >= 2 && is_rest_unknown(*cursor)
+                     : cursor->at == cursor->end || !*cursor->at) {
+            return parts[YEAR] >= FIRST_YEAR && parts[YEAR] <= LAST_YEAR && parts[MONTH] <= 12;
+        }
+        if (!has_more || !take_number(cursor, 2, &parts[part])) {
+            return false;
+        }
+    }
+    return take_time(cursor, parts) && exists(parts);
+}
+
 void ica_photo_take_date(struct ica_image_info *info, enum ica_date_kind kind, const char *date,
                          size_t date_bytes, const char *offset, size_t offset_bytes)
 {
@@ -114,12 +144,7 @@ void ica_photo_take_date(struct ica_image_info *info, enum ica_date_kind kind, c
         return;
     }
     struct cursor cursor = {date, date + date_bytes};
-    if (!take_number(&cursor, 4, &parts[YEAR]) || !skip(&cursor, ":-/.") ||
-        !take_number(&cursor, 2, &parts[MONTH]) || !skip(&cursor, ":-/.") ||
-        !take_number(&cursor, 2, &parts[DAY])) {
-        return;
-    }
-    if (!take_time(&cursor, parts) || !exists(parts) || is_epoch(parts, kind)) {
+    if (!take_parts(&cursor, parts) || is_epoch(parts, kind)) {
         return;
     }
     info->facts.date_kind = kind;
@@ -127,8 +152,48 @@ void ica_photo_take_date(struct ica_image_info *info, enum ica_date_kind kind, c
                    parts[YEAR] % 10000, parts[MONTH] % 100, parts[DAY] % 100, parts[HOUR] % 100,
                    parts[MINUTE] % 100, parts[SECOND] % 100);
     take_offset(&cursor, info->facts.utc_offset);
-    if (offset && !*info->facts.utc_offset) {
+    if (offset && parts[DAY] && !*info->facts.utc_offset) {
         struct cursor elsewhere = {offset, offset + offset_bytes};
         take_offset(&elsewhere, info->facts.utc_offset);
+    }
+}
+
+enum ica_date_precision ica_date_precision(const char *taken_at)
+{
+    if (strlen(taken_at) != ICA_TAKEN_AT_SIZE - 1 || strncmp(taken_at + 8, "00", 2) != 0) {
+        return ICA_PRECISION_FULL;
+    }
+    return strncmp(taken_at + 5, "00", 2) == 0 ? ICA_PRECISION_YEAR : ICA_PRECISION_MONTH;
+}
+
+const char *ica_date_precision_name(const char *taken_at)
+{
+    static const char *const names[] = {NULL, "month", "year"};
+    return names[ica_date_precision(taken_at)];
+}
+
+int ica_date_length(enum ica_date_precision precision)
+{
+    static const int lengths[] = {ICA_TAKEN_AT_SIZE - 1, sizeof "1979:06" - 1, sizeof "1979" - 1};
+    return lengths[precision];
+}
+
+bool ica_date_includes(const char *partial, const char *other)
+{
+    enum ica_date_precision precision = ica_date_precision(partial);
+    return precision && strncmp(partial, other, (size_t)ica_date_length(precision)) == 0;
+}
+
+void ica_photo_recognise_placeholder(struct ica_image_info *info)
+{
+    char *date = info->taken_at;
+    /* A camera whose clock was never set writes these, so they say nothing about the year. */
+    bool is_default = strncmp(date, "1980:01", 7) == 0 || strncmp(date, "2000:01", 7) == 0;
+    if (*date && !is_default && strcmp(date + 8, "01 00:00:00") == 0) {
+        date[9] = '0';
+        if (strncmp(date + 5, "01", 2) == 0) {
+            date[6] = '0';
+        }
+        info->facts.utc_offset[0] = '\0';
     }
 }

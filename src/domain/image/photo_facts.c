@@ -8,6 +8,7 @@
 
 #include "base/text.h"
 #include "domain/image/image.h"
+#include "domain/image/photo_date.h"
 #include "domain/image/photo_name.h"
 
 #define EARTH_KM 6371 /* radius */
@@ -168,7 +169,10 @@ void ica_photo_complete(struct ica_image_info *info, const struct ica_image_info
 {
     struct ica_photo_facts *facts = &info->facts;
     const struct ica_photo_facts *others = &more->facts;
-    if (others->date_kind > facts->date_kind) {
+    if (others->date_kind > facts->date_kind ||
+        (others->date_kind == facts->date_kind &&
+         ica_date_includes(info->taken_at, more->taken_at) &&
+         !ica_date_precision(more->taken_at))) {
         facts->date_kind = others->date_kind;
         memcpy(info->taken_at, more->taken_at, sizeof info->taken_at);
         memcpy(facts->utc_offset, others->utc_offset, sizeof facts->utc_offset);

@@ -3,12 +3,23 @@
 
 #include <string.h>
 
+#include "domain/events/period.h"
+
+/* A partial date must lie wholly within the span. The middle day rules out a span such as winter,
+ * which has both ends of a year. */
+static bool covers_date(const struct ica_date_span *span, const struct ica_searched_photo *photo)
+{
+    int64_t first = ica_day_of_time(photo->time_s);
+    int64_t last = ica_period_last_day(first, photo->precision);
+    return ica_date_span_contains(span, first, photo->hemisphere) &&
+           (first == last || (ica_date_span_contains(span, last, photo->hemisphere) &&
+                              ica_date_span_contains(span, (first + last) / 2, photo->hemisphere)));
+}
+
 static bool covers(const struct ica_filter_rule *rule, const struct ica_searched_photo *photo)
 {
     if (rule->kind == ICA_FILTER_DATE) {
-        return photo->time_s != ICA_UNDATED &&
-               ica_date_span_contains(&rule->span, ica_day_of_time(photo->time_s),
-                                      photo->hemisphere);
+        return photo->time_s != ICA_UNDATED && covers_date(&rule->span, photo);
     }
     for (size_t i = 0; i < rule->n_places; i++) {
         for (size_t k = 0; k < ICA_PLACE_LEVELS; k++) {

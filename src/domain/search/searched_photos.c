@@ -6,6 +6,7 @@
 
 #include "base/memory.h"
 #include "domain/image/local_time.h"
+#include "domain/image/photo_date.h"
 #include "domain/places/gazetteer.h"
 
 #define BESIDE_S  3600
@@ -26,7 +27,9 @@ enum ica_status ica_searched_photos_add(struct ica_searched_photos *photos, int6
         .latitude = info->facts.latitude,
         .longitude = info->facts.longitude,
         .has_position = info->facts.has_place,
-        .has_capture_time = is_dated && info->facts.date_kind == ICA_DATE_TAKEN,
+        .has_capture_time = is_dated && info->facts.date_kind == ICA_DATE_TAKEN &&
+                            !ica_date_precision(info->taken_at),
+        .precision = ica_date_precision(info->taken_at),
     };
     photos->n_dated += is_dated;
     photos->n_positioned += info->facts.has_place;

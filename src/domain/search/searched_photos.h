@@ -5,6 +5,7 @@
 
 #include "base/error.h"
 #include "domain/image/image.h"
+#include "domain/image/photo_date.h"
 #include "domain/search/date_span.h"
 
 #define ICA_UNDATED      INT64_MAX
@@ -15,6 +16,7 @@ struct ica_searched_photo {
     int64_t time_s; /* by the camera's clock; or ICA_UNDATED */
     double latitude;
     double longitude;
+    enum ica_date_precision precision;
     bool has_position;
     bool has_capture_time; /* not a date from a file name or a scan */
     /* Set by ica_searched_photos_prepare(): */

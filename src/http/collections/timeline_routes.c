@@ -94,7 +94,8 @@ static enum ica_status end_period(struct timeline *timeline, struct ica_error *e
     }
     json_t *period =
         json_pack("{s:o, s:I, s:o, s:o, s:o}", "date",
-                  *date ? json_stringn(date, (size_t)timeline->wanted->date_length) : json_null(),
+                  *date ? json_stringn(date, strnlen(date, (size_t)timeline->wanted->date_length))
+                        : json_null(),
                   "images", (json_int_t)timeline->n, "group", group_json(timeline), "place_name",
                   place_json(timeline), "members", members);
     timeline->periods = ica_http_json_append(timeline->periods, period);

@@ -10,6 +10,7 @@
 #include <strings.h>
 
 #include "base/text.h"
+#include "domain/image/photo_date.h"
 #include "domain/image/photo_notes.h"
 #include "support/xmp/xmp_visit.h"
 
@@ -109,17 +110,29 @@ static void read_rating(struct findings *found, const char *text, size_t size)
     }
 }
 
+/* A day without a time is taken at its word, unless it is 1 January. */
+static void read_date(struct ica_image_info *info, enum ica_date_kind kind, const char *text,
+                      size_t size)
+{
+    struct ica_image_info said = {0};
+    ica_photo_take_date(&said, kind, text, size, NULL, 0);
+    if (size > strlen("1985-01-01") || strstr(said.taken_at, ":01:01 ")) {
+        ica_photo_recognise_placeholder(&said);
+    }
+    ica_photo_complete(info, &said);
+}
+
 static void on_text(void *context, enum ica_xmp_property property, const char *text, size_t size)
 {
     struct findings *found = context;
     switch (property) {
     case ICA_XMP_DATE_TIME_ORIGINAL:
     case ICA_XMP_DATE_CREATED:
-        ica_photo_take_date(&found->info, ICA_DATE_TAKEN, text, size, NULL, 0);
+        read_date(&found->info, ICA_DATE_TAKEN, text, size);
         break;
     case ICA_XMP_DATE_TIME_DIGITIZED:
     case ICA_XMP_CREATE_DATE:
-        ica_photo_take_date(&found->info, ICA_DATE_DIGITIZED, text, size, NULL, 0);
+        read_date(&found->info, ICA_DATE_DIGITIZED, text, size);
         break;
     case ICA_XMP_LATITUDE:
         found->latitude = read_degrees(text, size, "NS");

@@ -256,7 +256,7 @@ export class KeptCollection extends EventTarget {
   image(id) {
     const record = this.images.get(id).record;
     return !this.#places.has(id) ? null : { id: record?.name ?? id, format: record?.format,
-      taken_at: record?.taken_at, width: record?.width, height: record?.height,
+      taken_at: record?.taken_at, date_precision: record?.date_precision, width: record?.width, height: record?.height,
       camera: record?.camera, place: record?.place, quality: record?.quality,
       nearest: this.#nearest.get(id) ?? null, copies: [], description: "" };
   }

@@ -2,10 +2,12 @@
 // Folder names of events, which sort by date: "2025-07-12 Lisbon". The same rules as the command
 // line's (src/cli/copies/event_folders.h).
 
+import { knownDate } from "../insight/dates.js";
 import { prefixedName, UNCLUSTERED } from "./folder-names.js";
 
 /**
- * @typedef {{taken_at?: string|null, camera?: string|null, latitude?: number, place?: object|null}} Photo
+ * @typedef {{taken_at?: string|null, date_precision?: "month"|"year",
+ *   camera?: string|null, latitude?: number, place?: object|null}} Photo
  * @typedef {{title: string, photos: Photo[]}} Event
  */
 
@@ -19,13 +21,13 @@ const DATE = new RegExp(`(?:(?:^|, )(?=\\d|(?:${MONTHS.join("|")})[ -])[^,]*| )\
 
 /** When an event starts, as ica_period_find() has it: "2025-07-12T10:05"; "" without a date. @type {(photos: Photo[]) => string} */
 function startOf(photos) {
-  const dated = photos.flatMap(({ taken_at: date, camera, latitude, place }) => {
+  const dated = photos.filter((photo) => !photo.date_precision).flatMap(({ taken_at: date, camera, latitude, place }) => {
     const reliability = place || latitude !== undefined ? 2 : Number(Boolean(camera));
     const time = Date.parse(`${reliability ? date : date?.replace("T00:00:00", "T12:00:00")}Z`);
     return Number.isNaN(time) ? [] : [{ time, reliability }];
   }).sort((a, b) => a.time - b.time);
   if (dated.length === 0) {
-    return "";
+    return photos.map(knownDate).filter(Boolean).sort()[0] ?? "";
   }
   const core = dated.reduce((best, one) => (one.reliability > best.reliability ? one : best));
   const { time } = dated.find((one) => one.time >= core.time - MAX_STRAY_MS) ?? core;
@@ -51,7 +53,7 @@ export function eventFolderNames(events, rest) {
   starts.map((start) => start.slice(0, 10)).forEach((day) => perDay.set(day, (perDay.get(day) ?? 0) + 1));
   const names = events.map(({ title }, i) => {
     const [day, time] = starts[i].split("T");
-    const prefix = !day ? UNDATED : perDay.get(day) > 1 ? `${day} ${time.replace(":", ".")}` : day;
+    const prefix = !day ? UNDATED : time && perDay.get(day) > 1 ? `${day} ${time.replace(":", ".")}` : day;
     return prefixedName(prefix, withoutDate(title, day));
   });
   const taken = new Set();

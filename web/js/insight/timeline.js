@@ -55,6 +55,7 @@ export class Timeline {
 
 /** @type {Record<string, Intl.DateTimeFormatOptions>} */
 const STYLES = {
+  year: { year: "numeric" },
   month: { month: "long", year: "numeric" },
   day: { weekday: "short", day: "numeric", month: "short" },
   full: { dateStyle: "long" },
@@ -67,8 +68,9 @@ const formats = new Map();
  * @param {string} date @param {"month"|"day"|"full"} style @param {string} locale
  */
 export function formatPeriod(date, style, locale) {
-  const key = `${locale} ${style}`;
-  const format = formats.get(key) ?? new Intl.DateTimeFormat(locale, { ...STYLES[style], timeZone: "UTC" });
+  const known = ["year", "month", style][date.split("-").length - 1];
+  const key = `${locale} ${known}`;
+  const format = formats.get(key) ?? new Intl.DateTimeFormat(locale, { ...STYLES[known], timeZone: "UTC" });
   formats.set(key, format);
   const time = Date.parse(date);
   const text = Number.isNaN(time) ? date : format.format(time);

@@ -1,6 +1,7 @@
 // What is known of one photo: its file, its group, and where else it might belong.
 
 import { formatNumber, formatSize, language, t } from "../i18n.js";
+import { knownDate } from "../insight/dates.js";
 import { coordinatesOf, filterOfPlace, nameOfPlace } from "../insight/places.js";
 import { flagsWithScores } from "../insight/quality.js";
 import { button, element } from "./element.js";
@@ -9,7 +10,11 @@ import { picture } from "./picture.js";
 
 const percent = (share) => formatNumber(share, { style: "percent", maximumFractionDigits: 0 });
 
-function dateOf({ taken_at: taken }, file) {
+function dateOf(image, file) {
+  if (image.date_precision) {
+    return ["lightbox.taken", knownDate(image)];
+  }
+  const taken = image.taken_at;
   const time = new Date(taken ?? file?.lastModified ?? NaN);
   if (Number.isNaN(time.getTime())) {
     return null;

@@ -2,6 +2,7 @@
 // One image of a collection in full, with what is known about it.
 
 import { formatSize, t } from "../i18n.js";
+import { knownDate } from "../insight/dates.js";
 import { nameOfPlace } from "../insight/places.js";
 import { flagsWithScores } from "../insight/quality.js";
 import { button, element } from "./element.js";
@@ -15,11 +16,11 @@ import { openSheet } from "./sheet.js";
  * @param {{label: string, act: () => void}[]} [actions] the dialog closes when one is taken
  */
 export function showPicture(view, image, actions = []) {
-  const { id, name, width, height, size, taken_at: date, camera, place, tags } = image;
+  const { id, name, width, height, size, camera, place, tags } = image;
   const dialog = openSheet(name, [
     view.photo(image),
     element("p", { className: "hint" }, [`${width} × ${height}`, formatSize(size),
-      date?.replace("T", " "), place && nameOfPlace(place), camera, tags.join(", "),
+      knownDate(image).replace("T", " "), place && nameOfPlace(place), camera, tags.join(", "),
       flagsWithScores(image.quality)].filter(Boolean).join(" · ")),
     element("div", { className: "view-tools" },
       ...actions.map(({ label, act }) => button("button small", label, () => {

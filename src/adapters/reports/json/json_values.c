@@ -10,6 +10,7 @@
 #include "domain/best_copy.h"
 #include "domain/events/period.h"
 #include "domain/image/exif.h"
+#include "domain/image/photo_date.h"
 #include "domain/image/photo_notes.h"
 #include "domain/places/photo_place.h"
 #include "support/json/place_json.h"
@@ -247,6 +248,10 @@ json_t *ica_json_image(const struct ica_result *result, size_t i, bool thumbnail
     json = with_member(json, "tags", tags_of(result, i));
     json = with_member(json, "quality", ica_json_quality(&image->quality));
     json = with_facts(json, image, result->language);
+    const char *precision = ica_date_precision_name(image->info.taken_at);
+    if (precision) {
+        json = with_member(json, "date_precision", json_string(precision));
+    }
     if (image->info.incomplete) {
         json = with_member(json, "note", json_string(ICA_INCOMPLETE_NOTE));
     }

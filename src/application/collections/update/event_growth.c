@@ -26,7 +26,7 @@ int64_t ica_captures_stamp(const struct ica_snapshot_images *images)
         const struct ica_capture capture = ica_capture_of(&images->items[i].info);
         const uint64_t values[] = {
             (uint64_t)images->items[i].number,
-            (uint64_t)capture.clock_s,
+            (uint64_t)capture.clock_s + capture.precision,
             (uint64_t)capture.offset_s,
             (uint64_t)(int64_t)(capture.position.latitude * 1e6),
             (uint64_t)(int64_t)(capture.position.longitude * 1e6),

@@ -83,7 +83,7 @@ static double penalty(const struct ica_name *name, const struct ica_capture *cap
         return is_unsaid ? UNSAID_PENALTY : 0;
     }
     if (condition->kind == ICA_CONDITION_SEASON && capture->has_date &&
-        !ica_capture_has_default_date(capture)) {
+        capture->precision != ICA_PRECISION_YEAR && !ica_capture_has_default_date(capture)) {
         return is_in_season(condition, capture) ? 0 : CONTRADICTED_PENALTY;
     }
     if (condition->kind == ICA_CONDITION_PLACE && capture->has_position) {

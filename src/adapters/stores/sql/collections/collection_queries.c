@@ -9,6 +9,7 @@
 #include "adapters/stores/sql/collections/collection_database.h"
 #include "adapters/stores/sql/collections/image_filter.h"
 #include "base/memory.h"
+#include "domain/image/photo_date.h"
 
 #define MAX_PREFETCHED 256 /* members of each group */
 
@@ -156,6 +157,7 @@ static enum ica_status visit_dated_image(void *context, struct ica_statement *ro
                                     .latitude = ica_column_double(row, 3),
                                     .longitude = ica_column_double(row, 4)};
     ica_collection_iso_date(ica_row_text(row, 1), image.taken_at);
+    image.taken_at[ica_date_length(ica_date_precision(ica_row_text(row, 1)))] = '\0';
     return visit->dated_image(visit->context, &image, err);
 }
 

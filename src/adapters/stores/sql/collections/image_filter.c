@@ -58,7 +58,11 @@ static enum ica_status append_conditions(struct ica_buffer *sql, enum ica_sql_di
          "position(', ' || ?13 || ',' IN ', ' || tags || ',') > 0"},
         {filter->folder != NULL && strlen(filter->folder) > (*filter->folder == '/'),
          "substr(path, 1, length(?15)) = ?15 AND substr(path, length(?15) + 1, 1) = ?16", NULL},
-        {filter->taken_from != NULL, "taken_at <> '' AND taken_at >= ?17", NULL},
+        /* A partial date counts as the first day of its period. */
+        {filter->taken_from != NULL,
+         "taken_at <> '' AND replace(substr(taken_at, 1, 10), ':00', ':01') || substr(taken_at, "
+         "11) >= ?17",
+         NULL},
         {filter->taken_to != NULL, "taken_at <> '' AND substr(taken_at, 1, length(?18)) <= ?18",
          NULL},
         {filter->near || filter->place, "latitude IS NOT NULL", NULL},
