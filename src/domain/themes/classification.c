@@ -25,11 +25,12 @@
 #define MEAN_REMOVED   0.75
 #define CENTRE_PRIOR   50 /* the centre of a small set is its subject, so it is shrunk to zero */
 /* A category's bar is BAR_SLOPE times the mean of its N_BEST highest logits, less BAR_SLACK. */
-#define N_BEST         3
-#define BAR_SLOPE      0.5
-#define BAR_SLACK      0.5
-#define LOWEST_BAR     2.0
-#define SUPPORT_WEIGHT 5.0
+#define N_BEST          3
+#define BAR_SLOPE       0.5
+#define BAR_SLACK       0.5
+#define LOWEST_BAR      2.0
+#define SUPPORT_WEIGHT  6.0
+#define NEUTRAL_SUPPORT 0.06
 /* All bars follow the log of the share of other photos, between these shares. */
 #define OTHER_PRIOR 2.0
 #define FEW_OTHERS  0.05
@@ -279,8 +280,8 @@ static size_t highest(const double values[], size_t n)
     return best;
 }
 
-/* The share of an image's best names that the category covers. It lowers the bar, because a broad
- * word such as "people" matches most of its images weakly. */
+/* How much the bar is lowered, by the share of an image's best names that the category covers.
+ * "People" matches most of its images weakly, while "dresses" matches a shirt well. */
 static double support(const struct job *job, size_t row, size_t category)
 {
     const bool *covers = job->input->categories->items[category].covers;
@@ -289,7 +290,7 @@ static double support(const struct job *job, size_t row, size_t category)
         const struct ica_name_scores *scores = &job->input->scores[row];
         sum += covers[scores->names[i]] ? (double)scores->shares[i] : 0;
     }
-    return sum;
+    return covers ? SUPPORT_WEIGHT * (sqrt(sum) - sqrt(NEUTRAL_SUPPORT)) : 0;
 }
 
 /* Replace a row's products with the categories' sums by its scores for them. */
@@ -309,8 +310,7 @@ static void weigh(const struct job *job, size_t row, double values[])
     if (job->has_own_names) {
         size_t best = highest(values, job->n_categories);
         values[ICA_OTHER_CATEGORY] = job->tallies[best].bar + job->bar_shift -
-                                     job->tallies[best].handicap -
-                                     SUPPORT_WEIGHT * support(job, row, best);
+                                     job->tallies[best].handicap - support(job, row, best);
     }
 }
 
