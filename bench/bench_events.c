@@ -1,13 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The strategy `events` on generated camera rolls (tests/support/test_roll.h).
+/* The strategy `events` on generated camera rolls (tests/support/test_roll.h) and real libraries.
  *
  *     bench_events [-e EMBEDDINGS.npy] tuning|held-out
  *     bench_events [-e EMBEDDINGS.npy] N
+ *     bench_events LIBRARY.tsv...
  *
  * The first form prints the mean adjusted Rand index of 12 two-year rolls per habit, beside that of
  * fixed gaps of 6 and 24 hours. `held-out` has other seeds and three more habits; do not tune on
  * it. The second form times a roll of N photos on one thread. bench_events.py writes embeddings of
- * real photos; without -e they are made up. */
+ * real photos; without -e they are made up.
+ *
+ * The third form scores real libraries (tests/data/libraries/README.md) against their albums: the
+ * dated photos without their folders, beside fixed gaps, and then all photos with their folders. */
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -18,7 +22,7 @@
 #include "domain/clustering/clustering.h"
 #include "domain/clustering/index_sort.h"
 #include "support/npy.h"
-#include "support/test_roll.h"
+#include "support/test_library.h"
 
 #define N_SEEDS        12
 #define HELD_OUT_SEED  1200
@@ -160,6 +164,43 @@ static void score_habits(const struct test_subjects *subjects, bool is_held_out)
     }
 }
 
+static double score_events(const struct test_roll *roll, size_t *n_groups, size_t *n_single)
+{
+    static int32_t labels[MAX_ROLL];
+    struct ica_clustering found = find_events(roll, TEST_LIBRARY_DIM, false);
+    *n_groups = found.n_clusters;
+    *n_single = 0;
+    for (size_t i = 0; i < roll->n; i++) {
+        labels[i] = found.memberships[i].cluster;
+        *n_single += found.clusters[labels[i]].n_members == 1;
+    }
+    ica_clustering_clear(&found);
+    return test_roll_ari(roll, labels, false);
+}
+
+static void score_libraries(char *const paths[], int n)
+{
+    static const int64_t gaps_h[] = {8, 24, 48, 72, 96, 168, 336};
+    static int32_t labels[MAX_ROLL];
+    printf(
+        " dated groups single events    8 h    1 d    2 d    3 d    4 d    7 d   14 d folders\n");
+    for (int i = 0; i < n; i++) {
+        struct ica_scratch memory = {0};
+        const struct test_roll dated = test_library_read(paths[i], false, &memory);
+        const struct test_roll all = test_library_read(paths[i], true, &memory);
+        size_t n_groups = 0;
+        size_t n_single = 0;
+        double ari = score_events(&dated, &n_groups, &n_single);
+        printf("%6zu %6zu %6zu %6.2f", dated.n, n_groups, n_single, ari);
+        for (size_t g = 0; g < sizeof gaps_h / sizeof *gaps_h; g++) {
+            cut_at_gaps(&dated, gaps_h[g], labels);
+            printf(" %6.2f", test_roll_ari(&dated, labels, false));
+        }
+        printf(" %7.2f  %s\n", score_events(&all, &n_groups, &n_single), paths[i]);
+        ica_scratch_clear(&memory);
+    }
+}
+
 static void time_roll(const struct test_subjects *subjects, size_t n)
 {
     struct test_roll roll = test_roll_make(&heavy_use, subjects, 0, INT32_MAX / 4, n);
@@ -188,6 +229,10 @@ static struct test_subjects read_subjects(const char *path)
 
 int main(int argc, char **argv)
 {
+    if (argc > 1 && strstr(argv[1], ".tsv")) {
+        score_libraries(argv + 1, argc - 1);
+        return 0;
+    }
     bool has_file = argc == 4 && strcmp(argv[1], "-e") == 0;
     const char *what = argv[argc - 1];
     bool is_held_out = strcmp(what, "held-out") == 0;

@@ -583,20 +583,18 @@ static enum ica_status plan_events(struct filling *filling, const char *const im
                                    struct ica_error *err)
 {
     const struct ica_result *result = filling->result;
-    struct ica_capture *captures = ica_array_new(result->n_images, sizeof *captures);
+    struct ica_scratch memory = {0};
+    struct ica_capture *captures = ica_result_captures(result, &memory);
     filling->events = ica_array_new(result->clustering.n_clusters, sizeof *filling->events);
     if (!captures || !filling->events) {
-        free(captures);
+        ica_scratch_clear(&memory);
         return ica_error_nomem(err, "the names of the folders");
-    }
-    for (size_t i = 0; i < result->n_images; i++) {
-        captures[i] = ica_capture_of(&result->images[i].info);
     }
     enum ica_status status = ica_event_folders_name(result, captures, filling->events, err);
     if (!status && filling->folders->found) {
         status = add_videos(filling, images, captures, err);
     }
-    free(captures);
+    ica_scratch_clear(&memory);
     return status;
 }
 

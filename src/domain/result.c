@@ -4,9 +4,23 @@
 
 #include <stdlib.h>
 
+#include "domain/events/albums.h"
+
 size_t ica_result_group_number(const struct ica_result *result, size_t c)
 {
     return result->group_ids && result->group_ids[c] >= 0 ? (size_t)result->group_ids[c] : c;
+}
+
+struct ica_capture *ica_result_captures(const struct ica_result *result, struct ica_scratch *memory)
+{
+    struct ica_capture *captures = ica_scratch_array(memory, result->n_images, sizeof *captures);
+    const char **paths = ica_scratch_array(memory, result->n_images, sizeof *paths);
+    for (size_t i = 0; i < result->n_images && paths; i++) {
+        captures[i] = ica_capture_of(&result->images[i].info);
+        paths[i] = result->images[i].id;
+    }
+    return !paths || ica_albums_find(captures, paths, result->n_images, memory, NULL) ? NULL
+                                                                                      : captures;
 }
 
 void ica_result_clear(struct ica_result *result)

@@ -7,6 +7,7 @@
 
 #include "base/buffer.h"
 #include "base/error.h"
+#include "base/scratch.h"
 #include "base/sha256.h"
 #include "domain/clustering/clustering.h"
 #include "domain/description/concepts/image_tags.h"
@@ -98,6 +99,10 @@ struct ica_result {
 
 /* The number that people see for cluster `c`: the id of its group in a collection, else `c`. */
 size_t ica_result_group_number(const struct ica_result *result, size_t c);
+
+/* When and where each image was taken, and its album, in `memory`. NULL when that is short. */
+struct ica_capture *ica_result_captures(const struct ica_result *result,
+                                        struct ica_scratch *memory);
 
 /* Free everything and return to all zero. */
 void ica_result_clear(struct ica_result *result);

@@ -85,7 +85,7 @@ class GroupBy(unittest.TestCase):
                                (["--by", "colour", *support.SMALL_MODEL], "need the default model")):
             with self.subTest(message):
                 done = run(*flags)
-                self.assertEqual(done.returncode, 2)
+                self.assertEqual(done.returncode, 5 if message == "missing.txt" else 2)
                 self.assertIn(message, done.stderr)
 
 

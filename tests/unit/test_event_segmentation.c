@@ -8,8 +8,8 @@
 #include "domain/events/calendar.h"
 #include "domain/events/home.h"
 #include "support/cmocka_all.h"
+#include "support/test_library.h"
 #include "support/test_random.h"
-#include "support/test_roll.h"
 #include "support/test_threads.h"
 
 #define DIM        64
@@ -165,6 +165,58 @@ static void test_a_lazy_holiday_without_gps_is_one_trip(void **state)
     assert_event(story, trip, end);
 }
 
+static void test_a_few_days_between_silent_weeks_are_one_event(void **state)
+{
+    struct story *story = *state;
+    (void)shoot(story, PHONE, NULL, at(0, 12), 2);
+    size_t trip = shoot(story, PHONE, NULL, at(29, 12), 1);
+    (void)shoot(story, PHONE, NULL, at(30, 9), 12);
+    (void)shoot(story, PHONE, NULL, at(33, 12), 2);
+    size_t end = shoot(story, PHONE, NULL, at(55, 12), 2);
+    run(story, 0);
+    assert_event(story, trip, end);
+}
+
+static void test_two_people_in_different_places_have_a_trip_each(void **state)
+{
+    struct story *story = *state;
+    (void)live(story, &berlin, 0, 99);
+    size_t first = story->n;
+    for (int i = 0; i < 8; i++) {
+        (void)shoot(story, i < 4 ? PHONE : OTHER_PHONE, i < 4 ? &lisbon : &auckland,
+                    at(102 + i % 4, 12), 4);
+    }
+    run(story, 0);
+    assert_event(story, first, first + 16);
+    assert_event(story, first + 16, story->n);
+}
+
+static void test_real_libraries_fall_into_their_albums(void **state)
+{
+    static const char *const paths[] = {ICA_TEST_DATA "/libraries/tuning-1.tsv",
+                                        ICA_TEST_DATA "/libraries/tuning-6.tsv"};
+    (void)state;
+    for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
+        struct ica_scratch memory = {0};
+        const struct test_roll roll = test_library_read(paths[i], false, &memory);
+        const struct ica_features features = {.n = roll.n,
+                                              .dim = TEST_LIBRARY_DIM,
+                                              .embeddings = roll.embeddings,
+                                              .captures = roll.captures};
+        const struct ica_clustering_options options = options_of(0);
+        struct ica_clustering found;
+        int32_t *labels = ica_scratch_array(&memory, roll.n, sizeof *labels);
+        assert_int_equal(ica_clustering_run(&features, &options, ICA_WORK_ALONE, &found, NULL),
+                         ICA_OK);
+        for (size_t row = 0; row < roll.n; row++) {
+            labels[row] = found.memberships[row].cluster;
+        }
+        assert_true(test_roll_ari(&roll, labels, false) >= 0.85);
+        ica_clustering_clear(&found);
+        ica_scratch_clear(&memory);
+    }
+}
+
 static void test_a_partner_at_home_does_not_end_a_trip(void **state)
 {
     struct story *story = *state;
@@ -200,6 +252,7 @@ static void test_parties_and_everyday_life(void **state)
 static void test_screenshots_do_not_join_two_events(void **state)
 {
     struct story *story = *state;
+    (void)live(story, NULL, 20, 90); /* without everyday photos, two days in a row are one event */
     size_t first = shoot(story, PHONE, NULL, at(10, 9), 6);
     size_t second = shoot(story, PHONE, NULL, at(11, 18), 6);
     size_t end = story->n;
@@ -429,6 +482,9 @@ int main(void)
     const struct CMUnitTest tests[] = {
         STORY(test_a_trip_has_days_without_photos_or_positions),
         STORY(test_a_lazy_holiday_without_gps_is_one_trip),
+        STORY(test_a_few_days_between_silent_weeks_are_one_event),
+        STORY(test_two_people_in_different_places_have_a_trip_each),
+        cmocka_unit_test(test_real_libraries_fall_into_their_albums),
         STORY(test_a_partner_at_home_does_not_end_a_trip),
         STORY(test_parties_and_everyday_life),
         STORY(test_screenshots_do_not_join_two_events),

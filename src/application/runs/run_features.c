@@ -18,7 +18,7 @@ void ica_run_features_clear(struct ica_run_features *features)
     free(features->probabilities);
     free(features->colours);
     free(features->is_blank);
-    free(features->captures);
+    ica_scratch_clear(&features->memory);
     for (size_t i = 0; features->miniatures && i < features->view.n; i++) {
         ica_miniature_clear(&features->miniatures[i]);
     }
@@ -165,13 +165,6 @@ enum ica_status ica_run_features_add_captures(struct ica_run_features *features,
                                               const struct ica_result *result,
                                               struct ica_error *err)
 {
-    features->captures = ica_array_new(result->n_images, sizeof *features->captures);
-    if (!features->captures) {
-        return ica_error_nomem(err, "dates and locations");
-    }
-    for (size_t i = 0; i < result->n_images; i++) {
-        features->captures[i] = ica_capture_of(&result->images[i].info);
-    }
-    features->view.captures = features->captures;
-    return ICA_OK;
+    features->view.captures = features->captures = ica_result_captures(result, &features->memory);
+    return features->captures ? ICA_OK : ica_error_nomem(err, "dates and locations");
 }

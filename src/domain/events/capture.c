@@ -3,13 +3,14 @@
 
 #include <string.h>
 
+#include "domain/events/albums.h"
 #include "domain/events/calendar.h"
 #include "domain/image/local_time.h"
 
 #define SECONDS_PER_DEGREE 240
 
 /* FNV-1a. */
-static uint64_t hash_camera(const char *name)
+uint64_t ica_capture_hash(const char *name)
 {
     uint64_t hash = UINT64_C(14695981039346656037);
     for (const char *at = name; *at; at++) {
@@ -33,7 +34,7 @@ struct ica_capture ica_capture_of(const struct ica_image_info *info)
     struct ica_capture capture = {
         .has_position = facts->has_place,
         .is_secondhand = is_secondhand(info),
-        .camera = hash_camera(facts->camera),
+        .camera = ica_capture_hash(facts->camera),
     };
     if (facts->has_place) {
         capture.position = (struct ica_position){facts->latitude, facts->longitude};
@@ -70,7 +71,7 @@ bool ica_capture_has_default_date(const struct ica_capture *capture)
 static double flags_of(const struct ica_capture *capture)
 {
     return capture->has_date + 2 * capture->has_time + 4 * capture->has_offset +
-           8 * capture->has_position + 16 * capture->is_secondhand + 32 * capture->precision;
+           8 * capture->has_position + 16 * capture->is_secondhand + 32 * (int)capture->precision;
 }
 
 int ica_capture_compare(const struct ica_capture *a, const struct ica_capture *b)
@@ -81,6 +82,7 @@ int ica_capture_compare(const struct ica_capture *a, const struct ica_capture *b
         {a->offset_s, b->offset_s},
         {a->position.latitude, b->position.latitude},
         {a->position.longitude, b->position.longitude},
+        {a->album ? (double)a->album->index : -1, b->album ? (double)b->album->index : -1},
     };
     for (size_t k = 0; k < sizeof keys / sizeof *keys; k++) {
         if (keys[k][0] != keys[k][1]) {

@@ -27,10 +27,14 @@ struct ica_capture {
     int32_t offset_s;   /* of the clock from UTC */
     int64_t clock_s;    /* what the camera's clock showed, as seconds since the epoch */
     struct ica_position position;
-    uint64_t camera; /* a hash of its name; 0 = unknown */
+    uint64_t camera;               /* a hash of its name; 0 = unknown */
+    const struct ica_album *album; /* borrowed; NULL unless ica_albums_find() sets it */
 };
 
 struct ica_capture ica_capture_of(const struct ica_image_info *info);
+
+/* A hash of the name of a camera or a file; 0 for an empty one. */
+uint64_t ica_capture_hash(const char *name);
 
 /* `clock_s`, or noon for a date without a time. */
 int64_t ica_capture_time_s(const struct ica_capture *capture);

@@ -3,8 +3,8 @@
  *
  *   1. all images on one time axis                 roll.h
  *   2. wrong clocks are corrected                  camera_clocks.h
- *   3. where home is                               home.h
- *   4. trips, occasions and everyday snapshots     segmentation.h, sessions.h, trips.h
+ *   3. where home is, and the rhythm               home.h, rhythm.h
+ *   4. trips, occasions, albums and snapshots      segmentation.h, sessions.h, trips.h
  *   5. undated images join by content              undated.h
  *   6. the tree, and the cut that was asked for    event_tree.h */
 #include "domain/events/events.h"
@@ -31,6 +31,7 @@ static enum ica_status find_events(struct ica_roll *roll, const struct ica_event
 {
     struct ica_homes homes = {0};
     enum ica_status status = ica_homes_find(&homes, input->captures, roll->n, err);
+    status = status ? status : ica_rhythm_find(&roll->rhythm, input->captures, roll->n, err);
     status = status ? status : ica_roll_segment(roll, &homes, err);
     status = status ? status : ica_clustering_look(work.monitor, roll->n, roll->n, err);
     ica_homes_clear(&homes);

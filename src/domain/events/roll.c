@@ -239,6 +239,7 @@ int64_t ica_shot_day(const struct ica_shot *shot)
 
 void ica_roll_clear(struct ica_roll *roll)
 {
+    ica_rhythm_clear(&roll->rhythm);
     free(roll->shots);
     *roll = (struct ica_roll){0};
 }

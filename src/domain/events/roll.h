@@ -9,7 +9,7 @@
 
 #include "base/error.h"
 #include "domain/events/calendar.h"
-#include "domain/events/capture.h"
+#include "domain/events/rhythm.h"
 #include "domain/vectors/cosine_distance.h"
 
 struct ica_shot {
@@ -29,7 +29,8 @@ struct ica_roll {
     size_t n;
     size_t n_dated;
     size_t n_cameras;
-    double typical_distance; /* the median cosine distance between two images */
+    struct ica_rhythm rhythm; /* all zero until events are looked for */
+    double typical_distance;  /* the median cosine distance between two images */
 };
 
 /* Row i of `rows` has captures[order[i]]. Both are borrowed until the clear. No shot has an event

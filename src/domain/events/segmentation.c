@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Only a camera's own shots decide where events begin and end. Screenshots and received pictures
- * then join the event that they fall into, or make one of their own if there are many. An event is
+ * then join the event that they fall into, or make one of their own if there are many. Albums
+ * overrule all that. An event is
  * known by the index of one of its shots. */
 #include "domain/events/segmentation.h"
 
 #include <stdlib.h>
 
 #include "base/memory.h"
+#include "domain/events/albums.h"
 #include "domain/events/calendar.h"
 #include "domain/events/trips.h"
 
@@ -36,7 +38,8 @@ static enum ica_status find_events(struct ica_roll *roll, bool firsthand,
     }
     enum ica_status status = ica_sessions_find(&sessions, roll, shots, n, homes, err);
     for (size_t s = 0; s < sessions.n && !firsthand; s++) {
-        sessions.items[s].is_busy &= sessions.items[s].n >= MIN_RECEIVED_SHOTS;
+        sessions.items[s].is_busy &=
+            sessions.items[s].is_sparse || sessions.items[s].n >= MIN_RECEIVED_SHOTS;
     }
     status = status ? status : ica_sessions_join(&sessions, err);
     for (size_t s = 0; s < sessions.n && !status; s++) {
@@ -71,6 +74,50 @@ static void attach_secondhand(struct ica_roll *roll)
             shot->event = before->event;
         } else if (is_close(shot, after)) {
             shot->event = after->event;
+        }
+    }
+}
+
+/* A loose photo follows an album's photo if the dates have put them into one event, or if it is
+ * from the same moment. Google Takeout has a loose copy of every photo in an album. */
+static const struct ica_shot *find_guide(const struct ica_shot *shot, const struct ica_shot *before,
+                                         const struct ica_shot *after)
+{
+    bool is_in_event = shot->event != ICA_NO_EVENT;
+    before = before && (is_in_event ? before->event == shot->event : is_close(shot, before))
+                 ? before
+                 : NULL;
+    after =
+        after && (is_in_event ? after->event == shot->event : is_close(shot, after)) ? after : NULL;
+    return !after || (before && shot->utc_s - before->utc_s < after->utc_s - shot->utc_s) ? before
+                                                                                          : after;
+}
+
+/* Make each album an event. `firsts` is working memory, with an entry per shot. */
+static void gather_albums(struct ica_roll *roll, struct ica_shot *firsts[])
+{
+    struct ica_shot *shots = roll->shots;
+    for (size_t i = roll->n; i-- > 0;) {
+        if (shots[i].capture->album) {
+            firsts[shots[i].capture->album->index] = &shots[i];
+        }
+    }
+    const struct ica_shot *before = NULL;
+    for (size_t i = 0, next = 0; i < roll->n_dated; i++) {
+        while (next < roll->n_dated && (next < i || !shots[next].capture->album)) {
+            next++;
+        }
+        const struct ica_shot *guide =
+            find_guide(&shots[i], before, next < roll->n_dated ? &shots[next] : NULL);
+        if (next == i) {
+            before = &shots[i];
+        } else if (guide) {
+            shots[i].event = index_of(roll, firsts[guide->capture->album->index]);
+        }
+    }
+    for (size_t i = 0; i < roll->n; i++) {
+        if (shots[i].capture->album) {
+            shots[i].event = index_of(roll, firsts[shots[i].capture->album->index]);
         }
     }
 }
@@ -121,7 +168,7 @@ static void pool_snapshots(struct ica_roll *roll, struct ica_shot *shots[])
 enum ica_status ica_roll_segment(struct ica_roll *roll, const struct ica_homes *homes,
                                  struct ica_error *err)
 {
-    struct ica_shot **shots = ica_array_new(roll->n_dated, sizeof(struct ica_shot *));
+    struct ica_shot **shots = ica_array_new(roll->n, sizeof(struct ica_shot *));
     if (!shots) {
         return ica_error_nomem(err, "the events");
     }
@@ -131,6 +178,7 @@ enum ica_status ica_roll_segment(struct ica_roll *roll, const struct ica_homes *
         status = find_events(roll, false, homes, shots, err);
     }
     if (!status) {
+        gather_albums(roll, shots);
         pool_snapshots(roll, shots);
     }
     free(shots);

@@ -6,50 +6,35 @@
 
 #include "base/memory.h"
 
-/* Which pause ends a session. */
-#define PACE_PAUSES  16 /* on either side, that the photographer's pace is taken from */
-#define MIN_PAUSE_S  (10 * ICA_MINUTE_S)
-#define MAX_PAUSE_S  (12 * ICA_HOUR_S)
-#define PACE_FACTOR  5.0
-#define MIN_LIMIT_S  (4.0 * ICA_HOUR_S)
-#define MAX_LIMIT_S  (7.0 * ICA_HOUR_S)
-#define NIGHT_S      (5 * ICA_HOUR_S)
-#define SHORT_GAP_S  (2 * ICA_HOUR_S) /* below every limit */
-#define SAME_AREA_KM 50.0
-#define MOVED_KM     5.0
-#define ALIKE        0.65 /* changes of content */
-#define UNRELATED    0.85
-#define MAX_OPEN     4  /* sessions at a time */
-#define GAP_SHOTS    6  /* on either side of a pause, whose content is compared */
-#define MAX_SAMPLES  12 /* of a session */
+/* Which pause ends a session. Real albums say nothing about hours, since they hold whole days; a
+ * limit that followed the photographer's pace and the content did no better on the simulated rolls.
+ */
+#define MAX_PAUSE_S  (5 * ICA_HOUR_S) /* shorter than a night's sleep */
+#define SAME_AREA_KM 50.0             /* a large city with its suburbs */
 
-/* Which session is busy. */
-#define REPEAT_S         60
-#define REPEAT_WEIGHT    0.4
-#define HABIT_DAYS       60 /* on either side, that everyday sessions are taken from */
-#define HABIT_STEP_DAYS  15
-#define BUSY_FACTOR      3.0
-#define MIN_BUSY         3.0
-#define MAX_BUSY         8.0
-#define OFTEN_DAYS       10 /* with photos in such a window */
-#define DAILY_DAYS       45
-#define SPELL_DAYS       3   /* on either side of a session */
-#define MIN_SPELL_DAYS   4   /* of these, with photos */
-#define SPELL_FACTOR     3.0 /* busy sessions' worth of photos in them */
-#define MIN_SPELL_WEIGHT 1.5 /* of the session itself: a lone snapshot is no sign of a holiday */
+/* Which session is busy, in a library with everyday photos. Chosen on the simulated rolls. */
+#define REPEAT_S      60
+#define REPEAT_WEIGHT 0.4
+#define HABIT_DAYS    60 /* everyday sessions are taken from so many days on either side */
+#define BUSY_FACTOR   3.0
+#define MAX_BUSY      8.0
+#define SPELL_DAYS    3  /* a lazy holiday shows within so many days on either side */
+#define OFTEN_DAYS    10 /* fewer days with photos are no habit at all */
+#define DAILY_DAYS    45 /* so many are a daily habit */
+
+/* These only bound the work. */
+#define MAX_OPEN        4  /* sessions that can be continued at a time */
+#define MAX_SAMPLES     12 /* shots that stand for the content of a session */
+#define HABIT_STEP_DAYS 15 /* between two estimates of the habit */
 
 #define NONE SIZE_MAX
 
 struct division {
     struct ica_sessions *out;
     struct ica_shot *const *shots;
-    size_t n;
-    size_t *previous;   /* per shot: the one before it in its session, or NONE */
-    size_t *latest;     /* per session: its last shot so far */
-    size_t *of_camera;  /* per camera: one more than the session of its last shot */
-    double *pause_sums; /* of the logarithms of the first so many pauses */
-    size_t n_pauses;
-    size_t pauses_passed;
+    size_t *previous;      /* per shot: the one before it in its session, or NONE */
+    size_t *latest;        /* per session: its last shot so far */
+    size_t *of_camera;     /* per camera: one more than the session of its last shot */
     size_t open[MAX_OPEN]; /* sessions, the most recent first */
     size_t n_open;
 };
@@ -99,76 +84,13 @@ double ica_sessions_change(const struct ica_sessions *sessions, const struct ica
 
 /* ---- Where sessions end ---------------------------------------------------------------------- */
 
-/* The gap before shot `i` if it is a pause within a day; else 0. */
-static int64_t pause_before(const struct division *division, size_t i)
-{
-    int64_t gap_s = i > 0 ? division->shots[i]->utc_s - division->shots[i - 1]->utc_s : 0;
-    return gap_s >= MIN_PAUSE_S && gap_s <= MAX_PAUSE_S ? gap_s : 0;
-}
-
-static void sum_pauses(struct division *division)
-{
-    for (size_t i = 0; i < division->n; i++) {
-        int64_t pause_s = pause_before(division, i);
-        if (pause_s > 0) {
-            double *sum = &division->pause_sums[division->n_pauses++];
-            sum[1] = sum[0] + log((double)pause_s);
-        }
-    }
-}
-
-/* The geometric mean of the pauses around the shot at hand. */
-static double pace_s(const struct division *division)
-{
-    size_t begin = division->pauses_passed - ica_size_min(division->pauses_passed, PACE_PAUSES);
-    size_t end = ica_size_min(division->pauses_passed + PACE_PAUSES, division->n_pauses);
-    const double *sums = division->pause_sums;
-    return end > begin ? exp((sums[end] - sums[begin]) / (double)(end - begin)) : 0;
-}
-
-static double change_at(const struct division *division, size_t session, size_t next)
-{
-    struct ica_shot *const *shots = division->shots;
-    size_t before[GAP_SHOTS];
-    size_t after[GAP_SHOTS];
-    size_t n_before = 0;
-    size_t n_after = 0;
-    for (size_t i = division->latest[session]; i != NONE && n_before < GAP_SHOTS;
-         i = division->previous[i]) {
-        before[n_before++] = shots[i]->row;
-    }
-    for (size_t i = next; i < division->n && n_after < GAP_SHOTS &&
-                          shots[i]->utc_s - shots[next]->utc_s <= SHORT_GAP_S;
-         i++) {
-        after[n_after++] = shots[i]->row;
-    }
-    return change_between(division->out->roll, before, n_before, after, n_after);
-}
-
-/* A pause may be longer in the same spot or between similar photos, and must be shorter after a
- * move or a change of subject. */
 static bool continues(const struct division *division, size_t s, size_t next)
 {
     const struct ica_session *session = &division->out->items[s];
     const struct ica_shot *shot = division->shots[next];
-    int64_t gap_s = shot->utc_s - session->last->utc_s;
-    double limit_s = fmin(fmax(PACE_FACTOR * pace_s(division), MIN_LIMIT_S), MAX_LIMIT_S);
-    if (gap_s > (ica_shot_day(shot) == ica_shot_day(session->last) ? MAX_PAUSE_S : NIGHT_S)) {
-        return false;
-    }
-    if (session->to && shot->capture->has_position) {
-        double km = ica_position_distance_km(*session->to, shot->capture->position);
-        if (km > SAME_AREA_KM) {
-            return false;
-        }
-        limit_s *= km < ICA_SAME_SPOT_KM ? 1.2 : km > MOVED_KM ? 0.8 : 1;
-    }
-    if (gap_s <= SHORT_GAP_S) {
-        return true;
-    }
-    double change = change_at(division, s, next);
-    limit_s *= change < ALIKE ? 1.4 : change > UNRELATED ? 0.85 : 1;
-    return (double)gap_s <= limit_s;
+    bool has_left = session->to && shot->capture->has_position &&
+                    ica_position_distance_km(*session->to, shot->capture->position) > SAME_AREA_KM;
+    return !has_left && shot->utc_s - session->last->utc_s <= MAX_PAUSE_S;
 }
 
 /* A shot without a position follows its camera. */
@@ -271,7 +193,7 @@ static double busy_weight(const struct ica_session sessions[], size_t n, double 
     }
     *is_daily = n_days >= DAILY_DAYS;
     if (n_days < OFTEN_DAYS) {
-        return MIN_BUSY;
+        return BUSY_FACTOR;
     }
     qsort(weights, n_weights, sizeof *weights, compare_weights);
     /* The lower tercile, since up to half of the sessions may be those of a trip without GPS. */
@@ -280,11 +202,11 @@ static double busy_weight(const struct ica_session sessions[], size_t n, double 
 }
 
 /* Whether session `s` has no position and lies in a run of days with photos: a lazy holiday, on
- * which no single day stands out. */
+ * which no single day stands out. A lone snapshot is no sign of one. */
 static bool is_in_busy_spell(const struct ica_sessions *sessions, size_t s, double least)
 {
     const struct ica_session *items = sessions->items;
-    if (items[s].whereabouts != ICA_WHEREVER || items[s].weight < MIN_SPELL_WEIGHT) {
+    if (items[s].whereabouts != ICA_WHEREVER || items[s].weight <= 1 + REPEAT_WEIGHT) {
         return false;
     }
     int64_t day = ica_shot_day(items[s].first);
@@ -302,7 +224,7 @@ static bool is_in_busy_spell(const struct ica_sessions *sessions, size_t s, doub
         n_days += i == begin || ica_shot_day(items[i].first) != ica_shot_day(items[i - 1].first);
         weight += items[i].weight;
     }
-    return n_days >= MIN_SPELL_DAYS && weight >= SPELL_FACTOR * least;
+    return n_days > SPELL_DAYS && weight >= SPELL_DAYS * least;
 }
 
 static void mark_busy(struct ica_sessions *sessions, double weights[])
@@ -321,8 +243,11 @@ static void mark_busy(struct ica_sessions *sessions, double weights[])
         bool is_daily;
         double least = busy_weight(items + begin, end - begin, weights, &is_daily);
         for (; s < sessions->n && ica_shot_day(items[s].first) < day + HABIT_STEP_DAYS; s++) {
-            items[s].is_busy =
-                items[s].weight >= least || (!is_daily && is_in_busy_spell(sessions, s, least));
+            items[s].is_sparse =
+                items[s].whereabouts != ICA_AT_HOME &&
+                ica_rhythm_is_sparse(&sessions->roll->rhythm, ica_shot_day(items[s].first));
+            items[s].is_busy = items[s].is_sparse || items[s].weight >= least ||
+                               (!is_daily && is_in_busy_spell(sessions, s, least));
         }
     }
 }
@@ -336,11 +261,9 @@ enum ica_status ica_sessions_find(struct ica_sessions *out, const struct ica_rol
     struct division division = {
         .out = out,
         .shots = shots,
-        .n = n,
         .previous = ica_scratch_array(memory, n, sizeof *division.previous),
         .latest = ica_scratch_array(memory, n, sizeof *division.latest),
         .of_camera = ica_scratch_array(memory, roll->n_cameras, sizeof *division.of_camera),
-        .pause_sums = ica_scratch_array(memory, n + 1, sizeof *division.pause_sums),
     };
     struct ica_shot **listed = ica_scratch_array(memory, n, sizeof(struct ica_shot *));
     double *weights = ica_scratch_array(memory, n, sizeof *weights);
@@ -348,9 +271,7 @@ enum ica_status ica_sessions_find(struct ica_sessions *out, const struct ica_rol
     if (memory->failed) {
         return ica_error_nomem(err, "the events");
     }
-    sum_pauses(&division);
     for (size_t i = 0; i < n; i++) {
-        division.pauses_passed += pause_before(&division, i) > 0;
         add_shot(&division, i);
     }
     list_shots(&division, listed);

@@ -23,7 +23,9 @@ struct ica_session {
     double home_km; /* of the farther of the two; infinity without a home */
     double weight;  /* its shots, where repeats within a minute count less */
     bool is_busy;   /* it has clearly more shots than this photographer's everyday sessions */
-    size_t event;   /* ICA_NO_EVENT at first */
+    bool
+        is_sparse; /* the library has no everyday photos then, so any session is part of an event */
+    size_t event;  /* ICA_NO_EVENT at first */
 };
 
 /* Starts all zero. */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A title leads with what sets the event apart from the others in the roll: an occasion, else the
- * place if it is away from home, else what the photos show, else the home town. The snapshots
- * between events say so, and get their month, so that they do not look like trips. */
+/* A title leads with what sets the event apart from the others in the roll: its album, else an
+ * occasion, else the place if it is away from home, else what the photos show, else the home town.
+ * The snapshots between events say so, and get their month, so that they do not look like trips. */
 #include "domain/events/title.h"
 #include "base/text.h"
 
@@ -11,6 +11,7 @@
 
 #include "base/memory.h"
 #include "domain/description/distinct_texts.h"
+#include "domain/events/albums.h"
 #include "domain/events/calendar.h"
 #include "domain/events/venue.h"
 
@@ -115,13 +116,14 @@ static bool is_within_month(const struct ica_period *period)
            ica_date_of_day(period->last_day).day;
 }
 
-static bool is_everyday(const struct ica_cluster *event, const struct ica_period *period,
-                        const struct ica_venue *venue)
+static bool is_everyday(const struct ica_title_context *context, const struct ica_cluster *event,
+                        const struct ica_period *period, const struct ica_venue *venue)
 {
     int64_t days = ica_period_days(period);
     return !period->precision && days > MAX_FEAST_DAYS && is_within_month(period) &&
            (venue->n_places > 0 ? venue->is_home
-                                : (double)event->n_members <= MAX_EVERYDAY_PACE * (double)days);
+                                : !ica_rhythm_is_sparse(&context->rhythm, period->first_day) &&
+                                      (double)event->n_members <= MAX_EVERYDAY_PACE * (double)days);
 }
 
 /* The whole month, unless the period is a week of it or goes beyond it. */
@@ -153,10 +155,13 @@ static void write_title(const struct ica_title_context *context, const struct ic
     enum ica_language language = context->language;
     char *text = description->text;
     const size_t size = sizeof description->text;
+    const struct ica_album *album =
+        ica_album_of_event(context->captures, event->members, event->n_members);
     struct ica_period period;
     if ((event->unclustered && event->n_members > 1) ||
         !ica_period_find(context->captures, event->members, event->n_members, &period)) {
-        (void)snprintf(text, size, "%s", ica_title_undated(language));
+        (void)snprintf(text, size, "%s",
+                       album && !event->unclustered ? album->title : ica_title_undated(language));
         return;
     }
     const struct ica_occasion *occasion =
@@ -170,13 +175,15 @@ static void write_title(const struct ica_title_context *context, const struct ic
     ica_venue_write(&venue, language, place);
     write_date(&period, language, detail, date);
 
-    if (occasion && is_away) {
+    if (album) {
+        (void)snprintf(text, size, "%s, %s", album->title, date);
+    } else if (occasion && is_away) {
         (void)snprintf(text, size, "%s%s%s, %s", occasion->names[language],
                        ica_venue_preposition(&venue, language), place, date);
     } else if (occasion && occasion->kind == ICA_OCCASION_HOLIDAY && detail == DETAIL_SHORT &&
                ica_period_days(&period) <= MAX_HOLIDAY_DAYS) {
         (void)snprintf(text, size, "%s %d", occasion->names[language], year_of(&period));
-    } else if (!occasion && is_everyday(event, &period, &venue)) {
+    } else if (!occasion && is_everyday(context, event, &period, &venue)) {
         static const char *const everyday[ICA_LANGUAGE_COUNT] = {"Everyday photos", "Dia a dia",
                                                                  "Día a día"};
         period = detail == DETAIL_SHORT ? rounded_to_month(period) : period;
@@ -196,12 +203,14 @@ enum ica_status ica_title_context_init(struct ica_title_context *context,
                                        enum ica_language language, struct ica_error *err)
 {
     *context = (struct ica_title_context){.captures = captures, .language = language};
-    return ica_homes_find(&context->homes, captures, n, err);
+    enum ica_status status = ica_rhythm_find(&context->rhythm, captures, n, err);
+    return status ? status : ica_homes_find(&context->homes, captures, n, err);
 }
 
 void ica_title_context_clear(struct ica_title_context *context)
 {
     ica_homes_clear(&context->homes);
+    ica_rhythm_clear(&context->rhythm);
 }
 
 static int compare_texts(const void *a, const void *b)

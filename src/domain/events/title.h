@@ -8,11 +8,13 @@
 #include "domain/description/description.h"
 #include "domain/events/home.h"
 #include "domain/events/period.h"
+#include "domain/events/rhythm.h"
 
 /* What all titles of a camera roll share. */
 struct ica_title_context {
     const struct ica_capture *captures; /* borrowed; one per row */
     struct ica_homes homes;
+    struct ica_rhythm rhythm;
     enum ica_language language;
 };
 

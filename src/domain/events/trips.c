@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A trip goes on until the photographer is back home, or has taken no photo for longer than is
- * plausible that far from home. Where there are no positions, a run of busy days is a trip. */
+ * plausible that far from home. Where there are no positions, a run of busy days is a trip; in a
+ * sparse library, any run of days is. */
 #include "domain/events/trips.h"
 
 #include <math.h>
@@ -21,6 +22,12 @@
 #define MIN_TRIP_SHOTS 3
 #define MAX_LOOK_AHEAD 16 /* sessions */
 #define MAX_FEAST_DAYS 3
+#define MIN_TURNS      3 /* two may be one traveller who used another camera at one stop */
+
+/* For sparse libraries; chosen on the real ones of bench/quality.md. */
+#define SILENT_DAYS   14
+#define ISOLATED_DAYS 7
+#define MISSED_SHOTS  4 /* a gap in which more were to be expected is a boundary */
 
 /* The trip at hand, as indices of sessions. */
 struct trip {
@@ -92,6 +99,35 @@ static bool has_sequel(const struct ica_sessions *sessions, const struct ica_ses
     return false;
 }
 
+/* Whether the trip and `next` lie within a few days that have silent weeks on either side. */
+static bool is_isolated(const struct trip *trip, const struct ica_session *next)
+{
+    const struct ica_session *first = &trip->sessions->items[trip->first];
+    const struct ica_session *end = trip->sessions->items + trip->sessions->n;
+    if (trip->first > 0 && days_between(first - 1, first) < SILENT_DAYS) {
+        return false;
+    }
+    for (; days_between(first, next) <= ISOLATED_DAYS; next++) {
+        if (next + 1 == end || days_between(next, next + 1) >= SILENT_DAYS) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Otherwise a day without photos ends an event, unless they are so few that gaps are no surprise.
+ */
+static bool continues_sparsely(const struct trip *trip, const struct ica_session *next)
+{
+    const struct ica_session *first = &trip->sessions->items[trip->first];
+    const struct ica_session *last = &trip->sessions->items[trip->last];
+    double gap_days = (double)(next->first->utc_s - last->last->utc_s) / ICA_DAY_S;
+    int64_t n_days = ica_shot_day(last->last) - ica_shot_day(first->first) + 2; /* with `next` */
+    double daily_shots = fmax(1, (double)(trip->n_shots + next->n) / (double)n_days);
+    return !trip->is_back && (gap_days <= 1 || gap_days * daily_shots <= MISSED_SHOTS ||
+                              (gap_days <= ABROAD_DAYS && is_isolated(trip, next)));
+}
+
 /* One side has no position. */
 static bool continues_by_pace(const struct trip *trip, const struct ica_session *next)
 {
@@ -115,6 +151,43 @@ static bool continues_by_pace(const struct trip *trip, const struct ica_session 
     return evidence >= days || ica_sessions_change(trip->sessions, last, next) < ALIKE;
 }
 
+static bool has_camera(const struct ica_session *session, size_t camera)
+{
+    bool has = false;
+    for (size_t i = 0; i < session->n && !has; i++) {
+        has = session->shots[i]->camera == camera;
+    }
+    return has;
+}
+
+/* Two people who are away at the same time have a trip each, if their cameras take turns in places
+ * that are far apart and never meet. */
+static void part_travellers(const struct trip *trip)
+{
+    struct ica_session *items = trip->sessions->items;
+    const size_t camera = items[trip->first].first->camera;
+    const struct ica_session *last = NULL;
+    size_t n_turns = 0;
+    for (const struct ica_session *next = items + trip->first; next <= items + trip->last; next++) {
+        if (next->event != trip->first || !next->from) {
+            continue;
+        }
+        if (last && has_camera(last, camera) != has_camera(next, camera)) {
+            if (ica_position_distance_km(*last->to, *next->from) < FAR_KM) {
+                return;
+            }
+            n_turns++;
+        }
+        last = next;
+    }
+    for (size_t s = trip->first, second = 0; s <= trip->last && n_turns >= MIN_TURNS; s++) {
+        if (items[s].event == trip->first && !has_camera(&items[s], camera)) {
+            second = second ? second : s;
+            items[s].event = second;
+        }
+    }
+}
+
 /* A trip also takes in the sessions without a position on its days. */
 static void close_trip(struct trip *trip)
 {
@@ -123,7 +196,7 @@ static void close_trip(struct trip *trip)
         return;
     }
     trip->is_open = false;
-    if (!lasts_days(trip) && trip->n_shots < MIN_TRIP_SHOTS) {
+    if (!items[trip->first].is_sparse && !lasts_days(trip) && trip->n_shots < MIN_TRIP_SHOTS) {
         for (size_t s = trip->first; s <= trip->last; s++) {
             items[s].event = ICA_NO_EVENT;
         }
@@ -145,6 +218,7 @@ static void close_trip(struct trip *trip)
             items[s].event = trip->first;
         }
     }
+    part_travellers(trip);
 }
 
 static void extend(struct trip *trip, size_t s)
@@ -173,14 +247,21 @@ static void note_home(struct trip *trip, const struct ica_session *session)
     }
 }
 
+static bool continues(const struct trip *trip, const struct ica_session *next)
+{
+    if (next->whereabouts == ICA_AWAY && trip->away) {
+        return continues_by_place(trip, next);
+    }
+    return next->is_sparse ? continues_sparsely(trip, next) : continues_by_pace(trip, next);
+}
+
 static void visit(struct trip *trip, size_t s)
 {
     const struct ica_session *session = &trip->sessions->items[s];
     bool is_away = session->whereabouts == ICA_AWAY;
     if (session->whereabouts == ICA_AT_HOME) {
         note_home(trip, session);
-    } else if (trip->is_open && (is_away && trip->away ? continues_by_place(trip, session)
-                                                       : continues_by_pace(trip, session))) {
+    } else if (trip->is_open && continues(trip, session)) {
         extend(trip, s);
     } else if (is_away || session->is_busy) {
         close_trip(trip);

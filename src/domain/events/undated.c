@@ -42,7 +42,8 @@ static void place_shots(struct ica_roll *roll, const struct search *search)
     }
     for (size_t i = roll->n_dated; i < roll->n; i++) {
         struct ica_shot *shot = &roll->shots[i];
-        const struct ica_shot *match = find_match(search, shot->row);
+        const struct ica_shot *match =
+            shot->event == ICA_NO_EVENT ? find_match(search, shot->row) : NULL;
         if (match) {
             shot->is_dated = true;
             shot->utc_s = match->utc_s;

@@ -4,11 +4,14 @@
 #include <stdlib.h>
 
 #include "base/memory.h"
+#include "base/text.h"
+#include "domain/events/albums.h"
 #include "domain/events/title.h"
 
 struct member {
     int64_t group;
     struct ica_capture capture;
+    char *path; /* owned */
 };
 
 struct member_list {
@@ -23,6 +26,7 @@ struct ica_event_titles {
     struct ica_capture *captures; /* per row */
     size_t *rows;                 /* 0, 1, 2, ...: the members of a group are a part of it */
     struct ica_title_context context;
+    struct ica_scratch memory;
 };
 
 static enum ica_status add_member(void *context, const struct ica_collection_image *image,
@@ -33,8 +37,9 @@ static enum ica_status add_member(void *context, const struct ica_collection_ima
                            sizeof *list->items)) {
         return ica_error_nomem(err, "the titles");
     }
-    list->items[list->n++] = (struct member){assignment->group, ica_capture_of(&image->info)};
-    return ICA_OK;
+    list->items[list->n++] = (struct member){assignment->group, ica_capture_of(&image->info),
+                                             ica_text_copy(image->path)};
+    return list->items[list->n - 1].path ? ICA_OK : ica_error_nomem(err, "the titles");
 }
 
 static int compare_members(const void *left, const void *right)
@@ -48,10 +53,11 @@ static int compare_members(const void *left, const void *right)
 static enum ica_status take_members(struct ica_event_titles *titles, struct member_list *list,
                                     enum ica_language language, struct ica_error *err)
 {
-    titles->groups = ica_array_new(list->n, sizeof *titles->groups);
-    titles->captures = ica_array_new(list->n, sizeof *titles->captures);
-    titles->rows = ica_array_new(list->n, sizeof *titles->rows);
-    if (!titles->groups || !titles->captures || !titles->rows) {
+    titles->groups = ica_scratch_array(&titles->memory, list->n, sizeof *titles->groups);
+    titles->captures = ica_scratch_array(&titles->memory, list->n, sizeof *titles->captures);
+    titles->rows = ica_scratch_array(&titles->memory, list->n, sizeof *titles->rows);
+    const char **paths = ica_scratch_array(&titles->memory, list->n, sizeof *paths);
+    if (titles->memory.failed) {
         return ica_error_nomem(err, "the titles");
     }
     if (list->n > 0) {
@@ -61,8 +67,13 @@ static enum ica_status take_members(struct ica_event_titles *titles, struct memb
         titles->groups[titles->n] = list->items[titles->n].group;
         titles->captures[titles->n] = list->items[titles->n].capture;
         titles->rows[titles->n] = titles->n;
+        paths[titles->n] = list->items[titles->n].path;
     }
-    return ica_title_context_init(&titles->context, titles->captures, titles->n, language, err);
+    enum ica_status status =
+        ica_albums_find(titles->captures, paths, titles->n, &titles->memory, err);
+    return status ? status
+                  : ica_title_context_init(&titles->context, titles->captures, titles->n, language,
+                                           err);
 }
 
 enum ica_status ica_event_titles_load(struct ica_event_titles **out,
@@ -81,6 +92,9 @@ enum ica_status ica_event_titles_load(struct ica_event_titles **out,
     status = status ? status : queries->ops->images(queries, &all, add_member, &list, err);
     ica_collection_queries_close(queries);
     status = status ? status : take_members(*out, &list, language, err);
+    for (size_t i = 0; i < list.n; i++) {
+        free(list.items[i].path);
+    }
     free(list.items);
     return status;
 }
@@ -141,9 +155,7 @@ void ica_event_titles_free(struct ica_event_titles *titles)
 {
     if (titles) {
         ica_title_context_clear(&titles->context);
-        free(titles->groups);
-        free(titles->captures);
-        free(titles->rows);
+        ica_scratch_clear(&titles->memory);
         free(titles);
     }
 }

@@ -28,6 +28,7 @@ int64_t ica_captures_stamp(const struct ica_snapshot_images *images)
             (uint64_t)images->items[i].number,
             (uint64_t)capture.clock_s + capture.precision,
             (uint64_t)capture.offset_s,
+            ica_capture_hash(images->items[i].path), /* its folder may be an album */
             (uint64_t)(int64_t)(capture.position.latitude * 1e6),
             (uint64_t)(int64_t)(capture.position.longitude * 1e6),
             capture.camera + capture.is_secondhand,

@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Titles and dates in the names of folders. */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "domain/events/folder_name.h"
+#include "support/cmocka_all.h"
+#include "support/test_random.h"
+
+static void test_names_as_people_write_them(void **state)
+{
+    static const struct {
+        const char *name, *title;
+        int year_above, date;
+    } cases[] = {
+        {"lakeside-2022", "Lakeside", 0, 20220000},
+        {"2023-05-14_trip-to-new-york", "Trip to New York", 0, 20230514},
+        {"20230514 Ana's 5th birthday", "Ana's 5th birthday", 0, 20230514},
+        {"14.05.2023 - São João (Porto)", "São João (Porto)", 0, 20230000},
+        {"SkiTripFeb2007", "Ski Trip", 0, 20070200},
+        {"Route 66 2019", "Route 66", 0, 20190000},
+        {"Night out 2023", "Night out", 0, 20230000},
+        {"003-salt-flats", "Salt Flats", 0, 0},
+        {"May Day", "May Day", 2023, 20230000},
+        {"05-14 Zoo", "Zoo", 2023, 20230514},
+        {"京都旅行", "京都旅行", 0, 0},
+        {"05", "", 2023, 20230500},
+        {"2023-02-30", "", 0, 20230200},
+        {"Photos from 2019", "", 0, 20190000},
+        {"100APPLE", "", 0, 0},
+        {"Downloads", "", 0, 0},
+        {"WhatsApp", "", 0, 0},
+        {"Ana's iPhone", "", 0, 0},
+        {"New folder (2)", "", 0, 0},
+        {"3f2a9c1e-2019-4b7d", "", 0, 0},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct ica_date date = {.year = cases[i].year_above};
+        char title[ICA_MAX_ALBUM_TITLE];
+        enum ica_folder_kind kind = ica_folder_name_read(cases[i].name, &date, title);
+        assert_string_equal(title, cases[i].title);
+        assert_int_equal(kind == ICA_FOLDER_TITLED, *title != '\0');
+        assert_int_equal(10000 * date.year + 100 * date.month + date.day, cases[i].date);
+    }
+}
+
+static void test_any_name_gives_valid_text_and_a_valid_date(void **state)
+{
+    static const char *const pieces[] = {"2024", "02", "31", "9", "May",      "aB",   "-",
+                                         " ",    "_",  "(",  "é", "京都旅行", "\xff", "\""};
+    struct test_random random = {1};
+    (void)state;
+    for (size_t round = 0; round < 3000; round++) {
+        char name[1024] = "";
+        char title[ICA_MAX_ALBUM_TITLE];
+        struct ica_date date = {0};
+        for (size_t i = 0, used = 0; i < round % 80; i++) {
+            const char *piece = pieces[test_random_below(&random, sizeof pieces / sizeof *pieces)];
+            used += (size_t)snprintf(name + used, sizeof name - used, "%s", piece);
+        }
+        (void)ica_folder_name_read(name, &date, title);
+        assert_true(ica_text_is_utf8(title, strlen(title)));
+        assert_in_range(date.month, 0, date.year ? 12 : 0);
+        assert_in_range(date.day, 0, date.month ? ica_days_in_month(date.year, date.month) : 0);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(test_names_as_people_write_them),
+        cmocka_unit_test(test_any_name_gives_valid_text_and_a_valid_date),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
