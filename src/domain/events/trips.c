@@ -25,9 +25,9 @@
 #define MIN_TURNS      3 /* two may be one traveller who used another camera at one stop */
 
 /* For sparse libraries; chosen on the real ones of bench/quality.md. */
-#define SILENT_DAYS   14
-#define ISOLATED_DAYS 7
-#define MISSED_SHOTS  4 /* a gap in which more were to be expected is a boundary */
+#define SILENCE_FACTOR 7 /* a gap is a pause if the silence around its event is so much longer */
+#define ISOLATED_DAYS  14
+#define MISSED_SHOTS   4 /* a gap in which more were to be expected is a boundary */
 
 /* The trip at hand, as indices of sessions. */
 struct trip {
@@ -99,16 +99,17 @@ static bool has_sequel(const struct ica_sessions *sessions, const struct ica_ses
     return false;
 }
 
-/* Whether the trip and `next` lie within a few days that have silent weeks on either side. */
-static bool is_isolated(const struct trip *trip, const struct ica_session *next)
+/* Whether the trip and `next` lie within a short period with that silence on either side. */
+static bool is_isolated(const struct trip *trip, const struct ica_session *next,
+                        int64_t silent_days)
 {
     const struct ica_session *first = &trip->sessions->items[trip->first];
     const struct ica_session *end = trip->sessions->items + trip->sessions->n;
-    if (trip->first > 0 && days_between(first - 1, first) < SILENT_DAYS) {
+    if (trip->first > 0 && days_between(first - 1, first) < silent_days) {
         return false;
     }
     for (; days_between(first, next) <= ISOLATED_DAYS; next++) {
-        if (next + 1 == end || days_between(next, next + 1) >= SILENT_DAYS) {
+        if (next + 1 == end || days_between(next, next + 1) >= silent_days) {
             return true;
         }
     }
@@ -125,7 +126,8 @@ static bool continues_sparsely(const struct trip *trip, const struct ica_session
     int64_t n_days = ica_shot_day(last->last) - ica_shot_day(first->first) + 2; /* with `next` */
     double daily_shots = fmax(1, (double)(trip->n_shots + next->n) / (double)n_days);
     return !trip->is_back && (gap_days <= 1 || gap_days * daily_shots <= MISSED_SHOTS ||
-                              (gap_days <= ABROAD_DAYS && is_isolated(trip, next)));
+                              (gap_days <= ABROAD_DAYS &&
+                               is_isolated(trip, next, (int64_t)(SILENCE_FACTOR * gap_days))));
 }
 
 /* One side has no position. */
