@@ -116,8 +116,8 @@ static bool is_isolated(const struct trip *trip, const struct ica_session *next,
     return false;
 }
 
-/* Otherwise a day without photos ends an event, unless they are so few that gaps are no surprise.
- */
+/* A day without photos ends an event, unless it has so few that gaps are no surprise, or the
+ * silence around it is far longer. */
 static bool continues_sparsely(const struct trip *trip, const struct ica_session *next)
 {
     const struct ica_session *first = &trip->sessions->items[trip->first];
