@@ -70,7 +70,7 @@ bool ica_capture_has_default_date(const struct ica_capture *capture)
 static double flags_of(const struct ica_capture *capture)
 {
     return capture->has_date + 2 * capture->has_time + 4 * capture->has_offset +
-           8 * capture->has_position + 16 * capture->is_secondhand + 32 * capture->precision;
+           8 * capture->has_position + 16 * capture->is_secondhand + 32 * (int)capture->precision;
 }
 
 int ica_capture_compare(const struct ica_capture *a, const struct ica_capture *b)
