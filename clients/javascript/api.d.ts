@@ -184,7 +184,7 @@ export interface components {
             total: number;
             /** @description Newest first. */
             periods: {
-                /** @description `2025-07-14`, `2025-07` or `2025`; null for the undated images. */
+                /** @description `2025-07-14`, `2025-07` or `2025`; null for the undated images. Images with only a month or a year have a period of their own. */
                 date: string | null;
                 /** @description The number of images. */
                 images: number;
@@ -380,6 +380,11 @@ export interface components {
             width: number;
             /** @description Pixels as stored. */
             height: number;
+            /**
+             * @description Present if only the month or the year is known. `taken_at` is then the start of that period.
+             * @enum {string}
+             */
+            date_precision?: "month" | "year";
             /** @description Local time of the camera. */
             taken_at: string | null;
             /** @description When the file was last modified, or uploaded; ISO 8601 in UTC. */
@@ -600,13 +605,13 @@ export interface components {
          * @description The kind of decision.
          * @enum {string}
          */
-        DecisionKind: "gather" | "name" | "describe" | "cover" | "hide" | "pin" | "distinct" | "keep" | "label" | "fits" | "cull" | "fine" | "theme";
+        DecisionKind: "gather" | "name" | "describe" | "cover" | "hide" | "pin" | "distinct" | "keep" | "label" | "fits" | "cull" | "fine" | "theme" | "date" | "place";
         Decisions: {
             /** @description Oldest first. */
             decisions: components["schemas"]["Decision"][];
         };
         NewDecision: {
-            /** @description `gather` puts images and whole groups into one group: a merge, a move or, with `into`, a split. `name`, `describe`, `cover`, `hide` and `pin` apply to a group. `distinct` marks images as not duplicates of each other. `keep` keeps them and marks their other copies as redundant. `label` records whether their folder is right. `fits` confirms that outliers belong to their group. `cull` keeps images or sets them aside, according to `instead`. `fine` dismisses their quality flags. `theme` renames `theme` to `text`, which merges the two if that theme exists, or moves `group` to the theme `text`. */
+            /** @description `gather` puts images and whole groups into one group: a merge, a move or, with `into`, a split. `name`, `describe`, `cover`, `hide` and `pin` apply to a group. `distinct` marks images as not duplicates of each other. `keep` keeps them and marks their other copies as redundant. `label` records whether their folder is right. `fits` confirms that outliers belong to their group. `cull` keeps images or sets them aside, according to `instead`. `fine` dismisses their quality flags. `theme` renames `theme` to `text`, which merges the two if that theme exists, or moves `group` to the theme `text`. `date` and `place` correct when and where `images` and the images of `groups` were taken; a job then updates the events. */
             kind: components["schemas"]["DecisionKind"];
             /**
              * @description The grouping that the group numbers refer to; 0 is the first.
@@ -624,11 +629,11 @@ export interface components {
             into?: "new" | "none";
             /** @description `gather`: groups to merge in. */
             groups?: number[];
-            /** @description `gather`, `distinct`, `keep`, `label`, `fits`, `cull`, `fine`: the affected images; `cover`: the cover image. */
+            /** @description `gather`, `distinct`, `keep`, `label`, `fits`, `cull`, `fine`, `date`, `place`: the affected images; `cover`: the cover image. */
             images?: number[];
             /** @description `cull`: for each of `images`, the image that is kept in its place: itself if it stays, another one that stays by this decision, or 0 for none. Without it, all are set aside. */
             instead?: number[];
-            /** @description `name`, `describe`: the new text; omit it to restore the generated one. `label`: `class:NAME`, `right` (the folder's class) or `wrong` (the suggested class); omit it to clear the verdict. `theme`: the name of a theme, up to 127 bytes. */
+            /** @description `name`, `describe`: the new text; omit it to restore the generated one. `label`: `class:NAME`, `right` (the folder's class) or `wrong` (the suggested class); omit it to clear the verdict. `theme`: the name of a theme, up to 127 bytes. `date`: `1978`, `1979-06`, `1979-06-15`, `1979-06-15 14:30`, or a shift such as `-1y2d3h4m5s`. `place`: a town such as `Lagos, Portugal`, or `LATITUDE, LONGITUDE`; it is stored as coordinates. */
             text?: string;
             /**
              * @description `hide`, `pin`: false unhides or unpins.
@@ -1056,6 +1061,11 @@ export interface components {
             width: number;
             /** @description Pixels as stored, before its orientation is applied. */
             height: number;
+            /**
+             * @description Present if only the month or the year is known. `taken_at` is then the start of that period.
+             * @enum {string}
+             */
+            date_precision?: "month" | "year";
             /**
              * @description When the photo was taken, in the camera's local time, according to the file; null if unknown.
              * @example 2024-05-01T10:20:30

@@ -99,6 +99,14 @@ class Collection(Curation):
         """Move images to a new group."""
         self._run("split", *images)
 
+    def set_date(self, date: str, *images: str) -> None:
+        """Set the date of images ("1978", "1979-06", "1979-06-15 14:30"), or shift it ("-2d", "+5h30m")."""
+        self._run("set-date", date, *images)
+
+    def set_place(self, place: str, *images: str) -> None:
+        """Set where images were taken: a town ("Lagos, Portugal") or coordinates ("37.10, -8.67")."""
+        self._run("set-place", place, *images)
+
     def rename_theme(self, theme: str, name: str) -> None:
         """Rename a theme. If `name` is another theme, the two are merged."""
         self._run("rename-theme", theme, name)

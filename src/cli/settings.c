@@ -47,6 +47,12 @@ struct flag {
     bool is_letter;
 };
 
+/* A negative value such as "-2h" or "-33.9,151.2" is an argument. */
+static bool is_flag(const char *argument)
+{
+    return argument[0] == '-' && argument[1] && !(strchr("0123456789", argument[1]) && argument[2]);
+}
+
 static struct flag split_flag(const char *argument)
 {
     struct flag flag = {.is_letter = argument[1] != '-'};
@@ -156,7 +162,7 @@ static enum ica_status read_arguments(struct reading *reading, int argc, char *a
     for (int i = 1; i < argc; i++) {
         if (!flags_end && strcmp(argv[i], "--") == 0) {
             flags_end = true;
-        } else if (!flags_end && argv[i][0] == '-' && argv[i][1]) {
+        } else if (!flags_end && is_flag(argv[i])) {
             enum ica_status status = read_flag(reading, argc, argv, &i, err);
             if (status) {
                 return status;

@@ -36,6 +36,8 @@ struct ica_keyword_change {
     size_t n_sources;
     /* Written only if neither the sidecar nor a source names a place. May be NULL. */
     const struct ica_location *location;
+    /* A date or a position in here replaces that of the sidecar and the sources. May be NULL. */
+    const struct ica_image_info *corrected;
 };
 
 struct ica_sidecar {

@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Partial dates, and the dates of videos."""
+"""Partial dates, the dates of videos, and corrected dates and places."""
 import datetime
 import json
+import shutil
 import subprocess
+from unittest import mock
 
 import server as support
 from camera_roll import PHONE, SAMPLES, mp4, with_exif
@@ -66,6 +68,80 @@ class RecordedDates(DatesTest):
         self.write([("a.supplemental-metadata.json", takeout("a", "2020-05-06T07:00+00:00")),
                     (f"{long[:-1]}.json", takeout(f"{long}yz.jpg", "2020-05-06T07:00+00:00"))])
         self.assertEqual([image["taken_at"] for image in self.cluster()["images"]], ["2020-05-06T07:00:00"] * 3)
+
+
+class Corrections(DatesTest):
+    def setUp(self):
+        super().setUp()
+        titled = mock.patch("collection_server.SMALL_MODEL", support.SMALL_MODEL[:4])
+        titled.start()
+        self.addCleanup(titled.stop)
+        self.shoot("trip/", "2025-07-12T10:00+02:00", "2025-07-12T10:30+02:00", position=(52.52, 13.405))
+        self.write([("scan.jpg", JPEGS[-1]), ("trip/0.jpg.xmp", xmp(
+            "<p:City>Berlin</p:City>", """p:Credit='Ana "=" Ben' e:DateTimeOriginal = '2025-07-12T10:00'"""))])
+        self.command("add", self.photos, "--strategy", "events")
+
+    def show(self):
+        return json.loads(self.run_command("show", "photos", "-f", "json").stdout)
+
+    def facts(self, result=None):
+        return [(image["taken_at"], (image.get("place") or {}).get("town"))
+                for image in sorted((result or self.show())["images"], key=lambda image: image["id"])]
+
+    def correct(self):
+        self.command("set-date", "photos", "-1y2h", "trip", "scan.jpg")
+        self.command("set-date", "photos", "1979-06", "scan.jpg")
+        self.command("set-place", "photos", "Sydney", "trip/")
+        return [("1979-06-01T00:00:00", None), ("2024-07-12T08:00:00", "Sydney"), ("2024-07-12T08:30:00", "Sydney")]
+
+    def test_events_follow_and_undo_restores(self):
+        before = self.facts()
+        corrected = self.correct()
+        self.assertEqual(self.facts(), corrected)
+        self.assertIn("Sydney, 12 July 2024", [event["description"] for event in self.show()["clusters"]])
+        for verb, expected in ("undo", before), ("redo", corrected):
+            for _ in range(3):
+                self.command(verb, "photos")
+            self.assertEqual(self.facts(), expected)
+            (self.photos / "trip/0.jpg.xmp").touch()
+            self.command("update", "photos")
+            self.assertEqual(self.facts(), expected)
+
+    def test_sidecars_carry_corrections_and_shift_only_once(self):
+        corrected, out = self.correct(), self.folder / "out"
+        self.command("sidecars", "photos", out)
+        text = (out / "trip/0.jpg.xmp").read_text()
+        self.assertIn("""p:Credit='Ana "=" Ben'""", text)
+        self.assertNotRegex(text, "Berlin|2025")
+        shutil.copytree(out, self.photos, dirs_exist_ok=True)
+        self.assertEqual(self.facts(self.cluster()), corrected)
+        self.command("update", "photos")
+        self.assertEqual(self.facts(), corrected)
+        self.command("sidecars", "photos", out)
+        self.assertEqual((out / "trip/0.jpg.xmp").read_text(), text)
+
+    def test_an_undone_correction_leaves_the_export(self):
+        for step in ("set-date", "photos", "1978", "scan.jpg"), ("undo", "photos"):
+            self.command(*step)
+            self.command("sidecars", "photos", self.folder / "out")
+        self.assertNotIn("1978", (self.folder / "out/scan.jpg.xmp").read_text())
+
+    def test_api(self):
+        with self.serve() as server:
+            path = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
+            scan = [number for number, name in server.names(path).items() if name == "scan.jpg"]
+            for kind, text in ("date", "+1h"), ("date", "1979-13"), ("place", "Xyzzy"), ("place", "91, 0"):
+                self.assertIn(server.decide(path, kind=kind, text=text, images=scan).status, (400, 422), text)
+            for kind, text in ("date", "1978"), ("place", "Lagos, Portugal"):
+                server.wait()
+                self.assertEqual(server.decide(path, kind=kind, text=text, images=scan).status, 200)
+            server.wait()
+            self.assertEqual([period["date"] for period in server.get(path + "/timeline")["periods"]], ["2025-07-12", "1978"])
+            self.assertIn("Lagos, 1978", [group["name"] for group in server.get(path + "/groups")["groups"]])
+            found = server.get(path + "/images?place=Portugal&taken_from=1978-01-01")["images"]
+            self.assertEqual([image["date_precision"] for image in found], ["year"])
+        for text, is_found in ("Portugal in 1978", True), ("January 1978", False):
+            self.assertEqual("scan.jpg" in self.run_command("search", "photos", text).stdout, is_found, text)
 
 
 if __name__ == "__main__":

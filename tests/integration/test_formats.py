@@ -50,7 +50,8 @@ COMMANDS = {
 }
 LIST_NOTHING = {"index update", "index remove", "collections remove", "collections backup", "collections restore",
                 "collections sidecars", "collections migrate", "models add", "models pull", "models verify", "models remove",
-                "collections relabel", "collections exclude", "collections include",
+                "collections relabel", "collections exclude", "collections include", "collections set-date",
+                "collections set-place",
                 "models default", "concepts add", "concepts remove", "keys create", "keys rotate", "keys revoke"}
 
 

@@ -33,6 +33,10 @@ class Curation(unittest.TestCase):
         dataset.exclude(blank.path, error.path)
         dataset.include(error.path)
         dataset.exclude()
+        for correct, text in (dataset.set_date, "1979-06"), (dataset.set_place, "-33.9,151.2"):
+            self.assertRaises(ica.Error, correct, "Xyzzy", error.path)
+            correct(text, error.path)
+            dataset.undo()
         with self.assertRaisesRegex(ica.Error, "not found"):
             dataset.exclude("nowhere.jpg")
         self.assertEqual(dataset.label_errors().to_pandas()["likely"].tolist(), [])

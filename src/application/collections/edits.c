@@ -9,6 +9,7 @@
 #include "application/collections/lookups.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "domain/collection/correction.h"
 #include "domain/dataset/dataset.h"
 #include "domain/description/description.h"
 
@@ -23,6 +24,8 @@ struct edit_maker {
     struct ica_number_list members; /* likewise: of the group that it is about */
     int64_t *instead;               /* likewise: per image of a cull */
     int64_t witnesses[ICA_MAX_WITNESSES];
+    char coordinates[ICA_COORDINATES_SIZE];
+    bool changes_a_date;
 };
 
 static enum ica_status add_members(const struct edit_maker *maker,
@@ -127,6 +130,8 @@ static size_t images_needed(enum ica_decision_kind kind)
     case ICA_DECISION_FITS:
     case ICA_DECISION_CULL:
     case ICA_DECISION_FINE:
+    case ICA_DECISION_DATE:
+    case ICA_DECISION_PLACE:
         return 1;
     default:
         return 0;
@@ -189,6 +194,31 @@ static enum ica_status check_theme(const struct edit_maker *maker,
                                "option \"themes\" set to \"on\".");
 }
 
+static enum ica_status try_date(void *context, const struct ica_collection_image *image,
+                                const struct ica_assignment *assignment, struct ica_error *err)
+{
+    struct edit_maker *maker = context;
+    struct ica_image_info info = image->info;
+    (void)assignment;
+    (void)err;
+    maker->changes_a_date |= ica_correction_apply(ICA_DECISION_DATE, maker->decision.text, &info);
+    return ICA_OK;
+}
+
+static enum ica_status check_date(struct edit_maker *maker, struct ica_collection_queries *queries,
+                                  struct ica_error *err)
+{
+    const struct ica_image_query query = {
+        .filter = {.numbers = maker->images.items, .n_numbers = maker->images.n},
+        .limit = ICA_MAX_COLLECTION_IMAGES};
+    enum ica_status status = ica_correction_check_date(maker->decision.text, err);
+    status = status ? status : queries->ops->images(queries, &query, try_date, maker, err);
+    return status || maker->changes_a_date
+               ? status
+               : ica_error_set(err, ICA_EINVALID,
+                               "None of these photos has a full date to shift. Set one first.");
+}
+
 static enum ica_status make_decision(struct ica_change_maker *base,
                                      struct ica_collection_queries *queries,
                                      struct ica_collection_change *change, struct ica_error *err)
@@ -229,6 +259,13 @@ static enum ica_status make_decision(struct ica_change_maker *base,
     }
     if (!status && edit->kind == ICA_DECISION_THEME) {
         status = check_theme(maker, queries, err);
+    }
+    if (!status && edit->kind == ICA_DECISION_DATE) {
+        status = check_date(maker, queries, err);
+    }
+    if (!status && edit->kind == ICA_DECISION_PLACE) {
+        status = ica_correction_resolve_place(maker->decision.text, maker->coordinates, err);
+        maker->decision.text = maker->coordinates;
     }
     if (!status && has_group) {
         status = choose_witnesses(maker, queries, err);

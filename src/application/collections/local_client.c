@@ -157,7 +157,7 @@ static void name_changed_groups(struct ica_collections *collections, const char 
         return;
     }
     if (ica_group_names_refresh(collections, id, before, &can_refine, &error) ||
-        (can_refine && ica_groupings_follow_examples(collections, id, &error)) ||
+        (can_refine && ica_groupings_follow_edit(collections, id, &error)) ||
         (can_refine && ica_group_names_refine(collections, id, NULL, &error))) {
         ica_log(ICA_LOG_WARNING, "collections", "The groups keep their old names: %s", error.text);
     }
@@ -167,13 +167,13 @@ static enum ica_status decide(struct ica_collection_client *self, const char *id
                               const struct ica_edit *edit, struct ica_error *err)
 {
     struct ica_group_census before = {0};
-    bool gathers = edit->kind == ICA_DECISION_GATHER;
-    if (gathers) {
+    bool regroups = edit->kind == ICA_DECISION_GATHER || ica_decision_is_correction(edit->kind);
+    if (regroups) {
         ica_group_census_take(&before, collections_of(self), id);
     }
     enum ica_status status =
         ica_collections_edit(collections_of(self), id, revision, edit, NULL, err);
-    if (!status && gathers) {
+    if (!status && regroups) {
         name_changed_groups(collections_of(self), id, &before);
     }
     ica_group_census_clear(&before);

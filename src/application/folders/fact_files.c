@@ -155,10 +155,8 @@ struct ica_photo_files ica_fact_files_of(const struct ica_fact_files *index, con
         bool is_better = literal.json && (!found.json || literal.title_bytes == 0);
         found = is_better ? literal : found;
     }
-    /* Numbered copies of a name that Takeout has cut can share one JSON file. */
-    if (!found.json && parts.counter < parts.suffix && parts.mark - parts.name >= MIN_CUT_BYTES) {
-        find_json(index, &parts, parts.mark, parts.suffix, &found);
-    }
+    /* Numbered copies of a name that was cut can share a JSON file, whose title has no number. */
+    found.title_bytes = ica_size_min(found.title_bytes, parts.counter - parts.name);
     return found;
 }
 

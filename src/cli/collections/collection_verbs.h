@@ -128,6 +128,10 @@ enum ica_status ica_collections_outliers_verb(const struct ica_collection_comman
                                               struct ica_error *err);
 enum ica_status ica_collections_labels_verb(const struct ica_collection_command *command,
                                             struct ica_error *err);
+enum ica_status ica_collections_set_date_verb(const struct ica_collection_command *command,
+                                              struct ica_error *err);
+enum ica_status ica_collections_set_place_verb(const struct ica_collection_command *command,
+                                               struct ica_error *err);
 enum ica_status ica_collections_relabel_verb(const struct ica_collection_command *command,
                                              struct ica_error *err);
 enum ica_status ica_collections_exclude_verb(const struct ica_collection_command *command,

@@ -3,11 +3,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/collections/lookups.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
+#include "domain/collection/correction.h"
 #include "domain/dataset/classes.h"
+#include "domain/places/photo_place.h"
 
 /* ---- What the arguments name ----------------------------------------------------------------- */
 
@@ -263,6 +266,106 @@ enum ica_status ica_collections_include_verb(const struct ica_collection_command
                                              struct ica_error *err)
 {
     return correct(command, INCLUDE, err);
+}
+
+/* ---- Dates and places ---- */
+
+static enum ica_status add_image_or_folder(const struct ica_snapshot *snapshot, char *path,
+                                           struct ica_number_list *out, struct ica_error *err)
+{
+    int64_t image = 0;
+    if (!find_images(snapshot, &path, 1, &image, NULL)) {
+        return ica_number_list_add(out, image, err);
+    }
+    size_t n_before = out->n;
+    size_t length = strlen(path);
+    length -= length > 0 && path[length - 1] == '/';
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < snapshot->images->n && !status; i++) {
+        const char *other = snapshot->images->items[i].path;
+        if (strncmp(other, path, length) == 0 && other[length] == '/') {
+            status = ica_number_list_add(out, snapshot->images->numbers[i], err);
+        }
+    }
+    return status || out->n > n_before
+               ? status
+               : ica_error_set(err, ICA_ENOTFOUND,
+                               "No image or folder %.200s in the collection. Use its path relative "
+                               "to the collection's folder.",
+                               path);
+}
+
+/* Many towns share a name, so the user has to see which one was taken. */
+static void report_place(const struct ica_edit *edit)
+{
+    char coordinates[ICA_COORDINATES_SIZE] = "";
+    char name[ICA_LOCATION_TEXT_SIZE] = "no named place";
+    struct ica_image_info info = {0};
+    struct ica_location location;
+    if (!ica_correction_resolve_place(edit->text, coordinates, NULL) &&
+        ica_correction_apply(edit->kind, coordinates, &info) &&
+        ica_photo_locate(&info.facts, ICA_LANGUAGE_EN, &location)) {
+        ica_location_text(&location, name);
+    }
+    ica_complain("%zu image%s placed at %s (%s)", edit->n_images, ica_plural(edit->n_images),
+                 coordinates, name);
+}
+
+static void report_date(const struct ica_snapshot_images *images, const struct ica_edit *edit)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < edit->n_images; i++) {
+        struct ica_image_info info =
+            images->items[ica_number_find(images->numbers, images->n, edit->images[i])].info;
+        n += ica_correction_apply(edit->kind, edit->text, &info);
+    }
+    ica_complain("%zu image%s redated%s", n, ica_plural(n),
+                 n < edit->n_images ? "; the others have no full date to shift" : "");
+}
+
+static enum ica_status set_fact(const struct ica_collection_command *command,
+                                enum ica_decision_kind kind, struct ica_error *err)
+{
+    struct ica_collection_client *client = command->tools.client;
+    struct ica_snapshot *snapshot;
+    struct ica_number_list images = {0};
+    size_t grouping;
+    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
+    if (status) {
+        return status;
+    }
+    for (size_t i = 2; i < command->n_arguments && !status; i++) {
+        status = add_image_or_folder(snapshot, command->arguments[i], &images, err);
+    }
+    const struct ica_edit edit = {.kind = kind,
+                                  .images = images.items,
+                                  .n_images = ica_numbers_sort_unique(images.items, images.n),
+                                  .text = command->arguments[1]};
+    if (!status) { /* Any revision will do, as the edit names no groups. */
+        status = client->ops->edit(client, snapshot->collection.id, 0, &edit, err);
+    }
+    if (!status && !command->settings->quiet) {
+        if (kind == ICA_DECISION_DATE) {
+            report_date(snapshot->images, &edit);
+        } else {
+            report_place(&edit);
+        }
+    }
+    free(images.items);
+    ica_snapshot_release(snapshot);
+    return status;
+}
+
+enum ica_status ica_collections_set_date_verb(const struct ica_collection_command *command,
+                                              struct ica_error *err)
+{
+    return set_fact(command, ICA_DECISION_DATE, err);
+}
+
+enum ica_status ica_collections_set_place_verb(const struct ica_collection_command *command,
+                                               struct ica_error *err)
+{
+    return set_fact(command, ICA_DECISION_PLACE, err);
 }
 
 /* ---- Undo ------------------------------------------------------------------------------------ */

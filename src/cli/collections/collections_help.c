@@ -224,6 +224,24 @@ const struct ica_command_info ica_collections_subcommands[] = {
      .examples = "  image-cluster-ai collections set-theme family 3 Holidays\n",
      .options = {{.name = "grouping"}, {.name = "server"}}},
 
+    {.name = "set-date", .summary = "set or shift the date of photos",
+     .usage = {"[OPTION]... COLLECTION DATE IMAGE..."},
+     .text = "DATE is 1978, 1979-06, 1979-06-15 (which keeps the time of day) or\n"
+             "\"1979-06-15 14:30\". With a sign it is a shift in years, days, hours, minutes\n"
+             "and seconds: +1y, -2d, +5h30m, -45s. IMAGE is a file or a folder within the\n"
+             "collection's folder. No file is changed.\n",
+     .examples = "  image-cluster-ai collections set-date photos 1979-06 scans/wedding\n"
+                 "  image-cluster-ai collections set-date photos -6h photos/DSC_*.jpg\n",
+     .options = {{.name = "server"}}},
+
+    {.name = "set-place", .summary = "set where photos were taken",
+     .usage = {"[OPTION]... COLLECTION PLACE IMAGE..."},
+     .text = "PLACE is a town or LATITUDE,LONGITUDE. Of towns with the same name the largest\n"
+             "is taken, unless you add the region or the country. IMAGE is a file or a folder\n"
+             "within the collection's folder. No file is changed.\n",
+     .examples = "  image-cluster-ai collections set-place photos \"Lagos, Portugal\" scans/beach\n",
+     .options = {{.name = "server"}}},
+
     {.name = "undo", .summary = "undo the last correction",
      .usage = {"[OPTION]... COLLECTION"},
      .text = "Undoes the last correction, such as a rename, merge or move. To bring back moved\n"

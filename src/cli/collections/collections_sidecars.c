@@ -71,8 +71,36 @@ static enum ica_status choose_target(struct writing *writing, const char *path,
     return status;
 }
 
+struct corrections {
+    struct ica_image_info info; /* It has a date or a position only if the user has set that. */
+    bool has_any;
+    bool has_undone;
+};
+
+static struct corrections corrections_of(const struct writing *writing,
+                                         const struct ica_collection_image *image)
+{
+    const struct ica_decisions *decisions = writing->snapshot->decisions;
+    struct corrections found = {0};
+    for (size_t d = 0; d < decisions->n; d++) {
+        const struct ica_decision *one = &decisions->items[d];
+        if (!ica_decision_is_correction(one->kind) || !ica_decision_names(one, image->number)) {
+            continue;
+        }
+        found.has_any |= !one->is_undone;
+        if (one->is_undone) {
+            found.has_undone = true;
+        } else if (one->kind == ICA_DECISION_DATE) {
+            memcpy(found.info.taken_at, image->info.taken_at, sizeof found.info.taken_at);
+        } else {
+            found.info.facts = image->info.facts;
+        }
+    }
+    return found;
+}
+
 /* The sidecar that will be replaced is changed in place; the others fill its gaps. An earlier
- * export counts least, and only while the photo has no sidecar. */
+ * export counts least, and only while the photo has no sidecar and no undone correction. */
 static enum ica_status compose(const struct writing *writing,
                                const struct ica_collection_image *image, const char *group,
                                const struct ica_sidecar_sources *sources,
@@ -84,7 +112,9 @@ static enum ica_status compose(const struct writing *writing,
     const struct ica_buffer *base = same->size ? same : other;
     struct ica_buffer earlier;
     ica_buffer_init(&earlier, ICA_MAX_SIDECAR_BYTES);
-    enum ica_status status = base->size ? ICA_ENOTFOUND : ica_file_read(target, &earlier, err);
+    const struct corrections corrections = corrections_of(writing, image);
+    enum ica_status status =
+        base->size || corrections.has_undone ? ICA_ENOTFOUND : ica_file_read(target, &earlier, err);
     const struct ica_keyword keyword = {.levels = {TOP_KEYWORD, group}};
     const struct ica_buffer *const more[] = {other, &sources->embedded, &sources->iptc, &earlier};
     struct ica_location location;
@@ -97,6 +127,7 @@ static enum ica_status compose(const struct writing *writing,
         .sources = more,
         .n_sources = sizeof more / sizeof *more,
         .location = has_location ? &location : NULL,
+        .corrected = corrections.has_any ? &corrections.info : NULL,
     };
     const char *slash = strrchr(image->path, '/');
     if (!status || status == ICA_ENOTFOUND) {
@@ -135,7 +166,8 @@ static enum ica_status write_sidecar(struct writing *writing,
     return status;
 }
 
-/* A photo without a group only gets its earlier export renewed. A failure stops no other photo. */
+/* A photo without a group or a correction only gets its earlier export renewed. A failure stops no
+ * other photo. */
 static void export_image(struct writing *writing, const struct ica_collection_image *image,
                          const char *group)
 {
@@ -149,7 +181,7 @@ static void export_image(struct writing *writing, const struct ica_collection_im
     enum ica_status status = choose_naming(writing, image->path, &sources, &naming, &error);
     status =
         status ? status : choose_target(writing, image->path, &sources, naming, &target, &error);
-    if (*group || (target && access(target, F_OK) == 0)) {
+    if (*group || corrections_of(writing, image).has_any || (target && access(target, F_OK) == 0)) {
         status = status ? status : read;
         status = status ? status
                         : write_sidecar(writing, image, group, &sources, naming, target, &error);

@@ -296,6 +296,8 @@ static bool say(struct fold *fold, const struct ica_decision *decision)
     case ICA_DECISION_LABEL:
     case ICA_DECISION_CULL:
     case ICA_DECISION_FINE:
+    case ICA_DECISION_DATE:
+    case ICA_DECISION_PLACE:
     case ICA_DECISION_UNSET:
     default:
         return false;

@@ -14,13 +14,20 @@ const struct ica_choice ica_decision_kinds[] = {
     {"distinct", ICA_DECISION_DISTINCT}, {"keep", ICA_DECISION_KEEP},
     {"label", ICA_DECISION_LABEL},       {"fits", ICA_DECISION_FITS},
     {"cull", ICA_DECISION_CULL},         {"fine", ICA_DECISION_FINE},
-    {"theme", ICA_DECISION_THEME},       {0},
+    {"theme", ICA_DECISION_THEME},       {"date", ICA_DECISION_DATE},
+    {"place", ICA_DECISION_PLACE},       {0},
 };
 
 bool ica_decision_has_group(enum ica_decision_kind kind)
 {
     return kind != ICA_DECISION_DISTINCT && kind != ICA_DECISION_KEEP &&
-           kind != ICA_DECISION_LABEL && kind != ICA_DECISION_CULL && kind != ICA_DECISION_FINE;
+           kind != ICA_DECISION_LABEL && kind != ICA_DECISION_CULL && kind != ICA_DECISION_FINE &&
+           !ica_decision_is_correction(kind);
+}
+
+bool ica_decision_is_correction(enum ica_decision_kind kind)
+{
+    return kind == ICA_DECISION_DATE || kind == ICA_DECISION_PLACE;
 }
 
 bool ica_decision_founds_group(const struct ica_decision *decision)

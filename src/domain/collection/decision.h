@@ -31,6 +31,8 @@ enum ica_decision_kind {
     ICA_DECISION_CULL,     /* each of them stays or is set aside: see `instead` */
     ICA_DECISION_FINE,     /* they stay, and their quality flags are dismissed */
     ICA_DECISION_THEME,    /* `theme` is called `text`; without one, the group moves to `text` */
+    ICA_DECISION_DATE,     /* `text` sets or shifts the date of these images: correction.h */
+    ICA_DECISION_PLACE,    /* they were taken at the coordinates in `text` */
 };
 
 struct ica_decision {
@@ -83,6 +85,9 @@ extern const struct ica_choice ica_decision_kinds[];
 
 /* Whether decisions of this kind are about groups; the others are about images alone. */
 bool ica_decision_has_group(enum ica_decision_kind kind);
+
+/* Whether they correct the date or the place of images. */
+bool ica_decision_is_correction(enum ica_decision_kind kind);
 
 /* Whether it gathers images in a new group. */
 bool ica_decision_founds_group(const struct ica_decision *decision);

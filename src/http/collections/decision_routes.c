@@ -160,15 +160,16 @@ enum MHD_Result ica_http_decide_reply(struct ica_http_request *request)
     bool may = read_body(request, &body) && ica_http_find_collection(request, &collection) &&
                ica_http_may_change_collection(request, &collection, true);
     struct ica_group_census before = {0};
-    bool gathers = may && body.edit.kind == ICA_DECISION_GATHER;
-    if (gathers) {
+    bool regroups = may && (body.edit.kind == ICA_DECISION_GATHER ||
+                            ica_decision_is_correction(body.edit.kind));
+    if (regroups) {
         ica_group_census_take(&before, request->service->config.collections, collection.id);
     }
     enum ica_status status =
         may ? ica_collections_edit(request->service->config.collections, collection.id,
                                    collection.revision, &body.edit, &group, &error)
             : ICA_OK;
-    if (gathers && !status) {
+    if (regroups && !status) {
         name_changed_groups(&request->service->config, collection.id, &before);
     }
     ica_group_census_clear(&before);

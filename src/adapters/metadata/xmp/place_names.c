@@ -9,7 +9,8 @@
 #define IPTC_CORE "http://iptc.org/std/Iptc4xmpCore/1.0/xmlns/"
 
 enum ica_status ica_xmp_add_place_names(struct ica_xmp_properties *properties,
-                                        const struct ica_location *location, struct ica_error *err)
+                                        const struct ica_location *location, bool replaces,
+                                        struct ica_error *err)
 {
     const struct {
         const char *key;
@@ -22,7 +23,7 @@ enum ica_status ica_xmp_add_place_names(struct ica_xmp_properties *properties,
         {IPTC_CORE " CountryCode", "Iptc4xmpCore:CountryCode", location->country.country_code},
     };
     const size_t n_rows = sizeof rows / sizeof *rows;
-    for (size_t i = 0; i < n_rows; i++) {
+    for (size_t i = 0; i < n_rows && !replaces; i++) {
         if (ica_text_set_has(&properties->names, rows[i].key, strlen(rows[i].key))) {
             return ICA_OK;
         }

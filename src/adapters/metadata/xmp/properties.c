@@ -24,6 +24,8 @@ struct walk {
     struct ica_text_set *names; /* those found are added */
     bool is_copying;            /* the ones that are new to `names` */
     bool skips_dates;
+    const struct ica_text_set *unwanted; /* If set, these are erased and nothing is copied. */
+    uint8_t *erasable;                   /* a writable copy of `xml` */
     struct {
         char *prefix; /* owned; "" for the default namespace */
         char *space;  /* owned */
@@ -91,9 +93,12 @@ static bool is_left_out(const struct walk *walk, const char *name)
            (walk->skips_dates && is_date(name));
 }
 
-/* Note a property, and say whether it is to be copied. */
+/* Note a property, and say whether it is to be copied or erased. */
 static bool take(struct walk *walk, const char *name)
 {
+    if (walk->unwanted) {
+        return ica_text_set_has(walk->unwanted, name, key_length(name));
+    }
     size_t n_before = walk->names->n;
     if (walk->status || (walk->is_copying && is_left_out(walk, name))) {
         return false;
@@ -152,6 +157,25 @@ static void put_namespaces(struct walk *walk)
     }
 }
 
+/* Expat does not say where an attribute stands, so this searches the start tag, which is well
+ * formed. */
+static void erase_attribute(struct walk *walk, const char *prefix, const char *name, size_t length)
+{
+    static const char blanks[] = " \t\r\n";
+    char *at = (char *)walk->erasable + XML_GetCurrentByteIndex(walk->parser);
+    size_t n = strlen(prefix);
+    at += strcspn(at, blanks);
+    for (at += strspn(at, blanks); !strchr("/>", *at); at += strspn(at, blanks)) {
+        char *quote = strpbrk(at, "'\"");
+        char *end = strchr(quote + 1, *quote) + 1;
+        if (strncmp(at, prefix, n) == 0 && at[n] == ':' && strncmp(at + n + 1, name, length) == 0 &&
+            strchr("= \t\r\n", at[n + 1 + length])) {
+            memset(at, ' ', (size_t)(end - at));
+        }
+        at = end;
+    }
+}
+
 /* ---- Reading ---- */
 
 static void begin_description(struct walk *walk, const char **attributes)
@@ -173,6 +197,9 @@ static void begin_description(struct walk *walk, const char **attributes)
         }
         if (name[length] && strncmp(name, RDF, strlen(RDF)) != 0 && take(walk, name)) {
             const char *local = strchr(name, SEPARATOR) + 1;
+            if (walk->unwanted) {
+                erase_attribute(walk, name + length + 1, local, (size_t)(name + length - local));
+            }
             put_attribute(walk, name + length + 1, local, (size_t)(name + length - local),
                           attributes[1]);
         }
@@ -200,6 +227,9 @@ static void on_end(void *context, const char *name)
     if (walk->depth == PROPERTY && walk->property_at) {
         size_t end = (size_t)XML_GetCurrentByteIndex(walk->parser) +
                      (size_t)XML_GetCurrentByteCount(walk->parser);
+        if (walk->unwanted) {
+            memset(walk->erasable + walk->property_at, ' ', end - walk->property_at);
+        }
         put_text(walk, "\n   ");
         put(walk, walk->xml.data + walk->property_at, end - walk->property_at);
     } else if (walk->depth == DESCRIPTION && walk->has_copies) {
@@ -286,6 +316,22 @@ enum ica_status ica_xmp_properties_copy(struct ica_xmp_properties *properties,
     walk.is_copying = true;
     ica_text_set_clear(&names);
     return status ? status : run(&walk, source);
+}
+
+enum ica_status ica_xmp_properties_erase(struct ica_xmp_bytes packet,
+                                         const struct ica_text_set *keys, struct ica_buffer *out,
+                                         struct ica_error *err)
+{
+    enum ica_status status = ica_buffer_append(out, packet.data, packet.size, err);
+    if (status) {
+        return status;
+    }
+    struct ica_xmp_properties unused = {0};
+    struct walk walk = {.properties = &unused,
+                        .unwanted = keys,
+                        .erasable = out->data + (ica_xmp_trim(packet).data - packet.data),
+                        .err = err};
+    return run(&walk, packet);
 }
 
 void ica_xmp_properties_clear(struct ica_xmp_properties *properties)

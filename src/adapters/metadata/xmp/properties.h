@@ -24,6 +24,11 @@ enum ica_status ica_xmp_properties_copy(struct ica_xmp_properties *properties,
                                         struct ica_xmp_bytes source,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
+/* Copy a packet to the empty `out`, with spaces in place of the properties that have these keys. */
+enum ica_status ica_xmp_properties_erase(struct ica_xmp_bytes packet,
+                                         const struct ica_text_set *keys, struct ica_buffer *out,
+                                         struct ica_error *err) ICA_MUST_CHECK;
+
 /* Append the start tag of a description of the target, without its ">". */
 enum ica_status ica_xmp_begin_description(const struct ica_xmp_properties *properties,
                                           struct ica_buffer *out,

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "adapters/metadata/xmp/corrected_facts.h"
 #include "adapters/metadata/xmp/keywords.h"
 #include "adapters/metadata/xmp/place_names.h"
 #include "adapters/metadata/xmp/properties.h"
@@ -281,16 +282,25 @@ static enum ica_status write(const char *image, const uint8_t *bytes, size_t siz
     enum ica_status status = size ? ICA_OK : make_blank(image, &made, err);
     struct sidecar sidecar = new_sidecar(size ? bytes : made.data, size ? size : made.size);
     status = status ? status : open_sidecar(&sidecar, change->top, err);
+    struct ica_buffer erased;
+    ica_buffer_init(&erased, ICA_MAX_XMP_BYTES);
+    if (!status && change->corrected) {
+        status = ica_xmp_correct(&sidecar.properties,
+                                 (struct ica_xmp_bytes){sidecar.bytes, sidecar.size},
+                                 change->corrected, change->location, &erased, err);
+        sidecar.bytes = erased.data;
+    }
     for (size_t i = 0; i < change->n_sources && !status; i++) {
         const struct ica_buffer *source = change->sources[i];
         status = source->size ? add_source(&sidecar, source, change->top, err) : ICA_OK;
     }
     if (!status && change->location) {
-        status = ica_xmp_add_place_names(&sidecar.properties, change->location, err);
+        status = ica_xmp_add_place_names(&sidecar.properties, change->location, false, err);
     }
     status = status ? status : ica_keywords_add(change, sidecar.after, err);
     status = status ? status : put_together(&sidecar, out, err);
     clear_sidecar(&sidecar);
+    ica_buffer_clear(&erased);
     ica_buffer_clear(&made);
     return status;
 }

@@ -6,6 +6,7 @@
 
 #include "adapters/network/remote_collections/remote_json.h"
 #include "base/memory.h"
+#include "domain/image/photo_date.h"
 #include "support/json/quality_json.h"
 #include "support/json/settings_json.h"
 
@@ -51,6 +52,12 @@ static enum ica_status visit_image(void *context, const json_t *json, struct ica
         .quality = ica_json_read_quality(json_object_get(json, "quality")),
         .tags = "",
     };
+    const char *date = ica_remote_text(json, "taken_at");
+    const char *known = ica_remote_text(json, "date_precision");
+    enum ica_date_precision partial =
+        strcmp(known, "year") == 0 ? ICA_PRECISION_YEAR : ICA_PRECISION_MONTH;
+    size_t length = strnlen(date, (size_t)ica_date_length(*known ? partial : ICA_PRECISION_FULL));
+    ica_photo_take_date(&image.info, ICA_DATE_TAKEN, date, length, NULL, 0);
     const json_t *place = json_object_get(json, "place");
     ica_photo_take_place(&image.info.facts, json_number_value(json_object_get(place, "latitude")),
                          json_number_value(json_object_get(place, "longitude")));

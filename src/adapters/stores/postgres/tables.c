@@ -399,8 +399,14 @@ static const char scopes[] =
     "ALTER TABLE decisions ALTER scope DROP DEFAULT, ALTER scope TYPE bigint USING scope::integer,"
     "  ALTER scope SET DEFAULT 0;";
 
+/* These keep the date and the place that a user has corrected: see corrections.h. */
+static const char corrections[] =
+    "ALTER TABLE images ADD own_taken_at" TEXT ", ADD own_date_kind bigint,"
+    "  ADD own_utc_offset" TEXT ", ADD own_latitude float8, ADD own_longitude float8,"
+    "  ADD is_placed boolean NOT NULL DEFAULT false;";
+
 const struct ica_postgres_migration ica_postgres_migrations[] = {
     {1, images}, {1, embeddings},      {1, groupings},    {1, assignments}, {1, jobs},
     {1, events}, {1, embedding_queue}, {1, server_state}, {1, access_keys}, {1, vector_indexes},
-    {2, themes}, {3, traits},          {4, scopes},       {0, NULL},
+    {2, themes}, {3, traits},          {4, scopes},       {4, corrections}, {0, NULL},
 };

@@ -29,6 +29,7 @@ void ica_group_census_take(struct ica_group_census *census, struct ica_collectio
 {
     struct ica_collection_queries *queries = NULL;
     if (!ica_collections_query(collections, id, &queries, NULL)) {
+        census->images_revision = queries->reader.collection.images_revision;
         (void)queries->ops->group_counts(queries, add_count, census, NULL);
         ica_collection_queries_close(queries);
     }

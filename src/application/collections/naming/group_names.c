@@ -127,6 +127,10 @@ static enum ica_status name_grouping(struct pass *pass, int64_t grouping, struct
     enum ica_status status = ica_collections_query(pass->collections, pass->id, &queries, err);
     status = status ? status
                     : ica_group_survey_take(&naming.survey, queries, grouping, &pass->before, err);
+    /* Events have to be found again after a date or a place was corrected. */
+    pass->can_refine |= !status && ica_grouping_is_by_event(naming.survey.settings) &&
+                        pass->before.images_revision &&
+                        pass->before.images_revision != queries->reader.collection.images_revision;
     ica_collection_queries_close(queries);
     if (!status && naming.survey.n > 0) {
         status = name_surveyed(pass, &naming, err);

@@ -430,7 +430,7 @@ enum ica_status ica_grouping_update(struct ica_collections *collections, const c
 /* ---- Updates outside a job ------------------------------------------------------------------- */
 
 struct selection {
-    const struct ica_queue_progress *progress; /* NULL: select the groupings by category */
+    const struct ica_queue_progress *progress; /* NULL: select categories and events */
     struct ica_number_list ids;
 };
 
@@ -450,7 +450,8 @@ static enum ica_status select_grouping(void *context, const struct ica_grouping_
     struct selection *selection = context;
     const struct ica_grouping *grouping = &summary->grouping;
     bool is_wanted = selection->progress ? is_review_due(selection->progress, grouping)
-                                         : ica_grouping_is_by_category(grouping->settings);
+                                         : ica_grouping_is_by_category(grouping->settings) ||
+                                               ica_grouping_is_by_event(grouping->settings);
     return is_wanted && !grouping->is_due ? ica_number_list_add(&selection->ids, grouping->id, err)
                                           : ICA_OK;
 }
@@ -472,8 +473,8 @@ static enum ica_status update_selected(struct ica_collections *collections, cons
     return status;
 }
 
-enum ica_status ica_groupings_follow_examples(struct ica_collections *collections, const char *id,
-                                              struct ica_error *err)
+enum ica_status ica_groupings_follow_edit(struct ica_collections *collections, const char *id,
+                                          struct ica_error *err)
 {
     return update_selected(collections, id, NULL, NULL, err);
 }

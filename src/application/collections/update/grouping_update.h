@@ -13,9 +13,9 @@ enum ica_status ica_grouping_update(struct ica_collections *collections, const c
                                     int64_t grouping, const struct ica_monitor *monitor,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* Update only the groupings by category, after a user has moved images. Fails in the same ways. */
-enum ica_status ica_groupings_follow_examples(struct ica_collections *collections, const char *id,
-                                              struct ica_error *err) ICA_MUST_CHECK;
+/* Update only the groupings by category and by event, after an edit. Fails in the same ways. */
+enum ica_status ica_groupings_follow_edit(struct ica_collections *collections, const char *id,
+                                          struct ica_error *err) ICA_MUST_CHECK;
 
 /* Review the groupings that are sorted by names or by category, if the background pass has embedded
  * enough of the images since their last review. Fails in the same ways. */

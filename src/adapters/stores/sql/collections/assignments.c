@@ -339,7 +339,8 @@ static bool needs_full_replay(const struct ica_collection_change *change)
         changes_images |= !change->images[i].is_new;
     }
     return changes_images || change->removed_grouping || change->toggled_decision ||
-           (change->decision && change->grouping);
+           (change->decision &&
+            (change->grouping || ica_decision_is_correction(change->decision->kind)));
 }
 
 static enum ica_status apply_change(struct update *update,

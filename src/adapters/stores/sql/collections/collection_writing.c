@@ -5,6 +5,7 @@
 
 #include "adapters/stores/sql/collections/assignments.h"
 #include "adapters/stores/sql/collections/collection_database.h"
+#include "adapters/stores/sql/collections/corrections.h"
 #include "adapters/stores/sql/jobs/job_batches.h"
 #include "base/memory.h"
 #include "support/sql/binder.h"
@@ -211,11 +212,11 @@ static enum ica_status lock_revision(const struct ica_database *database, const 
 }
 
 static enum ica_status put_head(const struct ica_database *database, const char *id,
-                                const struct ica_collection_change *change, int64_t revision,
-                                struct ica_error *err)
+                                const struct ica_collection_change *change, bool corrects,
+                                int64_t revision, struct ica_error *err)
 {
     bool has_images = change->n_images > 0 || change->n_qualities > 0 || change->n_gone > 0;
-    bool images = change->ends_quiet || (has_images && !change->is_quiet);
+    bool images = corrects || change->ends_quiet || (has_images && !change->is_quiet);
     bool groupings = change->grouping || change->grouping_settings || change->removed_grouping;
     bool decisions = change->decision || change->toggled_decision;
     struct ica_binder binder = {0};
@@ -308,7 +309,12 @@ enum ica_status ica_collection_write(const struct ica_database *database, const 
     if (!status && change->decision) {
         status = add_decision(database, id, change->decision, err);
     }
+    int64_t decision = change->decision ? change->decision->number : change->toggled_decision;
+    bool corrects = false;
+    if (!status && decision) {
+        status = ica_corrections_update(database, id, decision, &corrects, err);
+    }
     status = status ? status : ica_assignments_update(database, id, change, err);
     *now += !change->is_quiet;
-    return status ? status : put_head(database, id, change, *now, err);
+    return status ? status : put_head(database, id, change, corrects, *now, err);
 }

@@ -17,11 +17,16 @@
     " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15, ?16, ?17, ?18,"    \
     "  ?19, ?20, ?21, ?22, ?23, ?24, ?25, ?26, ?27, ?28, ?29, ?30, ?31, ?32, ?33)"
 
+/* A corrected date or place stays: see corrections.h. */
 #define REPLACING_IMAGE                                                                            \
     " ON CONFLICT (collection, number) DO UPDATE SET path = ?3, sha256 = ?4, size = ?5,"           \
     "  mtime_ns = ?6, problem = ?7, is_gone = ?8, format = ?9, width = ?10, height = ?11,"         \
-    "  orientation = ?12, taken_at = ?13, date_kind = ?14, utc_offset = ?15, camera = ?16,"        \
-    "  lens = ?17, latitude = ?18, longitude = ?19, rating = ?20, notes = ?21, sharpness = ?22,"   \
+    "  orientation = ?12, camera = ?16, lens = ?17, rating = ?20, notes = ?21, sharpness = ?22,"   \
+    "  taken_at = CASE WHEN images.own_taken_at IS NULL THEN ?13 ELSE images.taken_at END,"        \
+    "  date_kind = CASE WHEN images.own_taken_at IS NULL THEN ?14 ELSE images.date_kind END,"      \
+    "  utc_offset = CASE WHEN images.own_taken_at IS NULL THEN ?15 ELSE images.utc_offset END,"    \
+    "  latitude = CASE WHEN images.is_placed THEN images.latitude ELSE ?18 END,"                   \
+    "  longitude = CASE WHEN images.is_placed THEN images.longitude ELSE ?19 END,"                 \
     "  tags = ?23, colours = ?24, sidecar = ?25, sidecar_naming = ?26, ctime_ns = ?27,"            \
     "  facts_stamp = ?28, quality = ?29, flags = ?30, traits = ?33,"                               \
     "  seen_by = CASE WHEN ?34 AND images.sha256 = ?4 THEN images.seen_by ELSE ?31 END,"           \

@@ -405,6 +405,15 @@ static const struct ica_upgrade upgrades[] = {
      .sql = "ALTER TABLE images ADD COLUMN traits INTEGER NOT NULL DEFAULT 0;"
             "UPDATE images SET facts_stamp = -1;"},
 
+    /* These keep the date and the place that a user has corrected: see corrections.h. */
+    {.version = 13,
+     .sql = "ALTER TABLE images ADD COLUMN own_taken_at TEXT;"
+            "ALTER TABLE images ADD COLUMN own_date_kind INTEGER;"
+            "ALTER TABLE images ADD COLUMN own_utc_offset TEXT;"
+            "ALTER TABLE images ADD COLUMN own_latitude REAL;"
+            "ALTER TABLE images ADD COLUMN own_longitude REAL;"
+            "ALTER TABLE images ADD COLUMN is_placed INTEGER NOT NULL DEFAULT 0;"},
+
     /* Groupings by category have their own decisions: see ica_grouping_scope(). */
     {.version = 13,
      .sql = "ALTER TABLE decisions RENAME COLUMN is_by_event TO scope;",
@@ -428,17 +437,22 @@ static bool can_run(const struct ica_database *database, const char *sql)
     return sqlite3_exec(database->handle, sql, NULL, NULL, NULL) == SQLITE_OK;
 }
 
+#define UNCORRECTED                                                                                \
+    ", NULL AS own_taken_at, NULL AS own_date_kind, NULL AS own_utc_offset,"                       \
+    " NULL AS own_latitude, NULL AS own_longitude, 0 AS is_placed FROM main.images;"
+
 /* As after an upgrade, the facts are outdated: the store has not seen its photos' traits. */
 #define IMAGES_VIEW(newer_columns)                                                                 \
     "CREATE TEMP VIEW images AS SELECT id, collection, number, path, sha256, size, mtime_ns,"      \
     "  problem, is_gone, format, width, height, orientation, taken_at, date_kind, utc_offset,"     \
     "  camera, lens, latitude, longitude, rating, notes, sharpness, tags, seen_by, n_seen,"        \
     "  colours, sidecar, sidecar_naming, -1 AS facts_stamp, 0 AS traits, " newer_columns           \
-    "  FROM main.images;"
+        UNCORRECTED
 
 #define IMAGES_OF_FORMAT_6  IMAGES_VIEW("0 AS ctime_ns, NULL AS quality, 0 AS flags")
 #define IMAGES_OF_FORMAT_9  IMAGES_VIEW("ctime_ns, NULL AS quality, 0 AS flags")
 #define IMAGES_OF_FORMAT_11 IMAGES_VIEW("ctime_ns, quality, flags")
+#define IMAGES_OF_FORMAT_12 "CREATE TEMP VIEW images AS SELECT *" UNCORRECTED
 
 /* Formats 5 and 6 have the same tables; views add what format 7 has. */
 static enum ica_status adapt_to_format_7(const struct ica_database *database, struct ica_error *err)
@@ -532,8 +546,10 @@ static enum ica_status adapt(const struct ica_database *database, struct ica_err
 {
     enum ica_status status =
         ica_database_run(database, "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = OFF;", err);
-    if (!status && !can_run(database, "SELECT traits FROM main.images LIMIT 0")) {
-        status = ica_database_run(database, IMAGES_OF_FORMAT_11, err);
+    if (!status) {
+        bool has_traits = can_run(database, "SELECT traits FROM main.images LIMIT 0");
+        status =
+            ica_database_run(database, has_traits ? IMAGES_OF_FORMAT_12 : IMAGES_OF_FORMAT_11, err);
     }
     if (status) {
         return status;
