@@ -112,3 +112,30 @@ pageTest("more photos than a page can be high are all within reach", () => serve
       assert.ok(await page.locator("ic-timeline .photo").count() < 100);
     });
   });
+
+pageTest("the date and the place of a day's photos are corrected", at("timeline"), { tolerate: /400/ }, async (page) => {
+  const christmas = page.locator(".day-heading b", { hasText: /25 Dec/ }).first();
+  const correct = async (what, text) => {
+    await page.locator("#correct-what").selectOption(what);
+    await page.locator("#correct-value").fill(text);
+    await page.getByRole("button", { name: t("correct.apply") }).click();
+  };
+  const open = () => page.getByRole("button", { name: t("correct.open") }).click();
+  const undo = () => page.locator("ic-undo-bar").getByRole("button", { name: t("edit.undo") }).click();
+  await christmas.click();
+  await open();
+  await correct("date", "June");
+  await page.getByText(t("correct.refused.date")).waitFor();
+  await assertFits(page, "correction");
+  await assertAccessible(page, "correction");
+  await correct("date", "2026");
+  await page.locator(".grid-heading", { hasText: /^2026$/ }).waitFor();
+  await undo();
+  await christmas.waitFor();
+  await open();
+  await correct("place", "Lagos, Portugal");
+  await page.locator("ic-undo-bar", { hasText: /Lagos.*Portugal/ }).waitFor();
+  await page.locator(".day-heading", { hasText: /25 Dec.*Lagos/ }).waitFor();
+  await undo();
+  await page.locator(".day-heading", { hasText: /25 Dec.*Berlin/ }).first().waitFor();
+});

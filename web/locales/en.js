@@ -273,6 +273,29 @@ export default {
     noneFound: "No matching themes.",
     key: "Move groups to a theme",
   },
+  correct: {
+    open: "Date or place",
+    title: { one: "Date or place of {count} photo", other: "Date or place of {count} photos" },
+    change: "Change",
+    what: { date: "Set the date", shift: "Shift the date", place: "Set the place" },
+    label: { date: "Date", shift: "Shift by", place: "Place" },
+    hint: {
+      date: "Such as 1978, 1979-06, 1979-06-15 or 1979-06-15 14:30.",
+      shift: "Years, days, hours or minutes: +1y, -2d, +5h30m.",
+      place: "A town, such as “Lagos, Portugal”, or coordinates: 37.10, -8.67.",
+    },
+    refused: {
+      date: "That is not a valid date. Write the year first.",
+      shift: "That is not a valid shift, or none of these photos has a full date.",
+      place: "No such town was found. Try one nearby, or coordinates.",
+    },
+    safe: "Your files are not changed, and you can undo this.",
+    apply: "Apply",
+    did: {
+      date: { one: "Changed the date of {count} photo", other: "Changed the date of {count} photos" },
+      place: { one: "Set the place of {count} photo", other: "Set the place of {count} photos" },
+    },
+  },
   timeline: {
     title: "Timeline",
     undated: "Undated",

@@ -279,6 +279,29 @@ export default {
     noneFound: "Ningún tema tiene ese nombre.",
     key: "Mover grupos a un tema",
   },
+  correct: {
+    open: "Fecha o lugar",
+    title: { one: "Fecha o lugar de {count} foto", other: "Fecha o lugar de {count} fotos" },
+    change: "Cambio",
+    what: { date: "Fijar la fecha", shift: "Desplazar la fecha", place: "Fijar el lugar" },
+    label: { date: "Fecha", shift: "Desplazamiento", place: "Lugar" },
+    hint: {
+      date: "Como 1978, 1979-06, 1979-06-15 o 1979-06-15 14:30.",
+      shift: "Años (y), días, horas o minutos: +1y, -2d, +5h30m.",
+      place: "Una localidad, como «Lagos, Portugal», o coordenadas: 37.10, -8.67.",
+    },
+    refused: {
+      date: "La fecha no es válida. El año va primero.",
+      shift: "El desplazamiento no es válido, o ninguna foto tiene fecha completa.",
+      place: "No se encontró esa localidad. Sirve una cercana, o coordenadas.",
+    },
+    safe: "Los archivos no cambian, y se puede deshacer.",
+    apply: "Aplicar",
+    did: {
+      date: { one: "Fecha cambiada en {count} foto", other: "Fecha cambiada en {count} fotos" },
+      place: { one: "Lugar fijado en {count} foto", other: "Lugar fijado en {count} fotos" },
+    },
+  },
   timeline: {
     title: "Cronología",
     undated: "Sin fecha",

@@ -280,6 +280,29 @@ export default {
     noneFound: "Nenhum tema tem esse nome.",
     key: "Mover grupos para um tema",
   },
+  correct: {
+    open: "Data ou local",
+    title: { one: "Data ou local de {count} foto", other: "Data ou local de {count} fotos" },
+    change: "Alteração",
+    what: { date: "Definir a data", shift: "Deslocar a data", place: "Definir o local" },
+    label: { date: "Data", shift: "Deslocamento", place: "Local" },
+    hint: {
+      date: "Como 1978, 1979-06, 1979-06-15 ou 1979-06-15 14:30.",
+      shift: "Anos (y), dias, horas ou minutos: +1y, -2d, +5h30m.",
+      place: "Uma cidade, como “Lagos, Portugal”, ou coordenadas: 37.10, -8.67.",
+    },
+    refused: {
+      date: "A data não é válida. Escreva primeiro o ano.",
+      shift: "O deslocamento não é válido, ou nenhuma foto tem data completa.",
+      place: "Cidade não encontrada. Tente uma próxima, ou coordenadas.",
+    },
+    safe: "Os originais não mudam, e é possível desfazer.",
+    apply: "Aplicar",
+    did: {
+      date: { one: "Data alterada em {count} foto", other: "Data alterada em {count} fotos" },
+      place: { one: "Local definido em {count} foto", other: "Local definido em {count} fotos" },
+    },
+  },
   timeline: {
     title: "Linha do tempo",
     undated: "Sem data",

@@ -4,6 +4,7 @@
 
 import * as api from "../api/collections.js";
 import { ApiError } from "../api/client.js";
+import { nameOfPlace } from "../insight/places.js";
 import { criterionOf, isByCategory, withCriterion } from "./criterion.js";
 import { KeptImages } from "./kept-images.js";
 import { readState } from "./kept-reading.js";
@@ -18,7 +19,8 @@ import { listThemes, OTHER_THEME, renameAction, withThemes } from "./themes.js";
 
 const NAMED_LOOSE = 100; // images in no group that the wall shows with their names
 const SETTLE_MS = 350; // after the slider's last move
-const REGROUPING = ["move", "merge", "undo", "redo"];
+const CORRECTIONS = ["date", "place"];
+const REGROUPING = ["move", "merge", "undo", "redo", ...CORRECTIONS];
 const AFTER_GROUPING = ["describing", "mapping"]; // stages of a job in which its groups may be stored
 /** Stops of the slider: `granularity` of the grouping, from one group on; at 1 there would be none. */
 const GRANULARITIES = [-1, -0.8, -0.6, -0.45, -0.3, -0.15, 0, 0.15, 0.3, 0.45, 0.6, 0.8];
@@ -286,6 +288,10 @@ export class KeptCollection extends EventTarget {
 
   /** @param {api.MadeDecision|undefined} decision */
   #actionOf(decision) {
+    if (decision?.kind === "place" && !decision.undone) { // Many towns share a name, so say which one it is.
+      const place = this.images.get(String(decision.images[0])).record?.place;
+      return { kind: "place", count: decision.images.length, title: place ? nameOfPlace(place) : "", key: null };
+    }
     return decision && this.#own?.decisions.includes(decision.id) ? this.#own.action
       : actionOf(decision, (key) => this.cluster(key)?.title ?? "");
   }
@@ -323,6 +329,14 @@ export class KeptCollection extends EventTarget {
   moveToTheme(keys, text) {
     return this.#decide(keys.map((key) => ({ kind: "theme", group: Number(key), text })),
       { kind: "moveToTheme", count: keys.length, title: text }, keys.length);
+  }
+
+  /**
+   * Correct when or where images were taken. Rejects if the server refuses the text.
+   * @param {string[]} ids @param {"date"|"place"} kind @param {string} text
+   */
+  correct(ids, kind, text) {
+    return this.#change(kind, (revision) => api.decide(this.id, revision, { kind, text, images: ids.map(Number) }));
   }
 
   /** Let an image stand for its group. @param {string} id */
@@ -400,6 +414,9 @@ export class KeptCollection extends EventTarget {
           this.check().catch(() => {}); // a job may bring better names, or sort categories again
         }
       } catch (error) {
+        if (error instanceof ApiError && error.code === "refused" && CORRECTIONS.includes(kind)) {
+          throw error;
+        }
         if (error instanceof ApiError && error.code === "changed") {
           await this.#read().catch(() => {}); // so that the reader can decide anew
           this.dispatchEvent(new CollectionEvent("elsewhere"));
@@ -424,11 +441,21 @@ export class KeptCollection extends EventTarget {
   async #read(grouping = this.grouping.id) {
     const { records, ...state } = await readState(this.id, grouping);
     const [before, criterion] = [this.grouping.id, criterionOf(this.grouping.settings)];
-    this.images.learn(records);
+    this.images.learn([...records, ...await api.imagesByNumber(this.id, this.#outdatedBy(state))]);
     this.#take(state);
     if (this.grouping.id !== before || criterionOf(this.grouping.settings) !== criterion) {
       this.dispatchEvent(new Event("grouping"));
     }
+  }
+
+  /**
+   * The images to read again because a correction was made or undone: those that the page knows, and the first of each.
+   * @param {State} state
+   */
+  #outdatedBy({ decisions }) {
+    const wasUndone = new Map(this.#state.decisions.map(({ id, undone }) => [id, undone]));
+    return decisions.filter(({ id, kind, undone }) => CORRECTIONS.includes(kind) && undone !== wasUndone.get(id))
+      .flatMap(({ images }) => images.filter((image, i) => i === 0 || this.images.get(String(image)).record));
   }
 
   /** @param {State} state */

@@ -52,8 +52,14 @@ export class SelectionBar extends HTMLElement {
     const shape = `${selection.kind} ${selection.size > 1} ${marked} ${this.#actions.collection.themes.length > 0}`;
     if (this.#tools.dataset.shape !== shape) { // else a focused button would be lost
       this.#tools.dataset.shape = shape;
-      this.#tools.replaceChildren(...(images ? this.#forImages() : this.#forGroups()), this.#download);
+      this.#tools.replaceChildren(...(images ? this.#forImages() : this.#forGroups()), ...this.#forBoth(), this.#download);
     }
+  }
+
+  #forBoth() {
+    const { collection } = this.#actions;
+    return collection.correct ? [button("button quiet small edits", [icon("calendar", 18), element("span", {}, t("correct.open"))],
+      async () => (await import("./collection/correction-dialog.js")).askCorrection(collection))] : [];
   }
 
   #forImages() {

@@ -18,6 +18,8 @@ function sentence({ kind, count, title, target }) {
       return plural("edit.merged", count, { title: name });
     case "rename":
       return t("edit.renamed", { title: name });
+    case "date": case "place":
+      return plural(`correct.did.${kind}`, count) + (title && `: ${title}`);
     case "mergeThemes":
       return t("themes.merged", { title });
     case "moveToTheme":
