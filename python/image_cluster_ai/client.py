@@ -12,6 +12,7 @@ import json
 import os
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import ExitStack, closing, contextmanager, suppress
+from http import HTTPStatus
 from http.client import HTTPConnection, HTTPException, HTTPResponse, HTTPSConnection
 from itertools import chain
 from typing import Any, Literal
@@ -20,7 +21,7 @@ from urllib.parse import urlencode, urlsplit
 import numpy as np
 import numpy.typing as npt
 
-from .errors import NOT_FOUND, Error, make_error
+from .errors import NOT_FOUND, ChangedError, Error, make_error
 from .form import Form
 from .images import Image, split_paths
 from .options import Option, as_one_value
@@ -37,6 +38,8 @@ _NO_ANSWER = 5
 def _error_of(problem: dict[str, Any]) -> Error:
     sentence, field = problem["detail"], problem.get("field", "")
     code = _CODES.get(problem["status"], _NO_ANSWER)
+    if problem["status"] == HTTPStatus.PRECONDITION_FAILED:
+        return ChangedError(sentence, code)
     return make_error(sentence if field in sentence else f"{field}: {sentence}", code)
 
 

@@ -19,6 +19,10 @@ class InvalidInputError(Error, ValueError):
     """An option, a path or another argument is invalid."""
 
 
+class ChangedError(Error):
+    """The collection changed on the server between reading its revision and writing."""
+
+
 class UnknownWordsWarning(UserWarning):
     """A text search did not understand `words`, and corrected them or matched them against names and keywords."""
 

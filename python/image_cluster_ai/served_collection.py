@@ -4,12 +4,13 @@
 import copy
 import re
 from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal
 
 from .bursts import Burst, bursts_of
 from .curation import Curation, DuplicateSets, Mislabelled, Outlier, Records, Rows
-from .errors import NOT_FOUND, Error, InvalidInputError, make_error
+from .errors import NOT_FOUND, ChangedError, Error, InvalidInputError, make_error
 from .images import Image
 from .options import Option, as_one_value
 from .result import Group, Place, Quality, Theme, places_of, quality_of
@@ -20,6 +21,7 @@ if TYPE_CHECKING:
 
 _PAGE = 1000
 _MOST_DOUBTS = 10_000
+_RETRIES = 4
 _ALL = 1_000_000
 _CRITERION = {"strategy", "by", "into"}  # the options that say what images are grouped by
 
@@ -165,6 +167,12 @@ class Collection(Curation):
     def _change(self, path: str, body: dict[str, Any] | None = None, method: str = "POST") -> Any:
         if body and path == "/decisions":
             body = {**body, "grouping": self._grouping}
+        for _ in range(_RETRIES):  # The job that an earlier edit started may write at the same moment.
+            with suppress(ChangedError):
+                return self._change_once(path, body, method)
+        return self._change_once(path, body, method)
+
+    def _change_once(self, path: str, body: dict[str, Any] | None, method: str) -> Any:
         with self._client.request("GET", self._path) as response:
             # A proxy that compresses an answer makes its ETag weak or adds a suffix; If-Match needs the original.
             revision = re.sub(r'^W/|-\w+(?="$)', "", response.headers["ETag"])
