@@ -27,7 +27,7 @@ struct ica_image_filter {
     const char *taken_from; /* "2024" or "2024-05-01T10:20:30", or anything between */
     const char *taken_to;   /* inclusive */
     const double *near;     /* latitude and longitude: within ICA_NEAR_KM */
-    const char *place;      /* a town, region or country; see ica_place_filter_init() */
+    const char *place;      /* a name or an id; see ica_place_filter_init() */
     uint64_t min_size_bytes;
     const uint64_t *max_size_bytes;
     unsigned flags;     /* any of these: ica_quality_flags() */

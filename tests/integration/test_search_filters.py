@@ -40,6 +40,9 @@ LISTS = {
     "fotos de Roma en septiembre de 2024": ["takeout.jpg"],
     "in Japan": [],
 }
+# No source of the place tables has these.
+UNKNOWN_DESTINATIONS = ["Montmartre", "Isle of Skye", "Yellowstone", "Kruger", "Torres del Paine", "Lake District",
+                        "Amalfi Coast", "Dolomites", "Petra", "Angkor Wat", "Taj Mahal", "Uluru", "Lake Como"]
 
 
 def photo(sample, taken, position):
@@ -92,6 +95,27 @@ class SearchFilters(CollectionTest):
                     self.assertEqual(library.get(member), kept.get(member), text)
                 return names, kept
             yield server, ask
+
+    def missed_places(self, places):
+        """The names that do not find the photo taken at their position."""
+        self.write((f"{i}.jpg", photo("mug-1", "2025-07-12 10:00", at)) for i, at in enumerate(places.values()))
+
+        def found(name):
+            return subprocess.run([support.PROGRAM, "search", name, "-r", self.photos, "--index", self.index,
+                                   "-f", "paths", *self.model], capture_output=True, text=True, check=False).stdout
+        return [name for i, name in enumerate(places) if f"/{i}.jpg" not in found(name)]
+
+    def test_districts_islands_parks_and_short_names(self):
+        self.assertEqual(self.missed_places({
+            "Brooklyn": (40.7033, -73.9881), "Hollywood": (34.1016, -118.3267), "Santa Monica": (34.0094, -118.4973),
+            "Rio": (-22.9711, -43.1822), "Santorini": (36.4618, 25.3753), "Yosemite": (37.7456, -119.5936),
+            "Machu Picchu": (-13.1631, -72.545), "Vegas": (36.1126, -115.1767), "Jerusalem": (31.7767, 35.2345),
+            "Los Angeles": (34.1016, -118.3267), "Oia, Santorini": (36.4618, 25.3753)}), [])
+
+    def test_famous_destinations(self):
+        rows = [line.split("\t") for line in (INDEXES.parent / "destinations.tsv").read_text().splitlines()[1:]]
+        missed = self.missed_places({name: (float(north), float(east)) for name, north, east in rows})
+        self.assertEqual(missed, UNKNOWN_DESTINATIONS)
 
     def test_dates_and_places_alone_list_by_date_with_any_model(self):
         self.write_roll()

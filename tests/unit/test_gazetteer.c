@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "domain/places/photo_place.h"
 #include "domain/places/place_tables.h"
 #include "domain/search/folded_text.h"
 #include "support/cmocka_all.h"
@@ -81,7 +82,7 @@ static void test_a_location_in_three_languages(void **state)
 static void test_remote_positions(void **state)
 {
     (void)state;
-    expect(64.9, -18.5, "", "Northeast", "Iceland");
+    expect(64.9, -18.5, "", "Northwest", "Iceland");
     expect(-90, 0, "", "", "Antarctica");
     expect(-16.8, 180, "", "Northern", "Fiji");
     expect(-16.8, -180, "", "Northern", "Fiji");
@@ -97,6 +98,36 @@ static void test_remote_positions(void **state)
     }
 }
 
+static void test_state_lines_and_city_states(void **state)
+{
+    (void)state;
+    expect(40.7178, -74.0431, "Jersey City", "New Jersey", "United States");
+    expect(38.8783, -77.0687, "Arlington", "Virginia", "United States");
+    expect(44.4605, -110.8281, "", "Wyoming", "United States");
+    assert_string_equal(locate(43.7393, 7.4281, ICA_LANGUAGE_EN).region.name, "Monaco");
+    assert_string_equal(locate(31.7767, 35.2345, ICA_LANGUAGE_EN).town.name, "Jerusalem");
+    assert_string_equal(locate(31.7784, 35.2296, ICA_LANGUAGE_EN).town.name, "Jerusalem");
+}
+
+static bool is_in(const char *name, double latitude, double longitude)
+{
+    struct ica_place_filter filter;
+    assert_true(ica_place_filter_init(&filter, name));
+    return ica_place_filter_matches(&filter, latitude, longitude);
+}
+
+static void test_outlines_leave_out_their_neighbours(void **state)
+{
+    (void)state;
+    assert_true(is_in("Brooklyn, New York", 40.7033, -73.9881));
+    assert_false(is_in("Brooklyn", 40.7580, -73.9855)); /* Times Square */
+    assert_false(is_in("Long Island", 40.7580, -73.9855));
+    assert_true(is_in("Menorca", 39.889, 4.262));
+    assert_false(is_in("Mallorca", 39.889, 4.262));
+    assert_true(is_in("Alps", 46.02, 7.749));  /* Zermatt */
+    assert_false(is_in("Alps", 45.464, 9.19)); /* Milan */
+}
+
 static void test_find_by_name(void **state)
 {
     (void)state;
@@ -107,7 +138,7 @@ static void test_find_by_name(void **state)
     assert_int_equal(first_found("Deutschland"), first_found("alemanha"));
     assert_int_equal(first_found("USA"), first_found("Estados Unidos"));
     assert_int_not_equal(first_found("Mallorca"), 0);
-    assert_int_equal(first_found("Majorca"), first_found("Balearic Islands"));
+    assert_int_equal(first_found("Majorca"), first_found("Mallorca"));
     assert_int_equal(first_found(""), 0);
     assert_int_equal(first_found("Munic"), 0);
     assert_int_equal(first_found("\xff\xfe"), 0);
@@ -175,6 +206,8 @@ int main(void)
         cmocka_unit_test(test_landmarks_get_their_town),
         cmocka_unit_test(test_a_location_in_three_languages),
         cmocka_unit_test(test_remote_positions),
+        cmocka_unit_test(test_state_lines_and_city_states),
+        cmocka_unit_test(test_outlines_leave_out_their_neighbours),
         cmocka_unit_test(test_find_by_name),
         cmocka_unit_test(test_places_by_id),
         cmocka_unit_test(test_the_name_index_is_sorted),

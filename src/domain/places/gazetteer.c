@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reverse geocoding. A map gives the country. Towns are only points, so the town is the nearest one
- * in that country, with distances scaled down for larger towns, and the region is that town's. */
+/* Reverse geocoding. A map gives the country and mostly the region. Towns are only points, so the
+ * town is the nearest one in that country, with distances scaled down for larger towns. */
 #include "domain/places/gazetteer.h"
 
 #include <math.h>
@@ -20,7 +20,8 @@ struct search {
     double latitude;
     double longitude;
     double km_per_degree_east;
-    uint32_t country;   /* according to the map; 0 at sea */
+    uint32_t area;      /* according to the map; 0 at sea */
+    uint32_t country;   /* of that area */
     bool is_for_region; /* the nearest town counts, however small or far */
     const struct ica_town_row *best;
     double best_score;
@@ -32,15 +33,27 @@ static size_t step_of(double degrees, double range, int steps_per_degree)
                         range * steps_per_degree - 1);
 }
 
-static uint32_t country_on_map(double latitude, double longitude)
+static uint32_t area_on_map(double latitude, double longitude)
 {
     size_t row = step_of(latitude, 180, ICA_PIXELS_PER_DEGREE);
     size_t column = step_of(longitude, 360, ICA_PIXELS_PER_DEGREE);
     size_t run = ica_border_rows[row];
-    while (run + 1 < ica_border_rows[row + 1] && ica_border_runs[run + 1].first_column <= column) {
-        run++;
+    for (size_t end = ica_border_rows[row + 1]; run + 1 < end;) {
+        size_t middle = run + (end - run) / 2;
+        if (ica_border_runs[middle].first_column <= column) {
+            run = middle;
+        } else {
+            end = middle;
+        }
     }
-    return ica_border_runs[run].country;
+    return ica_border_runs[run].area;
+}
+
+/* The map is coarse, so it counts only if it has the town itself in the right region. */
+static bool is_in_other_region(const struct search *search, const struct ica_town_row *town)
+{
+    return search->area != search->country && search->area != town->area &&
+           area_on_map(town->latitude, town->longitude) == town->area;
 }
 
 /* On a flat projection, which is close enough at these distances. */
@@ -62,7 +75,9 @@ static void consider(struct search *search, const struct ica_town_row *town)
     double radius = fmin(town->size * KM_PER_SIZE, MAX_RADIUS_KM);
     bool is_abroad = search->country && ica_area_rows[town->area].country != search->country;
     double reach = search->is_for_region ? REGION_KM : radius + OUTSKIRTS_KM;
-    double score = search->is_for_region ? km : km / fmin(1 + radius / 2, MAX_WEIGHT);
+    /* A city does not sprawl across a state line. */
+    bool has_weight = !search->is_for_region && !is_in_other_region(search, town);
+    double score = has_weight ? km / fmin(1 + radius / 2, MAX_WEIGHT) : km;
     if (km <= (is_abroad ? fmin(radius + BORDER_KM / 3, BORDER_KM) : reach) &&
         score < search->best_score) {
         search->best = town;
@@ -124,44 +139,99 @@ static void find_region(struct search *search)
     }
 }
 
+/* A ray from inside a polygon crosses an odd number of its edges. */
+static bool encloses(const struct ica_outline_row *outline, double latitude, double longitude)
+{
+    const struct ica_outline_point *points = &ica_outline_points[outline->first_point];
+    const struct ica_outline_point *from = &points[outline->n_points - 1];
+    bool is_inside = false;
+    for (const struct ica_outline_point *to = points; to < points + outline->n_points;
+         from = to++) {
+        if ((from->latitude > latitude) != (to->latitude > latitude)) {
+            double along = (latitude - from->latitude) / (to->latitude - from->latitude);
+            is_inside ^= longitude < from->longitude + along * (to->longitude - from->longitude);
+        }
+    }
+    return is_inside;
+}
+
+/* Fill in the destination and the ids, once the town, region and country are known. */
+static void list_places(double latitude, double longitude, enum ica_language language,
+                        struct ica_location *out)
+{
+    size_t n = 0;
+    out->ids[n++] = out->country.id;
+    out->ids[n++] = out->region.id;
+    out->ids[n++] = out->town.id;
+    size_t band = step_of(latitude, 180, 1);
+    for (size_t i = ica_outline_bands[band];
+         i < ica_outline_bands[band + 1] && n < ICA_MAX_PLACES_AT; i++) {
+        const struct ica_outline_row *outline = &ica_outline_rows[i];
+        if (longitude >= outline->west && longitude <= outline->east &&
+            encloses(outline, latitude, longitude)) {
+            const struct ica_area_row *area = &ica_area_rows[outline->area];
+            out->ids[n++] = area->id;
+            if (area->kind == ICA_PLACE_DESTINATION && out->destination.id == 0) {
+                out->destination = ica_place_of_area(area, language);
+            }
+        }
+    }
+}
+
+static struct ica_place no_place(enum ica_place_kind kind)
+{
+    return (struct ica_place){.kind = kind, .name = "", .country_code = ""};
+}
+
 bool ica_gazetteer_locate(double latitude, double longitude, enum ica_language language,
                           struct ica_location *out)
 {
-    *out = (struct ica_location){.town = {0, ICA_PLACE_TOWN, "", "", 0},
-                                 .region = {0, ICA_PLACE_REGION, "", "", 0},
-                                 .country = {0, ICA_PLACE_COUNTRY, "", "", 0}};
+    *out = (struct ica_location){.town = no_place(ICA_PLACE_TOWN),
+                                 .region = no_place(ICA_PLACE_REGION),
+                                 .country = no_place(ICA_PLACE_COUNTRY),
+                                 .destination = no_place(ICA_PLACE_DESTINATION)};
     if (!(fabs(latitude) <= 90 && fabs(longitude) <= 180)) {
         return false;
     }
     struct search search = {.latitude = latitude,
                             .longitude = longitude,
                             .km_per_degree_east = KM_PER_DEGREE * cos(latitude * M_PI / 180),
-                            .country = country_on_map(latitude, longitude),
+                            .area = area_on_map(latitude, longitude),
                             .best_score = INFINITY};
+    search.country = ica_area_rows[search.area].country;
     find_town(&search);
-    const struct ica_town_row *town = search.best;
-    if (town) {
-        town = town->id ? town : &ica_town_rows[town->name];
+    if (search.best) {
+        const struct ica_town_row *town =
+            search.best->id ? search.best : &ica_town_rows[search.best->name];
         out->town = ica_place_of_town(town, language);
         out->town_km = distance_km(&search, town);
-    } else if (search.country) {
-        find_region(&search);
-        town = search.best;
-    } else {
+    } else if (!search.country) {
         return false;
+    } else if (search.area == search.country) {
+        find_region(&search);
     }
-    const struct ica_area_row *area = &ica_area_rows[town ? town->area : search.country];
+    const struct ica_area_row *area = &ica_area_rows[search.best ? search.best->area : search.area];
     out->country = ica_place_of_area(&ica_area_rows[area->country], language);
     if (area->id != out->country.id) {
         out->region = ica_place_of_area(area, language);
     }
+    list_places(latitude, longitude, language, out);
     return true;
+}
+
+bool ica_place_ids_include(const uint32_t ids[ICA_MAX_PLACES_AT], uint32_t id)
+{
+    for (size_t i = 0; i < ICA_MAX_PLACES_AT; i++) {
+        if (ids[i] == id) {
+            return id != 0;
+        }
+    }
+    return false;
 }
 
 bool ica_location_is_in(const struct ica_location *location, uint32_t id)
 {
-    return id != 0 &&
-           (location->town.id == id || location->region.id == id || location->country.id == id);
+    return ica_place_ids_include(location->ids, id);
 }
 
 bool ica_gazetteer_contains(uint32_t id, double latitude, double longitude)

@@ -26,7 +26,7 @@ struct ica_place_filter {
     struct ica_namesakes within;
 };
 
-/* `text` is an id in decimal or a name, which stands for every town, region and country so called.
+/* `text` is an id in decimal or a name, which stands for every place so called.
  * A second one after a comma narrows it down: "Lagos, Portugal". False if there is no such place;
  * the filter then matches nothing. */
 bool ica_place_filter_init(struct ica_place_filter *filter, const char *text);

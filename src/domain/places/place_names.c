@@ -34,16 +34,22 @@ static const char *name_in(uint32_t offset, enum ica_language language)
 
 struct ica_place ica_place_of_town(const struct ica_town_row *town, enum ica_language language)
 {
-    return (struct ica_place){town->id, ICA_PLACE_TOWN, name_in(town->name, language),
+    return (struct ica_place){town->id,
+                              ICA_PLACE_TOWN,
+                              name_in(town->name, language),
                               ica_area_rows[town->area].country_code,
-                              (uint32_t)town->size * town->size / 100};
+                              (uint32_t)town->size * town->size / 100,
+                              false};
 }
 
 struct ica_place ica_place_of_area(const struct ica_area_row *area, enum ica_language language)
 {
-    bool is_country = area == &ica_area_rows[area->country];
-    return (struct ica_place){area->id, is_country ? ICA_PLACE_COUNTRY : ICA_PLACE_REGION,
-                              name_in(area->name, language), area->country_code, area->population};
+    return (struct ica_place){area->id,
+                              (enum ica_place_kind)area->kind,
+                              name_in(area->name, language),
+                              area->country_code,
+                              area->population,
+                              area->is_obscure};
 }
 
 static struct ica_place place_numbered(size_t number, enum ica_language language)

@@ -23,3 +23,6 @@ TABLE("border_runs");
 TABLE("border_rows");
 TABLE("place_names");
 TABLE("name_index");
+TABLE("outline_rows");
+TABLE("outline_bands");
+TABLE("outline_points");

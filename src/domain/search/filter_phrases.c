@@ -249,14 +249,22 @@ static bool qualifies_place(const struct finder *finder, const struct ica_filter
            out->items[out->n - 1].end == phrase->first;
 }
 
-/* Whether a comma and the name of a region or country follow. */
+static bool is_wider(enum ica_place_kind kind, enum ica_place_kind other)
+{
+    static const int widths[] = {
+        [ICA_PLACE_DISTRICT] = 0,  [ICA_PLACE_TOWN] = 1,   [ICA_PLACE_DESTINATION] = 2,
+        [ICA_PLACE_LANDSCAPE] = 2, [ICA_PLACE_REGION] = 3, [ICA_PLACE_COUNTRY] = 4};
+    return widths[kind] > widths[other];
+}
+
+/* Whether a comma and the name of something wider than a town follow. */
 static bool precedes_area(const struct finder *finder, const struct ica_filter_phrase *phrase)
 {
     const struct ica_query_word *next = &finder->words->items[phrase->end];
     struct ica_place area;
     return phrase->end < finder->words->n && next->separator == ',' &&
            ica_gazetteer_find(next->text.folded, ICA_LANGUAGE_EN, &area, 1) == 1 &&
-           area.kind != ICA_PLACE_TOWN;
+           is_wider(area.kind, ICA_PLACE_TOWN);
 }
 
 static bool means_place(const struct finder *finder, const struct candidate *candidate,
@@ -277,7 +285,7 @@ static bool means_place(const struct finder *finder, const struct candidate *can
                (is_stop_word ? is_lone(finder, phrase) : is_foreign);
     }
     /* Among photos without positions, the words can still match what the photos show. */
-    bool is_famous = largest->kind != ICA_PLACE_TOWN || largest->population >= LARGE_CITY;
+    bool is_famous = is_wider(largest->kind, ICA_PLACE_TOWN) || largest->population >= LARGE_CITY;
     if (!photos || photos->n_positioned == 0 || !is_famous) {
         return false;
     }
@@ -385,7 +393,7 @@ static bool is_wider_place(const struct ica_filter_rule *first,
     struct ica_place b;
     return first->kind == ICA_FILTER_PLACE &&
            ica_gazetteer_place(first->places[0], ICA_LANGUAGE_EN, &a) &&
-           ica_gazetteer_place(second->places[0], ICA_LANGUAGE_EN, &b) && b.kind > a.kind;
+           ica_gazetteer_place(second->places[0], ICA_LANGUAGE_EN, &b) && is_wider(b.kind, a.kind);
 }
 
 /* Two of a kind are alternatives if "or" or "and" joins them, or if each has photos and they share

@@ -22,10 +22,8 @@ static bool covers(const struct ica_filter_rule *rule, const struct ica_searched
         return photo->time_s != ICA_UNDATED && covers_date(&rule->span, photo);
     }
     for (size_t i = 0; i < rule->n_places; i++) {
-        for (size_t k = 0; k < ICA_PLACE_LEVELS; k++) {
-            if (photo->places[k] == rule->places[i]) {
-                return true;
-            }
+        if (ica_place_ids_include(photo->places, rule->places[i])) {
+            return true;
         }
     }
     return false;
@@ -67,9 +65,8 @@ uint32_t ica_filter_rules_match_label(const struct ica_filter_rules *rules, cons
 static bool is_undecidable(const struct ica_filter_rule *rule,
                            const struct ica_searched_photo *photo)
 {
-    bool lacks_fact = rule->kind == ICA_FILTER_DATE
-                          ? photo->time_s == ICA_UNDATED
-                          : !photo->has_position && !photo->places[ICA_PLACE_LEVELS - 1];
+    bool lacks_fact = rule->kind == ICA_FILTER_DATE ? photo->time_s == ICA_UNDATED
+                                                    : !photo->has_position && !photo->places[0];
     return !rule->is_excluded && (lacks_fact || rule->may_be_content);
 }
 

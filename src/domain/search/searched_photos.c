@@ -7,7 +7,6 @@
 #include "base/memory.h"
 #include "domain/image/local_time.h"
 #include "domain/image/photo_date.h"
-#include "domain/places/gazetteer.h"
 
 #define BESIDE_S  3600
 #define BETWEEN_S (12 * 3600)
@@ -69,9 +68,7 @@ static enum ica_hemisphere locate_all(struct ica_searched_photos *photos)
         if (last && last->latitude == photo->latitude && last->longitude == photo->longitude) {
             copy_place(photo, last);
         } else if (ica_gazetteer_locate(photo->latitude, photo->longitude, ICA_LANGUAGE_EN, &at)) {
-            photo->places[ICA_PLACE_TOWN] = at.town.id;
-            photo->places[ICA_PLACE_REGION] = at.region.id;
-            photo->places[ICA_PLACE_COUNTRY] = at.country.id;
+            memcpy(photo->places, at.ids, sizeof photo->places);
         }
         photo->hemisphere = photo->latitude < 0 ? ICA_SOUTH : ICA_NORTH;
         n_southern += photo->latitude < 0;
@@ -91,8 +88,9 @@ static void infer_place(struct ica_searched_photo *photo, const struct ica_searc
         copy_place(photo, nearest);
     } else if (before && after && since_s <= BETWEEN_S && until_s <= BETWEEN_S) {
         photo->hemisphere = nearest->hemisphere;
-        for (size_t k = 0; k < ICA_PLACE_LEVELS; k++) {
-            photo->places[k] = before->places[k] == after->places[k] ? before->places[k] : 0;
+        for (size_t k = 0; k < ICA_MAX_PLACES_AT; k++) {
+            photo->places[k] =
+                ica_place_ids_include(after->places, before->places[k]) ? before->places[k] : 0;
         }
     }
 }

@@ -6,10 +6,10 @@
 #include "base/error.h"
 #include "domain/image/image.h"
 #include "domain/image/photo_date.h"
+#include "domain/places/gazetteer.h"
 #include "domain/search/date_span.h"
 
-#define ICA_UNDATED      INT64_MAX
-#define ICA_PLACE_LEVELS 3 /* town, region, country */
+#define ICA_UNDATED INT64_MAX
 
 struct ica_searched_photo {
     int64_t id;     /* the caller's */
@@ -21,7 +21,7 @@ struct ica_searched_photo {
     bool has_capture_time; /* not a date from a file name or a scan */
     /* Set by ica_searched_photos_prepare(): */
     enum ica_hemisphere hemisphere;
-    uint32_t places[ICA_PLACE_LEVELS]; /* ids of the gazetteer, by ica_place_kind; 0: unknown */
+    uint32_t places[ICA_MAX_PLACES_AT]; /* like the ids of an ica_location */
 };
 
 /* Starts all zero. */
