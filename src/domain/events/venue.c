@@ -10,15 +10,26 @@
 #define SAMPLE_SIZE 64
 /* Outings nearer than a trip still have a town of their own: Potsdam, for someone in Berlin. */
 #define HOME_TOWN_KM 12.0
+/* A town with this many inhabitants is as well known as the island or park around it. */
+#define KNOWN_TOWN 100000
+
+/* An event is cut into periods, and a position vouches for those near its own: for an hour at
+ * least, but in a long event not for so many that the departure and the return cover it. */
+#define N_PERIODS       20
+#define MIN_PERIOD_S    1200
+#define VOUCHED_PERIODS 3
+
+/* A photo's stop is its town, or the island or park if that is better known. */
+enum level { STOP, DESTINATION, REGION, COUNTRY, N_LEVELS };
 
 /* The first rule that holds names the venue: so many places have this share of the photos. */
 static const struct {
-    enum ica_place_kind kind;
+    enum level level;
     size_t n_places;
     double share;
 } rules[] = {
-    {ICA_PLACE_TOWN, 1, 0.7},     {ICA_PLACE_TOWN, 2, 0.8},     {ICA_PLACE_REGION, 1, 0.8},
-    {ICA_PLACE_COUNTRY, 1, 0.85}, {ICA_PLACE_COUNTRY, 2, 0.85}, {ICA_PLACE_COUNTRY, 3, 0},
+    {STOP, 1, 0.7},     {DESTINATION, 1, 0.8}, {STOP, 2, 0.8},  {REGION, 1, 0.8},
+    {COUNTRY, 1, 0.85}, {COUNTRY, 2, 0.85},    {COUNTRY, 3, 0},
 };
 
 struct tally {
@@ -54,6 +65,74 @@ static bool is_near_home(const struct ica_capture *capture, const struct ica_hom
     return ica_homes_distance_km(homes, day, capture->position) <= HOME_TOWN_KM;
 }
 
+/* To someone who lives on an island, its name does not tell one outing from another. */
+static bool has_home(uint32_t place, const struct ica_homes *homes)
+{
+    for (size_t i = 0; i < homes->n; i++) {
+        struct ica_position at = homes->items[i].position;
+        if (ica_gazetteer_contains(place, at.latitude, at.longitude)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void count_location(struct tally tallies[N_LEVELS], const struct ica_location *at,
+                           const struct ica_homes *homes)
+{
+    bool is_visit = at->destination.id && !has_home(at->destination.id, homes);
+    count(&tallies[STOP],
+          is_visit && at->town.population < KNOWN_TOWN ? at->destination : at->town);
+    if (is_visit) {
+        count(&tallies[DESTINATION], at->destination);
+    }
+    if (!at->region.is_obscure) {
+        count(&tallies[REGION], at->region);
+    }
+    count(&tallies[COUNTRY], at->country);
+}
+
+static bool has_usable_date(const struct ica_capture *capture)
+{
+    return capture->has_date && !ica_capture_has_default_date(capture);
+}
+
+/* Whether positions vouch for most of the periods that have photos. Counting photos instead would
+ * let a camera without GPS outvote the phone beside it, so that is done only if no photo has both a
+ * date and a position. */
+static bool is_mostly_located(const struct ica_capture captures[], const size_t members[], size_t n)
+{
+    int64_t first_s = INT64_MAX;
+    int64_t last_s = INT64_MIN;
+    size_t n_located = 0;
+    for (size_t i = 0; i < n; i++) {
+        const struct ica_capture *capture = &captures[members[i]];
+        n_located += capture->has_position;
+        if (has_usable_date(capture)) {
+            int64_t time_s = ica_capture_time_s(capture);
+            first_s = time_s < first_s ? time_s : first_s;
+            last_s = time_s > last_s ? time_s : last_s;
+        }
+    }
+    int64_t period_s = first_s < last_s ? (last_s - first_s) / N_PERIODS + 1 : 0;
+    period_s = period_s > MIN_PERIOD_S ? period_s : MIN_PERIOD_S;
+    unsigned used = 0; /* one bit for each period */
+    unsigned vouched = 0;
+    for (size_t i = 0; i < n; i++) {
+        const struct ica_capture *capture = &captures[members[i]];
+        if (has_usable_date(capture)) {
+            unsigned period = 1U << ((ica_capture_time_s(capture) - first_s) / period_s);
+            used |= period;
+            vouched |= capture->has_position ? period : 0;
+        }
+    }
+    for (int i = 0; i < VOUCHED_PERIODS; i++) {
+        vouched |= vouched << 1 | vouched >> 1;
+    }
+    return vouched ? 2 * __builtin_popcount(used & vouched) > __builtin_popcount(used)
+                   : 2 * n_located > n;
+}
+
 /* Returns the size of the sample. */
 static size_t take_sample(const struct ica_capture captures[], const size_t members[], size_t n,
                           const struct ica_capture *sample[SAMPLE_SIZE])
@@ -74,7 +153,7 @@ static size_t take_sample(const struct ica_capture captures[], const size_t memb
 static void apply_rules(const struct tally tallies[], size_t n_photos, struct ica_venue *venue)
 {
     for (size_t r = 0; r < sizeof rules / sizeof *rules && venue->n_places == 0; r++) {
-        const struct tally *tally = &tallies[rules[r].kind];
+        const struct tally *tally = &tallies[rules[r].level];
         size_t n = ica_size_min(rules[r].n_places, tally->n);
         size_t covered = 0;
         for (size_t i = 0; i < n; i++) {
@@ -88,6 +167,9 @@ static void apply_rules(const struct tally tallies[], size_t n_photos, struct ic
 struct ica_venue ica_venue_find(const struct ica_capture captures[], const size_t members[],
                                 size_t n, const struct ica_homes *homes, enum ica_language language)
 {
+    if (!is_mostly_located(captures, members, n)) {
+        return (struct ica_venue){0};
+    }
     const struct ica_capture *sample[SAMPLE_SIZE];
     size_t size = take_sample(captures, members, n, sample);
     bool is_home[SAMPLE_SIZE];
@@ -97,7 +179,7 @@ struct ica_venue ica_venue_find(const struct ica_capture captures[], const size_
         n_home += is_home[i];
     }
     struct ica_venue venue = {.is_home = 2 * n_home > size};
-    struct tally tallies[ICA_PLACE_COUNTRY + 1] = {0};
+    struct tally tallies[N_LEVELS] = {0};
     size_t n_photos = 0;
     /* The departure is not where a trip went, nor does an errand move a day at home. */
     for (size_t i = 0; i < size; i++) {
@@ -105,13 +187,14 @@ struct ica_venue ica_venue_find(const struct ica_capture captures[], const size_
         struct ica_location location;
         if (is_home[i] == venue.is_home &&
             ica_gazetteer_locate(at.latitude, at.longitude, language, &location)) {
-            count(&tallies[ICA_PLACE_TOWN], location.town);
-            count(&tallies[ICA_PLACE_REGION], location.region);
-            count(&tallies[ICA_PLACE_COUNTRY], location.country);
+            count_location(tallies, &location, homes);
             n_photos++;
         }
     }
     apply_rules(tallies, n_photos, &venue);
+    if (venue.n_places == 1 && venue.places[0].is_obscure) {
+        venue.country = tallies[COUNTRY].places[0].name;
+    }
     return venue;
 }
 
@@ -136,6 +219,9 @@ void ica_venue_write(const struct ica_venue *venue, enum ica_language language,
                                        length ? joint : "", name);
         }
     }
+    if (venue->country && length + strlen(", ") + strlen(venue->country) < ICA_VENUE_TEXT_SIZE) {
+        (void)snprintf(text + length, ICA_VENUE_TEXT_SIZE - length, ", %s", venue->country);
+    }
 }
 
 static bool has_any(const char *name, const char *const parts[])
@@ -150,9 +236,10 @@ static bool has_any(const char *name, const char *const parts[])
 
 const char *ica_venue_preposition(const struct ica_venue *venue, enum ica_language language)
 {
-    static const char *const with_the[] = {"United ",     "Republic", "Islands",  "Netherlands",
-                                           "Philippines", "Bahamas",  "Maldives", "Seychelles",
-                                           "Azores",      NULL};
+    static const char *const with_the[] = {
+        "United ",      "Republic",      "Islands",    "Netherlands", "Philippines",
+        "Bahamas",      "Maldives",      "Seychelles", "Azores",      "Mountains",
+        "Grand Canyon", "Peak District", "Isle of",    "Everglades",  NULL};
     const struct ica_place *place = &venue->places[0];
     bool is_town = place->kind == ICA_PLACE_TOWN;
     switch (language) {

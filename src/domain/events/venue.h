@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Where an event took place, in as few names as cover it: a town, two towns, a region, or up to
- * three countries. */
+/* Where an event took place, in as few names as cover it: one or two towns, islands or parks,
+ * a region, or up to three countries. */
 #ifndef ICA_DOMAIN_EVENTS_VENUE_H
 #define ICA_DOMAIN_EVENTS_VENUE_H
 
@@ -16,10 +16,12 @@
 struct ica_venue {
     size_t n_places;                               /* 0: unknown */
     struct ica_place places[ICA_MAX_VENUE_PLACES]; /* the one with the most photos first */
+    const char *country; /* follows a name that says little alone; else NULL */
     bool is_home;
 };
 
-/* The venue of captures[members[i]], judged by an even sample of those with a position. */
+/* The venue of captures[members[i]], judged by an even sample of those with a position. It is
+ * unknown unless positions cover most of the time in which photos were taken. */
 struct ica_venue ica_venue_find(const struct ica_capture captures[], const size_t members[],
                                 size_t n, const struct ica_homes *homes,
                                 enum ica_language language);
