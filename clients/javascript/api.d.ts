@@ -1765,7 +1765,7 @@ export interface components {
             camera?: string;
             /** @description Only those whose subject has this colour. */
             colour?: components["schemas"]["Colour"];
-            /** @description Only those taken in this town, region or country: its GeoNames id, or its name in English, Portuguese, Spanish or the local language. A name matches all places with that name; `Lagos, Portugal` narrows it down. An unknown place matches no image. */
+            /** @description Only those taken in this district, town, island, park, region or country: its GeoNames id, or its name in English, Portuguese, Spanish or the local language. A name matches all places with that name; `Lagos, Portugal` narrows it down. An unknown place matches no image. */
             place?: string;
             /** @description Only those taken within 25 km of this latitude and longitude, in degrees: `41.38,2.17`. */
             near?: string;

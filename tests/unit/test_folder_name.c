@@ -19,6 +19,7 @@ static void test_names_as_people_write_them(void **state)
         {"20230514 Ana's 5th birthday", "Ana's 5th birthday", 0, 20230514},
         {"14.05.2023 - São João (Porto)", "São João (Porto)", 0, 20230000},
         {"SkiTripFeb2007", "Ski Trip", 0, 20070200},
+        {"MovingToMcLean", "Moving To McLean", 0, 0},
         {"Route 66 2019", "Route 66", 0, 20190000},
         {"Night out 2023", "Night out", 0, 20230000},
         {"003-salt-flats", "Salt Flats", 0, 0},

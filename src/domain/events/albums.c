@@ -85,7 +85,8 @@ static bool is_one_period(const struct file files[], size_t n)
 
 static void lend_date(struct ica_date date, struct ica_capture *capture)
 {
-    if (date.year && !capture->has_date) {
+    if (date.year && !is_dated(capture)) {
+        capture->has_time = capture->has_offset = false;
         capture->has_date = capture->is_secondhand = true;
         capture->precision = date.day     ? ICA_PRECISION_FULL
                              : date.month ? ICA_PRECISION_MONTH

@@ -168,12 +168,12 @@ static void split_camel_case(const char *name, char out[MAX_SPLIT_NAME])
 {
     bool is_slug = !strchr(name, ' ');
     size_t used = 0;
-    for (size_t n_lower = 0; *name && used + 2 < MAX_SPLIT_NAME; name++) {
-        if (is_slug && n_lower >= 2 && *name >= 'A' && *name <= 'Z') {
+    for (size_t i = 0; name[i] && used + 2 < MAX_SPLIT_NAME; i++) {
+        if (is_slug && i >= 2 && name[i] >= 'A' && name[i] <= 'Z' && name[i - 1] >= 'a' &&
+            name[i - 1] <= 'z' && !strchr("M_-", name[i - 2])) {
             out[used++] = '_';
         }
-        n_lower = *name >= 'a' && *name <= 'z' ? n_lower + 1 : 0;
-        out[used++] = *name;
+        out[used++] = name[i];
     }
     out[used] = '\0';
 }
