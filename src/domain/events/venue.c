@@ -94,7 +94,7 @@ static void count_location(struct tally tallies[N_LEVELS], const struct ica_loca
 
 static bool has_usable_date(const struct ica_capture *capture)
 {
-    return capture->has_date && !ica_capture_has_default_date(capture);
+    return capture->has_date && !capture->precision && !ica_capture_has_default_date(capture);
 }
 
 /* Whether positions vouch for most of the periods that have photos. Counting photos instead would
