@@ -76,8 +76,8 @@ class Corrections(DatesTest):
         titled = mock.patch("collection_server.SMALL_MODEL", support.SMALL_MODEL[:4])
         titled.start()
         self.addCleanup(titled.stop)
-        self.shoot("trip/", "2025-07-12T10:00+02:00", "2025-07-12T10:30+02:00", position=(52.52, 13.405))
-        self.write([("scan.jpg", JPEGS[-1]), ("trip/0.jpg.xmp", xmp(
+        self.shoot("DCIM/", "2025-07-12T10:00+02:00", "2025-07-12T10:30+02:00", position=(52.52, 13.405))
+        self.write([("scan.jpg", JPEGS[-1]), ("DCIM/0.jpg.xmp", xmp(
             "<p:City>Berlin</p:City>", """p:Credit='Ana "=" Ben' e:DateTimeOriginal = '2025-07-12T10:00'"""))])
         self.command("add", self.photos, "--strategy", "events")
 
@@ -89,9 +89,9 @@ class Corrections(DatesTest):
                 for image in sorted((result or self.show())["images"], key=lambda image: image["id"])]
 
     def correct(self):
-        self.command("set-date", "photos", "-1y2h", "trip", "scan.jpg")
+        self.command("set-date", "photos", "-1y2h", "DCIM", "scan.jpg")
         self.command("set-date", "photos", "1979-06", "scan.jpg")
-        self.command("set-place", "photos", "Sydney", "trip/")
+        self.command("set-place", "photos", "Sydney", "DCIM/")
         return [("1979-06-01T00:00:00", None), ("2024-07-12T08:00:00", "Sydney"), ("2024-07-12T08:30:00", "Sydney")]
 
     def test_events_follow_and_undo_restores(self):
@@ -103,14 +103,14 @@ class Corrections(DatesTest):
             for _ in range(3):
                 self.command(verb, "photos")
             self.assertEqual(self.facts(), expected)
-            (self.photos / "trip/0.jpg.xmp").touch()
+            (self.photos / "DCIM/0.jpg.xmp").touch()
             self.command("update", "photos")
             self.assertEqual(self.facts(), expected)
 
     def test_sidecars_carry_corrections_and_shift_only_once(self):
         corrected, out = self.correct(), self.folder / "out"
         self.command("sidecars", "photos", out)
-        text = (out / "trip/0.jpg.xmp").read_text()
+        text = (out / "DCIM/0.jpg.xmp").read_text()
         self.assertIn("""p:Credit='Ana "=" Ben'""", text)
         self.assertNotRegex(text, "Berlin|2025")
         shutil.copytree(out, self.photos, dirs_exist_ok=True)
@@ -118,7 +118,7 @@ class Corrections(DatesTest):
         self.command("update", "photos")
         self.assertEqual(self.facts(), corrected)
         self.command("sidecars", "photos", out)
-        self.assertEqual((out / "trip/0.jpg.xmp").read_text(), text)
+        self.assertEqual((out / "DCIM/0.jpg.xmp").read_text(), text)
 
     def test_an_undone_correction_leaves_the_export(self):
         for step in ("set-date", "photos", "1978", "scan.jpg"), ("undo", "photos"):

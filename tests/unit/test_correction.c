@@ -84,12 +84,26 @@ static void opposite_shifts_cancel_and_coordinates_survive(void **state)
     }
 }
 
+static void a_name_means_its_best_known_place(void **state)
+{
+    static const char *const places[][2] = {
+        {"Brooklyn", "40."}, {"Santorini", "36."}, {"Monaco", "43."}, {"Italy, Texas", "32."}};
+    char stored[ICA_COORDINATES_SIZE];
+    (void)state;
+    for (size_t i = 0; i < sizeof places / sizeof *places; i++) {
+        assert_int_equal(ica_correction_resolve_place(places[i][0], stored, NULL), ICA_OK);
+        assert_memory_equal(stored, places[i][1], strlen(places[i][1]));
+    }
+    assert_int_equal(ica_correction_resolve_place("Italy", stored, NULL), ICA_EINVALID);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(dates_are_set_shifted_or_refused),
         cmocka_unit_test(a_damaged_text_gives_a_valid_date_or_changes_nothing),
         cmocka_unit_test(opposite_shifts_cancel_and_coordinates_survive),
+        cmocka_unit_test(a_name_means_its_best_known_place),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -135,10 +135,11 @@ enum ica_status ica_correction_resolve_place(const char *text, char out[ICA_COOR
 {
     struct ica_photo_facts at = {0};
     if (!set_place(text, &at) && !ica_town_position(text, &at.latitude, &at.longitude)) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "No town is called \"%.*s\". Give a town such as \"Lagos, Portugal\", "
-                             "or coordinates such as \"37.10, -8.67\".",
-                             (int)ica_text_cut(text, MAX_QUOTED), text);
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "Cannot place photos at \"%.*s\". Give a town such as \"Lagos, Portugal\", "
+            "or coordinates such as \"37.10, -8.67\".",
+            (int)ica_text_cut(text, MAX_QUOTED), text);
     }
     (void)snprintf(out, ICA_COORDINATES_SIZE, "%.6f, %.6f", at.latitude, at.longitude);
     return ICA_OK;
