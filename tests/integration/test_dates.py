@@ -92,7 +92,7 @@ class Corrections(DatesTest):
         self.command("set-date", "photos", "-1y2h", "DCIM", "scan.jpg")
         self.command("set-date", "photos", "1979-06", "scan.jpg")
         self.command("set-place", "photos", "Sydney", "DCIM/")
-        return [("1979-06-01T00:00:00", None), ("2024-07-12T08:00:00", "Sydney"), ("2024-07-12T08:30:00", "Sydney")]
+        return [("2024-07-12T08:00:00", "Sydney"), ("2024-07-12T08:30:00", "Sydney"), ("1979-06-01T00:00:00", None)]
 
     def test_events_follow_and_undo_restores(self):
         before = self.facts()
