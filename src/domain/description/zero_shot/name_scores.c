@@ -136,7 +136,7 @@ static void list_best(const struct ica_name_tree *tree, const double logits[], d
         }
         if (tree->names[i].level == ICA_CONCEPT_BREED) {
             breed = logits[i] > breed.logit ? candidate : breed;
-        } else {
+        } else if (top.n < N_BEST || logits[i] > best[0].logit) { /* the heap's worst is first */
             ica_top_k_offer(&top, &candidate);
             highest = fmax(highest, logits[i]);
         }
@@ -288,8 +288,10 @@ static void compare_with_names(const struct ica_name_tree *tree, const float *co
             names[k] = embedding ? embedding : images[0]; /* the product is not used */
         }
         ica_dot_block_fast(names, width, images, n, tree->vocabulary->dim, tile);
-        for (size_t i = 0; i < width * n; i++) {
-            cosines[i % n * tree->n_names + first + i / n] = tile[i];
+        for (size_t i = 0; i < n; i++) {
+            for (size_t k = 0; k < width; k++) {
+                cosines[i * tree->n_names + first + k] = tile[k * n + i];
+            }
         }
     }
 }
