@@ -40,9 +40,6 @@ LISTS = {
     "fotos de Roma en septiembre de 2024": ["takeout.jpg"],
     "in Japan": [],
 }
-# No source of the place tables has these.
-UNKNOWN_DESTINATIONS = ["Montmartre", "Isle of Skye", "Yellowstone", "Kruger", "Torres del Paine", "Lake District",
-                        "Amalfi Coast", "Dolomites", "Petra", "Angkor Wat", "Taj Mahal", "Uluru", "Lake Como"]
 
 
 def photo(sample, taken, position):
@@ -115,7 +112,7 @@ class SearchFilters(CollectionTest):
     def test_famous_destinations(self):
         rows = [line.split("\t") for line in (INDEXES.parent / "destinations.tsv").read_text().splitlines()[1:]]
         missed = self.missed_places({name: (float(north), float(east)) for name, north, east in rows})
-        self.assertEqual(missed, UNKNOWN_DESTINATIONS)
+        self.assertEqual(missed, [])
 
     def test_dates_and_places_alone_list_by_date_with_any_model(self):
         self.write_roll()
