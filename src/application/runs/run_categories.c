@@ -9,7 +9,7 @@
 #include "base/text.h"
 #include "domain/themes/classification.h"
 
-#define SEPARATOR ", " /* between the names of two levels: "dresses, red" */
+#define SEPARATOR ", " /* joins the names of two levels: "dresses, red" */
 
 /* Where the images are at one level. The arrays have an entry per row. */
 struct level {

@@ -40,7 +40,7 @@ struct ica_decision {
     enum ica_decision_kind kind;
     bool is_undone;
     bool is_past;             /* it was undone before another decision, and cannot be redone */
-    int64_t scope;            /* that of the grouping in which it was made */
+    int64_t scope;            /* the scope of the grouping in which it was made */
     int64_t decided_s;        /* since the epoch */
     int64_t group;            /* its id then; ICA_NO_CLUSTER: images are gathered into none */
     int64_t last_image;       /* the highest number of an image then */

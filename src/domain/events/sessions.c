@@ -25,7 +25,7 @@
 /* These only bound the work. */
 #define MAX_OPEN        4  /* sessions that can be continued at a time */
 #define MAX_SAMPLES     12 /* shots that stand for the content of a session */
-#define HABIT_STEP_DAYS 15 /* between two estimates of the habit */
+#define HABIT_STEP_DAYS 15 /* the habit is estimated this often */
 
 #define NONE SIZE_MAX
 

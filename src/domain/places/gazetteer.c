@@ -21,7 +21,7 @@ struct search {
     double longitude;
     double km_per_degree_east;
     uint32_t area;      /* according to the map; 0 at sea */
-    uint32_t country;   /* of that area */
+    uint32_t country;   /* the country that contains the area */
     bool is_for_region; /* the nearest town counts, however small or far */
     const struct ica_town_row *best;
     double best_score;

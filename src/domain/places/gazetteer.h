@@ -13,7 +13,7 @@
 #include "domain/description/words/language.h"
 
 #define ICA_PLACE_NAME_SIZE 96 /* bytes of the longest name, with the final 0 */
-#define ICA_MAX_PLACES_AT   20 /* that contain one position */
+#define ICA_MAX_PLACES_AT   20 /* the most places that contain one position */
 
 enum ica_place_kind {
     ICA_PLACE_TOWN,   /* from villages to cities; a city includes its districts */
@@ -40,7 +40,7 @@ struct ica_location {
     struct ica_place region;
     struct ica_place country;
     struct ica_place destination;    /* the smallest one here, if any */
-    uint32_t ids[ICA_MAX_PLACES_AT]; /* of all places here, the country first; 0 is unused */
+    uint32_t ids[ICA_MAX_PLACES_AT]; /* every place here, the country first; 0 is unused */
     double town_km;                  /* from the town's centre; 0 without a town */
 };
 

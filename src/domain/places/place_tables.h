@@ -6,7 +6,7 @@
 #include "domain/places/gazetteer.h"
 
 #define ICA_BANDS_PER_DEGREE  8  /* of latitude, in the index of towns */
-#define ICA_PIXELS_PER_DEGREE 64 /* of the map of countries and regions */
+#define ICA_PIXELS_PER_DEGREE 64 /* the resolution of the map of countries and regions */
 
 /* Sorted by band from the south, then by longitude. A district only marks its city's extent. */
 struct ica_town_row {

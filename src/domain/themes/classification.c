@@ -20,8 +20,8 @@
 #include "domain/vectors/unit_length.h"
 
 #define ROUNDS         5
-#define TYPICAL_COSINE 0.3    /* between a member and the mean of the others */
-#define TYPICAL_LOGIT  (-4.0) /* between an image and the mean of all names */
+#define TYPICAL_COSINE 0.3    /* a member's cosine to the mean of the others */
+#define TYPICAL_LOGIT  (-4.0) /* an image's logit for the mean of all names */
 #define MEAN_REMOVED   0.75
 #define CENTRE_PRIOR   50 /* the centre of a small set is its subject, so it is shrunk to zero */
 /* A category's bar is BAR_SLOPE times the mean of its N_BEST highest logits, less BAR_SLACK. */
@@ -43,7 +43,7 @@
 #define EXAMPLE_MARGIN        2.0 /* the lead that an example gives its category in a copy of itself */
 #define MAX_EXAMPLES          256 /* further ones only count as members */
 #define BLOCK                 ICA_ESTIMATE_BLOCK
-#define BLOCKS_PER_STEP       64 /* between two calls of the monitor */
+#define BLOCKS_PER_STEP       64 /* the monitor is called after so many */
 
 /* `pull` is the weight of the cosine to the members. Images are close if their subjects are, which
  * says little about colour or light. */

@@ -12,7 +12,7 @@
 /* Starts all zero. */
 struct ica_folder_labels {
     struct ica_dataset dataset; /* a sample per image of the snapshot */
-    struct ica_classes classes; /* of the folders, before corrections */
+    struct ica_classes classes; /* the classes that the folders give, before corrections */
     int64_t *labels;            /* owned, per image: the index of its folder's class, or -1 */
     struct ica_agreement agreement;
     struct ica_label_doubts doubts; /* images are indices in the snapshot */

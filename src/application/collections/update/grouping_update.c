@@ -260,7 +260,7 @@ static void give_examples(struct update *update, const struct ica_collection_run
     ica_run_set_examples(run->run, texts);
 }
 
-/* Group all that was seen, anew. */
+/* Group all embedded images from scratch. */
 static enum ica_status regroup(struct update *update, struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(update->collections);
@@ -405,8 +405,8 @@ static enum ica_status update_grouping(struct ica_collections *collections, cons
         struct ica_collection before;
         struct ica_collections *with_model = NULL;
         status = ica_collection_read(store, id, &before, err);
-        if (!status &&
-            n_reviewed == 0) { /* a review must not wait for a model to embed all images */
+        /* A review must not wait for a model to embed all images. */
+        if (!status && n_reviewed == 0) {
             status = ica_grouping_model_open(&with_model, collections, id, grouping, monitor, err);
         }
         if (!status) {

@@ -5,7 +5,7 @@
 
 #include "application/collections/collections.h"
 
-/* Group all images anew if the grouping is due; groups that persist keep their ids. Else put new
+/* Regroup all images if the grouping is due; groups that persist keep their ids. Else put new
  * images into the groups that there are, or found new ones; see also event_growth.h and
  * category_examples.h. Nothing is decoded unless the grouping has its own model (grouping_model.h).
  * ICA_ENOTFOUND, ICA_ECANCELLED, ICA_ENOMEM, and what the store fails with. */
