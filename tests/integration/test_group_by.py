@@ -38,6 +38,10 @@ class GroupBy(unittest.TestCase):
                          {"CLOCKS": shots("clock"), "canecas": shots("mug"),
                           OTHER: shots("balloon", "candle", "mushroom", "traffic-light")})
 
+    def test_a_few_photos_that_fit_no_name_are_not_forced_into_one(self):
+        files = [path for path in FILES if pathlib.Path(path).stem in shots("mug", "clock", "mushroom", "balloon")]
+        self.assertEqual(self.groups("--into", "Mugs, Clocks, Mushrooms", files=files)[OTHER], shots("balloon"))
+
     def test_a_name_may_have_alternatives(self):
         self.assertEqual(self.groups("--into", "clocks or mugs")["clocks or mugs"], shots("clock", "mug"))
 
