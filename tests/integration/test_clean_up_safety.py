@@ -158,7 +158,10 @@ class Safety(CollectionTest):
         self.write([("IMG_1.xmp", xmp(PROPERTIES[1]))])
         database = sqlite3.connect(self.store / "collections.db", isolation_level=None)
         self.addCleanup(database.close)
-        database.executescript("ALTER TABLE images DROP COLUMN traits; PRAGMA user_version = 11")
+        columns = [name for _, name, *_ in database.execute("PRAGMA table_info(images)")]
+        for newer in columns[columns.index("traits"):]:
+            database.execute(f"ALTER TABLE images DROP COLUMN {newer}")
+        database.executescript("ALTER TABLE decisions RENAME COLUMN scope TO is_by_event; PRAGMA user_version = 11")
         self.assertEqual(self.moved(), {"IMG_3.jpg"})
         self.command("update", "photos")
         self.assertEqual(database.execute("SELECT count(*) FROM images WHERE traits > 0").fetchone(), (2,))
