@@ -1,7 +1,7 @@
 // The page: choose images, let the server work, show the groups.
 
 import { ApiError, clusterWithPreview, info, session } from "./api/client.js";
-import { criterionOf, withCriterion } from "./collection/criterion.js";
+import { criterionOf, learnAspects, withCriterion } from "./collection/criterion.js";
 import { LastResult, photosOf } from "./collection/last-result.js";
 import { startLanguage, t } from "./i18n.js";
 import { ImageStore } from "./images/image-store.js";
@@ -81,6 +81,7 @@ async function askServer() {
   try {
     server = await info();
     chooser.info = server;
+    learnAspects(server);
     notices.remove("offline");
     showServer();
     await showAccount();

@@ -33,3 +33,11 @@ export function criterionName({ strategy, by, into }) {
   return strategy === "events" ? t("groupBy.event")
     : [itemsOf(into).join(", "), ...aspects.map((aspect) => t(`groupBy.aspect.${aspect}`))].filter(Boolean).join(" › ");
 }
+
+/** @type {string[]} what the server can group by, once it has answered */
+export let aspects = [];
+
+/** @param {{options?: {by?: {"x-choices": string[]}}}} info what GET /v1/info says */
+export function learnAspects(info) {
+  aspects = info.options?.by?.["x-choices"] ?? [];
+}

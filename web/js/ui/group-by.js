@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The menu "Group by" above the groups, and the field for one's own categories.
 
-import { info } from "../api/client.js";
-import { criterionName, criterionOf, pick } from "../collection/criterion.js";
+import { aspects, criterionName, criterionOf, pick } from "../collection/criterion.js";
 import { t } from "../i18n.js";
 import { button, element } from "./element.js";
 import { icon } from "./icons.js";
@@ -18,15 +17,6 @@ import { menuOf } from "./menu.js";
  * @property {(wanted: Settings, isEdit: boolean) => Promise<void>} choose rejects if the server refuses.
  *   `isEdit`: the names replace those of the grouping that is shown
  */
-
-/** @type {string[]} the server's, once it has answered */
-let aspects = [];
-
-async function learnAspects() {
-  if (aspects.length === 0) {
-    aspects = (await info().catch(() => null))?.options?.by?.["x-choices"] ?? [];
-  }
-}
 
 export class GroupBy {
   #groupings;
@@ -56,7 +46,6 @@ export class GroupBy {
     /** What to put into the page. */
     this.nodes = [element("div", { className: "group-by" }, this.#opener, this.#menu),
       element("div", { className: "own-categories" }, this.#form, this.#problem)];
-    learnAspects().then(() => this.#menu.matches(":popover-open") && this.#menu.replaceChildren(...this.#items()));
   }
 
   focus() {
