@@ -5,8 +5,8 @@
 
 #include "base/error.h"
 
-/* Check that a file can be put at `path`: it is no folder, and its folder, which is created if it
- * is missing, can be written to. The message does not name it. */
+/* Check that a file can be put at `path`: it is not a folder, and its parent, which is created if
+ * it is missing, can be written to. The message does not name it. */
 enum ica_status ica_output_file_check(const char *path, struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

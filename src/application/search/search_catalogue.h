@@ -15,7 +15,7 @@
 struct ica_search_catalogue {
     size_t n_rows;
     struct ica_buffer texts; /* the labels, each ended by 0 */
-    size_t *starts;          /* of each label in `texts` */
+    size_t *starts;          /* where each label begins in `texts` */
     size_t n_labels;
     size_t labels_capacity;
     struct ica_label_use {

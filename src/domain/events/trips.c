@@ -123,7 +123,8 @@ static bool continues_sparsely(const struct trip *trip, const struct ica_session
     const struct ica_session *first = &trip->sessions->items[trip->first];
     const struct ica_session *last = &trip->sessions->items[trip->last];
     double gap_days = (double)(next->first->utc_s - last->last->utc_s) / ICA_DAY_S;
-    int64_t n_days = ica_shot_day(last->last) - ica_shot_day(first->first) + 2; /* with `next` */
+    int64_t n_days =
+        ica_shot_day(last->last) - ica_shot_day(first->first) + 2; /* `next` adds one */
     double daily_shots = fmax(1, (double)(trip->n_shots + next->n) / (double)n_days);
     return !trip->is_back && (gap_days <= 1 || gap_days * daily_shots <= MISSED_SHOTS ||
                               (gap_days <= ABROAD_DAYS &&

@@ -11,7 +11,7 @@ struct ica_http_image_parameters {
     struct ica_image_filter filter;
     uint64_t grouping;
     int has_facets;
-    enum ica_language language; /* of place names and of a search's text */
+    enum ica_language language; /* place names and search texts use this language */
 
     /* The request's values, and the storage that `filter` points to. */
     const char *group; /* a number, or "none" */

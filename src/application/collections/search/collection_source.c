@@ -83,7 +83,7 @@ struct group_visit {
     struct ica_collection_queries *queries;
     int64_t groupings[2]; /* the first by content and the first by event; 0: none */
     bool is_by_event;
-    struct ica_label_match match; /* of the current group */
+    struct ica_label_match match; /* what the current group's labels match */
 };
 
 static uint32_t match_text(const struct ica_label_query *query, const char *text)
