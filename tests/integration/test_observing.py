@@ -14,6 +14,7 @@ import unittest
 import server as support
 from api import png
 from server import SMALL_MODEL, Server, form
+from test_workers import wait_until
 
 
 def metrics(server):
@@ -65,6 +66,8 @@ class Observing(unittest.TestCase):
             headers = {"Content-Type": content_type}
             self.assertEqual(server.request("POST", "/v1/cluster", body, headers).status, 200)
             self.assertEqual(server.request("GET", "/no/such\"place").status, 404)
+            # A request is counted once it is closed, which can be after its client has the answer.
+            wait_until(lambda: metrics(server)["image_cluster_ai_requests_active"] == 1)
             found = metrics(server)
             route = 'method="POST",route="/v1/cluster"'
             for name, value in {
@@ -74,7 +77,6 @@ class Observing(unittest.TestCase):
                     f"request_duration_seconds_count{{{route}}}": 1,
                     'images_total{outcome="grouped"}': 1,
                     'images_total{outcome="unreadable"}': 1,
-                    "requests_active": 1,
                     "ready": 1}.items():
                 self.assertEqual(found.get("image_cluster_ai_" + name), value, name)
             self.assertGreater(found['image_cluster_ai_stage_seconds_total{stage="embedding"}'], 0)
