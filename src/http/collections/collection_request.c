@@ -143,7 +143,10 @@ struct ica_collection_queries *ica_http_open_grouping(struct ica_http_request *r
 bool ica_http_close_if_known(struct ica_http_request *request,
                              struct ica_collection_queries *queries)
 {
-    bool is_known = ica_http_is_known(request, (uint64_t)queries->reader.collection.revision);
+    const struct ica_collection *collection = &queries->reader.collection;
+    /* During an import, images arrive without a new revision. */
+    bool is_known =
+        ica_http_is_known(request, (uint64_t)collection->revision) && !collection->has_news;
     if (is_known) {
         ica_collection_queries_close(queries);
     }

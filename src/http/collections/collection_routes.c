@@ -216,8 +216,9 @@ enum MHD_Result ica_http_collection_reply(struct ica_http_request *request)
     if (status) {
         return ica_http_reply_queried(request, queries, json, status, &error);
     }
+    bool is_advancing = config->background || queries->reader.collection.has_news;
     ica_collection_queries_close(queries);
-    if (config->background) { /* its progress changes within a revision, so there is no 304 */
+    if (is_advancing) { /* counts change within a revision, so there is no 304 */
         ica_http_set_revision(request, revision);
         return ica_http_reply_value(request, json);
     }

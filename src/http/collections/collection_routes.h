@@ -13,6 +13,9 @@ enum MHD_Result ica_http_collection_change_reply(struct ica_http_request *reques
 enum MHD_Result ica_http_collection_remove_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_collection_update_reply(struct ica_http_request *request);
 
+/* folder_routes.c */
+enum MHD_Result ica_http_folders_reply(struct ica_http_request *request);
+
 /* image_routes.c */
 enum MHD_Result ica_http_images_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_issues_reply(struct ica_http_request *request);

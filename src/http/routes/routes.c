@@ -48,6 +48,8 @@ const struct ica_http_route ica_http_api_routes[] = {
      .needs = ICA_RIGHTS_ADMIN},
     {"DELETE", "/v1/models/{name}/use", .reply = ica_http_model_leave_reply, .is_private = true,
      .needs = ICA_RIGHTS_ADMIN},
+    {"GET", "/v1/folders", .reply = ica_http_folders_reply, .is_private = true,
+     .needs = ICA_RIGHTS_ADMIN},
     {"GET", "/v1/collections", .reply = ica_http_collections_reply, .is_private = true},
     {"POST", "/v1/collections", .reply = ica_http_collection_create_reply, .is_private = true,
      .json = ICA_HTTP_JSON_NEEDED, .is_repeatable = true},

@@ -36,6 +36,7 @@ struct ica_found_list {
 struct ica_walk_options {
     bool recursive;
     bool once;        /* a file with several names, or links to it, is listed by one of them */
+    bool skips_links; /* symbolic links inside folders are left out */
     size_t max_files; /* images or not: a bound on the list */
     const struct ica_path_patterns *excluded; /* NULL: nothing is */
     const char *target; /* a folder that is not entered: copies are put there; NULL or "": none */

@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What a folder browser shows: where to start, and subfolders with their numbers of images. */
+#include "support/files/folder_overview.h"
+
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+
+#include "base/deadline.h"
+#include "domain/image/format.h"
+#include "support/files/folder_entries.h"
+#include "support/files/system_folder.h"
+#include "support/files/walk.h"
+
+#define COUNTING_S 1.0  /* about as long as anyone waits for a dialog */
+#define SURE_STEPS 2000 /* taken even after that, so that small trees are always counted whole */
+
+struct budget {
+    double until_s;
+    size_t steps;
+};
+
+static bool spend_step(void *context, const char *stage, size_t done, size_t total)
+{
+    struct budget *budget = context;
+    (void)stage, (void)done, (void)total;
+    return ++budget->steps <= SURE_STEPS || ica_now_s() < budget->until_s;
+}
+
+static struct ica_image_count count_images(char *folder, struct budget *budget)
+{
+    const struct ica_monitor monitor = {spend_step, budget};
+    const struct ica_walk_options options = {
+        .recursive = true, .skips_links = true, .max_files = SIZE_MAX, .monitor = &monitor};
+    struct ica_found_list found = {0};
+    struct ica_image_count count = {.is_partial = ica_walk(&options, &folder, 1, &found, NULL)};
+    for (size_t i = 0; i < found.n_items; i++) {
+        count.n += found.items[i].named && !found.items[i].failure;
+    }
+    ica_found_list_clear(&found);
+    return count;
+}
+
+static bool join(char path[static PATH_MAX], const char *folder, const char *name)
+{
+    return snprintf(path, PATH_MAX, "%s/%s", folder, name) < PATH_MAX;
+}
+
+enum ica_status ica_folder_overview(const char *folder, ica_subfolder_visit *visit, void *context,
+                                    struct ica_image_count *total, struct ica_error *err)
+{
+    const double end_s = ica_now_s() + COUNTING_S;
+    struct budget budget = {0};
+    struct ica_folder_entries entries = {0};
+    enum ica_status status = ica_folder_entries_read(&entries, folder, NULL, 0, err);
+    *total = (struct ica_image_count){0};
+    for (size_t i = 0; i < entries.n && !status; i++) {
+        const char *name = entries.names[i];
+        char path[PATH_MAX];
+        struct stat facts;
+        if (*name == '.' || !join(path, folder, name) || lstat(path, &facts)) {
+            continue;
+        }
+        total->n += S_ISREG(facts.st_mode) && ica_is_image_name(name);
+        if (S_ISDIR(facts.st_mode) && !ica_is_system_folder(name) &&
+            !ica_is_no_media_folder(path)) {
+            /* One huge folder may use only half of the remaining time. */
+            budget.until_s = (ica_now_s() + end_s) / 2;
+            struct ica_image_count count = count_images(path, &budget);
+            total->n += count.n;
+            total->is_partial |= count.is_partial;
+            status = visit(context, name, count, err);
+        }
+    }
+    ica_folder_entries_clear(&entries);
+    return status;
+}
+
+/* Read XDG_PICTURES_DIR from user-dirs.dirs(5). Its value is "$HOME/name" or "/absolute/path". */
+static bool read_desktop_choice(const char *home, char path[static PATH_MAX])
+{
+    const char *config = getenv("XDG_CONFIG_HOME");
+    bool has_name = config && *config == '/' ? join(path, config, "user-dirs.dirs")
+                                             : join(path, home, ".config/user-dirs.dirs");
+    FILE *file = has_name ? fopen(path, "re") : NULL;
+    if (!file) {
+        return false;
+    }
+    char line[1024];
+    char name[sizeof line];
+    bool found = false;
+    while (fgets(line, sizeof line, file)) {
+        if (sscanf(line, " XDG_PICTURES_DIR=\"$HOME/%1023[^\"]", name) == 1) {
+            found = join(path, home, name);
+        } else if (sscanf(line, " XDG_PICTURES_DIR=\"/%1023[^\"]", name) == 1) {
+            found = join(path, "", name);
+        }
+    }
+    (void)fclose(file);
+    return found;
+}
+
+static bool is_folder(const char *path)
+{
+    struct stat facts;
+    return stat(path, &facts) == 0 && S_ISDIR(facts.st_mode);
+}
+
+void ica_pictures_folder(char path[static PATH_MAX])
+{
+    const char *home = getenv("HOME");
+    bool found = home && *home == '/' &&
+                 ((read_desktop_choice(home, path) && is_folder(path)) ||
+                  (join(path, home, "Pictures") && is_folder(path)) ||
+                  (join(path, home, "") && is_folder(path)));
+    if (!found) {
+        (void)join(path, "", "");
+    }
+}
