@@ -3,8 +3,10 @@
 // tasks of more than 50 ms.
 
 import { closeBrowser, openPage } from "../tests/browser/support/browser.mjs";
-import { Client, t } from "../tests/browser/support/client.mjs";
+import { Client } from "../tests/browser/support/client.mjs";
 import { Server } from "../tests/browser/support/server.mjs";
+
+const VISITS = 5;
 
 const server = await Server.start("--collections", process.env.ICA_BENCH_STORE);
 const page = await openPage(server.url);
@@ -46,33 +48,40 @@ async function measureFrames(what, step) {
   const { metrics } = await protocol.send("Performance.getMetrics");
   await protocol.detach();
   const cpuMs = 1000 * metrics.find(({ name }) => name === "TaskDuration").value / times.length;
-  const nodes = await page.locator("ic-timeline *").count();
+  const nodes = await page.locator(".kept-body *").count();
   console.log(`${what}: frames of ${median} ms, 95th percentile ${slow} ms, longest ${longest} ms;`
     + ` ${cpuMs.toFixed(1)} ms of CPU a frame; ${nodes} elements`);
 }
 
-async function follow(link, part) {
-  await link.click();
+async function follow(view, part) {
+  await client.openView(view);
   await page.locator(part).first().waitFor();
 }
 
 try {
-  await page.evaluate(() => {
+  await page.locator(".collection a").click();
+  await client.cards.first().waitFor();
+  await page.addInitScript(() => {
     window.longTasks = [];
     new PerformanceObserver((list) => window.longTasks.push(...list.getEntries().map(({ duration }) => duration)))
       .observe({ type: "longtask" });
   });
-  const view = (words) => page.locator(".kept-views a", { hasText: t(words) });
-  await measure("open", () => follow(page.locator(".collection a"), ".card"));
+  for (let visit = 1; visit <= VISITS; visit++) {
+    await page.goto("about:blank");
+    await page.goto(server.url, { waitUntil: "commit" });
+    const ms = await page.waitForFunction(() => document.querySelector(".card img")?.naturalWidth && performance.now());
+    console.log(`first covers after opening the page: ${(await ms.jsonValue()).toFixed(0)} ms`);
+  }
+  await client.adjust();
   await measure("rename", async () => client.rename(await client.cards.first().getAttribute("data-key"), "Mine"));
   await measure("sort", () => page.locator(".wall-bar select").selectOption("name"));
-  await measure("scroll", () => turnWheel(600));
-  await measure("timeline", () => follow(view("timeline.title"), "ic-timeline .photo"));
+  await measure("scroll", () => measureFrames("covers at 40 px a frame", 40));
+  await measure("timeline", () => follow("timeline.title", "ic-timeline .photo"));
   await measure("timeline, scroll", () => measureFrames("timeline at 40 px a frame", 40));
   await measure("timeline, scrub", () => measureFrames("timeline at 5,000 px a frame", 5000));
   await page.evaluate(() => scrollTo(0, 0));
-  await measure("search", () => follow(view("find.title"), ".find-cell"));
-  await measure("map", () => follow(view("map.title"), "canvas"));
+  await measure("search", () => follow("find.title", ".find-cell"));
+  await measure("map", () => follow("map.title", "canvas"));
   await measure("zoom", () => turnWheel(-40));
 } finally {
   await closeBrowser();

@@ -32,7 +32,7 @@ from measure import MB, machine, percentile
 
 GROUP = 20  # images
 MAIN_DIRECTIONS = 30
-NEWEST_WITH_PREVIEW = 2000  # images at the top of the timeline
+WITH_PREVIEW = 2000  # images at each end, where the covers and the timeline begin
 COLD_REQUESTS = {
     "a page of groups": "/groups",
     "a filtered page": "/images?tag=scene+7&taken_from=2010",
@@ -122,8 +122,8 @@ def fill_images(database: sqlite3.Connection, n: int) -> int:
     database.executemany("INSERT INTO vectors (image, model, n_numbers, vector) VALUES (?, ?, ?, ?)",
                          ((i + 2, model, n_numbers, vector) for i, vector in enumerate(vectors(n, size // 4))))
     database.execute("INSERT INTO looks SELECT n, model, classes, colours FROM wanted, looks WHERE image = ?", (row,))
-    database.execute("INSERT INTO previews SELECT n, jpeg FROM wanted, previews WHERE image = ? AND n > ?",
-                     (row, n - NEWEST_WITH_PREVIEW))
+    database.execute("INSERT INTO previews SELECT n, jpeg FROM wanted, previews WHERE image = ? AND n NOT BETWEEN ? AND ?",
+                     (row, WITH_PREVIEW, n - WITH_PREVIEW))
     return int(size)
 
 

@@ -33,6 +33,7 @@ allFolders && pageTest("100 real photos become named folders", () => server.url,
   const { answer } = client;
   assert.equal(answer.images.length, photos.length);
   assert.deepEqual(answer.errors, []);
+  await client.adjust();
   await client.results.getByText(answer.reason).waitFor();
 
   const chosen = Number(await client.slider.inputValue());

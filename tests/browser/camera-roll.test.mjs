@@ -27,8 +27,6 @@ after(async () => {
   photos.remove();
 });
 
-const openView = (page, key) => page.locator(".kept-views").getByRole("link", { name: t(key), exact: true }).click();
-
 /** The trips are whole and titled, and the newest event comes first. */
 async function assertEvents(client) {
   await client.wall.locator(".grid-heading", { hasText: "2025" }).waitFor();
@@ -70,10 +68,15 @@ pageTest("a camera roll becomes events, is searched, cleaned up and exported", (
       await assertAccessible(page, "events");
       await page.reload();
       await client.waitForGrouping(t("groupBy.event"));
-      await client.groupBy(t("groupBy.aspect.subject"));
+      await client.openView("themes.title");
       await client.wall.getByText("Favourites").waitFor();
-      await client.groupBy(t("groupBy.event"));
+      await page.goBack();
       await assertEvents(client);
+      const events = page.url();
+      await page.goto("about:blank");
+      await page.goto(events.replace("/events", "")); // as older versions wrote the address
+      await assertEvents(client);
+      assert.equal(page.url(), events);
     });
 
     await context.test("an event shows its photos in the order they were taken", async () => {
@@ -92,13 +95,15 @@ pageTest("a camera roll becomes events, is searched, cleaned up and exported", (
     });
 
     await context.test("the timeline has the events' titles", async () => {
-      await openView(page, "timeline.title");
+      await client.openView("timeline.title");
       await page.locator(".day-heading", { hasText: /25 Dec.*Christmas$/ }).waitFor();
     });
 
-    await context.test("typing its town finds the trip", async () => {
-      await page.locator(".kept-search").fill("Lisbon");
-      await page.keyboard.press("Enter");
+    await context.test("dates and towns are suggested, and a town finds the trip", async () => {
+      await client.searchField.fill("jul");
+      await page.locator("#suggestions").getByText("July 2025", { exact: true }).waitFor();
+      await client.searchField.fill("lis");
+      await page.locator("#suggestions").getByText("Lisbon", { exact: true }).click();
       await page.locator(".filter-chip", { hasText: "Lisbon" }).waitFor();
       await page.waitForFunction(() =>
         document.querySelectorAll(".find-cell").length === Number(document.querySelector(".find-cell")?.ariaSetSize));
@@ -129,14 +134,14 @@ pageTest("a camera roll becomes events, is searched, cleaned up and exported", (
         await client.button("cleanUp.accept").click();
         await nothingAside.waitFor({ state: "detached" });
       };
-      await openView(page, "cleanUp.title");
+      await client.openView("cleanUp.title");
       await acceptAll();
       await page.keyboard.press("u");
       await acceptAll();
     });
 
     await context.test("the archive has a dated folder for each event, without what was set aside", async () => {
-      await openView(page, "wall.groups");
+      await client.openView("byEvent.title");
       await client.wall.getByText(LISBON).waitFor();
       const folders = foldersOf(readArchive(await client.exportTo("zip")));
       const filesOf = (name) => [...folders].find(([folder]) => name.test(folder))?.[1];

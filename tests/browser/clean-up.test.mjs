@@ -84,7 +84,8 @@ pageTest("a camera roll is cleaned up by keyboard", () => `${server.url}#/c/${co
   await assertGood("how to free the space");
 
   await page.reload();
-  await page.getByRole("link", { name: t("wall.groups"), exact: true }).click();
+  await page.getByRole("link", { name: t("themes.title"), exact: true }).click();
+  await page.getByRole("button", { name: t("wall.adjust") }).click();
   await page.getByRole("button", { name: "4 set aside" }).click(); // the groups say where the missing photos are
   await setAside(4);
   await page.reload();

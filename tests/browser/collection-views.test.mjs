@@ -148,16 +148,17 @@ pageTest("images are found by words, filters and likeness, and make a group", at
   { tolerate: /status of 400/ }, async (page, width) => { // one file is not an image
     const view = page.locator("ic-search");
     const found = view.locator(".found");
+    // Touch screens show this button only to a keyboard; first-run.test.mjs uses the viewer's.
+    const findSimilar = () => (width < 600 ? view.locator(".find-like").first().dispatchEvent("click")
+      : view.locator(".find-like").first().click());
     await found.getByText(plural("wall.images", count), { exact: true }).waitFor();
     await assertGood(page, "search");
-    if (width < 600) {
-      await view.getByText(t("find.filters")).click(); // folded away where there is little room
-    }
+    await button(page, "find.filters").click();
 
-    await view.getByLabel(t("find.words")).fill("heavier");
+    await page.getByLabel(t("find.words")).fill("heavier");
     await found.getByText(plural("find.alike", COPIES)).waitFor();
     await view.getByText(t("find.unknown", { words: "heavier" })).waitFor();
-    await view.getByLabel(t("find.words")).fill("");
+    await page.getByLabel(t("find.words")).fill("");
     await view.getByLabel(t("find.name")).fill("COPIES/");
     await found.getByText(plural("find.count", COPIES, { total: count })).waitFor();
     await view.getByLabel(t("find.name")).fill("");
@@ -167,11 +168,11 @@ pageTest("images are found by words, filters and likeness, and make a group", at
       const [one, other] = await view.locator(".find-cell .caption").allTextContents();
       assert.equal(one.replace("heavier ", ""), other.replace("heavier ", ""));
     });
-    await view.locator(".find-like").first().click();
+    await findSimilar();
     await found.getByText(plural("find.alike", 2 * COPIES)).waitFor();
-    await view.getByLabel(t("find.words")).fill("heavier");
+    await page.getByLabel(t("find.words")).fill("heavier");
     await found.getByText(plural("find.alike", COPIES)).waitFor();
-    await view.getByLabel(t("find.words")).fill("");
+    await page.getByLabel(t("find.words")).fill("");
     await view.getByLabel(t("find.copies")).uncheck();
     await found.getByText(plural("wall.images", count), { exact: true }).waitFor();
 
@@ -183,17 +184,17 @@ pageTest("images are found by words, filters and likeness, and make a group", at
     await view.locator(`[data-colour=${colour}][aria-pressed=true]`).click();
     await found.getByText(plural("wall.images", count), { exact: true }).waitFor();
 
-    await dropFiles(page, view.locator(".find-words"), [kept.file("none.jpg", "no image")]);
+    await dropFiles(page, view.locator(".find-status"), [kept.file("none.jpg", "no image")]);
     await view.getByText(t("error.title.refused")).waitFor();
     await view.locator(".likeness").waitFor({ state: "hidden" });
-    await dropFiles(page, view.locator(".find-words"), [samples()[0]]);
+    await dropFiles(page, view.locator(".find-status"), [samples()[0]]);
     await found.getByText(plural("find.alike", count)).waitFor();
     await view.locator(".likeness").getByText(t("find.like", { name: basename(samples()[0]) })).waitFor();
     await eventually(async () => {
       const best = await view.locator(".find-cell .caption").first().getAttribute("title");
       assert.ok(best.endsWith(basename(samples()[0])), best);
     });
-    await view.locator(".find-like").first().click();
+    await findSimilar();
     await found.getByText(plural("find.alike", count)).waitFor();
     await page.waitForURL(/\/search\?like=\d+$/);
     await page.reload();
@@ -259,6 +260,7 @@ pageTest("images are selected on the map and leave their groups", at("map"), {},
 pageTest("groups are sorted, and a selection goes from view to view and into an archive", at(""),
   { widths: [1440], tolerate: /status of 400/ }, async (page) => {
     const client = new Client(page);
+    await client.adjust();
     await page.getByLabel(t("wall.order")).selectOption("name");
     await page.reload();
     await client.waitForResults();
@@ -271,18 +273,19 @@ pageTest("groups are sorted, and a selection goes from view to view and into an 
     });
 
     await client.select(groups[0].key);
-    await page.getByRole("link", { name: t("map.title") }).click();
+    await client.openView("map.title");
     await page.getByText(plural("edit.imagesSelected", groups[0].count)).waitFor();
     assert.equal((await archiveOf(page, "edit.download")).length, groups[0].count + 1);
     await button(page, "edit.clearSelection").click();
 
-    await page.locator(".kept-search").fill("heavier");
+    await client.searchField.fill("heavier");
     await page.keyboard.press("Enter");
     await page.locator(".found").getByText(plural("find.alike", COPIES)).waitFor();
     await page.locator(".find-cell .tick").first().click({ force: true });
+    await button(page, "find.filters").click();
     await page.locator("ic-search").getByLabel(t("lightbox.size")).selectOption({ index: 4 });
     await page.locator(".found").getByText(t("find.none")).waitFor();
-    await page.getByRole("link", { name: t("wall.groups") }).click();
+    await page.getByRole("link", { name: t("themes.title") }).click();
     await page.locator(".card.has-selected .card-open").click();
     await client.view.locator(".selected").waitFor();
     await page.getByRole("link", { name: t("find.moreLikeThis") }).click();

@@ -94,6 +94,7 @@ test("groups are moved, hidden, cut anew and undone on the server", async () => 
   await client.view.getByRole("button", { name: t("kept.unhide"), exact: true }).waitFor();
   await client.backToWall();
   await client.waitForCards(KINDS); // one more, one less
+  await client.adjust();
   const size = page.viewportSize();
   await page.setViewportSize({ width: 320, height: 700 });
   await eventually(async () => {
@@ -154,12 +155,9 @@ test("a folder of this computer is opened, its groups merged by dragging and tak
   const page = await openPage(url(), { tolerate: /status of 4/ });
   const client = new Client(page);
   await client.button("kept.ownFolder").click();
-  const path = page.locator("#folder-path");
-  await path.fill("/no/such/folder");
-  await path.press("Enter");
+  await client.chooseFolder("/no/such/folder");
   await page.getByRole("alert").filter({ hasText: "/no/such/folder" }).waitFor();
-  await path.fill(dirname(samples()[0]));
-  await path.press("Enter");
+  await client.chooseFolder(dirname(samples()[0]));
   await client.waitForCards(KINDS);
   await page.locator(".kept-names", { hasText: plural("wall.images", samples().length) }).waitFor();
 
@@ -179,16 +177,13 @@ test("a folder that has moved is given its new place", async (context) => {
   samples().slice(0, 3).forEach((file) => cpSync(file, join(top, "old", basename(file))));
   const page = await openPage(url());
   const client = new Client(page);
-  const path = page.locator("#folder-path");
   await client.button("kept.ownFolder").click();
-  await path.fill(join(top, "old"));
-  await path.press("Enter");
+  await client.chooseFolder(join(top, "old"));
   await page.locator(".kept-names", { hasText: plural("wall.images", 3) }).waitFor();
   renameSync(join(top, "old"), join(top, "new"));
   await client.button("kept.update").click();
   await client.button("kept.relocate").click();
-  await path.fill(join(top, "new"));
-  await path.press("Enter");
-  await page.locator(".kept-names", { hasText: `${plural("wall.images", 3)} · ${join(top, "new")}` }).waitFor();
+  await client.chooseFolder(join(top, "new"));
+  await page.getByTitle(join(top, "new")).getByText(plural("wall.images", 3), { exact: true }).waitFor();
   await page.finish();
 });

@@ -162,7 +162,7 @@ pageTest("the result is edited", () => server.url, {}, async (page, width, conte
       await assertFits(page, title);
     });
     await client.backToWall();
-    while (await client.tool("edit.undo").isEnabled()) {
+    while (await client.tool("edit.undo").and(page.locator(":enabled")).isVisible()) {
       await client.undo();
     }
     await eventually(async () => assert.deepEqual(await client.groups(), groups));

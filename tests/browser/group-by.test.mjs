@@ -50,6 +50,7 @@ pageTest("photos are grouped by colour and into own categories", () => server.ur
     await client.groupBy("Mugs, Clocks");
     await assertSizes({ Mugs: 5, Clocks: 5, [OTHER]: 10 });
     assert.equal((await client.groups()).at(-1).title, OTHER);
+    await client.adjust();
     assert.ok(await client.slider.isHidden());
   });
 
@@ -68,7 +69,7 @@ pageTest("photos are grouped by colour and into own categories", () => server.ur
     await client.groupBy(t("groupBy.aspect.colour"));
     await page.reload();
     await client.waitForGrouping(t("groupBy.aspect.colour"));
-    await page.locator(".kept-views").getByRole("link", { name: t("compare.title"), exact: true }).click();
+    await client.openView("compare.title");
     await eventually(async () => assert.match((await page.locator(".compare-sides option:checked").allTextContents()).join(),
       /^1\. Mugs, Mushrooms .*2\. Colour /));
   });

@@ -55,15 +55,14 @@ class Visitor extends Client {
   }
 
   async visit(words) {
-    await this.page.locator(".kept-views").getByRole("link", { name: t(words) }).click();
-    await this.page.locator(".kept-views [aria-current]", { hasText: t(words) }).waitFor();
+    await this.openView(words);
+    await this.nextFrame();
     await this.page.locator(".kept-body > :not([aria-busy=true])").waitFor();
   }
 
   async openFolder(name) {
     await this.button("kept.ownFolder").click();
-    await this.page.getByLabel(t("kept.folderPath")).fill(join(scratch.path, name));
-    await this.button("kept.openFolder").click();
+    await this.chooseFolder(join(scratch.path, name));
     await this.waitUntilGrouped();
   }
 
@@ -142,7 +141,7 @@ pageTest("a shop's hour", () => server.url, HOW, async (page) => {
     assert.equal(imagesOf(await shop.download("edit.download")).length, count);
   });
   await shop.step("shop: the same on the map", () => shop.visit("map.title"));
-  await shop.step("shop: the same on the wall", () => shop.visit("wall.groups"));
+  await shop.step("shop: the same on the wall", () => shop.visit("themes.title"));
   await shop.comeBack();
   const images = imagesOf(await shop.exportTo("zip"));
   assert.equal(images.length, 400);
@@ -179,7 +178,7 @@ pageTest("a data team's hour", () => server.url, HOW, async (page) => {
     await team.button("compare.group").click();
     await page.locator(".pair").first().waitFor();
   });
-  await team.visit("wall.groups");
+  await team.visit("themes.title");
   assert.equal(linesOf(await team.exportTo("csv")).length, 601);
   assert.equal(imagesOf(await team.exportTo("zip")).length, 600);
 });
@@ -222,7 +221,7 @@ pageTest("a newcomer's hour", () => server.url, HOW, async (page) => {
   await user.button("cleanUp.free").click();
   const spare = imagesOf(await user.download("edit.zip")).length;
   await user.step("newcomer: the map", () => user.visit("map.title"));
-  await user.visit("wall.groups");
+  await user.visit("themes.title");
   const images = imagesOf(await user.step("newcomer: exported", () => user.exportTo("zip")));
   assert.equal(images.length, 3000 - spare);
   assert.ok([...foldersOf(images).keys()].some((name) => name.endsWith("With Anna")));

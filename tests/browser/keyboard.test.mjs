@@ -61,6 +61,8 @@ pageTest("from choosing to the archive with keys alone", () => server.url, {}, a
   await client.waitForResults();
   const before = await client.groups();
 
+  await tabTo(page, t("wall.adjust"));
+  await page.keyboard.press("Enter");
   await tabTo(page, t("wall.granularity"));
   await assertFocusSeen(page);
   const level = await client.slider.inputValue();

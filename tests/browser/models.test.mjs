@@ -83,7 +83,7 @@ pageTest("a model that reads words comes from the page", () => `${server.url}#/c
   { widths: [360], tolerate: TOLERATED }, async (page) => {
     const view = page.locator("ic-search");
     const dialog = page.getByRole("dialog");
-    await view.getByLabel(t("find.words")).fill("a red shoe");
+    await page.getByLabel(t("find.words")).fill("a red shoe");
     await view.getByRole("button", { name: t("models.get") }).click();
     await dialog.getByText(/MIT$/).waitFor();
     await eventually(async () => {
@@ -107,6 +107,6 @@ pageTest("a model that is there is used again", () => server.url, { widths: [144
     await page.getByRole("button", { name: t("models.title"), exact: true }).click();
     await dialog.getByRole("heading", { name: t("models.looks") }).waitFor();
     await dialog.getByRole("button", { name: new RegExp(`^${t("models.use")}: `) }).click();
-    await page.locator(".version").getByText(SMALL).waitFor();
+    await page.locator("footer").getByTitle(SMALL).waitFor();
     await eventually(async () => assert.equal(await modelInUse(), SMALL));
   });

@@ -70,6 +70,7 @@ pageTest("a one-off result names places, and its archive has the command line's 
 
     await client.openGroup((await client.groups()).findIndex(({ title }) => title.includes("Sintra")));
     await client.view.locator(".photo").first().click();
+    await client.button("lightbox.details").click();
     await client.lightbox.getByText("Sintra, Lisbon, Portugal").waitFor();
     await client.lightbox.getByText(t("find.camera"), { exact: true }).waitFor();
     await client.lightbox.getByText(/^38\.79\d*°\sN, 9\.38\d*°\sW$/).waitFor();

@@ -28,6 +28,7 @@ function lookTest(title, body, { widths = WIDTHS } = {}) {
 
 lookTest("the wall says what was found and why", async (client) => {
   const { answer } = client;
+  await client.adjust();
   await client.results.getByText(answer.reason).waitFor();
   const real = answer.clusters.filter(({ unclustered }) => !unclustered);
   await eventually(async () => {

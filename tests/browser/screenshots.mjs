@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The pictures of the README and of docs/search.md, made by the same steps as the tests. Needs ffmpeg.
+// The pictures of the README and of docs/search.md, made by the same steps as the tests.
 //
 //   ICA_TEST_PROGRAM=build/release/bin/image-cluster-ai tests/browser/run.sh browser screenshots.mjs
 //   ICA_TEST_PHOTOS=DIR        the JPEG files that they show, else the project's samples
@@ -12,23 +12,21 @@ import { basename, dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 
 import { browser, closeBrowser, openPage } from "./support/browser.mjs";
-import { Client, t } from "./support/client.mjs";
+import { Client } from "./support/client.mjs";
 import { photosOf, samples, Scratch } from "./support/images.mjs";
-import { Proxy } from "./support/proxy.mjs";
 import { Server } from "./support/server.mjs";
 
 const OUT = process.env.ICA_TEST_SCREENSHOTS
   ?? fileURLToPath(new URL("../../docs/images", import.meta.url));
 const PHOTOS = process.env.ICA_TEST_PHOTOS ? photosOf(process.env.ICA_TEST_PHOTOS) : samples();
-const DESK = { width: 1440, viewport: { width: 1640, height: 990 } }; // two rows of groups
-const GROUP = { width: 1440, viewport: { width: 860, height: 640 }, colorScheme: "dark" };
-const SEARCH = { width: 1440, viewport: { width: 1100, height: 780 } };
-const QUERY = "surfer at sunset";
-const PHONE = { width: 360, viewport: { width: 390, height: 780 } };
-const SETTLE_MS = 500; // pictures fade in
+const DESK = { width: 1440, viewport: { width: 1320, height: 720 } }; // two rows of covers
+const SEARCH = { width: 1440, viewport: { width: 1200, height: 500 } };
+const PHONE = { width: 360, viewport: { width: 390, height: 780 }, colorScheme: "dark" };
+const QUERY = "snowboarder in the air";
+const SETTLE_MS = 1500; // pictures load and fade in
+const PATIENCE_MS = 600_000;
 
 const server = await Server.start();
-const proxy = await Proxy.start(server);
 
 async function shoot(page) {
   await page.mouse.move(2, 2);
@@ -52,92 +50,39 @@ async function compose(name, pictures, { scale, colour }) {
   console.log(`${path}: ${Math.round(statSync(path).size / 1000)} kB`);
 }
 
-async function atResults(options, then) {
-  const page = await openPage(proxy.url, options);
+/** Open the photos as a collection; `story` returns the pictures. */
+async function inLibrary(options, story) {
+  const page = await openPage(server.url, options);
   const client = new Client(page);
-  await client.cluster(PHOTOS);
-  await client.waitForPictures("ic-results");
-  const picture = await then(client, page);
+  await client.button("kept.ownFolder").click();
+  await client.chooseFolder(dirname(PHOTOS[0]));
+  await client.cards.first().waitFor({ timeout: PATIENCE_MS });
+  const pictures = await story(client, page);
   await page.finish();
-  return picture;
+  return pictures;
 }
 
-const wall = (client, page) => shoot(page);
-
-async function group(client, page) {
-  await client.openGroup(0);
-  await client.waitForPictures("ic-cluster-view");
-  return shoot(page);
+/** Wait until SigLIP has seen every photo, and decline to regroup. */
+async function covers(client, page) {
+  await client.button("kept.regroupNo").click({ timeout: PATIENCE_MS });
+  return [await shoot(page)];
 }
 
-async function chosen() {
-  const page = await openPage(proxy.url, PHONE);
-  const client = new Client(page);
-  await client.choose(PHOTOS);
-  await client.waitForPictures();
-  const picture = await shoot(page);
-  await page.finish();
-  return picture;
-}
-
-async function working() {
-  const page = await openPage(proxy.url, PHONE);
-  const client = new Client(page);
-  await client.choose(PHOTOS);
-  await client.waitForPictures();
-  proxy.fault = { bytesPerSecond: 250_000 };
-  await client.start();
-  await client.button("work.cancel").waitFor();
-  await page.waitForTimeout(2500);
-  const picture = await shoot(page);
-  proxy.fault = {};
-  await client.waitForResults();
-  await page.finish();
-  return picture;
-}
-
-/** From a result to a kept collection, a picture for each step. */
-async function tour(client, page) {
-  const frames = [];
-  const keep = async () => {
-    await client.button("kept.keepThis").click();
-    await client.button("kept.keep").click();
-    await page.locator("ic-collection .card").first().waitFor();
-    await page.getByRole("link", { name: t("map.title") }).click();
-    await page.locator("canvas").waitFor();
-  };
-  const findAlike = async () => {
-    await page.getByRole("link", { name: t("find.title") }).click();
-    await page.locator(".find-like").first().click();
-  };
-  const [{ key }] = await client.groups();
-  for (const step of [() => {}, () => client.rename(key, "Favourites"), () => client.setLevel(2),
-    () => client.undo().then(() => client.openGroup(1)), () => client.backToWall().then(keep), findAlike]) {
-    await step();
-    await page.waitForTimeout(SETTLE_MS);
-    frames.push(await shoot(page));
-  }
-  return frames;
-}
-
-function animate(name, frames) {
-  execFileSync("ffmpeg", ["-y", "-loglevel", "error", "-f", "image2pipe", "-framerate", "1/2", "-i", "-",
-    "-vf", "scale=1000:-2", "-c:v", "libwebp_anim", "-quality", "80", "-loop", "0", join(OUT, name)],
-  { input: Buffer.concat(frames) });
-}
-
-/** A text search in the kept collection, once no candidate is pending. */
 async function textSearch(client, page) {
-  await client.button("kept.keepThis").click();
-  await client.button("kept.keep").click();
-  await page.locator("ic-collection .card").first().waitFor();
-  await page.getByRole("link", { name: t("find.title") }).click();
-  const settled = page.waitForResponse(async (response) =>
-    /\/search\?.*text=/.test(response.url()) && (await response.json()).pending === 0, { timeout: 120_000 });
-  await page.locator("ic-search").getByLabel(t("find.words")).fill(QUERY);
-  await settled;
-  await page.locator("ic-search .find-cell").first().waitFor();
-  return shoot(page);
+  await client.searchField.fill(QUERY);
+  await page.keyboard.press("Enter");
+  await page.locator(".find-cell").first().waitFor();
+  return [await shoot(page)];
+}
+
+async function tour(client, page) {
+  const pictures = [...await covers(client, page), ...await textSearch(client, page)];
+  await client.openView("themes.title");
+  await client.cards.first().click();
+  pictures.push(await shoot(page));
+  await client.openView("map.title");
+  await page.locator("canvas").waitFor();
+  return [...pictures, await shoot(page)];
 }
 
 /** The page that a search writes: what looks like the last photo. */
@@ -157,16 +102,11 @@ async function search(name) {
 }
 
 try {
-  await compose("web-results.png", [await atResults(DESK, wall)], { scale: 0.6, colour: "#fff" });
-  await compose("web-phone.png", [await chosen(), await working(), await atResults(PHONE, wall)],
-    { scale: 0.8, colour: "#fff" });
-  await compose("web-group.png", [await atResults(GROUP, group)],
-    { scale: 0.75, colour: "#fff" });
-  await compose("web-search.png", [await atResults(SEARCH, textSearch)], { scale: 0.75, colour: "#fff" });
-  animate("web-tour.webp", await atResults({ width: 1440 }, tour));
+  await compose("web-results.png", await inLibrary(DESK, covers), { scale: 0.75, colour: "#fff" });
+  await compose("web-search.png", await inLibrary(SEARCH, textSearch), { scale: 0.75, colour: "#fff" });
+  await compose("web-phone.png", await inLibrary(PHONE, tour), { scale: 0.6, colour: "#fff" });
   await search("search.png");
 } finally {
   await closeBrowser();
-  await proxy.stop();
   await server.stop();
 }

@@ -51,7 +51,7 @@ after(async () => {
 
 pageTest("dates and places show as filters that can be removed", at("Lisbon July 2025"), { tolerate: /text=mug/ }, async (page) => {
   const view = page.locator("ic-search");
-  const words = view.getByLabel(t("find.words"));
+  const words = page.getByLabel(t("find.words"));
   await untilCount(page, 3);
   await eventually(async () =>
     assert.deepEqual(await view.locator(".filter-label").allTextContents(), ["Lisbon", "July 2025"]));

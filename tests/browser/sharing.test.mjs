@@ -9,7 +9,7 @@ import { basename, join } from "node:path";
 import { after, before } from "node:test";
 
 import { Client } from "../../clients/javascript/image-cluster-ai.js";
-import { eventually, pageTest } from "./support/browser.mjs";
+import { assertAccessible, eventually, openPage, pageTest } from "./support/browser.mjs";
 import { t } from "./support/client.mjs";
 import { samples, Scratch } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
@@ -18,19 +18,19 @@ const MODELS = new URL("../data/models", import.meta.url).pathname;
 const scratch = new Scratch();
 let server;
 let shop;
+let anna;
 let ben;
 
 before(async () => {
   const keys = `--keys=${join(scratch.path, "keys.json")}`;
   const create = (name) =>
     execFileSync(process.env.ICA_TEST_PROGRAM, ["keys", "create", name, "--quiet", keys], { encoding: "utf8" }).trim();
-  const key = create("Anna");
+  anna = create("Anna");
   ben = create("Ben");
   server = await Server.start("--require-key", keys, "--max-images", "2", "--models-dir", MODELS,
     "--model", "dinov2-tiny", "--describer", "none");
-  shop = await new Client(server.api, { key }).openCollection("Shop", { settings: { strategy: "kmeans", clusters: 1 } });
+  shop = await new Client(server.api, { key: anna }).openCollection("Shop", { settings: { strategy: "kmeans", clusters: 1 } });
   await shop.add(samples().slice(0, 2).map((path) => ({ name: basename(path), data: readFileSync(path) })));
-  await shop.share("Ben", "read");
 });
 after(async () => {
   assert.equal(await server?.stop(), 0);
@@ -39,6 +39,20 @@ after(async () => {
 
 pageTest("the role decides what the page offers", () => server.url, { tolerate: /status of 401/, widths: [1280] },
   async (page) => {
+    const owner = await openPage(server.url, { tolerate: /status of 40[14]/ });
+    await owner.request.post(new URL("v1/session", server.url).href, { data: { key: anna } });
+    await owner.reload();
+    await owner.getByRole("link", { name: "Shop" }).click();
+    await owner.getByRole("button", { name: t("kept.more") }).click();
+    await owner.getByRole("menuitem", { name: t("share.menu") }).click();
+    const sharing = owner.getByRole("dialog");
+    for (const [name, role] of [["Nobody", "alert"], ["Ben", "listitem"]]) {
+      await sharing.getByLabel(t("share.key")).fill(name);
+      await owner.keyboard.press("Enter");
+      await sharing.getByRole(role).filter({ hasText: name }).waitFor();
+    }
+    await assertAccessible(owner, "sharing");
+
     await page.request.post(new URL("v1/session", server.url).href, { data: { key: ben } });
     await page.addInitScript(() => {
       const { get } = Headers.prototype;
@@ -55,8 +69,14 @@ pageTest("the role decides what the page offers", () => server.url, { tolerate: 
     await shown.locator(".kept-names").getByText(t("kept.readOnly")).waitFor();
     await eventually(async () => assert.equal(await shown.locator(".edits:visible").count(), 0));
 
-    await shop.share("Ben", "write");
+    await page.goto(`${page.url()}/compare`);
+    await shown.getByText(t("compare.none")).waitFor();
+    assert.equal(await shown.locator(".kept-body button:visible").count(), 0);
+    assert.equal(await shown.getByRole("link", { name: t("byEvent.title") }).count(), 0, "it would add a grouping");
+
+    await sharing.getByLabel("Ben").selectOption("write");
     await shown.getByRole("button", { name: t("kept.more") }).click();
+    await owner.finish();
     const rename = page.getByRole("menuitem", { name: t("kept.rename") });
     await rename.waitFor();
     assert.equal(await page.getByRole("menuitem", { name: t("kept.forgetMenu") }).count(), 0);

@@ -69,6 +69,7 @@ pageTest("one button installs SigLIP, and the result is named again", () => serv
     const install = offer.getByRole("button", { name: /\(\d.*B\)$/ });
     await client.cluster(samples(3));
     const keys = (await client.groups()).map(({ key }) => key);
+    await client.adjust();
     await install.waitFor();
     assert.equal(nRequests, 0);
     await install.click();
@@ -79,6 +80,7 @@ pageTest("one button installs SigLIP, and the result is named again", () => serv
     await install.click();
     await offer.getByText(/^SigLIP: [1-9]/).waitFor();
     await page.reload(); // the download goes on, and is shown again
+    await client.adjust();
     await offer.getByRole("progressbar").waitFor();
     await assertFits(page, "the download");
     await assertAccessible(page, "the download");

@@ -56,13 +56,13 @@ pageTest("results improve by themselves, unless the reader works with them", at(
   const view = page.locator("ic-search");
   const played = { order: [0, 1, 2], pending: 40 };
   await play(page, played);
-  await view.getByLabel(t("find.words")).fill("a mug");
+  await page.getByLabel(t("find.words")).fill("a mug");
   await view.getByText(plural("find.pending", 40)).waitFor();
   await untilShown(view, [0, 1, 2]);
 
   Object.assign(played, { order: [2, 0], pending: 8 });
   await untilShown(view, [2, 0]);
-  assert.ok(await view.getByLabel(t("find.words")).evaluate((input) => input === document.activeElement));
+  assert.ok(await page.getByLabel(t("find.words")).evaluate((input) => input === document.activeElement));
 
   await view.locator(".find-cell .tick").first().press("Space");
   Object.assign(played, { order: [3, 2], pending: 0 });
@@ -88,7 +88,7 @@ pageTest("progress, unknown words and an empty result are explained", at("/searc
     const response = await route.fetch();
     await route.fulfill({ response, json: { ...await response.json(), background } });
   });
-  await view.getByLabel(t("find.words")).fill("zzyzx boat");
+  await page.getByLabel(t("find.words")).fill("zzyzx boat");
   await view.getByText(t("find.unknown", { words: "zzyzx" })).waitFor();
   await view.getByText(t("find.emptyYet", { words: "zzyzx boat" })).waitFor();
   await view.getByRole("progressbar", { name: t("find.background", background) }).waitFor();
@@ -107,7 +107,7 @@ pageTest("progress, unknown words and an empty result are explained", at("/searc
 pageTest("regrouping with SigLIP can be declined, accepted and taken back", at(""), { widths: [1440] }, async (page) => {
   const offer = page.getByRole("group").filter({ hasText: t("kept.regroupWhy") });
   const settings = async () => (await get("")).groupings.find(({ due }) => !due)?.settings;
-  await offer.getByRole("button", { name: t("kept.regroupSiglip") }).click();
+  await offer.getByRole("button", { name: t("kept.group") }).click();
   await eventually(async () => {
     const { embeddings, describer } = await settings() ?? {};
     assert.deepEqual([embeddings, describer], [SIGLIP, "none"]);

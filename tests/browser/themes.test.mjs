@@ -120,6 +120,7 @@ pageTest("a theme leads to its groups, and Back leads back", () => server.url, {
   await client.waitForTheme(name);
   await page.goBack();
 
+  await client.adjust();
   await client.button("themes.showGroups").click();
   await client.waitForCards(countGroups(clusters));
   await client.openGroup(0);
@@ -160,6 +161,7 @@ pageTest("themes are edited in a result, exported, saved, and edited in the coll
     // Each group is a decision of its own, but one undo takes back all of them.
     const themeNames = () => client.themeCards.locator("h3").allTextContents();
     const names = await themeNames();
+    await client.adjust();
     await client.button("themes.showGroups").click();
     await client.cards.first().getByRole("link").press("Control+a");
     await client.dock.getByRole("button", { name: t("themes.moveTo") }).click();

@@ -35,12 +35,12 @@ const at = (view) => () => `${server.url}#/c/${collection.id}/${view}`;
 const photo = (page, name) => page.locator(`ic-timeline [role=option][aria-label^="${name}"]`);
 const scrubberAt = (page, month) => page.locator(`.scrubber[aria-valuetext="${month}"]`);
 
-/** Wait until a month's heading is at the top of the window, or as near as the page's end allows. */
+/** Wait until a month's heading is just below the bar, or as near as the page's end allows. */
 const waitForMonth = (page, month) => page.waitForFunction((text) => {
   const heading = [...document.querySelectorAll(".grid-heading")].find((node) => node.textContent === text);
   const { top } = heading?.getBoundingClientRect() ?? {};
   const isAtEnd = scrollY + innerHeight >= document.documentElement.scrollHeight - 1;
-  return Math.abs(top) < 40 || (isAtEnd && top > 0 && top < innerHeight);
+  return Math.abs(top - document.querySelector(".kept-head")?.offsetHeight) < 40 || (isAtEnd && top > 0 && top < innerHeight);
 }, month);
 
 pageTest("photos are shown by date, and the scrubber jumps", at("timeline"), {}, async (page, width) => {
@@ -83,7 +83,7 @@ pageTest("the viewer crosses days, and the selection is shared", at("timeline"),
 
   await page.locator(".day-heading b", { hasText: "24 Dec" }).click();
   await client.dock.getByText(plural("edit.imagesSelected", 5)).waitFor();
-  await page.getByRole("link", { name: t("wall.groups"), exact: true }).click();
+  await page.getByRole("link", { name: t("themes.title"), exact: true }).click();
   await client.wall.waitFor();
   await client.dock.getByText(plural("edit.imagesSelected", 5)).waitFor();
 });

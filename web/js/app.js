@@ -4,9 +4,11 @@ import { ApiError, clusterWithPreview, info, session } from "./api/client.js";
 import { criterionOf, learnAspects, withCriterion } from "./collection/criterion.js";
 import { LastResult, photosOf } from "./collection/last-result.js";
 import { startLanguage, t } from "./i18n.js";
+import { filesOfInput } from "./images/files.js";
 import { ImageStore } from "./images/image-store.js";
 import { describePhotos } from "./images/metadata.js";
 import { offerSharing, takeShared } from "./images/shared.js";
+import { kept as remembered, LAST_COLLECTION } from "./insight/kept.js";
 import { button } from "./ui/element.js";
 import { keepNote } from "./ui/keep-note.js";
 import { say } from "./ui/live.js";
@@ -30,6 +32,7 @@ const others = new Map(); // earlier results for the same images, by criterion
 let kept = null; // <ic-collection>, once one was opened
 let list = null; // <ic-collections>, once the server was asked
 let canKeep = false; // whether the server keeps collections for this page
+let canLink = false; // whether this page may make collections of the server's folders
 let switchOptions; // set while the work was started by the menu "Group by"
 let abort = null; // set while there is work
 let server = null; // what GET /v1/info says
@@ -55,6 +58,7 @@ function show(view) {
     kept.hidden = view !== "kept";
     if (kept.hidden) {
       kept.close();
+      kept.remove();
       document.title = TITLE;
     }
   }
@@ -71,9 +75,9 @@ function show(view) {
 // ---- The server ----
 
 function showServer() {
-  const model = server?.model?.id ?? "";
   part(".version").textContent = server
-    ? `${server.name} · ${t("app.version", { version: server.version, model })}` : "";
+    ? `${server.name} · ${t("app.version", { version: server.version })}` : "";
+  part(".version").title = server?.model?.id ?? "";
 }
 
 /** @returns {Promise<boolean>} whether the server can be reached */
@@ -116,13 +120,15 @@ async function chooseModel() {
   const dialog = await import("./ui/model-dialog.js");
   if (await dialog.chooseModel()) {
     await askServer();
-    say(part(".version").textContent);
+    say(part(".version").title);
   }
 }
 
 async function showAccount() {
   const { needs_key: needsKey, name, rights } = await session();
-  part(".models").hidden = rights !== "admin";
+  canLink = rights === "admin";
+  part(".models").hidden = !canLink;
+  part(".add-folder").hidden = rights !== "write" && !canLink;
   part(".account").replaceChildren(...(name === null ? [] : [`${name} · `,
     button("button quiet small", t("account.signOut"), signOut)]));
   if (needsKey) {
@@ -133,15 +139,47 @@ async function showAccount() {
 
 // ---- Kept collections ----
 
-/** Below the choice of images; a newcomer has none and sees nothing of it. */
+/** Above the choice of images; a newcomer has none and sees nothing of it. */
 async function showCollections() {
   if (!list) {
     const { CollectionList } = await import("./ui/collection/collection-list.js");
     list ??= new CollectionList();
-    chooser.after(list);
+    chooser.before(list);
   }
   list.hidden = chooser.hidden;
   canKeep = await list.update();
+  chooser.classList.toggle("cannot-keep", !canKeep);
+}
+
+async function openCollection(id, view = "") {
+  history.pushState({ view: "kept" }, "", `${location.pathname}#/c/${id}${view}`);
+  await showKept();
+}
+
+/** Link a folder of the server; who may not do that uploads one. */
+async function addFolder() {
+  if (!canLink) {
+    part(".new-collection").webkitdirectory = !part(".choose-folder").hidden;
+    part(".new-collection").click();
+    return;
+  }
+  const id = await (await import("./ui/collection/collection-dialogs.js")).askFolder();
+  await (id && openCollection(id));
+}
+
+async function uploadFolder({ target }) {
+  const files = filesOfInput(target.files);
+  target.value = "";
+  if (files.length === 0) {
+    return;
+  }
+  try {
+    const { createNamed } = await import("./ui/collection/collection-dialogs.js");
+    await openCollection(await createNamed(/^[^/]+\//.exec(files[0].path)?.[0] ?? t("cluster.photos"), false));
+    await kept.add(Promise.resolve({ files }));
+  } catch ({ message }) {
+    notices.show("upload", () => ({ tone: "bad", dismissable: true, text: t("kept.keepFailed", { why: message }) }));
+  }
 }
 
 /** Show the collection that the address names. */
@@ -150,6 +188,8 @@ async function showKept() {
   if (!kept) {
     kept = new CollectionPage();
     kept.addEventListener("gone", choose);
+  }
+  if (!kept.isConnected) {
     progress.after(kept);
   }
   results?.remove(); // what is on both pages must be there once
@@ -163,7 +203,7 @@ function noteOnKeeping() {
     keep: canKeep ? keepResult : null, forget: last.holds(collection) ? forgetResult : null });
 }
 
-const notes = () => [noteOnKeeping(), ...shown.names.notes()];
+const notes = () => [noteOnKeeping(), shown.names.progress];
 
 async function keepResult(view) {
   const { askToKeep } = await import("./ui/collection/keep-dialog.js");
@@ -178,8 +218,7 @@ async function keepResult(view) {
       last.forget();
     }
     clearChoice();
-    history.pushState({ view: "kept" }, "", `${location.pathname}#/c/${id}${view}`);
-    await showKept();
+    await openCollection(id, view);
     say(t("kept.done"));
   }
 }
@@ -369,8 +408,9 @@ function drawResults() {
   results.hidden = false;
   results.addEventListener("restart", restart); // once, however often this is said
   const hasDates = collection.byEvent || collection.answer.images.some(({ taken_at: date }) => date);
-  results.show(collection, sent, { ...how, groupings: { shown: () => options, canAdd: true, hasDates, choose: showBy,
-    existing: () => [...others.values(), { options }].map((one) => one.options) } });
+  const groupings = { shown: () => options, canAdd: true, hasDates, choose: showBy,
+    existing: () => [...others.values(), { options }].map((one) => one.options) };
+  results.show(collection, sent, { ...how, groupings, offers: () => shown.names.offers(), save: canKeep ? keepResult : null });
 }
 
 /** Group by something else. The first time, the images are sent again. */
@@ -426,6 +466,7 @@ function onHistory({ state }) {
       images = images.copy(); // what is removed from now on stays in the result
       chooser.store = images;
     }
+    history.replaceState({ view: "choose" }, "", location.pathname);
     show("choose");
     offerLastResult();
     chooser.focus();
@@ -436,11 +477,21 @@ function onHistory({ state }) {
 
 // ---- Beginning ----
 
-/** Show what was shown before a reload, at the same place. */
+/** Whether the collection that was open last is still there. Its code loads meanwhile. */
+async function canReturnTo(id) {
+  await Promise.all([showCollections(), import("./ui/collection/collection-page.js")]);
+  return list.has(id);
+}
+
+/** Show what was shown before a reload, at the same place, or else the last collection. */
 async function begin() {
   const { view, top = 0 } = history.state ?? {};
   const isShared = location.hash === "#shared";
-  chooser.hidden = view === "results";
+  const lastId = !view && !location.hash && remembered(LAST_COLLECTION, "", null);
+  chooser.hidden = Boolean(view === "results" || lastId || keptPlace());
+  if (lastId && await canReturnTo(lastId).catch(() => false)) {
+    history.replaceState({ view: "kept" }, "", `#/c/${lastId}`);
+  }
   if (keptPlace()) {
     await showKept();
   } else if (view === "results" && await restore(await last.find()).catch(() => false)) {
@@ -471,6 +522,8 @@ addEventListener("beforeunload", (event) => {
 document.addEventListener("languagechange", showServer);
 document.addEventListener("siglip", askServer);
 part(".models").addEventListener("click", chooseModel);
+part(".add-folder button").addEventListener("click", addFolder);
+part(".new-collection").addEventListener("change", uploadFolder);
 startLanguage();
 offerSharing();
 begin();

@@ -23,6 +23,13 @@ enum ica_status ica_run_find_foreign(const struct ica_features *features, struct
     return status;
 }
 
+/* The preview of a panorama is a thin strip, which blurs when it is cropped to a square. */
+static bool is_poor_cover(const struct ica_result *result, size_t row)
+{
+    const struct ica_image_info *info = &result->images[row].info;
+    return ica_quality_flags(&result->images[row].quality) != 0 || info->width / 3 > info->height;
+}
+
 enum ica_status ica_run_apply_flags(struct ica_result *result, struct ica_error *err)
 {
     bool *is_flagged = ica_array_new(result->n_images, sizeof *is_flagged);
@@ -31,7 +38,7 @@ enum ica_status ica_run_apply_flags(struct ica_result *result, struct ica_error 
     }
     size_t n_junk = 0;
     for (size_t i = 0; i < result->n_images; i++) {
-        is_flagged[i] = ica_quality_flags(&result->images[i].quality) != 0;
+        is_flagged[i] = is_poor_cover(result, i);
         n_junk += ica_quality_is_junk(&result->images[i].quality);
     }
     for (size_t i = 0; i < result->n_images && ica_junk_stands_out(n_junk, result->n_images); i++) {
@@ -62,7 +69,7 @@ enum ica_status ica_run_choose_covers(const struct ica_scored_rows *rows, struct
         }
         for (size_t m = 0; m < cluster->n_members; m++) {
             size_t row = cluster->members[m];
-            is_avoided[row] = ica_quality_flags(&result->images[row].quality) != 0 ||
+            is_avoided[row] = is_poor_cover(result, row) ||
                               (rows->scores[row].shows_person && 2 * n_people < cluster->n_members);
         }
     }

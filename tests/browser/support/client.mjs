@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { basename, dirname, join } from "node:path";
 
 import { setLanguage, t as translate } from "../../../web/js/i18n.js";
-import { dropFiles } from "./browser.mjs";
+import { dropFiles, eventually } from "./browser.mjs";
 
 export { setLanguage };
 
@@ -27,7 +27,7 @@ export class Client {
     this.fileInput = page.locator("ic-chooser input.files");
     this.folderInput = page.locator("ic-chooser input.folder");
     this.previews = page.locator("ic-chooser ic-virtual-grid");
-    this.notices = page.locator("ic-notices");
+    this.notices = page.locator("ic-notices.notices");
     this.progress = page.locator("ic-progress");
     this.results = page.locator("ic-results");
     this.wall = page.locator("ic-cluster-wall");
@@ -37,6 +37,7 @@ export class Client {
     this.photos = page.locator("ic-cluster-view ic-virtual-grid:not([hidden])");
     this.lightbox = page.locator("dialog.lightbox");
     this.moveDialog = page.locator("dialog.sheet.move");
+    this.searchField = page.getByRole("combobox", { name: t("find.words") });
     this.dock = page.locator(".dock-bar:visible");
   }
 
@@ -117,6 +118,34 @@ export class Client {
     await this.waitForResults();
     const events = await (await response).text();
     this.answer = JSON.parse(/^event: result\ndata: (.*)$/m.exec(events)[1]);
+  }
+
+  /** Open the panel with the slider, unless it is open. */
+  async adjust() {
+    if (await this.tool("wall.adjust").getAttribute("aria-expanded") === "false") {
+      await this.tool("wall.adjust").click();
+    }
+  }
+
+  /** Open a view of the collection by the key of its name. */
+  async openView(key) {
+    const tabs = this.page.locator(".kept-views");
+    if (key === "find.title") {
+      await this.searchField.press("Enter");
+    } else if (/^(labels|outliers|compare|map)\./.test(key)) {
+      await tabs.getByRole("button", { name: t("kept.dataset") }).click();
+      await tabs.getByRole("menuitem", { name: t(key) }).click();
+    } else {
+      await tabs.getByText(t(key), { exact: true }).click();
+    }
+  }
+
+  /** Type a path into the open folder browser, and choose it. */
+  async chooseFolder(path) {
+    const field = this.page.getByLabel(t("kept.folderPath"));
+    await eventually(async () => assert.notEqual(await field.inputValue(), ""));
+    await field.fill(path);
+    await this.button("folders.choose", { name: basename(path) }).click();
   }
 
   /** Pick an entry of the menu "Group by". */
@@ -213,6 +242,7 @@ export class Client {
 
   /** Move the slider to a stop. */
   async setLevel(index) {
+    await this.adjust();
     await this.slider.fill(String(index));
     await this.nextFrame();
   }
@@ -232,8 +262,8 @@ export class Client {
 
   /** From an open group to all of them. */
   async backToWall() {
-    const back = this.tool("wall.groups");
-    if (await back.isVisible()) {
+    const back = this.results.locator(".toolbar .back");
+    if (await this.view.isVisible()) {
       await back.click();
     }
     await this.wall.waitFor();

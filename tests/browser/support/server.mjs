@@ -25,6 +25,7 @@ export class Server {
   #onResume = () => {};
   port = 0; // 0: a free one; kept when started again, so that the page finds it
   webPort = 0;
+  environment = {};
 
   constructor(flags) {
     this.#flags = flags;
@@ -40,7 +41,7 @@ export class Server {
   async start() {
     const child = spawn(PROGRAM,
       ["serve", "--port", this.port, "--web-port", this.webPort, "--collections", kept, ...this.#flags].map(String),
-      { stdio: ["ignore", "pipe", "pipe"] });
+      { stdio: ["ignore", "pipe", "pipe"], env: { ...process.env, ...this.environment } });
     running.add(child);
     child.once("exit", () => running.delete(child));
     child.stderr.on("data", (text) => { this.#log += text; });

@@ -55,6 +55,9 @@ import { ApiError, info, problem } from "./client.js";
 /** Characters that the name of a collection may have in any script: the server takes 199 bytes. */
 export const MAX_NAME_LENGTH = 49;
 
+/** Below this outlier score, an image is much like the others of its group. */
+export const OUTLIER_SCORE = 0.3;
+
 const ALL_MEMBERS = 1_000_000;
 
 const PAGE = 1000; // groups of one answer
@@ -152,11 +155,18 @@ export const relocateCollection = (id, revision, folder) =>
  */
 export const forgetCollection = (id) => ask(pathOf(id), { method: "DELETE" });
 
-/**
- * What this browser's key may do with it.
- * @type {(id: string, how?: How) => Promise<Role>}
- */
-export const role = async (id, how) => (await ask(pathOf(id, "access"), how)).role;
+/** @typedef {{role: Role, shared_with: {id: string, name: string|null, role: Role}[]}} Access */
+
+/** What this browser's key and others may do with it. @type {(id: string, how?: How) => Promise<Access>} */
+export const access = (id, how) => ask(pathOf(id, "access"), how);
+
+/** @type {(id: string, key: string, role: string) => Promise<Access>} */
+export const share = (id, key, role) => ask(pathOf(id, "access"), { method: "POST", body: { key, role } });
+
+/** @typedef {{images: number, partial: boolean}} ImageCount */
+
+/** @type {(path: string, how?: How) => Promise<ImageCount & {path: string, folders: (ImageCount & {name: string})[]}>} */
+export const folders = (path, how) => ask(withQuery("v1/folders", { path }), how);
 
 /** Look for what is new or has changed in its folder. @type {(id: string) => Promise<Job>} */
 export const updateCollection = (id) => ask(pathOf(id, "update"), { method: "POST", body: {} });
@@ -281,7 +291,7 @@ export async function imagesByNumber(id, numbers, filters, how) {
 
 /**
  * The days that have images, each with all of them, the newest first.
- * @type {(id: string, which?: {grouping?: number, language?: string}, how?: How) =>
+ * @type {(id: string, which?: {grouping?: number, language?: string, by?: string, members?: number}, how?: How) =>
  *   Promise<{total: number, periods: TimelinePeriod[]}>}
  */
 export const timeline = (id, which, how) =>
@@ -501,6 +511,7 @@ export const comparison = (id, which, how) => ask(withQuery(pathOf(id, "comparis
 
 /**
  * Each place is an image's number, x and y, from -1 to 1, and its group.
- * @type {(id: string, how?: How) => Promise<{places: [number, number, number, number|null][], revision: Revision}>}
+ * @type {(id: string, which: {grouping: number}, how?: How) =>
+ *   Promise<{places: [number, number, number, number|null][], revision: Revision}>}
  */
-export const map = (id, how) => ask(pathOf(id, "map"), how);
+export const map = (id, which, how) => ask(withQuery(pathOf(id, "map"), which), how);

@@ -19,6 +19,7 @@ import { listThemes, OTHER_THEME, renameAction, withThemes } from "./themes.js";
 
 const NAMED_LOOSE = 100; // images in no group that the wall shows with their names
 const SETTLE_MS = 350; // after the slider's last move
+const IMPORT_GROWTH = 1.2; // A first import is read again whenever it has grown by this factor.
 const CORRECTIONS = ["date", "place"];
 const REGROUPING = ["move", "merge", "undo", "redo", ...CORRECTIONS];
 const AFTER_GROUPING = ["describing", "mapping"]; // stages of a job in which its groups may be stored
@@ -118,6 +119,11 @@ export class KeptCollection extends EventTarget {
   /** Where it is in the page's address. */
   get address() {
     return `/c/${encodeURIComponent(this.id)}`;
+  }
+
+  /** The address of the view that shows the present grouping. */
+  get groupsAddress() {
+    return this.address + (this.byEvent ? "/events" : "");
   }
 
   get revision() {
@@ -614,9 +620,11 @@ export class KeptCollection extends EventTarget {
     const job = await api.jobEnd(first, { onProgress: (now) => {
       this.job = now;
       this.dispatchEvent(new Event("job"));
-      if (!isLooking && !api.isOver(now) && AFTER_GROUPING.includes(now.stage ?? "")) {
+      const hasNewPhotos = now.stage === "embedding" && this.#state.groups.length === 0 && now.done > IMPORT_GROWTH * this.count;
+      if (!isLooking && !api.isOver(now) && (hasNewPhotos || AFTER_GROUPING.includes(now.stage ?? ""))) {
         isLooking = true;
-        this.#inTurn(() => this.#showInterim(kind)).catch(() => {}) // all is read at the end
+        this.#inTurn(() => (hasNewPhotos ? this.#showWork(kind) : this.#showInterim(kind)))
+          .catch(() => {}) // all is read at the end
           .finally(() => { isLooking = false; });
       }
     } });
@@ -735,7 +743,7 @@ export class KeptCollection extends EventTarget {
   }
 
   /**
-   * Learn which other group is most like an image.
+   * Learn which other group is most like an image, if it fits its own group badly.
    * @param {string} id
    * @returns {Promise<boolean>} whether there is news
    */
@@ -745,8 +753,8 @@ export class KeptCollection extends EventTarget {
       return false;
     }
     nearest.set(id, null); // asked for once
-    const { images: [image] } = await api.outliers(this.id, { images: id, grouping: this.grouping.id })
-      .catch(() => ({ images: [] }));
+    const { images: [image] } = await api.outliers(this.id,
+      { images: id, grouping: this.grouping.id, threshold: api.OUTLIER_SCORE }).catch(() => ({ images: [] }));
     nearest.set(id, typeof image?.nearest === "number" ? String(image.nearest) : null);
     return nearest === this.#nearest && nearest.get(id) !== null;
   }

@@ -23,9 +23,9 @@ export async function readState(id, wanted, how) {
   for (let attempt = 1; ; attempt++) {
     const collection = await api.collection(id, how);
     const grouping = collection.groupings.find((one) => one.id === wanted) ?? collection.groupings[0];
-    const [{ groups, ungrouped, revision }, unread, decisions, role] = await Promise.all([
+    const [{ groups, ungrouped, revision }, unread, decisions, { role }] = await Promise.all([
       api.allGroups(id, { ...how, grouping: grouping.id }),
-      api.allImages(id, { problem: true }, how), api.decisions(id, how), api.role(id, how)]);
+      api.allImages(id, { problem: true }, how), api.decisions(id, how), api.access(id, how)]);
     if (revision === collection.revision || attempt === READINGS) {
       const aside = asideOf(decisions);
       const isShown = (/** @type {number} */ image) => !aside.has(image);

@@ -9,6 +9,9 @@ import { cleanName } from "./group.js";
  */
 export const OTHER_THEME = { en: "Other photos", pt: "Outras fotos", es: "Otras fotos" };
 
+/** Whether a group is what its theme has left over, such as "More dogs". @type {(group: {title: string}, theme: string) => boolean} */
+export const isRestOf = ({ title }, theme) => /^(?:more|mais|más) (.*)/.exec(title.toLowerCase())?.[1] === theme.toLowerCase();
+
 const MAX_NAME_BYTES = 127; // the server's limit
 
 /**

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the page keeps in this browser about a collection: how the reader looked at it.
 
+/** The collection that was open last. It is kept under the empty id. */
+export const LAST_COLLECTION = "last-collection";
+
 /** @type {(what: string, collection: string) => string} */
 const nameOf = (what, collection) => `${what}:${collection}`;
 

@@ -28,6 +28,15 @@ export class MapPoints {
     }
   }
 
+  /** Lay the map's longer side along the window's. @param {boolean} isLandscape */
+  turn(isLandscape) {
+    const extent = (/** @type {Float32Array} */ values) =>
+      values.reduce((a, b) => Math.max(a, b), -Infinity) - values.reduce((a, b) => Math.min(a, b), Infinity);
+    if (extent(this.x) > extent(this.y) !== isLandscape) {
+      [this.x, this.y] = [this.y, this.x];
+    }
+  }
+
   /** Those in a box, each by its index; none if there are more than `most`. @param {Box} box @param {number} [most] */
   inBox({ left, top, right, bottom }, most = Infinity) {
     const { x, y, length } = this;

@@ -1,7 +1,7 @@
 // What the reader can do with the result, whichever button, key or gesture asks for it.
 
 import { inOrder, oldestFirst } from "../collection/order.js";
-import { cleanThemeName, OTHER_THEME } from "../collection/themes.js";
+import { cleanThemeName, isRestOf, OTHER_THEME } from "../collection/themes.js";
 import { plural, t } from "../i18n.js";
 import { keep, kept } from "../insight/kept.js";
 import { button, element } from "./element.js";
@@ -30,7 +30,7 @@ export class Actions {
    * @param {AbortSignal} signal  ends the listening to the collection
    * @param {string} [address]  of the view, for the route
    */
-  constructor(collection, images, signal, address = collection.address) {
+  constructor(collection, images, signal, address = collection.groupsAddress) {
     Object.assign(this, { collection, images, signal, 
       route: new Route(signal, address) });
     collection.addEventListener("change", () => this.#forget(), { signal });
@@ -41,6 +41,20 @@ export class Actions {
       this.selection.set(keys.length ? kind : null, keys);
       collection.selected = this.selection;
     }
+  }
+
+  /** Whether the server has yet to make the first groups. */
+  get isPending() {
+    return this.collection.clusters.length === 0 && Boolean(this.collection.grouping?.due);
+  }
+
+  get canEdit() {
+    return this.collection.role !== "read";
+  }
+
+  /** What is known of an image, even of one that no group shows. */
+  factsOf(id) {
+    return this.collection.image(id) ?? { ...this.images.get(id).record, nearest: null, copies: [] };
   }
 
   get #orderKey() {
@@ -77,8 +91,10 @@ export class Actions {
 
   #sorted(groups) {
     const sorted = inOrder(groups, this.order, (group) => this.collection.dateOf(group));
-    const isLast = ({ title, pinned }) => !pinned && title === OTHER_THEME[this.collection.language];
-    return this.collection.byCategory ? [...sorted].sort((a, b) => isLast(a) - isLast(b)) : sorted;
+    const { theme, collection } = this;
+    const isLast = (group) => !group.pinned && (collection.byCategory
+      ? group.title === OTHER_THEME[collection.language] : isRestOf(group, theme.name));
+    return collection.byCategory || theme ? [...sorted].sort((a, b) => isLast(a) - isLast(b)) : sorted;
   }
 
   /** The key of the words for the images that are in no group; with "Why" it explains them. */
@@ -128,7 +144,7 @@ export class Actions {
   /** @param {string} to  key of a group, "new" or "unclustered" */
   move(ids, to) {
     const moving = ids.filter((id) => this.collection.clusterOf(id) !== (to === ALONE ? null : to));
-    if (moving.length) {
+    if (this.canEdit && moving.length) {
       this.selection.clear();
       this.collection.move(moving, to);
     }
@@ -165,7 +181,7 @@ export class Actions {
 
   /** Ask where to, then move the images. Resolves to whether they were moved. */
   async askMove(ids) {
-    const to = await askTarget(this, { kind: "image", keys: ids });
+    const to = this.canEdit && await askTarget(this, { kind: "image", keys: ids });
     if (to) {
       this.move(ids, to);
     }
@@ -174,7 +190,7 @@ export class Actions {
 
   /** Ask for the group to merge these with, then do so. */
   async askMerge(keys) {
-    const to = await askTarget(this, { kind: "group", keys });
+    const to = this.canEdit && await askTarget(this, { kind: "group", keys });
     if (to) {
       this.merge([...new Set([to, ...keys])]);
     }

@@ -6,14 +6,12 @@ import { icon } from "./icons.js";
 import { picture } from "./picture.js";
 import { renameInPlace } from "./rename-field.js";
 
-/** Height of what stands below the pictures, and the shape of the pictures together. */
-const TEXT_PX = 64;
-const SHAPE = 5 / 3;
-const PADDING_PX = 10;
+const TEXT_PX = 58; // below the pictures
+const MOSAIC_PX = 240; // A narrower card has one square picture; css/wall.css has the same limit.
 
 /** @param {number} width of a card in px */
 export function cardHeight(width) {
-  return Math.round((width - 2 * PADDING_PX) / SHAPE + TEXT_PX + PADDING_PX);
+  return Math.round((width < MOSAIC_PX ? width : width * 3 / 4) + TEXT_PX);
 }
 
 /** What of a group is to be seen on its card; a card is made anew when it changes. */
@@ -43,7 +41,7 @@ export function coverCard({ title, covers, lines, place, rename }, actions) {
   return element("div", { className: "card", draggable: actions.collection.role !== "read" }, mosaic,
     element("div", { className: "card-text" },
       element("h3", {}, link), ...lines.map((line) => element("p", { className: "hint" }, line))),
-    button("icon-button card-rename edits", icon("pencil", 18), rename,
+    button("icon-button card-rename edits", icon("pencil", 16), rename,
       { "aria-label": t("edit.renameGroup", { title }), title: t("edit.rename") }));
 }
 

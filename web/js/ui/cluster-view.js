@@ -128,7 +128,7 @@ export class ClusterView extends HTMLElement {
   /** Begin to rename the group. */
   async rename() {
     const key = this.#key;
-    if (!WORDS[key] && !this.#title.hidden) {
+    if (this.#actions.canEdit && !WORDS[key] && !this.#title.hidden) {
       this.#actions.rename(key, await renameInPlace(this.#title, this.#actions.titleOf(key)));
     }
   }

@@ -14,9 +14,9 @@ import { VirtualGrid } from "./virtual-grid.js";
 
 const PREVIEW_ROWS = 2;
 const GLIDE_MS = 320;
-const YEAR_PX = 48;
+const YEAR_PX = 40;
 const SECOND_LINE_PX = 18; // of an event's title
-const LAYOUT = { role: "list", minColumn: (width) => Math.min(width, width < 1500 ? 290 : 330), gap: 18 };
+const LAYOUT = { role: "list", minColumn: (width) => (width < 600 ? 136 : 270), gap: 14 };
 
 /** One of the places below the wall: a few of its images, and the way to all of them. */
 class Place {
@@ -43,7 +43,7 @@ class Place {
 
   draw() {
     const ids = this.actions.idsOf(this.key);
-    this.node.hidden = ids.length === 0;
+    this.node.hidden = ids.length === 0 || this.actions.isPending;
     this.title.replaceChildren(t(this.words), " ",
       element("small", {}, plural("wall.images", ids.length)));
     this.all.replaceChildren(plural("wall.showAll", ids.length), icon("arrow", 16));
@@ -66,6 +66,7 @@ export class ClusterWall extends HTMLElement {
   #actions;
   #grid = new VirtualGrid();
   #places;
+  #arrivals; // all photos, while there are no groups yet
   #touched = new Set(); // keys of the groups that have selected images
 
   /** @param {import("./actions.js").Actions} actions */
@@ -79,6 +80,7 @@ export class ClusterWall extends HTMLElement {
     ];
     this.themes = new ThemeCards(actions, { ...LAYOUT,
       mark: (card, { groups }) => card.classList.toggle("has-selected", groups.some(({ key }) => this.#touched.has(key))) });
+    this.#arrivals = photoGrid(actions, { open: (image) => route.go({ image }) });
     this.#setUpGrid();
     selectIn(this.#grid, { kind: "group", selection, open: (key) => route.go({ group: key }),
       order: () => this.#grid.items.map(({ key }) => key) });
@@ -97,7 +99,7 @@ export class ClusterWall extends HTMLElement {
   connectedCallback() {
     if (!this.firstChild) {
       const { collection, images } = this.#actions;
-      this.append(this.themes.grid, this.#grid, ...this.#places.map(({ node }) => node));
+      this.append(this.#arrivals, this.themes.grid, this.#grid, ...this.#places.map(({ node }) => node));
       if (collection.errors.length) {
         this.append(element("section", { className: "place", "data-place": "errors",
           "aria-labelledby": "place-errors" },
@@ -162,7 +164,9 @@ export class ClusterWall extends HTMLElement {
       grid.classList.add("gliding");
       setTimeout(() => grid.classList.remove("gliding"), GLIDE_MS);
     }
-    const { showsThemes, collection } = this.#actions;
+    const { showsThemes, isPending, collection } = this.#actions;
+    this.#arrivals.hidden = !isPending;
+    this.#arrivals.items = isPending ? collection.unclustered : [];
     grid.hidden = showsThemes;
     grid.items = showsThemes ? [] : this.#actions.groups;
     this.themes.draw(showsThemes ? collection.themes : []);

@@ -10,21 +10,32 @@ export class FullImages {
     this.#images = images;
   }
 
+  #hold(id) {
+    if (!this.#held.has(id)) {
+      const { file, original } = this.#images.get(id) ?? {};
+      this.#held.set(id, { url: original ?? (file ? URL.createObjectURL(file) : "") });
+    }
+    return this.#held.get(id);
+  }
+
+  /** The address of the original file, until `keep` frees it. */
+  urlOf(id) {
+    return this.#hold(id).url;
+  }
+
   /**
    * @returns {Promise<HTMLImageElement>} decoded; rejects where the browser cannot show the file
    */
   load(id) {
-    let full = this.#held.get(id);
-    if (!full) {
-      const { file, original, state } = this.#images.get(id) ?? {};
-      if (!file || state === "foreign" || state === "failed") {
-        return Promise.reject(new Error("not to be shown"));
-      }
+    const full = this.#hold(id);
+    if (!full.url || ["foreign", "failed"].includes(this.#images.get(id).state)) {
+      return Promise.reject(new Error("not to be shown"));
+    }
+    if (!full.loaded) {
       const img = new Image();
-      img.src = original ?? URL.createObjectURL(file);
-      full = { url: img.src, loaded: img.decode().then(() => img) };
+      img.src = full.url;
+      full.loaded = img.decode().then(() => img);
       full.loaded.catch(() => {}); // who asks hears of it; a neighbour nobody asked for may fail
-      this.#held.set(id, full);
     }
     return full.loaded;
   }

@@ -43,9 +43,12 @@ export class GroupBy {
     this.#field.value = shown.into ?? "";
     this.#form.hidden = !shown.into || !groupings.canAdd;
     this.#listen();
-    /** What to put into the page. */
-    this.nodes = [element("div", { className: "group-by" }, this.#opener, this.#menu),
-      element("div", { className: "own-categories" }, this.#form, this.#problem)];
+    this.node = element("div", { className: "group-by" }, this.#opener, this.#menu);
+    this.categories = element("div", { className: "own-categories" }, this.#form, this.#problem);
+  }
+
+  get hasFocus() {
+    return [this.node, this.categories].some((part) => part.contains(document.activeElement));
   }
 
   focus() {

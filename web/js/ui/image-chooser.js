@@ -205,7 +205,6 @@ export class ImageChooser extends HTMLElement {
     }
     this.#chosen.hidden = empty;
     this.#find(".drop").classList.toggle("compact", !empty);
-    this.#find(".choose-files").classList.toggle("primary", empty);
     this.#writeTitle();
     this.#title.textContent = t("choose.summary", this.#summary());
     this.#check();

@@ -8,6 +8,8 @@ import { button, element } from "./element.js";
 import { icon } from "./icons.js";
 import { picture } from "./picture.js";
 
+const UNUSUAL_SCORE = 0.6;
+
 const percent = (share) => formatNumber(share, { style: "percent", maximumFractionDigits: 0 });
 
 function dateOf(image, file) {
@@ -45,13 +47,11 @@ function groupPart(actions, id, known) {
   if (known.cluster === undefined) { // a kept collection has no measures, but covers of its own
     const isCover = collection.cluster(key).cover === id;
     lines.push(element("p", { className: "hint" }, isCover ? t("kept.isCover") : ""), !isCover
-      && button("button small edits", [icon("image", 16), t("kept.setCover")], () => collection.setCover(id)),
-    element("a", { className: "button small", href: `#${collection.address}/search?like=${id}` },
-      icon("alike", 16), t("find.moreLikeThis")));
+      && button("button small edits", [icon("image", 16), t("kept.setCover")], () => collection.setCover(id)));
   } else if (isWhereItWas(collection, id, known.cluster)) {
     lines.push(element("p", { className: "hint" },
       t("lightbox.belongs", { share: percent(known.probability) })));
-    const unusual = known.outlier_score >= 0.6 ? "lightbox.unusual" : "lightbox.usual";
+    const unusual = known.outlier_score >= UNUSUAL_SCORE ? "lightbox.unusual" : "lightbox.usual";
     lines.push(element("p", { className: "hint" },
       t(unusual, { share: percent(known.outlier_score) })));
   } else {
@@ -60,12 +60,14 @@ function groupPart(actions, id, known) {
   return lines;
 }
 
-function nearestPart(actions, id, { nearest }) {
-  if (nearest === null) {
+/** A move is proposed only for a photo that fits badly, and never between events, where looks do not count. */
+function nearestPart(actions, id, { nearest, outlier_score: score }) {
+  const { collection } = actions;
+  const group = nearest === null ? null : collection.cluster(nearest);
+  if (!group || collection.byEvent || (collection.clusterOf(id) !== null && score < UNUSUAL_SCORE)) {
     return null;
   }
-  const group = actions.collection.cluster(nearest);
-  return element("div", { className: "details-near" },
+  return element("div", { className: "details-near edits" },
     element("h3", {}, t("lightbox.nearest")),
     element("div", { className: "details-card" }, picture(actions.images.get(group.cover)),
       element("span", { id: "nearest-group" }, actions.titleOf(nearest)),
@@ -102,6 +104,7 @@ function filePart(collection, image, known) {
     image && [t("lightbox.size"), formatSize(image.file.size)],
     [t("lightbox.format"), known.format?.toUpperCase()],
     date && [t(dateWord), date],
+    [t("find.tag"), image?.record?.tags.join(", ")],
     [t("find.camera"), known.camera],
     ...placeRows(collection, known),
     [t("cleanUp.faults"), flagsWithScores(known.quality)],
@@ -118,7 +121,7 @@ function filePart(collection, image, known) {
  * @returns {Node[]}
  */
 export function imageDetails(actions, id) {
-  const known = actions.collection.image(id);
+  const known = actions.factsOf(id);
   return [
     element("div", {}, element("h3", {}, t("lightbox.group")), ...groupPart(actions, id, known),
       button("button small edits", [icon("move", 16), t("edit.moveTo")], () => actions.askMove([id]))),

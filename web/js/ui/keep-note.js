@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// The line below a one-off result: where it is kept, and the ways to keep it for good or to forget it.
+// The line below a one-off result: where it is kept, and the ways to forget it or to review its duplicates.
 
 import { plural, t } from "../i18n.js";
 import { button, element } from "./element.js";
-import { icon } from "./icons.js";
 
 /**
  * @param {object} how
@@ -14,7 +13,6 @@ import { icon } from "./icons.js";
  */
 export function keepNote({ copies, keep, forget }) {
   return element("p", { className: "keep" }, t(forget ? "last.where" : "kept.offer"),
-    keep && button("button small", [icon("keep", 16), t("kept.keepThis")], () => keep("")),
     forget && button("button quiet small", t("last.discard"), forget),
     keep && copies > 0 && button("button small", plural("last.copies", copies), () => keep("/duplicates")));
 }

@@ -11,7 +11,6 @@ import { Zoom } from "./zoom.js";
 
 const STEP = 1.5; // of the zoom buttons and keys
 const REST_MS = 300; // on a photo, until more is asked about it than is known
-const WIDE = matchMedia("(min-width: 60rem)");
 
 const named = (words) => ({ "aria-label": t(words), title: t(words) });
 
@@ -20,7 +19,7 @@ export class LightBox {
   #full;
   #ids = [];
   #id = null;
-  #details = WIDE.matches; // whether they are open
+  #details = false; // whether they are open
   #timer = 0;
   #photo = element("img", { className: "lb-photo", alt: "", draggable: false });
   #name = element("h2", { className: "lb-name", id: "lb-name" });
@@ -36,6 +35,8 @@ export class LightBox {
   #in = button("icon-button", icon("zoomIn"), () => this.#zoom.by(STEP), named("lightbox.zoomIn"));
   #info = button("icon-button lb-info", icon("info"), () => this.#toggleDetails(),
     named("lightbox.details"));
+  #similar = element("a", { className: "icon-button", ...named("find.moreLikeThis") }, icon("alike"));
+  #download = element("a", { className: "icon-button", ...named("lightbox.download") }, icon("download"));
   #zoom;
 
   /** @param {import("./actions.js").Actions} actions */
@@ -49,7 +50,7 @@ export class LightBox {
       element("div", { className: "lb-bar" },
         button("icon-button", icon("close"), close, named("edit.close")),
         element("div", { className: "lb-names" }, this.#name, this.#position),
-        this.#out, this.#in,
+        this.#out, this.#in, actions.collection.address && this.#similar, this.#download,
         button("icon-button edits", icon("move"), () => actions.askMove([this.#id]),
           named("edit.moveTo")),
         this.#info),
@@ -130,10 +131,10 @@ export class LightBox {
   }
 
   #draw() {
-    const { images, collection } = this.#actions;
+    const { images } = this.#actions;
     const id = this.#id;
     const image = images.get(id);
-    const known = collection.image(id);
+    const known = this.#actions.factsOf(id);
     this.#photo.alt = image?.path ?? id;
     this.#photo.style.background = image?.ground ?? "";
     this.#photo.classList.remove("fresh");
@@ -173,6 +174,9 @@ export class LightBox {
   #write() {
     const index = this.#ids.indexOf(this.#id);
     this.#name.textContent = this.#actions.nameOf(this.#id);
+    this.#download.download = this.#name.textContent;
+    this.#download.href = this.#full.urlOf(this.#id);
+    this.#similar.href = `#${this.#actions.collection.address}/search?like=${this.#id}`;
     this.#position.textContent = t("lightbox.position",
       { index: index + 1, count: this.#ids.length });
     this.#previous.disabled = index <= 0;
@@ -185,7 +189,7 @@ export class LightBox {
     const id = this.#id;
     this.#panel.replaceChildren(...imageDetails(this.#actions, id));
     clearTimeout(this.#timer);
-    if (this.#details) {
+    if (this.#details && !this.#actions.collection.byEvent) {
       this.#timer = setTimeout(async () => {
         if (await this.#actions.collection.learnNearest?.(id) && this.#id === id) {
           this.#writeDetails();

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// A button with a menu below it.
+// Buttons that open a menu or a panel.
 
-import { element } from "./element.js";
+import { button, element } from "./element.js";
+import { icon } from "./icons.js";
 
 const MARGIN_PX = 8; // of the menu from the edges of the window
 
@@ -35,6 +36,15 @@ export function menuOf(opener, { id, label, items }) {
   return menu;
 }
 
+/** An entry that closes its menu, then acts. @param {string} text @param {() => unknown} act */
+export function menuItem(text, act) {
+  const item = button("menu-item", text, () => {
+    item.parentElement?.hidePopover();
+    act();
+  }, { role: "menuitem", tabIndex: -1 });
+  return item;
+}
+
 /** @param {HTMLElement} menu @param {DOMRect} below */
 function place(menu, { right, bottom }) {
   const { width, height } = menu.getBoundingClientRect();
@@ -55,4 +65,14 @@ function onKey(menu, event) {
   } else if (event.key === "Tab") {
     menu.hidePopover();
   }
+}
+
+/** A button that shows and hides a panel of options. @param {string} text @param {HTMLElement} panel */
+export function disclosure(text, panel) {
+  const opener = button("button small disclosure", [icon("options", 18), element("span", {}, text)], () => {
+    panel.hidden = !panel.hidden;
+    opener.ariaExpanded = String(!panel.hidden);
+    panel.scrollIntoView({ block: "nearest" });
+  }, { "aria-expanded": !panel.hidden });
+  return opener;
 }

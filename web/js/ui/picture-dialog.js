@@ -1,33 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
-// One image of a collection in full, with what is known about it.
+// The photo viewer for views whose address does not name an image.
 
-import { formatSize, t } from "../i18n.js";
-import { knownDate } from "../insight/dates.js";
-import { nameOfPlace } from "../insight/places.js";
-import { flagsWithScores } from "../insight/quality.js";
-import { button, element } from "./element.js";
-import { icon } from "./icons.js";
-import { openSheet } from "./sheet.js";
+import { Actions } from "./actions.js";
+import { LightBox } from "./light-box.js";
 
 /**
- * Show an image above the page.
+ * Show an image above the page, until it is closed or the browser goes back.
  * @param {import("./collection/collection-view.js").CollectionView} view
  * @param {import("../api/collections.js").Image} image
- * @param {{label: string, act: () => void}[]} [actions] the dialog closes when one is taken
+ * @param {import("../api/collections.js").Image[]} [images] those to leaf through
  */
-export function showPicture(view, image, actions = []) {
-  const { id, name, width, height, size, camera, place, tags } = image;
-  const dialog = openSheet(name, [
-    view.photo(image),
-    element("p", { className: "hint" }, [`${width} × ${height}`, formatSize(size),
-      knownDate(image).replace("T", " "), place && nameOfPlace(place), camera, tags.join(", "),
-      flagsWithScores(image.quality)].filter(Boolean).join(" · ")),
-    element("div", { className: "view-tools" },
-      ...actions.map(({ label, act }) => button("button small", label, () => {
-        dialog.close();
-        act();
-      })),
-      element("a", { className: "button small", href: view.client.originalUrl(view.collection.id, id),
-        download: name.split("/").at(-1) }, icon("download", 18), t("edit.download"))),
-  ], { className: "picture-sheet" });
+export function showPicture({ whole: collection }, image, images = [image]) {
+  const life = new AbortController();
+  const { signal } = life;
+  const ids = images.map(({ id }) => String(id));
+  const actions = Object.assign(new Actions(collection, collection.images, signal), { route: {
+    place: { theme: null, group: null },
+    up: () => history.back(),
+    replace: (/** @type {{image: string}} */ place) => viewer.show(place.image, ids),
+  } });
+  /** @type {LightBox} */
+  const viewer = new LightBox(actions);
+  collection.images.learn(images);
+  collection.addEventListener("change", () => viewer.update(ids), { signal });
+  history.pushState(history.state, "");
+  addEventListener("popstate", () => {
+    life.abort();
+    viewer.close();
+    viewer.node.remove();
+  }, { signal });
+  document.body.append(viewer.node);
+  viewer.show(String(image.id), ids);
 }

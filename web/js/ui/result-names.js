@@ -31,9 +31,13 @@ export class ResultNames {
     document.addEventListener("siglip", () => this.#isDefault && collection.expireDescriptions(), { signal });
   }
 
-  /** What stands below the result's title. */
-  notes() {
-    return [this.#work.node, ...(this.#isDefault ? [siglipOffer()] : [])];
+  /** Shows how far the better names are. */
+  get progress() {
+    return this.#work.node;
+  }
+
+  offers() {
+    return this.#isDefault ? [siglipOffer()] : [];
   }
 
   /** @param {{done?: number, total?: number}} progress of the describer */

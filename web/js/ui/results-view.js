@@ -6,6 +6,7 @@ import { reasonOf } from "../reason.js";
 import { Actions } from "./actions.js";
 import { ClusterView } from "./cluster-view.js";
 import { ClusterWall } from "./cluster-wall.js";
+import { unsavedBar } from "./collection/library-bar.js";
 import { DropTray } from "./drop-tray.js";
 import { button, element } from "./element.js";
 import { ExportMenu } from "./export-menu.js";
@@ -13,6 +14,7 @@ import { GranularitySlider } from "./granularity-slider.js";
 import { GroupBy } from "./group-by.js";
 import { icon } from "./icons.js";
 import { LightBox } from "./light-box.js";
+import { disclosure } from "./menu.js";
 import { ALL_GROUPS, ALONE, UNUSUAL } from "./route.js";
 import { SelectionBar } from "./selection-bar.js";
 import { listenForKeys, showShortcuts } from "./shortcuts.js";
@@ -33,8 +35,7 @@ export class Results extends HTMLElement {
   #title;
   #reason;
   #jumps;
-  #wallBar;
-  #head;
+  #panel;
   #groupBy;
   #themeHead;
   #themeSwitch;
@@ -64,12 +65,14 @@ export class Results extends HTMLElement {
    *   | import("../collection/kept-collection.js").KeptCollection} collection
    * @param {import("../images/image-store.js").ImageStore
    *   | import("../collection/kept-images.js").KeptImages} images
-   * @param {object} [how]
+   * @param {object} how
    * @param {number} [how.seconds] how long it took
-   * @param {() => HTMLElement[]} [how.notes] what stands below the sentence
-   * @param {import("./group-by.js").Groupings} [how.groupings] what the menu "Group by" offers
+   * @param {() => HTMLElement[]} [how.notes] what stands below the groups
+   * @param {() => HTMLElement[]} [how.offers] what the panel "Adjust" also offers
+   * @param {((view: string) => void)|null} [how.save] makes a collection of an unsaved result
+   * @param {import("./group-by.js").Groupings} how.groupings what the menu "Group by" offers
    */
-  show(collection, images, how = {}) {
+  show(collection, images, how) {
     this.#leave();
     this.#how = how;
     this.#life = new AbortController();
@@ -103,7 +106,7 @@ export class Results extends HTMLElement {
   };
 
   #regrouped() {
-    const hadFocus = this.#head.contains(document.activeElement);
+    const hadFocus = this.#groupBy.hasFocus;
     this.#deselectGroups();
     this.#rebuild();
     if (hadFocus) {
@@ -120,17 +123,16 @@ export class Results extends HTMLElement {
     this.#themeSwitch = button("button small theme-switch", "",
       () => actions.route.go({ theme: actions.showsThemes ? ALL_GROUPS : null }));
     this.#order = this.#makeOrder();
-    this.#wallBar = element("div", { className: "wall-bar" },
-      this.#themeHead.node, this.#themeSwitch, this.#jumps, this.#order);
-    this.#reason = element("p", { className: "reason", "data-first": reasonOf(collection).text });
+    this.#reason = element("p", { className: "reason" });
     const unused = (collection.answer.warnings ?? []).map(({ option, message }) =>
       element("p", { className: "hint", title: message },
         t("wall.unused", { option: t(`choose.option.${option}.label`) })));
-    this.#groupBy = this.#how.groupings && new GroupBy(this.#how.groupings);
-    this.#head = element("header", { className: "results-head" },
-      ...this.#groupBy?.nodes ?? [], this.#title, this.#reason,
-      ...unused, ...this.#how.notes?.() ?? []);
+    this.#groupBy = new GroupBy(this.#how.groupings);
     this.#slider = new GranularitySlider(collection);
+    this.#panel = element("div", { className: "panel", hidden: this.#panel?.hidden ?? true },
+      element("div", { className: "wall-bar" }, this.#slider, this.#themeSwitch, this.#order,
+        button("icon-button keys-button", icon("keyboard"), showShortcuts, named("edit.keys"))),
+      this.#reason, this.#jumps, ...this.#how.offers?.() ?? []);
     this.#wall = new ClusterWall(actions);
     this.#group = new ClusterView(actions);
     this.#group.hidden = true;
@@ -138,8 +140,9 @@ export class Results extends HTMLElement {
     const exports = new ExportMenu(actions);
     const dock = element("div", { className: "dock" }, exports.progressBar, new UndoBar(actions),
       new SelectionBar(actions, (key) => this.#rename(key), () => exports.exportSelection()));
-    this.replaceChildren(this.#head, this.#makeToolbar(exports), this.#wallBar, this.#wall, this.#group,
-      dock, new DropTray(actions), this.#lightBox.node);
+    const bar = collection.address ? "" : unsavedBar(collection, this.#how.groupings, this.#how.save);
+    this.replaceChildren(bar, this.#makeToolbar(exports), this.#panel, this.#groupBy.categories,
+      ...unused, this.#wall, this.#group, ...this.#how.notes?.() ?? [], dock, new DropTray(actions), this.#lightBox.node);
     this.#place = WALL;
     if (actions.showsThemes) {
       this.#deselectGroups();
@@ -154,9 +157,8 @@ export class Results extends HTMLElement {
     this.#undo = button("icon-button edits", icon("undo"), () => actions.undo(), named("edit.undo"));
     this.#redo = button("icon-button edits", icon("redo"), () => actions.redo(), named("edit.redo"));
     return element("div", { className: "toolbar", role: "group", "aria-label": t("edit.tools") },
-      this.#back, this.#slider, element("div", { className: "toolbar-actions" },
-        this.#undo, this.#redo,
-        button("icon-button keys-button", icon("keyboard"), showShortcuts, named("edit.keys")),
+      this.#back, this.#title, this.#themeHead.node, element("div", { className: "toolbar-actions" },
+        this.#undo, this.#redo, this.#groupBy.node, disclosure(t("wall.adjust"), this.#panel),
         exports,
         this.#actions.collection.suggested && button("button restart",
           [icon("refresh", 18), element("span", {}, t("wall.newProcess"))],
@@ -202,22 +204,21 @@ export class Results extends HTMLElement {
   }
 
   #draw({ glide = false } = {}) {
-    const { collection, showsThemes } = this.#actions;
+    const { collection, showsThemes, isPending } = this.#actions;
     const { seconds } = this.#how;
     const { clusters, themes, unclustered, size } = collection;
     this.#arrange();
     const grouped = size - unclustered.length;
-    const isPending = clusters.length === 0 && Boolean(collection.grouping?.due);
     this.classList.toggle("pending", isPending);
     const words = clusters.length
       ? t("wall.title", { images: plural("wall.images", grouped),
         groups: showsThemes ? plural("themes.count", themes.length)
           : plural(collection.byEvent ? "byEvent.count" : "wall.groupCount", clusters.length) })
-      : t(isPending ? "byEvent.working" : collection.edited ? "wall.noGroupsHere" : "wall.noGroups");
+      : t(isPending ? "kept.comes" : collection.edited ? "wall.noGroupsHere" : "wall.noGroups");
     this.#title.replaceChildren(words, " ",
-      seconds === undefined ? "" : element("small", {}, formatDuration(seconds)));
+      collection.errors.length ? element("small", {}, plural("wall.errors", collection.errors.length)) : "");
     const { text, lang } = reasonOf(collection);
-    this.#reason.replaceChildren(element("span", { lang }, text));
+    this.#reason.replaceChildren(element("span", { lang }, text), seconds === undefined ? "" : ` (${formatDuration(seconds)})`);
     const jump = (place, count, text) => count > 0
       && button("jump", text, () => this.#jump(place));
     this.#jumps.replaceChildren(...[
@@ -232,6 +233,7 @@ export class Results extends HTMLElement {
     ].filter(Boolean));
     this.#undo.disabled = !collection.canUndo;
     this.#redo.disabled = !collection.canRedo;
+    this.#undo.hidden = this.#redo.hidden = !collection.canUndo && !collection.canRedo;
     this.#slider.draw();
     this.#wall.draw({ glide });
     if (this.#place.group !== null) {
@@ -244,18 +246,19 @@ export class Results extends HTMLElement {
     const { collection, theme, showsThemes } = this.#actions;
     const inGroup = this.#place.group !== null;
     const isInside = inGroup || theme !== null;
-    this.classList.toggle("in-group", isInside);
+    this.classList.toggle("in-group", inGroup);
     this.classList.toggle("in-theme", theme !== null);
     this.#slider.classList.toggle("away", isInside);
-    this.#head.hidden = isInside;
+    this.#title.hidden = isInside;
     this.#back.hidden = !isInside;
-    this.#back.lastChild.textContent = t((inGroup ? showsThemes : theme) ? "themes.title" : "wall.groups");
-    this.#wallBar.hidden = this.#wall.hidden = inGroup;
+    this.#back.lastChild.textContent = t((inGroup ? showsThemes : theme) ? "themes.title"
+      : collection.byEvent ? "byEvent.title" : "wall.groups");
+    this.#wall.hidden = inGroup;
     this.#group.hidden = !inGroup;
     this.#order.hidden = showsThemes;
     this.#themeSwitch.hidden = isInside || collection.themes.length === 0;
     this.#themeSwitch.textContent = t(showsThemes ? "themes.showGroups" : "themes.show");
-    this.#themeHead.draw(theme);
+    this.#themeHead.draw(inGroup ? null : theme);
   }
 
   /** Groups that are hidden can be looked at, to show them again. */

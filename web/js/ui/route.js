@@ -42,7 +42,7 @@ export class Route extends EventTarget {
 
   /** @returns {Place} */
   get place() {
-    const values = new URLSearchParams(location.hash.slice(1 + this.#base.length));
+    const values = new URLSearchParams(this.#base ? location.hash.split("?")[1] : location.hash.slice(1));
     return { theme: values.get("theme"), group: values.get("group"), image: values.get("image") };
   }
 

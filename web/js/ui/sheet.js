@@ -27,3 +27,17 @@ export function openSheet(title, content, { canClose = () => true, className = "
   dialog.showModal();
   return dialog;
 }
+
+/** A line for a dialog that shows why the last attempt failed. */
+export function problemLine() {
+  const node = element("p", { className: "problem", role: "alert", hidden: true });
+  /** @param {() => Promise<unknown>} work */
+  async function attempt(work) {
+    node.hidden = true;
+    await work().catch(({ name, message }) => {
+      node.textContent = message || t("error.title.connection");
+      node.hidden = name === "AbortError";
+    });
+  }
+  return { node, attempt };
+}

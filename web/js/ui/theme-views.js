@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Themes on the wall: their cards, and the heading above the groups of one theme.
 
+import { isRestOf } from "../collection/themes.js";
 import { plural, t } from "../i18n.js";
 import { cardHeight, coverCard } from "./cluster-card.js";
 import { dragFrom, dropOn } from "./drag.js";
@@ -16,14 +17,15 @@ import { VirtualGrid } from "./virtual-grid.js";
 
 const COVERS = 4;
 const NAMED_GROUPS = 4;
-const NAMES_PX = 40; // two lines
+const NAMES_PX = 20;
 
 /** @param {Theme} theme */
 const factsOf = ({ size, groups }) => `${plural("wall.images", size)} · ${plural("wall.groupCount", groups.length)}`;
 
 /** Everything that a card shows. @param {Theme} theme @param {Actions} actions */
 function faceOf(theme, actions) {
-  const largest = [...theme.groups].sort((a, b) => b.ids.length - a.ids.length).slice(0, NAMED_GROUPS);
+  const weight = (/** @type {Theme["groups"][0]} */ group) => (isRestOf(group, theme.name) ? 0 : group.ids.length);
+  const largest = [...theme.groups].sort((a, b) => weight(b) - weight(a)).slice(0, NAMED_GROUPS);
   const covers = new Set([...largest.map(({ cover }) => cover), ...largest.flatMap((group) => group.representatives)]);
   return { title: theme.name, covers: [...covers].slice(0, COVERS),
     lines: [factsOf(theme), largest.map(({ key }) => actions.titleOf(key)).join("\u00a0· ")] };

@@ -36,7 +36,7 @@ function sentence({ kind, count, title, target }) {
 export class UndoBar extends HTMLElement {
   #actions;
   #text = element("span", { className: "dock-text" });
-  #button = button("button quiet small", "", () => this.#act());
+  #button = button("button quiet small edits", "", () => this.#act());
   #show = button("button quiet small", t("edit.show"), () => this.#open());
   #key = null; // of the group that the last step led to
   #timer = 0;

@@ -32,6 +32,8 @@ const TYPED_IN = "input:not([type=checkbox]), textarea, select";
  * @property {'list' | 'listbox'} role
  */
 
+const barHeight = () => parseFloat(getComputedStyle(document.documentElement).scrollPaddingTop) || 0;
+
 /**
  * Sends `move` (detail: {key, index, shift}) when the arrow keys go to another item, and `layout`
  * when the number of columns changes.
@@ -116,17 +118,17 @@ export class VirtualGrid extends HTMLElement {
     return this.#layout;
   }
 
-  /** The height within the layout that is at the top of the window; negative above the grid. */
+  /** The height within the layout that is at the top of the window, below its bar; negative above the grid. */
   get offset() {
     const { top } = this.getBoundingClientRect();
-    return this.#shiftAt(top) - top;
+    return this.#shiftAt(top) - top + barHeight();
   }
 
   /** Scroll the window so that `offset` is this, as far as the page allows. */
   scrollToOffset(offset) {
     const [range, excess] = [this.#height - innerHeight, this.#excess];
     const shift = excess && excess * Math.min(1, Math.max(0, offset / (range + excess)));
-    scrollBy(0, this.getBoundingClientRect().top + offset - shift);
+    scrollBy(0, this.getBoundingClientRect().top + offset - shift - barHeight());
     this.#draw();
   }
 

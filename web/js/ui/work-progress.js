@@ -201,14 +201,14 @@ export class WorkProgress extends HTMLElement {
 }
 
 /** The time left in words, coarse as such guesses are; "" where it is not known. */
-function timeLeft(seconds) {
+export function timeLeft(seconds) {
   if (seconds === null) {
     return "";
   }
   if (seconds < 1.5) {
     return t("work.soon");
   }
-  const step = seconds < 10 ? 1 : seconds < 90 ? 5 : 10;
+  const step = seconds < 10 ? 1 : seconds < 90 ? 5 : seconds < 300 ? 10 : 60;
   return t("work.left", { time: formatDuration(Math.round(seconds / step) * step) });
 }
 

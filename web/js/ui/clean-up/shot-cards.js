@@ -78,7 +78,7 @@ export function shotCards(item, shots, { stay, pictureOf, onToggle }) {
     const note = noteOn(item, shot, shots);
     const node = element("li", { className: `copy ${stay.has(id) ? "stays" : ""}`, "data-image": id }, stage,
       shots.length === 1 ? title : element("label", { className: "check copy-keep" },
-        element("input", { type: "checkbox", checked: stay.has(id), onchange: () => onToggle(index) }),
+        element("input", { className: "edits", type: "checkbox", checked: stay.has(id), onchange: () => onToggle(index) }),
         element("span", {}, t("copies.keep"), " ", index < KEYED_SHOTS && keyCap(String(index + 1)), title)),
       note && element("p", { className: "badge" }, note),
       factsOf(item, shot, compared[index]));

@@ -1,62 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
-// What is asked about a kept collection as a whole: its folder, its options, whether to forget it.
+// What is asked about a kept collection as a whole: its folder, its options, who shares it, whether to forget it.
 
 import { info } from "../../api/client.js";
-import { createCollection, MAX_NAME_LENGTH } from "../../api/collections.js";
+import * as api from "../../api/collections.js";
 import { pick } from "../../collection/criterion.js";
 import { plural, t } from "../../i18n.js";
 import { ClusterOptions } from "../cluster-options.js";
 import { button, element } from "../element.js";
-import { openSheet } from "../sheet.js";
+import { openSheet, problemLine } from "../sheet.js";
+import { browseFolders, folderName } from "./folder-browser.js";
 
 /** @typedef {import("../../collection/kept-collection.js").KeptCollection} KeptCollection */
 
-/**
- * Ask for a folder of the server's machine until `use` accepts one.
- * @template T
- * @param {{title: string, hint: string}} texts
- * @param {(folder: string) => Promise<T>} use
- * @returns {Promise<T|null>} what `use` gave; null: never mind
- */
-function askPath({ title, hint }, use) {
-  const path = /** @type {HTMLInputElement} */ (element("input", { className: "input", type: "text",
-    id: "folder-path", required: true, autocomplete: "off", spellcheck: false }));
-  const problem = element("p", { className: "problem", role: "alert", hidden: true });
-  const form = element("form", {}, element("div", { className: "field" },
-    element("label", { htmlFor: path.id }, t("kept.folderPath")), path),
-  element("p", { className: "hint" }, hint), problem,
-  element("p", { className: "sheet-buttons" },
-    button("button primary", t("kept.openFolder"), null, { type: "submit" })));
-  const dialog = openSheet(title, [form]);
-  /** @type {T|null} */
-  let result = null;
-  form.addEventListener("submit", async (event) => {
-    event.preventDefault();
-    try {
-      result = await use(path.value.trim());
-      dialog.close();
-    } catch (error) {
-      const { message } = /** @type {Error} */ (error);
-      problem.textContent = message || t("error.title.connection");
-      problem.hidden = false;
-      path.focus();
-    }
-  });
-  path.focus();
-  return new Promise((resolve) => {
-    dialog.addEventListener("close", () => resolve(result));
-  });
-}
+/** Make a collection named after a folder. @type {(path: string, isLinked: boolean) => Promise<string>} */
+export const createNamed = async (path, isLinked) => (await api.createCollection(
+  { name: [...folderName(path)].slice(0, api.MAX_NAME_LENGTH).join(""), ...(isLinked && { folder: path }) })).id;
 
 /**
- * Ask for a folder of the server's machine, and make a collection of it.
+ * Ask for a folder of the server's machine, and make a collection of it unless it has one.
  * @returns {Promise<string|null>} its id; null: never mind
  */
 export function askFolder() {
-  return askPath({ title: t("kept.ownFolder"), hint: t("kept.folderWhy") }, async (folder) => {
-    const name = folder.split(/[/\\]/).filter(Boolean).at(-1) ?? folder;
-    return (await createCollection({ name: name.slice(0, MAX_NAME_LENGTH), folder })).id;
-  });
+  return browseFolders({ title: t("kept.ownFolder"), hint: t("kept.folderWhy") }, async (folder) =>
+    (await api.listCollections()).find((one) => one.folder === folder)?.id ?? createNamed(folder, true));
 }
 
 /**
@@ -65,7 +31,7 @@ export function askFolder() {
  * @returns {Promise<boolean|null>} true once it has a new one
  */
 export function askNewFolder(collection) {
-  return askPath({ title: t("kept.relocateTitle"), hint: t("kept.relocateWhy") },
+  return browseFolders({ title: t("kept.relocateTitle"), hint: t("kept.relocateWhy") },
     (folder) => collection.relocate(folder).then(() => true));
 }
 
@@ -121,4 +87,33 @@ export function askForget({ name, folder, count }) {
         }))]);
     dialog.addEventListener("close", () => resolve(sure));
   });
+}
+
+/** Show which keys share a collection, and let its owner change that. @param {KeptCollection} collection */
+export async function askSharing({ id, name }) {
+  const members = element("ul");
+  const problem = problemLine();
+  /** @type {(roles: string[], properties: object, chosen?: string) => HTMLSelectElement} */
+  const roleSelect = (roles, properties, chosen) => /** @type {HTMLSelectElement} */ (element("select",
+    { className: "select", ...properties },
+    ...roles.map((value) => element("option", { value, selected: value === chosen }, t(`share.${value}`)))));
+  /** @param {api.Access} access */
+  const draw = ({ shared_with: keys }) => members.replaceChildren(...keys.map((one) => element("li", {},
+    element("label", {}, element("span", {}, one.name ?? one.id), roleSelect(["read", "write", "none"],
+      { onchange: (/** @type {any} */ { target }) => problem.attempt(() => api.share(id, one.id, target.value)) }, one.role)))));
+  const key = /** @type {HTMLInputElement} */ (element("input", { className: "input", required: true, autocomplete: "off",
+    placeholder: t("share.key"), "aria-label": t("share.key") }));
+  const role = roleSelect(["read", "write"], { "aria-label": t("share.role") });
+  const onsubmit = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    problem.attempt(async () => {
+      draw(await api.share(id, key.value.trim(), role.value));
+      key.value = "";
+    });
+  };
+  draw(await api.access(id));
+  openSheet(t("share.title", { name }), [element("p", { className: "hint" }, t("share.why")),
+    element("form", { onsubmit }, key, role, button("button primary", t("share.add"), null, { type: "submit" })),
+    problem.node, members], { className: "sharing" });
+  key.focus();
 }

@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// <ic-collections>: the kept collections, each with covers of its groups, and the way to one of a folder.
+// <ic-collections>: the kept collections, each with covers of its groups.
 
 import * as api from "../../api/collections.js";
 import { plural, t } from "../../i18n.js";
-import { button, element } from "../element.js";
-import { icon } from "../icons.js";
+import { element } from "../element.js";
 
 const PICTURES = 4;
-/** Only who sits at the server's machine may open its folders. */
-const IS_HERE = /^(localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname);
 
 export class CollectionList extends HTMLElement {
   /** @type {(api.Summary & {covers?: number[]})[]} */
@@ -19,7 +16,7 @@ export class CollectionList extends HTMLElement {
   }
 
   /**
-   * Ask the server anew.
+   * Ask the server again.
    * @returns {Promise<boolean>} whether it keeps collections for this page
    */
   async update() {
@@ -32,29 +29,24 @@ export class CollectionList extends HTMLElement {
     return true;
   }
 
+  /** @param {string} id */
+  has(id) {
+    return this.#collections.some((one) => one.id === id);
+  }
+
   #draw() {
     this.replaceChildren(...(this.#collections.length ? [
       element("h2", { id: "collections-title" }, t("kept.yours")),
       element("ul", { className: "collections", "aria-labelledby": "collections-title" },
-        ...this.#collections.map((one) => this.#item(one)))] : []),
-    ...(IS_HERE ? [element("p", { className: "own-folder" }, button("button quiet small",
-      [icon("folder", 18), t("kept.ownFolder")], () => this.#openFolder()))] : []));
-  }
-
-  async #openFolder() {
-    const { askFolder } = await import("./collection-dialogs.js");
-    const id = await askFolder();
-    if (id !== null) {
-      location.hash = `/c/${id}`;
-    }
+        ...this.#collections.map((one) => this.#item(one)))] : []));
   }
 
   /** @param {api.Summary & {covers?: number[]}} collection */
   #item({ id, name, images, folder, role, owner, covers = [] }) {
     const facts = [plural("wall.images", images), owner?.name, role === "read" && t("kept.readOnly")];
     return element("li", { className: "collection" },
-      element("div", { className: "collection-pictures", "aria-hidden": "true" },
-        ...covers.map((image) => element("img", { src: api.previewUrl(id, image), alt: "",
+      element("div", { className: `mosaic of-${covers.length}`, "aria-hidden": "true" },
+        ...covers.map((image) => element("img", { className: "picture", src: api.previewUrl(id, image), alt: "",
           loading: "lazy", decoding: "async" }))),
       element("a", { href: `#/c/${encodeURIComponent(id)}` }, name),
       element("p", { className: "hint", title: folder ?? "" }, facts.filter(Boolean).join(" · ")));

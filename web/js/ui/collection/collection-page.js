@@ -7,39 +7,41 @@ import { KeptCollection } from "../../collection/kept-collection.js";
 import { formatNumber, plural, t } from "../../i18n.js";
 import { sidecarOf } from "../../images/companions.js";
 import { sortOut } from "../../images/files.js";
-import { keep, kept } from "../../insight/kept.js";
+import { keep, kept, LAST_COLLECTION } from "../../insight/kept.js";
 import { isComplete } from "../../insight/refinement.js";
-import { askForget, askNewFolder, askOptions } from "./collection-dialogs.js";
+import { askForget, askNewFolder, askOptions, askSharing } from "./collection-dialogs.js";
 import { listenForFiles } from "../drop-area.js";
 import { button, element } from "../element.js";
 import { icon } from "../icons.js";
 import { say } from "../live.js";
-import { menuOf } from "../menu.js";
+import { menuItem, menuOf } from "../menu.js";
 import "../notice-list.js";
+import { ProgressPlan } from "../progress-plan.js";
 import { renameInPlace } from "../rename-field.js";
 import { Results } from "../results-view.js";
 import { keptPlace } from "../route.js";
 import { siglipOffer } from "../siglip-offer.js";
-import { SideBar } from "./side-bar.js";
+import { LibraryBar } from "./library-bar.js";
+import { SearchField, suggestGroups, suggestPlacesAndDates } from "./search-field.js";
 import { stageText } from "../stage-text.js";
+import { timeLeft } from "../work-progress.js";
 import { WorkBar } from "./work-bar.js";
 
 /**
- * The ways to look at a collection, by the last part of the address: #/c/ID/VIEW. `words` is the key
- * of its name; the module that `load` gives has `show(collection, signal)`, which makes the element.
- * `signal` ends when the view is left.
- * @type {Record<string, {words: string, load: () => Promise<{show: (collection: KeptCollection,
- *   signal: AbortSignal) => HTMLElement}>}>}
+ * The views of a collection, by the last part of the address: #/c/ID/VIEW. Each module's `show` makes the
+ * element; its signal ends when the view is left.
+ * @type {Record<string, () => Promise<{show: (collection: KeptCollection, signal: AbortSignal,
+ *   field: HTMLInputElement) => HTMLElement}>>}
  */
 const VIEWS = {
-  "": { words: "wall.groups", load: async () => ({ show: showGroups }) },
-  timeline: { words: "timeline.title", load: () => import("../timeline/timeline-view.js") },
-  search: { words: "find.title", load: () => import("../insight/search-view.js") },
-  map: { words: "map.title", load: () => import("../insight/map-view.js") },
-  "clean-up": { words: "cleanUp.title", load: () => import("../clean-up/clean-up-view.js") },
-  outliers: { words: "outliers.title", load: () => import("../insight/outliers-view.js") },
-  labels: { words: "labels.title", load: () => import("../insight/labels-view.js") },
-  compare: { words: "compare.title", load: () => import("../insight/comparison-view.js") },
+  "": async () => ({ show: showGroups }),
+  timeline: () => import("../timeline/timeline-view.js"),
+  search: () => import("../insight/search-view.js"),
+  map: () => import("../insight/map-view.js"),
+  "clean-up": () => import("../clean-up/clean-up-view.js"),
+  outliers: () => import("../insight/outliers-view.js"),
+  labels: () => import("../insight/labels-view.js"),
+  compare: () => import("../insight/comparison-view.js"),
 };
 
 /** Former addresses. @type {Record<string, string>} */
@@ -50,12 +52,13 @@ const SCROLL_MS = 300;
 const ADDED_GROUPS = 12; // named after photos were added
 const SCROLL = "scroll"; // where the reader was on the wall
 const GROUPING = "grouping"; // the one that was shown last
+const THEMES = "themes"; // the last grouping of the tab Themes
 const REGROUP = "regroup-offer"; // the reader has declined it
 
 /** @param {KeptCollection} collection */
 function showGroups(collection) {
   const results = new Results();
-  results.show(collection, collection.images, { notes: () => [siglipOffer()], groupings: {
+  results.show(collection, collection.images, { offers: () => [siglipOffer()], groupings: {
     shown: () => collection.grouping.settings,
     existing: () => collection.groupings.map(({ settings }) => settings),
     canAdd: collection.role !== "read",
@@ -79,17 +82,8 @@ function groupBy(collection, model) {
   return collection.regroup({ ...Object.fromEntries(others), ...(model && { embeddings: model }) });
 }
 
-/** Leads from any view to the search. @param {KeptCollection} collection */
-function searchField({ address }) {
-  return element("input", { className: "input kept-search", type: "search", enterKeyHint: "search",
-    placeholder: t("find.title"), "aria-label": t("find.title"),
-    onkeydown: (/** @type {any} */ { key, isComposing, target }) => {
-      if (key === "Enter" && !isComposing) {
-        location.hash = `${address}/search?${new URLSearchParams({ words: target.value.trim() })}`;
-        target.value = "";
-      }
-    } });
-}
+/** @param {api.Grouping} grouping */
+const isByEvent = ({ settings }) => settings.strategy === "events";
 
 /** Sends "gone" when the collection was forgotten or is not there. */
 export class CollectionPage extends HTMLElement {
@@ -99,15 +93,16 @@ export class CollectionPage extends HTMLElement {
   #view = null;
   #life = new AbortController(); // of the collection shown
   #viewLife = new AbortController();
-  #title = element("h2", { tabIndex: -1, className: "kept-name" });
-  #facts = element("p", { className: "hint" });
-  #tools = element("div", { className: "kept-tools" });
-  #views = element("nav", { className: "kept-views" });
+  #bar = new LibraryBar(new SearchField((words) => this.#search(words), () => (this.#collection
+    ? [suggestGroups(this.#collection, `#${this.#collection.groupsAddress}?`), suggestPlacesAndDates(this.#collection.id)] : [])));
   #body = element("div", { className: "kept-body" });
-  #side = new SideBar();
   #work = new WorkBar();
+  /** @type {ProgressPlan|null} estimates the time left while a job runs */
+  #plan = null;
   /** @type {any} its messages */
   #notices = element("ic-notices", { className: "notices" });
+  /** @type {any} messages that must not push the photos down */
+  #toasts = element("ic-notices", { className: "toasts" });
 
   connectedCallback() {
     if (this.firstChild) {
@@ -115,17 +110,15 @@ export class CollectionPage extends HTMLElement {
     }
     const input = (/** @type {object} */ properties) =>
       element("input", { type: "file", multiple: true, hidden: true, ...properties });
-    const back = element("a", { className: "icon-button", href: "#" }, icon("back"));
-    this.append(this.#side.node, element("header", { className: "kept-head" }, back,
-      element("div", { className: "kept-names" }, this.#title, this.#facts, this.#work.node), this.#tools,
-      input({ className: "files" }), input({ className: "folder", webkitdirectory: true }),
-      element("span", { hidden: true }, button("choose-files", ""), button("choose-folder", ""))),
-    this.#views, this.#notices, this.#body);
+    this.#bar.names.append(this.#work.node);
+    this.append(this.#bar.node, input({ className: "files" }), input({ className: "folder", webkitdirectory: true }),
+      element("span", { hidden: true }, button("choose-files", ""), button("choose-folder", "")),
+      this.#notices, this.#body, this.#toasts);
     listenForFiles(this, {
       isOpen: () => !this.hidden && this.#collection !== null && !document.querySelector("dialog[open]")
         && ("takeFiles" in this.#shown || (this.#collection.folder === null && this.#collection.role !== "read")),
       onFiles: (found, isChosen) => ("takeFiles" in this.#shown && !isChosen
-        ? this.#shown.takeFiles(found) : this.#add(found)) });
+        ? this.#shown.takeFiles(found) : this.add(found)) });
     document.addEventListener("languagechange", () => this.#write());
   }
 
@@ -144,9 +137,15 @@ export class CollectionPage extends HTMLElement {
       this.#collection = collection;
       this.#notices.remove();
       this.#listen(collection, life.signal);
+      keep(LAST_COLLECTION, "", id);
+      if (view !== "events") { // Older links to events have no "/events".
+        this.#noteGrouping(collection);
+      }
       this.#write();
       await this.#showView(view);
-      this.#title.focus({ preventScroll: true });
+      if (!this.contains(document.activeElement)) {
+        this.#bar.title.focus({ preventScroll: true });
+      }
       this.#drawWork();
     } catch (error) {
       if (!life.signal.aborted) {
@@ -161,25 +160,23 @@ export class CollectionPage extends HTMLElement {
     this.#life.abort();
     this.#life = new AbortController();
     this.#viewLife.abort();
-    this.#collection = this.#view = null;
+    this.#collection = this.#view = this.#plan = null;
     this.classList.remove("read-only");
+    this.#bar.search.input.value = "";
+    this.#toasts.remove();
     this.#notices.remove();
-    for (const part of [this.#body, this.#tools, this.#views, this.#title, this.#facts]) {
+    for (const part of [this.#body, this.#bar.tools, this.#bar.title, this.#bar.facts]) {
       part.replaceChildren();
     }
+    this.#drawViews();
   }
 
   /** @param {KeptCollection} collection @param {AbortSignal} signal */
   #listen(collection, signal) {
     collection.addEventListener("change", () => this.#drawWork(), { signal });
-    collection.addEventListener("job", () => {
-      this.#drawWork();
-      if (!collection.isBusy) {
-        this.#side.update(collection.id); // it may have its first cover
-      }
-    }, { signal });
+    collection.addEventListener("job", () => this.#drawWork(), { signal });
     collection.addEventListener("background", () => this.#drawWork(), { signal });
-    collection.addEventListener("grouping", () => keep(GROUPING, collection.id, collection.grouping.id), { signal });
+    collection.addEventListener("grouping", () => this.#noteGrouping(collection), { signal });
     collection.addEventListener("level", () => this.#drawWork(), { signal });
     collection.addEventListener("trouble", (event) =>
       this.#tell(/** @type {CustomEvent} */ (event).detail), { signal });
@@ -220,20 +217,31 @@ export class CollectionPage extends HTMLElement {
   async #showView(name) {
     const collection = this.#collection;
     const view = name in VIEWS ? name : RENAMED[name] ?? "";
-    if (!collection || view === this.#view) {
+    if (!collection) {
       return;
     }
+    const before = this.#view;
     this.#view = view;
+    this.#drawViews();
+    if (view === "") {
+      this.#followTab(collection);
+    }
+    if (view === before) {
+      return;
+    }
+    if (before === "search") {
+      this.#bar.search.input.value = "";
+    }
     this.#notices.remove("added");
     this.#viewLife.abort();
     this.#viewLife = new AbortController();
     const { signal } = this.#viewLife;
-    const { show } = await VIEWS[view].load();
+    const { show } = await VIEWS[view]();
     if (signal.aborted) {
       return;
     }
-    this.#body.replaceChildren(show(collection, signal));
-    this.#drawViews();
+    this.#body.replaceChildren(show(collection, signal, this.#bar.search.input));
+    scrollTo(0, 0);
     this.#drawOffer();
     if (view === "" && !location.hash.includes("?")) {
       const top = kept(SCROLL, collection.id, 0);
@@ -241,37 +249,65 @@ export class CollectionPage extends HTMLElement {
     }
   }
 
+  /** Themes and Events are one view with different groupings. @param {KeptCollection} collection */
+  async #followTab(collection) {
+    const wantsEvents = keptPlace()?.view === "events";
+    if (wantsEvents !== collection.byEvent) {
+      const fitting = collection.groupings.filter((one) => isByEvent(one) === wantsEvents);
+      const { settings } = fitting.find(({ id }) => id === kept(THEMES, collection.id, 0)) ?? fitting[0]
+        ?? { settings: { strategy: wantsEvents ? "events" : "auto" } };
+      this.#body.classList.add("switching");
+      await this.#try(() => collection.showBy(settings, false));
+      this.#body.classList.remove("switching");
+    }
+  }
+
+  /** Let the address and the tabs agree with the grouping that is shown. @param {KeptCollection} collection */
+  #noteGrouping({ id, grouping, byEvent, groupsAddress }) {
+    keep(GROUPING, id, grouping.id);
+    if (!byEvent) {
+      keep(THEMES, id, grouping.id);
+    }
+    if (keptPlace()?.view === (byEvent ? "" : "events")) {
+      history.replaceState(history.state, "", location.hash.replace(/[^?]*/, `#${groupsAddress}`));
+    }
+    this.#body.classList.remove("switching");
+    this.#drawViews();
+  }
+
   #drawViews() {
-    const address = this.#collection?.address;
-    const names = Object.keys(VIEWS);
-    this.#views.hidden = names.length < 2;
-    this.#views.setAttribute("aria-label", t("kept.views"));
-    this.#views.replaceChildren(...names.map((name) => element("a", {
-      href: `#${address}${name && `/${name}`}`,
-      ...(name === this.#view && { "aria-current": "page" }) }, t(VIEWS[name].words))));
-    this.#views.querySelector("[aria-current]")?.scrollIntoView({ block: "nearest", inline: "nearest" });
+    const collection = this.#collection;
+    const isMissing = (/** @type {string} */ view) => ["", "events"].includes(view) && collection?.role === "read"
+      && !collection.groupings.some((one) => isByEvent(one) === (view === "events"));
+    this.#bar.draw(keptPlace()?.view === "events" ? "events" : this.#view,
+      (view) => (collection && !isMissing(view) ? `#${collection.address}${view && `/${view}`}` : null));
+  }
+
+  /** @param {string} words */
+  #search(words) {
+    if ("findWords" in this.#shown) {
+      this.#shown.findWords(words);
+    } else {
+      location.hash = `/c/${keptPlace()?.id}/search?${new URLSearchParams({ words })}`;
+    }
   }
 
   /** All words but those of the view, which writes its own. */
   #write() {
     const collection = this.#collection;
-    const back = this.querySelector(".kept-head > a");
-    back?.setAttribute("aria-label", t("kept.all"));
-    back?.setAttribute("title", t("kept.all"));
+    this.#drawViews();
     if (!collection) {
       return;
     }
-    this.#side.update(collection.id);
-    this.#title.textContent = collection.name;
+    this.#bar.title.textContent = collection.name;
+    this.#bar.names.title = collection.folder ?? "";
     document.title = `${collection.name} – Image Cluster AI`;
-    const more = /** @type {HTMLButtonElement} */ (button("icon-button edits", icon("more"), null,
-      { "aria-label": t("kept.more"), title: t("kept.more") }));
-    const add = collection.folder === null
-      ? button("button edits", [icon("add", 18), element("span", {}, t("kept.add"))], () => this.#choose("files"))
-      : button("button edits", [icon("refresh", 18), element("span", {}, t("kept.update"))], () => this.#update());
-    this.#tools.replaceChildren(searchField(collection), add, more,
-      menuOf(more, { id: "kept-menu", label: t("kept.more"), items: () => this.#menuItems(collection) }));
-    this.#drawViews();
+    /** @type {(sign: "add"|"refresh"|"more", words: string, act: (() => void)|null) => any} */
+    const tool = (sign, words, act) => button("icon-button edits", icon(sign), act, { "aria-label": t(words), title: t(words) });
+    const more = tool("more", "kept.more", null);
+    this.#bar.tools.replaceChildren(collection.folder === null ? tool("add", "kept.add", () => this.#choose("files"))
+      : tool("refresh", "kept.update", () => this.#update()),
+    more, menuOf(more, { id: "kept-menu", label: t("kept.more"), items: () => this.#menuItems(collection) }));
     this.#drawWork();
   }
 
@@ -280,12 +316,9 @@ export class CollectionPage extends HTMLElement {
     const { folder, role, grouping, background } = collection;
     const canFolder = folder === null && !this.querySelector(".choose-folder")?.hasAttribute("hidden");
     /** @type {(words: string, act: () => void) => HTMLElement} */
-    const item = (words, act) => button("menu-item", element("span", { className: "menu-title" }, t(words)),
-      () => {
-        document.getElementById("kept-menu")?.hidePopover();
-        act();
-      }, { role: "menuitem", tabIndex: -1 });
+    const item = (words, act) => menuItem(t(words), act);
     return [
+      ...(role === "owner" ? [item("share.menu", () => this.#try(askSharing))] : []),
       item("kept.rename", () => this.#rename()),
       item("kept.options", () => this.#try(askOptions)),
       ...(canRegroup(collection) ? [item("kept.regroupSiglip", () => groupBy(collection, background?.model))] : []),
@@ -300,14 +333,20 @@ export class CollectionPage extends HTMLElement {
     const collection = this.#collection;
     if (collection?.job && collection.isBusy) {
       const { stage, done, total } = collection.job;
-      this.#work.show(stageText(stage, done, total, collection.count), done, total);
+      const now = performance.now();
+      this.#plan ??= new ProgressPlan({ pending: 0, now });
+      this.#plan.update({ stage, done, total }, now);
+      const left = stage === "embedding" ? timeLeft(this.#plan.secondsLeft(now)) : "";
+      this.#work.show(left ? `${t("work.countOf", { done, total })} · ${left}`
+        : stageText(stage, done, total, collection.count), done, total);
     } else {
+      this.#plan = null;
       this.#work.hide();
     }
     const isReadOnly = collection?.role === "read";
     this.classList.toggle("read-only", isReadOnly);
-    this.#facts.textContent = collection === null ? ""
-      : [plural("wall.images", collection.count), collection.folder, isReadOnly && t("kept.readOnly")]
+    this.#bar.facts.textContent = collection === null ? ""
+      : [plural("wall.images", collection.count), isReadOnly && t("kept.readOnly")]
         .filter(Boolean).join(" · ");
     this.#body.classList.toggle("cutting", collection?.isCutting ?? false);
     const isEmpty = collection !== null && collection.size === 0 && collection.errors.length === 0;
@@ -321,15 +360,15 @@ export class CollectionPage extends HTMLElement {
     this.#drawOffer();
   }
 
-  /** Above the groups: the offer to regroup with SigLIP's embeddings, once all are there. */
+  /** Offer to regroup with SigLIP's embeddings, once all are there. */
   #drawOffer() {
     const collection = this.#collection;
     if (!collection || this.#view !== "" || !canRegroup(collection) || kept(REGROUP, collection.id, false)) {
-      this.#notices.remove(REGROUP);
+      this.#toasts.remove(REGROUP);
       return;
     }
-    this.#notices.show(REGROUP, () => ({ tone: "info", text: t("kept.regroupWhy"), actions: [
-      { label: t("kept.regroupSiglip"), run: () => groupBy(collection, collection.background?.model) },
+    this.#toasts.show(REGROUP, () => ({ tone: "info", text: t("kept.regroupWhy"), actions: [
+      { label: t("kept.group"), run: () => groupBy(collection, collection.background?.model) },
       { label: t("kept.regroupNo"), run: () => keep(REGROUP, collection.id, true) }] }));
   }
 
@@ -372,8 +411,8 @@ export class CollectionPage extends HTMLElement {
     /** @type {HTMLInputElement|null} */ (this.querySelector(`input.${kind}`))?.click();
   }
 
-  /** @param {Promise<{files: any[]}>} found files as drop-area.js gives them */
-  #add(found) {
+  /** Upload photos. @param {Promise<{files: any[]}>} found files as drop-area.js gives them */
+  add(found) {
     return this.#try(async (collection) => {
       const { images, others } = await sortOut((await found).files);
       if (others.length) {
@@ -408,7 +447,7 @@ export class CollectionPage extends HTMLElement {
 
   /** Say which groups the new photos went to. @param {KeptCollection} collection @param {Set<string>} before */
   #reportAdded(collection, before) {
-    if (collection !== this.#collection || collection.job?.state === "failed") {
+    if (collection !== this.#collection || before.size === 0 || collection.job?.state === "failed") {
       return;
     }
     const added = collection.addedSince(before);
@@ -434,7 +473,7 @@ export class CollectionPage extends HTMLElement {
 
   #rename() {
     return this.#try(async (collection) => {
-      const name = (await renameInPlace(this.#title, collection.name))?.trim();
+      const name = (await renameInPlace(this.#bar.title, collection.name))?.trim();
       if (name && name !== collection.name) {
         await collection.call(name);
         this.#write();

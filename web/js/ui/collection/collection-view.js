@@ -2,6 +2,7 @@
 // What the views of a collection have in common: where they ask, how they decide, what they say.
 
 import * as api from "../../api/collections.js";
+import { criterionOf } from "../../collection/criterion.js";
 import { capitalised } from "../../collection/group.js";
 import { t } from "../../i18n.js";
 import { button, element } from "../element.js";
@@ -25,11 +26,12 @@ export const titleOf = (group) => (group?.named_by_user ? group.name : capitalis
 
 /**
  * A function that shows a kept collection in such a view, for the page of the collection.
- * @type {(View: new () => CollectionView) =>
- *   (collection: import("../../collection/kept-collection.js").KeptCollection) => HTMLElement}
+ * @type {(View: new (field: HTMLInputElement) => CollectionView) =>
+ *   (collection: import("../../collection/kept-collection.js").KeptCollection, signal: AbortSignal,
+ *     field: HTMLInputElement) => HTMLElement}
  */
-export const viewOf = (View) => (collection) => {
-  const view = new View();
+export const viewOf = (View) => (collection, _signal, field) => {
+  const view = new View(field);
   const { id, revision, folder, count } = collection;
   view.addEventListener("decided", () => collection.catchUp());
   view.selection.set("image", collection.selectedImages);
@@ -70,6 +72,12 @@ export class CollectionView extends HTMLElement {
   /** Ends when the view leaves the page. */
   get life() {
     return this.#life.signal;
+  }
+
+  /** By content if there is such a grouping: a photo belongs to its event whatever it shows. */
+  get contentGrouping() {
+    const { groupings, grouping } = this.whole;
+    return groupings.find(({ settings }) => criterionOf(settings) === criterionOf({})) ?? grouping;
   }
 
   connectedCallback() {

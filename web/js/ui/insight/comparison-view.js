@@ -101,7 +101,7 @@ export class ComparisonView extends CollectionView {
 
   draw() {
     const heading = element("h2", { className: "visually-hidden", tabIndex: -1 }, t("compare.title"));
-    const add = button("button small", [icon("add", 18), t("compare.add")], () => this.#ask());
+    const add = button("button small edits", [icon("add", 18), t("compare.add")], () => this.#ask());
     if (this.#groupings.length < 2) {
       this.fill(heading, element("div", { className: "view-empty" }, element("p", {}, t("compare.none")),
         element("p", { className: "view-tools" }, add), this.#work.node));
@@ -119,7 +119,7 @@ export class ComparisonView extends CollectionView {
 
   #sentence() {
     const { before, after } = this.#groups;
-    const total = [...after.values()].reduce((sum, { images }) => sum + images, 0);
+    const total = this.collection.images;
     const merges = this.#matches.filter((match) => match.merged_into !== null).length;
     if (this.#movedCount === 0 && merges === 0 && before.size === after.size) {
       return t("compare.same");
@@ -144,7 +144,7 @@ export class ComparisonView extends CollectionView {
   /** The first grouping is that of the page; others can go. */
   #removal() {
     const { after } = this.#sides;
-    return after !== this.#groupings[0].id && button("button quiet small", t("compare.remove"), () =>
+    return after !== this.#groupings[0].id && button("button quiet small edits", t("compare.remove"), () =>
       this.attempt(async () => {
         await this.client.removeGrouping(this.collection.id, this.collection.revision, after);
         await this.reload();

@@ -60,7 +60,7 @@ export class LabelsView extends CollectionView {
         element("div", { className: "view-tools" },
           this.#found.has_splits && button("button small", t("labels.leaks"), () => this.attempt(() => showLeaks(this))),
           button("button small", [icon("download", 18), t("labels.export")], () => showExport(this, this.#found.has_splits)))),
-      this.#rows.length > 0 && element("p", { className: "hint keys-hint" }, t("labels.keys")),
+      this.#rows.length > 0 && element("p", { className: "hint keys-hint edits" }, t("labels.keys")),
       this.#grid);
     this.#grid.items = this.#rows;
     this.#grid.refresh();
@@ -100,7 +100,7 @@ export class LabelsView extends CollectionView {
       element("div", { className: "doubt-words" },
         element("p", { className: "doubt-name", title: path }, path.slice(path.lastIndexOf("/") + 1)),
         element("p", { className: "doubt-groups" }, t("labels.doubt", { label, likely }))),
-      element("div", { className: "doubt-choices" },
+      element("div", { className: "doubt-choices edits" },
         classChoice("labels.right", label), classChoice("labels.wrong", likely),
         choice(isOther ? t("labels.wrong", { label: decided }) : t("labels.another"), isOther, () => this.#choose(row)),
         choice(t("labels.exclude"), excluded, () => this.#exclude(row, !excluded))));

@@ -97,10 +97,14 @@ export class MapView extends CollectionView {
 
   async load() {
     const { id } = this.collection;
+    const { id: grouping, settings } = this.contentGrouping;
+    const how = { signal: this.life };
     const [{ places }, { groups }] = await Promise.all([
-      this.client.map(id, { signal: this.life }), this.client.allGroups(id, { signal: this.life, members: 0 })]);
+      this.client.map(id, { grouping }, how), this.client.allGroups(id, { ...how, grouping, members: 0 })]);
     const byNumber = new Map(groups.map((group) => [group.id, group]));
-    const points = new MapPoints(places.filter(([, , , group]) => !byNumber.get(group ?? -1)?.hidden));
+    const points = new MapPoints(places.filter(([, , , group]) => !byNumber.get(group ?? -1)?.hidden)
+      .map(([image, x, y, group]) => [image, x, y, settings.strategy === "events" ? null : group])); // Events have no regions.
+    points.turn(innerWidth > innerHeight);
     await spread(points);
     this.#regions = await regionsOf(points);
     await pause();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // <ic-outliers>: images that fit their groups least, each to be moved, ungrouped, kept or excluded.
 
-import { criterionOf } from "../../collection/criterion.js";
 import { plural, t } from "../../i18n.js";
 import { CollectionView, titleOf, viewOf } from "../collection/collection-view.js";
 import { flagsWithScores } from "../../insight/quality.js";
@@ -16,7 +15,6 @@ import { VirtualGrid } from "../virtual-grid.js";
  */
 
 const MOST = 500;
-const LEAST_SCORE = 0.3; // below, an image is much like the others of its group
 const ROW_PX = 208;
 
 export class OutliersView extends CollectionView {
@@ -40,18 +38,12 @@ export class OutliersView extends CollectionView {
       f: withFocused((image) => image.group !== null && this.#leave(image)) }, this.life);
   }
 
-  /** By content if there is such a grouping: a photo belongs to its event whatever it shows. */
-  get #grouping() {
-    const { groupings, grouping } = this.whole;
-    return groupings.find(({ settings }) => criterionOf(settings) === criterionOf({})) ?? grouping;
-  }
-
   async load() {
     const { id } = this.collection;
-    const { id: grouping, settings } = this.#grouping;
+    const { id: grouping, settings } = this.contentGrouping;
     const how = { signal: this.life };
     const [{ images }, { groups }] = await Promise.all([
-      this.client.outliers(id, { limit: MOST, threshold: LEAST_SCORE, grouping }, how),
+      this.client.outliers(id, { limit: MOST, threshold: this.client.OUTLIER_SCORE, grouping }, how),
       this.client.allGroups(id, { ...how, grouping, members: 0 })]);
     this.#groups = new Map(groups.map((group) => [group.id, group]));
     const fitting = await this.decidedOfImages("fits", ({ group }) => group);
@@ -64,7 +56,7 @@ export class OutliersView extends CollectionView {
       rowHeight: () => ROW_PX, key: ({ id }) => String(id), render: (image) => this.#card(image) });
     this.fill(element("h2", { className: "visually-hidden", tabIndex: -1 }, t("outliers.title")),
       element("div", { className: "view-head" }, this.#count),
-      this.#images.length > 0 && element("p", { className: "hint keys-hint" }, t("outliers.keys")),
+      this.#images.length > 0 && element("p", { className: "hint keys-hint edits" }, t("outliers.keys")),
       this.#grid);
     this.#write();
     this.#grid.refresh();
@@ -87,11 +79,11 @@ export class OutliersView extends CollectionView {
     const choice = (words, act) => button("button small", element("span", {}, words), act,
       { title: words, "aria-label": `${words}: ${short}` });
     return element("div", { className: "doubt" },
-      button("doubt-picture", this.preview(id), () => showPicture(this, image), { "aria-label": name }),
+      button("doubt-picture", this.preview(id), () => showPicture(this, image, this.#images), { "aria-label": name }),
       element("div", { className: "doubt-words" },
         element("p", { className: "doubt-name", title: name }, short),
         element("p", { className: "doubt-groups" }, [flagsWithScores(image.quality), where].filter(Boolean).join(" · "))),
-      element("div", { className: "doubt-choices" },
+      element("div", { className: "doubt-choices edits" },
         other && choice(t("outliers.move", { group: titleOf(other) }), () => this.#move(image, nearest)),
         group !== null && choice(t("outliers.alone"), () => this.#move(image, null)),
         group !== null && choice(t("outliers.fits"), () => this.#leave(image)),
@@ -110,7 +102,7 @@ export class OutliersView extends CollectionView {
   async #move(image, group) {
     const place = group === null ? { into: /** @type {const} */ ("none") } : { group };
     const images = [image.id];
-    if (await this.attempt(() => this.decide({ kind: "gather", images, grouping: this.#grouping.id, ...place }))) {
+    if (await this.attempt(() => this.decide({ kind: "gather", images, grouping: this.contentGrouping.id, ...place }))) {
       this.#goOn(image);
       this.tell(plural(group === null ? "edit.movedAway" : "edit.moved", 1,
         { title: titleOf(this.#groups.get(Number(group))) }),
@@ -121,7 +113,7 @@ export class OutliersView extends CollectionView {
   /** It fits: do not ask again while it is in this group. @param {Outlier} image */
   #leave(image) {
     return this.attempt(async () => {
-      await this.decide({ kind: "fits", images: [image.id], grouping: this.#grouping.id, group: Number(image.group) });
+      await this.decide({ kind: "fits", images: [image.id], grouping: this.contentGrouping.id, group: Number(image.group) });
       this.#goOn(image);
     });
   }

@@ -16,13 +16,12 @@ import { element } from "../element.js";
 /** @type {(filters: Filters) => boolean} */
 export const isEmpty = (filters) => Object.values(filters).every((value) => !value);
 
-const WIDE = matchMedia("(min-width: 44rem)"); // room for filters above the images
 const MOST_PLACES = 12;
 /** @type {["min_size"|"max_size", number][]} */
 const SIZES = [["max_size", 1e5], ["max_size", 1e6], ["min_size", 1e6], ["min_size", 1e7]];
 
 export class SearchFilters {
-  node = /** @type {HTMLDetailsElement} */ (element("details"));
+  node = element("div", { className: "panel", hidden: true });
   /** @type {Filters} */
   #values = {};
   #preview;
@@ -67,8 +66,8 @@ export class SearchFilters {
       t(words));
     this.#colours.setAttribute("aria-label", t("find.colour"));
     this.#places.setAttribute("aria-label", t("find.towns"));
-    this.node.open = this.node.open || WIDE.matches || !isEmpty(this.#values);
-    this.node.replaceChildren(element("summary", {}, t("find.filters")),
+    this.node.hidden &&= isEmpty(this.#values);
+    this.node.replaceChildren(
       element("div", { className: "filters" }, field("find.tag", this.#selects.tag),
         field("find.place", this.#selects.place), field("find.camera", this.#selects.camera), typed("name", "search"),
         typed("taken_from", "date"), typed("taken_to", "date"), field("lightbox.size", this.#sizes()),

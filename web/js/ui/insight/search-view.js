@@ -5,7 +5,6 @@ import { models } from "../../api/models.js";
 import { language, plural, t } from "../../i18n.js";
 import { acceptedTypes } from "../../images/file-types.js";
 import { filesOfInput } from "../../images/files.js";
-import { filterOfPlace } from "../../insight/places.js";
 import { isRunning, isSameOrder, Refinement } from "../../insight/refinement.js";
 import { filtersOf } from "../../insight/words.js";
 import { CollectionView, viewOf } from "../collection/collection-view.js";
@@ -14,6 +13,7 @@ import { button, element } from "../element.js";
 import { PickBar } from "../group-choice.js";
 import { icon } from "../icons.js";
 import { say } from "../live.js";
+import { disclosure } from "../menu.js";
 import { chooseModel } from "../model-dialog.js";
 import { showPicture } from "../picture-dialog.js";
 import { FilterChips } from "./filter-chips.js";
@@ -37,8 +37,7 @@ const TYPING_MS = 250;
 const PAGE = 500;
 const ALIKE = 200; // results of a search, at first and with each "Show more"
 const MAX_HITS = 10000; // the server's limit
-const CAPTION_PX = 30;
-const HEADING_PX = 56;
+const HEADING_PX = 44;
 /** @type {{limit: number, weaker: true|"auto"}} */
 const FIRST_REACH = { limit: ALIKE, weaker: "auto" };
 
@@ -80,15 +79,22 @@ export class SearchView extends CollectionView {
   #empty = element("p", { className: "view-empty", hidden: true });
   #progress = new WorkBar();
   #likeness = element("p", { className: "likeness", hidden: true });
-  #chips = new FilterChips((words) => this.#replaceWords(words));
+  #chips = new FilterChips((words) => {
+    this.findWords(words);
+    this.querySelector("h2")?.focus();
+  });
   #more = element("div", { className: "more find-more" }, this.#showMore);
   #grid = new VirtualGrid();
   #filters = new SearchFilters((image) => this.preview(image), () => this.#later());
   #observer = new IntersectionObserver(([{ isIntersecting }]) => isIntersecting && this.#goOn(),
     { rootMargin: "800px" });
 
-  constructor() {
+  #field;
+
+  /** @param {HTMLInputElement} field the search field of the bar */
+  constructor(field) {
     super();
+    this.#field = field;
     this.dock.append(new PickBar(this, this.selection));
     const order = () => this.#grid.items.map(({ id }) => String(id));
     selectIn(this.#grid, { kind: "image", selection: this.selection, order,
@@ -99,6 +105,7 @@ export class SearchView extends CollectionView {
   connectedCallback() {
     super.connectedCallback();
     this.#observer.observe(this.#more);
+    this.#field.addEventListener("input", () => this.#type(this.#field.value), { signal: this.life });
     addEventListener("hashchange", () => {
       const place = keptPlace();
       if (place?.id === this.collection.id && place.view === "search" && location.hash !== this.#address) {
@@ -141,7 +148,7 @@ export class SearchView extends CollectionView {
   /** @param {Example} example */
   async #findLike(example) {
     this.#setExample(example);
-    this.#words = "";
+    this.#field.value = this.#words = "";
     this.draw();
     const searched = this.#search();
     const { signal } = this.#asked;
@@ -165,8 +172,11 @@ export class SearchView extends CollectionView {
   async load() {
     const { like: numbers = "", words = "", ...filters } = Object.fromEntries(
       new URLSearchParams(location.hash.split("?")[1]));
+    if (this.#address || !this.#field.value || !this.#field.matches(":focus")) { // Keep what was typed while the view loaded.
+      this.#field.value = words;
+    }
     this.#address = location.hash;
-    this.#words = words;
+    this.#words = this.#field.value.trim();
     this.#filters.values = filters;
     const like = await this.imagesOf(numbers.split(",").map(Number).filter(Boolean));
     const group = like.length > 1 ? this.whole.cluster(String(like[0].group)) : null;
@@ -190,9 +200,9 @@ export class SearchView extends CollectionView {
         this.takeFiles(Promise.resolve({ files: filesOfInput(target.files) })) });
     this.#filters.draw();
     this.#grid.className = "photos finds";
-    this.#grid.configure({ role: "list", label: t("find.results"), gap: 10,
+    this.#grid.configure({ role: "list", label: t("find.results"), gap: 4,
       minColumn: (/** @type {number} */ width) => (width < 480 ? 104 : 168),
-      rowHeight: (/** @type {number} */ width) => width + CAPTION_PX,
+      rowHeight: (/** @type {number} */ width) => width,
       key: ({ id }) => String(id), render: (image) => this.#cell(image), headings: headingsOf,
       mark: (cell, { id }) => {
         const selected = this.selection.has(String(id));
@@ -201,20 +211,13 @@ export class SearchView extends CollectionView {
       } });
     this.fill(
       element("h2", { className: "visually-hidden", tabIndex: -1 }, t("find.title")),
-      element("form", { className: "find", role: "search", onsubmit: (/** @type {Event} */ event) => {
-        event.preventDefault();
-        this.#search();
-      } },
-      element("div", { className: "find-words" }, icon("search"),
-        element("input", { className: "input", type: "search", value: this.#words,
-          placeholder: t("find.words"), "aria-label": t("find.words"), enterKeyHint: "search",
-          oninput: (/** @type {any} */ { target }) => this.#type(target.value) }),
-        button("icon-button", icon("camera"), () => file.click(),
-          { "aria-label": t("find.byPicture"), title: t("find.byPicture") }), file),
-      this.#chips.node, this.#likeness, this.#filters.node),
-      this.#progress.node, this.#note, this.#unknown,
-      element("div", { className: "find-status" }, this.#count, this.#pending, this.#showBetter),
-      this.#empty, this.#grid, this.#more);
+      element("div", { className: "find-status" }, this.#chips.node, this.#likeness, this.#count, this.#pending,
+        this.#showBetter, element("span", { className: "toolbar-actions" },
+          button("icon-button", icon("camera"), () => file.click(),
+            { "aria-label": t("find.byPicture"), title: t("find.byPicture") }), file,
+          disclosure(t("find.filters"), this.#filters.node))),
+      this.#filters.node, this.#note, this.#unknown,
+      this.#empty, this.#grid, this.#more, this.#progress.node);
     this.#write();
   }
 
@@ -227,11 +230,10 @@ export class SearchView extends CollectionView {
     this.#later();
   }
 
-  /** @param {string} words */
-  #replaceWords(words) {
-    const input = /** @type {HTMLInputElement} */ (this.querySelector(".find-words input"));
-    input.value = this.#words = words;
-    input.focus();
+  /** Search at once, with the same filters. @param {string} words */
+  findWords(words) {
+    this.#field.value = this.#words = words;
+    this.#setExample(null);
     this.#search();
   }
 
@@ -508,13 +510,7 @@ export class SearchView extends CollectionView {
   #open(id) {
     const image = this.#page.images.find((one) => one.id === id);
     if (image) {
-      const { place } = image;
-      showPicture(this, image, [{ label: t("find.moreLikeThis"), act: () => this.findLike(id) },
-        ...(place ? [{ label: t("find.nearThis"), act: () => {
-          this.#setExample(null);
-          Object.assign(this.#filters.values, filterOfPlace(place));
-          this.#search();
-        } }] : [])]);
+      showPicture(this, image, this.#page.images);
     }
   }
 }

@@ -25,7 +25,7 @@ import { Scrubber } from "./scrubber.js";
  *   window's top is below its row, in px
  */
 
-const MONTH_PX = 56;
+const MONTH_PX = 52;
 const DAY_PX = 46;
 const REST_MS = 200; // without scrolling, until the position is saved and file names are fetched
 const POSITION = "timeline";
@@ -266,7 +266,7 @@ class TimelineParts {
     const { ids } = this.#timeline;
     const index = image === null ? -1 : this.#grid.indexOf(image);
     if (group !== null) { // "Show" after a move
-      location.replace(`#${this.#collection.address}?${new URLSearchParams({ group })}`);
+      location.replace(`#${this.#collection.groupsAddress}?${new URLSearchParams({ group })}`);
     } else if (image !== null && index >= 0) {
       await this.#collection.learnImages(ids.slice(Math.max(0, index - 1), index + 2))
         .catch((error) => this.#fail(error));
