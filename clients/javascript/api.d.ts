@@ -231,6 +231,37 @@ export interface components {
          * @enum {string}
          */
         Role: "none" | "read" | "write" | "owner";
+        /**
+         * @example {
+         *       "path": "/photos",
+         *       "images": 412,
+         *       "partial": false,
+         *       "folders": [
+         *         {
+         *           "name": "Lisbon",
+         *           "images": 380,
+         *           "partial": false
+         *         }
+         *       ]
+         *     }
+         */
+        Folder: {
+            /** @description The absolute path, without symbolic links. */
+            path: string;
+            /** @description The number of files named like images, at any depth. */
+            images: number;
+            /** @description Counting stopped after about a second, so there may be more. */
+            partial: boolean;
+            /** @description The subfolders. */
+            folders: {
+                /** @description The subfolder's name. */
+                name: string;
+                /** @description Its number of images. */
+                images: number;
+                /** @description Whether there may be more. */
+                partial: boolean;
+            }[];
+        };
         KeyRole: {
             /** @description The key's id, which is not secret. */
             id: string;
@@ -1911,6 +1942,10 @@ export interface components {
              */
             grouping?: number;
         };
+        FoldersQuery: {
+            /** @description The folder. By default, the Pictures folder of the user who runs the server, or else their home. */
+            path?: string;
+        };
         JobsQuery: {
             /** @description Only those of this collection. */
             collection?: string;
@@ -1935,6 +1970,7 @@ export type Timeline = components['schemas']['Timeline'];
 export type Map = components['schemas']['Map'];
 export type Collection = components['schemas']['Collection'];
 export type Role = components['schemas']['Role'];
+export type Folder = components['schemas']['Folder'];
 export type KeyRole = components['schemas']['KeyRole'];
 export type Access = components['schemas']['Access'];
 export type KeyChoice = components['schemas']['KeyChoice'];
@@ -2022,6 +2058,7 @@ export type DatasetQuery = components['schemas']['DatasetQuery'];
 export type CompareGroupingsQuery = components['schemas']['CompareGroupingsQuery'];
 export type TimelineQuery = components['schemas']['TimelineQuery'];
 export type MapQuery = components['schemas']['MapQuery'];
+export type FoldersQuery = components['schemas']['FoldersQuery'];
 export type JobsQuery = components['schemas']['JobsQuery'];
 export type $defs = Record<string, never>;
 export type operations = Record<string, never>;

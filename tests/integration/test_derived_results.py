@@ -53,6 +53,16 @@ class DerivedResults(CollectionTest):
                                for one in server.get(address + "/duplicates")["sets"]], full)
         self.assertEqual(len(full), n_sets)
 
+    def test_lists_are_not_cached_during_an_import(self):
+        self.write([("first.jpg", SAMPLES[0])])
+        with self.served() as (server, address):
+            known = {"If-None-Match": server.etag(address)}
+            for is_importing, status in ((False, 304), (True, 200)):
+                with self.database() as database:
+                    database.execute("UPDATE collections SET has_news = ?", (is_importing,))
+                for route in ("", "/groups", "/images", "/timeline"):
+                    self.assertEqual(server.request("GET", address + route, None, known).status, status, route)
+
     def test_updated_sets_equal_a_full_computation(self):
         self.write([(f"{n}.jpg", content) for n, content in enumerate(SAMPLES[1:])]
                    + [("copy.jpg", SAMPLES[1])])

@@ -423,6 +423,7 @@ export default {
     addedTo: { one: "Added {count} photo: {groups}", other: "Added {count} photos: {groups}" },
     noneAdded: "No new photos.",
     dataset: "Dataset",
+    emptyFolder: "There are no images in {folder} yet.",
   },
   folders: {
     up: "Parent folder",

@@ -430,6 +430,7 @@ export default {
     addedTo: { one: "{count} foto añadida: {groups}", other: "{count} fotos añadidas: {groups}" },
     noneAdded: "No hay fotos nuevas.",
     dataset: "Datos",
+    emptyFolder: "Todavía no hay imágenes en {folder}.",
   },
   folders: {
     up: "Carpeta superior",

@@ -431,6 +431,7 @@ export default {
     addedTo: { one: "{count} foto adicionada: {groups}", other: "{count} fotos adicionadas: {groups}" },
     noneAdded: "Nenhuma foto nova.",
     dataset: "Dados",
+    emptyFolder: "Ainda não há imagens em {folder}.",
   },
   folders: {
     up: "Pasta acima",

@@ -4,7 +4,7 @@
 import { info } from "../../api/client.js";
 import * as api from "../../api/collections.js";
 import { pick } from "../../collection/criterion.js";
-import { plural, t } from "../../i18n.js";
+import { language, plural, t } from "../../i18n.js";
 import { ClusterOptions } from "../cluster-options.js";
 import { button, element } from "../element.js";
 import { openSheet, problemLine } from "../sheet.js";
@@ -13,8 +13,8 @@ import { browseFolders, folderName } from "./folder-browser.js";
 /** @typedef {import("../../collection/kept-collection.js").KeptCollection} KeptCollection */
 
 /** Make a collection named after a folder. @type {(path: string, isLinked: boolean) => Promise<string>} */
-export const createNamed = async (path, isLinked) => (await api.createCollection(
-  { name: [...folderName(path)].slice(0, api.MAX_NAME_LENGTH).join(""), ...(isLinked && { folder: path }) })).id;
+export const createNamed = async (path, isLinked) => (await api.createCollection({ settings: { language },
+  name: [...folderName(path)].slice(0, api.MAX_NAME_LENGTH).join(""), ...(isLinked && { folder: path }) })).id;
 
 /**
  * Ask for a folder of the server's machine, and make a collection of it unless it has one.

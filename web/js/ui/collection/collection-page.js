@@ -352,8 +352,8 @@ export class CollectionPage extends HTMLElement {
     const isEmpty = collection !== null && collection.size === 0 && collection.errors.length === 0;
     this.#body.hidden = isEmpty && this.#view === "";
     if (isEmpty) {
-      this.#notices.show("empty", () =>
-        ({ tone: "info", text: t(collection.isBusy ? "kept.comes" : "kept.empty") }));
+      this.#notices.show("empty", () => ({ tone: "info", text: collection.isBusy ? t("kept.comes")
+        : collection.folder ? t("kept.emptyFolder", { folder: collection.folder }) : t("kept.empty") }));
     } else {
       this.#notices.remove("empty");
     }

@@ -137,7 +137,7 @@ export class MapView extends CollectionView {
       lasso.setAttribute("aria-pressed", String(this.#draws));
       this.#canvas.classList.toggle("draws", this.#draws);
     }, { "aria-pressed": String(this.#draws) });
-    const goTo = element("select", { className: "select", "aria-label": t("map.goTo"),
+    const goTo = element("select", { className: "select", "aria-label": t("map.goTo"), hidden: this.#names.length === 0,
       onchange: (/** @type {any} */ { target }) => {
         this.#goTo(Number(target.value));
         target.value = "";

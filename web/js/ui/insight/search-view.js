@@ -113,6 +113,12 @@ export class SearchView extends CollectionView {
         this.reload();
       }
     }, { signal: this.life });
+    this.whole.addEventListener("change", () => {
+      if (this.whole.count !== this.collection.images) { // An import has brought more photos.
+        this.collection.images = this.whole.count;
+        this.#refresh();
+      }
+    }, { signal: this.life });
     this.whole.addEventListener("background", () => {
       this.#writeStatus();
       if (!this.#page.pending) { // else it is being refreshed already
