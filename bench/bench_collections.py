@@ -16,6 +16,7 @@ import http.client
 import json
 import os
 import random
+import resource
 import sqlite3
 import statistics
 import struct
@@ -284,6 +285,19 @@ def measure_regrouping(client: Client, path: str) -> None:
             time.sleep(0.1)
 
 
+def measure_exports(program: str, folder: str, collection: str) -> None:
+    """The first export after the groups have changed computes the scores, and later ones read them."""
+    command = [program, "collections", "show", collection, "--format", "csv", "--quiet", "--collections", folder]
+    for name in ("the first", "the second", "the third"):
+        before_s = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
+        wait_s = timed(lambda: subprocess.run(command, stdout=subprocess.DEVNULL, check=True))
+        used_s = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before_s
+        print(f"CSV export, {name}: {wait_s:.2f} s, {used_s:.2f} s of processor time", flush=True)
+    with serve(program, folder) as server:
+        wait_s = timed(lambda: Client(server).ask("GET", f"/v1/collections/{collection}/files"))
+        print(f"the list of an archive's files, cold: {wait_s:.2f} s")
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
@@ -293,11 +307,12 @@ def main() -> None:
     parser.add_argument("--decisions", type=int, default=10_000)
     parser.add_argument("--folder", help="where the store is made, 1.1 GB")
     parser.add_argument("--page", action="store_true", help="then measure the web page with it")
+    parser.add_argument("--exports", action="store_true", help="measure only the exports")
     parser.add_argument("--siglip", metavar="MODELS_DIR", help="a store of models with SigLIP, to measure text search with it")
     parser.add_argument("--postgres", metavar="URL", help="an empty PostgreSQL database")
     options = parser.parse_args()
-    if options.postgres and (options.page or options.siglip):
-        parser.error("--page and --siglip only work with SQLite")
+    if options.postgres and (options.page or options.siglip or options.exports):
+        parser.error("--page, --exports and --siglip only work with SQLite")
     print(machine(), file=sys.stderr)
     os.environ["ICA_NO_CACHE"] = "1"
     with tempfile.TemporaryDirectory(dir=options.folder) as folder:
@@ -308,6 +323,9 @@ def main() -> None:
             client = Client(server)
             client.ask("POST", path + "/redo", If_Match=client.ask("GET", path)[1])  # derives the assignments
             print(f"duplicates of all images, once: {timed(lambda: client.ask('GET', path + '/duplicates')):.1f} s")
+        if options.exports:
+            measure_exports(options.program, folder, collection)
+            return
         if options.postgres:
             migrate(options.program, folder, options.postgres)
         measure_cold(options.program, folder, options.postgres, path)

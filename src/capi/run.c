@@ -6,7 +6,7 @@
 #include "adapters/metadata/xmp/xmp_sidecar.h"
 #include "capi/capi.h"
 #include "cli/cluster_run.h"
-#include "cli/sidecars.h"
+#include "exports/sidecars.h"
 
 #define THUMBNAIL_SIDE 160
 

@@ -7,7 +7,7 @@
 #include "cli/feed.h"
 #include "cli/interrupt.h"
 #include "cli/progress.h"
-#include "cli/sidecars.h"
+#include "exports/sidecars.h"
 
 struct job {
     const struct ica_settings *settings;
@@ -71,9 +71,12 @@ enum ica_status ica_command_cluster(struct ica_program *program,
         status = ica_copies_inspect(&job.result, job.feed.names, false, err);
     }
     if (!status) {
-        output.found = &job.feed.found;
-        output.takeout = program->takeout;
-        status = ica_output_write(&output, &job.result, job.feed.names, &job.progress, err);
+        const struct ica_export_sources sources = {.result = &job.result,
+                                                   .files = job.feed.names,
+                                                   .found = &job.feed.found,
+                                                   .takeout = program->takeout,
+                                                   .by_theme = settings->theme_folders};
+        status = ica_output_write(&output, &job.result, &sources, &job.progress, err);
         if (status != ICA_ECANCELLED && !settings->quiet) {
             ica_output_warn(&output, &job.result, job.feed.found.n_repeated);
         }

@@ -10,6 +10,7 @@
 #include "base/file_io.h"
 #include "cli/console.h"
 #include "cli/folders.h"
+#include "cli/interrupt.h"
 #include "cli/output_file.h"
 #include "cli/skipped.h"
 #include "cli/table.h"
@@ -76,26 +77,28 @@ bool ica_output_has_hierarchy(const struct ica_output *output)
     return output->report && strcmp(output->report->name, DOCUMENT) == 0;
 }
 
-static enum ica_status fill_folders(const struct ica_output *output,
-                                    const struct ica_result *result, const char *const names[],
-                                    struct ica_progress *progress, struct ica_error *err)
+bool ica_output_has_files(const struct ica_settings *settings)
 {
-    struct ica_folders folders = ica_folders_wanted(output->settings, progress);
-    folders.uploads = output->uploads;
-    folders.found = output->found;
-    folders.takeout = output->takeout;
-    folders.withheld = output->withheld;
-    return *folders.path ? ica_folders_fill(&folders, result, names, err) : ICA_OK;
+    return *ica_folders_wanted(settings, NULL).path || ica_output_thumbnail_side(settings, 0) > 0;
+}
+
+static enum ica_status add_video(void *context, const struct ica_export_entry *entry,
+                                 struct ica_error *err)
+{
+    return entry->owner->row == SIZE_MAX && !entry->is_related
+               ? ica_buffer_append(context, entry->target, strlen(entry->target) + 1, err)
+               : ICA_OK;
 }
 
 static enum ica_status write_gallery(const struct ica_output *output,
-                                     const struct ica_result *result, struct ica_error *err)
+                                     const struct ica_result *result,
+                                     const struct ica_buffer *videos, struct ica_error *err)
 {
     if (!output->gallery) {
         return ICA_OK;
     }
     const char *path = output->settings->gallery;
-    const struct ica_report_options options = {0};
+    const struct ica_report_options options = {.videos = videos};
     struct ica_buffer page;
     ica_buffer_init(&page, MAX_REPORT_BYTES);
     enum ica_status status = output->gallery->write(result, &options, &page, err);
@@ -135,7 +138,7 @@ static size_t dataset_folder_length(const struct ica_settings *settings,
 }
 
 static enum ica_status print(const struct ica_output *output, const struct ica_result *result,
-                             struct ica_error *err)
+                             const struct ica_buffer *videos, struct ica_error *err)
 {
     char named[PATH_MAX];
     char real[PATH_MAX];
@@ -146,6 +149,7 @@ static enum ica_status print(const struct ica_output *output, const struct ica_r
         .folder_length = length,
         .name_is_text = output->settings->grouping.name_is_text,
         .hierarchy = true,
+        .videos = videos,
     };
     const struct ica_console console = ica_console_of(stdout);
     struct ica_buffer text;
@@ -162,16 +166,28 @@ static enum ica_status print(const struct ica_output *output, const struct ica_r
 }
 
 enum ica_status ica_output_write(const struct ica_output *output, const struct ica_result *result,
-                                 const char *const names[], struct ica_progress *progress,
-                                 struct ica_error *err)
+                                 const struct ica_export_sources *sources,
+                                 struct ica_progress *progress, struct ica_error *err)
 {
+    const struct ica_folders folders = ica_folders_wanted(output->settings, progress);
+    struct ica_folder_plan plan = {0};
     struct ica_error not_filled = {0};
-    enum ica_status filled = fill_folders(output, result, names, progress, &not_filled);
-    enum ica_status status = filled;
-    if (status != ICA_ECANCELLED) {
-        status = write_gallery(output, result, err);
-        status = status ? status : print(output, result, err);
+    struct ica_buffer videos;
+    ica_buffer_init(&videos, MAX_REPORT_BYTES);
+    enum ica_status status = ica_output_has_files(output->settings)
+                                 ? ica_folder_plan_make(&plan, sources, &ica_interrupt_monitor, err)
+                                 : ICA_OK;
+    if (!status && plan.videos.n > 0) {
+        status = ica_folder_plan_list(&plan, add_video, &videos, err);
     }
+    enum ica_status filled =
+        !status && *folders.path ? ica_folders_fill(&folders, &plan, &not_filled) : ICA_OK;
+    if (!status && filled != ICA_ECANCELLED) {
+        status = write_gallery(output, result, &videos, err);
+        status = status ? status : print(output, result, &videos, err);
+    }
+    ica_buffer_clear(&videos);
+    ica_folder_plan_clear(&plan);
     return filled ? ica_error_set(err, filled, "%s", not_filled.text) : status;
 }
 

@@ -6,22 +6,15 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "cli/copies/uploads.h"
-#include "cli/copies/video_files.h"
 #include "cli/progress.h"
 #include "cli/settings.h"
-#include "domain/result.h"
+#include "exports/folder_plan.h"
 #include "ports/report.h"
-#include "support/files/walk.h"
 
 struct ica_output {
     const struct ica_settings *settings;
     const struct ica_report *report;  /* NULL: the table */
     const struct ica_report *gallery; /* NULL: none wanted */
-    const struct ica_upload *uploads; /* see struct ica_folders; NULL after ica_output_prepare() */
-    const struct ica_found_list *found;  /* likewise */
-    ica_takeout_read *takeout;           /* reads the dates of the videos among them */
-    struct ica_withheld_images withheld; /* likewise */
     /* Of a collection: the folder that ids are relative to, "" for uploads. NULL: ids are paths. */
     const char *folder;
 };
@@ -39,11 +32,15 @@ uint32_t ica_output_thumbnail_side(const struct ica_settings *settings, size_t n
 /* Whether the result must have its hierarchy. */
 bool ica_output_has_hierarchy(const struct ica_output *output);
 
-/* Fill the folders, which `progress` shows, write the gallery, print. `names` are the paths that
- * the run was given, those that could not be read included, in order. A file that cannot be copied
- * stops none of this, and is what is failed with at the end. */
+/* Whether there are folders to fill, or a gallery that lists their videos. */
+bool ica_output_has_files(const struct ica_settings *settings);
+
+/* Fill the folders, which `progress` shows, write the gallery, print. `sources` are only used if
+ * ica_output_has_files(). A file that cannot be copied stops none of this, and is what is failed
+ * with at the end. */
 enum ica_status ica_output_write(const struct ica_output *output, const struct ica_result *result,
-                                 const char *const names[], struct ica_progress *progress,
+                                 const struct ica_export_sources *sources,
+                                 struct ica_progress *progress,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
 /* Say on stderr which files could not be read, and how many were skipped. Videos that were

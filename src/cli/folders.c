@@ -16,23 +16,16 @@
 #include <unistd.h>
 
 #include "base/file_io.h"
-#include "base/memory.h"
-#include "base/text.h"
 #include "cli/console.h"
-#include "cli/copies/companions.h"
 #include "cli/copies/copy_file.h"
 #include "cli/copies/copy_folder.h"
 #include "cli/copies/copy_report.h"
-#include "cli/copies/event_folders.h"
-#include "cli/copies/video_files.h"
 #include "cli/interrupt.h"
-#include "domain/themes/contents.h"
 #include "support/files/system_folder.h"
 
-#define OTHER_VIDEOS "other videos"
-#define MIN_DIGITS   2 /* of a group's number */
-#define STAGE        "copying"
-#define MARK         ".image-cluster-ai.unfinished"
+#define MAX_NAMED 10
+#define STAGE     "copying"
+#define MARK      ".image-cluster-ai.unfinished"
 #define MARK_TEXT                                                                                  \
     "image-cluster-ai is filling this folder, or was stopped while it did: the same command goes " \
     "on.\nAt the end this file is deleted.\n"
@@ -47,7 +40,6 @@ struct ica_folders ica_folders_wanted(const struct ica_settings *settings,
     return (struct ica_folders){
         .path = link ? settings->link_to : settings->copy_to,
         .link = link,
-        .by_theme = settings->theme_folders,
         .quiet = settings->quiet,
         .progress = progress,
     };
@@ -70,9 +62,9 @@ static bool is_nothing(const char *name)
 static bool is_group_name(const char *name)
 {
     size_t n_digits = strspn(name, "0123456789");
-    return strcmp(name, ICA_UNCLUSTERED_FOLDER) == 0 || strcmp(name, OTHER_VIDEOS) == 0 ||
-           ica_is_event_folder_name(name) ||
-           (n_digits >= MIN_DIGITS && (!name[n_digits] || name[n_digits] == ' '));
+    return strcmp(name, ICA_UNCLUSTERED_FOLDER) == 0 ||
+           strcmp(name, ICA_OTHER_VIDEOS_FOLDER) == 0 || ica_is_event_folder_name(name) ||
+           (n_digits >= ICA_MIN_FOLDER_DIGITS && (!name[n_digits] || name[n_digits] == ' '));
 }
 
 static bool is_group_folder(int parent, const char *name)
@@ -149,69 +141,20 @@ enum ica_status ica_folders_prepare_empty(const char *path, struct ica_error *er
     return status || contents.n == 0 ? status : refuse_target(path, err);
 }
 
-/* ---- Names of the groups' folders -------------------------------------------------------------
- */
-
-/* Digits of the largest group's number. */
-static int number_width(const struct ica_result *result)
-{
-    int width = MIN_DIGITS;
-    size_t largest = result->clustering.n_clusters - 1;
-    for (size_t c = 0; result->group_ids && c < result->clustering.n_clusters; c++) {
-        size_t number = ica_result_group_number(result, c);
-        largest = number > largest ? number : largest;
-    }
-    for (; largest >= 100; largest /= 10) {
-        width++;
-    }
-    return width;
-}
-
-void ica_folder_name(const struct ica_result *result, size_t c, char name[ICA_FOLDER_NAME_SIZE])
-{
-    if (result->clustering.clusters[c].unclustered) {
-        (void)snprintf(name, ICA_FOLDER_NAME_SIZE, ICA_UNCLUSTERED_FOLDER);
-        return;
-    }
-    const char *text = result->descriptions[c].text;
-    char safe[ICA_NAME_SIZE];
-    ica_portable_text(safe, text, ica_text_cut(text, ICA_MAX_FOLDER_TEXT));
-    (void)snprintf(name, ICA_FOLDER_NAME_SIZE, "%0*zu%s%.*s", number_width(result),
-                   ica_result_group_number(result, c), *text ? " " : "",
-                   (int)ica_text_cut(safe, ICA_MAX_FOLDER_TEXT), safe);
-    name[ica_name_length(name, strlen(name))] = 0;
-}
-
-/* Users can rename a theme, and no number stands before its name. So "_" goes before one that would
- * be hidden, lead out of the target, or mean something to a system. */
-static void theme_folder_name(const char *theme, char name[ICA_NAME_SIZE])
-{
-    char safe[ICA_NAME_SIZE];
-    ica_portable_text(safe, theme, strlen(theme));
-    safe[ica_name_length(safe, ica_text_cut(safe, ICA_MAX_FOLDER_TEXT))] = 0;
-    bool is_special =
-        !*safe || *safe == '.' || ica_is_device_name(safe) || ica_is_system_folder(safe);
-    (void)snprintf(name, ICA_NAME_SIZE, "%s%.*s", is_special ? "_" : "", ICA_MAX_FOLDER_TEXT, safe);
-}
-
 /* ---- Filling ----------------------------------------------------------------------------------
  */
 
 struct filling {
     const struct ica_folders *folders;
-    const struct ica_result *result; /* NULL: all files go into one folder */
+    const struct ica_folder_plan *plan; /* NULL: `files` go directly into the target */
     const char *const *files;
+    const struct ica_companions *companions;
     int root;
     int mark;
-    struct ica_companions companions;
-    struct ica_event_folder *events; /* owned; one per cluster, or NULL if these are no events */
-    struct ica_contents themes;      /* empty unless the folders are nested */
-    struct ica_video_files videos;
     struct ica_copy_report report;
-    size_t n_placed; /* images and videos, of those below */
-    size_t n_images;
-    size_t n_videos; /* that are copied: the first ones of `videos` */
-    bool is_wary;    /* there may be no room left */
+    size_t n_files; /* images and videos */
+    size_t n_placed;
+    bool is_wary; /* there may be no room left */
     /* Nothing is put anywhere: what is there is only compared with what would be there. */
     bool is_rehearsal;
     size_t n_there;
@@ -246,9 +189,9 @@ static enum ica_status place_file(struct filling *filling, const struct ica_copy
 static enum ica_status go_on(struct filling *filling, struct ica_error *err)
 {
     const struct ica_progress *progress = filling->folders->progress;
-    bool goes_on = progress ? ica_monitor_step(&progress->monitor, STAGE, filling->n_placed,
-                                               filling->n_images + filling->n_videos)
-                            : !ica_interrupted();
+    bool goes_on =
+        progress ? ica_monitor_step(&progress->monitor, STAGE, filling->n_placed, filling->n_files)
+                 : !ica_interrupted();
     return goes_on ? ICA_OK : ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
 }
 
@@ -259,11 +202,6 @@ static enum ica_status fail_photo(struct filling *filling, const char *path,
     filling->n_placed++;
     filling->report.n_files++;
     return ica_copy_report_failure(&filling->report, path, failure, err);
-}
-
-static const struct ica_upload *upload_of(const struct filling *filling, size_t file)
-{
-    return filling->folders->uploads ? &filling->folders->uploads[file] : NULL;
 }
 
 static enum ica_status place_set(struct filling *filling, struct ica_copy_folder *folder,
@@ -302,18 +240,16 @@ static enum ica_status place_photo(struct filling *filling, struct ica_copy_fold
                                    const struct ica_upload *upload, struct ica_error *err)
 {
     if (!upload) {
-        return place_set(filling, folder, shown, ica_related_files_of(&filling->companions, path),
+        return place_set(filling, folder, shown, ica_related_files_of(filling->companions, path),
                          NULL, err);
     }
     struct ica_upload_files files;
     struct ica_error failure = {0};
     enum ica_status status = ica_upload_open(upload, !filling->is_rehearsal, &files, &failure);
     if (!status) {
-        struct ica_photo_set set = ica_photo_set_of_upload(
-            upload->name, files.image.path, upload->sidecar_name, files.sidecar.path);
-        set.identities[0] = upload->image->sha256;
-        set.identities[1] = upload->image->sidecar.sha256;
-        status = place_set(filling, folder, shown, set, upload, err);
+        status =
+            place_set(filling, folder, shown,
+                      ica_upload_set(upload, files.image.path, files.sidecar.path), upload, err);
     } else if (status == ICA_EBUSY) { /* the bucket is down: the other images would fail too */
         (void)ica_error_set(err, status, "%s", failure.text);
     } else {
@@ -332,12 +268,6 @@ static enum ica_status count_names(struct filling *filling, const struct ica_cop
     filling->n_there += status ? 0 : contents.n;
     return status;
 }
-
-/* From `first` to `end` - 1. */
-struct range {
-    size_t first;
-    size_t end;
-};
 
 /* The folder of a group or a theme. */
 struct subfolder {
@@ -386,89 +316,33 @@ static enum ica_status place_in(struct filling *filling, struct subfolder *group
 }
 
 static enum ica_status fill_group(struct filling *filling, const struct subfolder *theme,
-                                  const char *name, struct range clusters, struct range videos,
-                                  struct ica_error *err)
+                                  const struct ica_planned_folder *planned, struct ica_error *err)
 {
-    const struct ica_result *result = filling->result;
     struct subfolder group;
-    enum ica_status status = open_subfolder(filling, theme, name, &group, err);
-    for (size_t c = clusters.first; c < clusters.end && !status; c++) {
-        const struct ica_cluster *cluster = &result->clustering.clusters[c];
-        for (size_t m = 0; m < cluster->n_members && !status; m++) {
-            size_t file = result->images[cluster->members[m]].source;
-            status = place_in(filling, &group, filling->files[file], upload_of(filling, file), err);
-        }
-    }
-    for (size_t v = videos.first; v < videos.end && !status; v++) {
-        status = place_in(filling, &group, filling->videos.items[v].path, NULL, err);
+    enum ica_status status = open_subfolder(filling, theme, planned->name, &group, err);
+    for (size_t i = 0; i < planned->n_files && !status; i++) {
+        status = place_in(filling, &group, planned->files[i].path, planned->files[i].upload, err);
     }
     ica_copy_folder_close(&group.folder);
     return status;
 }
 
-/* Ungrouped images are left out: they come last, and have one folder in the target. */
-static enum ica_status fill_theme(struct filling *filling, const struct ica_listed_theme *theme,
-                                  struct ica_taken_names *taken, struct ica_error *err)
-{
-    const struct ica_cluster *clusters = filling->result->clustering.clusters;
-    char name[ICA_NAME_SIZE];
-    theme_folder_name(theme->name, name);
-    enum ica_status status = ica_taken_names_add_unique(taken, name, err);
-    if (status || clusters[theme->clusters[0]].unclustered) {
-        return status;
-    }
-    struct subfolder folder;
-    status = open_subfolder(filling, NULL, name, &folder, err);
-    for (size_t i = 0; i < theme->n_clusters && !status; i++) {
-        size_t c = theme->clusters[i];
-        if (!clusters[c].unclustered) {
-            ica_folder_name(filling->result, c, name);
-            status = fill_group(filling, &folder, name, (struct range){c, c + 1}, (struct range){0},
-                                err);
-        }
-    }
-    ica_copy_folder_close(&folder.folder);
-    return status;
-}
-
-static enum ica_status fill_themes(struct filling *filling, struct ica_error *err)
-{
-    const struct ica_clustering *clustering = &filling->result->clustering;
-    struct ica_taken_names taken = {0};
-    char rest_name[ICA_NAME_SIZE] = ICA_UNCLUSTERED_FOLDER;
-    enum ica_status status = ica_taken_names_add_unique(&taken, rest_name, err);
-    for (size_t t = 0; t < filling->themes.n_themes && !status; t++) {
-        status = fill_theme(filling, &filling->themes.themes[t], &taken, err);
-    }
-    ica_taken_names_clear(&taken);
-    struct range rest = {clustering->n_clusters, clustering->n_clusters};
-    while (rest.first > 0 && clustering->clusters[rest.first - 1].unclustered) {
-        rest.first--;
-    }
-    return status || rest.first == rest.end
-               ? status
-               : fill_group(filling, NULL, rest_name, rest, (struct range){0}, err);
-}
-
 static enum ica_status fill_groups(struct filling *filling, struct ica_error *err)
 {
-    const struct ica_clustering *clustering = &filling->result->clustering;
+    struct subfolder theme = {.folder.fd = -1};
     enum ica_status status = ICA_OK;
-    for (size_t c = 0; c < clustering->n_clusters && !status;) {
-        size_t next = clustering->clusters[c].unclustered ? clustering->n_clusters : c + 1;
-        const struct range videos = {ica_video_files_first(&filling->videos, c),
-                                     ica_video_files_first(&filling->videos, next)};
-        char numbered[ICA_FOLDER_NAME_SIZE];
-        ica_folder_name(filling->result, c, numbered);
-        status = fill_group(filling, NULL, filling->events ? filling->events[c].name : numbered,
-                            (struct range){c, next}, videos, err);
-        c = next;
+    for (size_t f = 0; f < filling->plan->n_folders && !status; f++) {
+        const struct ica_planned_folder *planned = &filling->plan->folders[f];
+        if (*planned->theme && strcmp(planned->theme, theme.shown) != 0) {
+            ica_copy_folder_close(&theme.folder);
+            status = open_subfolder(filling, NULL, planned->theme, &theme, err);
+        }
+        if (!status) {
+            status = fill_group(filling, *planned->theme ? &theme : NULL, planned, err);
+        }
     }
-    const struct range others = {ica_video_files_first(&filling->videos, ICA_NO_EVENT),
-                                 filling->n_videos};
-    return status || others.first == others.end
-               ? status
-               : fill_group(filling, NULL, OTHER_VIDEOS, (struct range){0}, others, err);
+    ica_copy_folder_close(&theme.folder);
+    return status;
 }
 
 static enum ica_status fill_root(struct filling *filling, struct ica_error *err)
@@ -476,8 +350,8 @@ static enum ica_status fill_root(struct filling *filling, struct ica_error *err)
     struct ica_copy_folder folder;
     enum ica_status status =
         ica_copy_folder_open(&folder, filling->root, ".", filling->folders->link, err);
-    for (size_t i = 0; i < filling->n_images && !status; i++) {
-        status = place_photo(filling, &folder, "", filling->files[i], upload_of(filling, i), err);
+    for (size_t i = 0; i < filling->n_files && !status; i++) {
+        status = place_photo(filling, &folder, "", filling->files[i], NULL, err);
     }
     ica_copy_folder_close(&folder);
     return status;
@@ -485,10 +359,7 @@ static enum ica_status fill_root(struct filling *filling, struct ica_error *err)
 
 static enum ica_status fill(struct filling *filling, struct ica_error *err)
 {
-    if (filling->themes.n_themes > 0) {
-        return fill_themes(filling, err);
-    }
-    return filling->result ? fill_groups(filling, err) : fill_root(filling, err);
+    return filling->plan ? fill_groups(filling, err) : fill_root(filling, err);
 }
 
 /* Whether the folder may be filled: it is empty, unfinished, or holds nothing but what the same
@@ -528,98 +399,43 @@ static enum ica_status mark(struct filling *filling, struct ica_error *err)
     return ICA_OK;
 }
 
-/* The videos that belong to no image, whether that is copied or withheld. */
-static enum ica_status list_videos(struct filling *filling, const char *const images[],
-                                   struct ica_error *err)
-{
-    const struct ica_withheld_images *withheld = &filling->folders->withheld;
-    const char *const *others = (const char *const *)withheld->paths;
-    struct ica_video_files *videos = &filling->videos;
-    struct ica_companions companions = {0};
-    enum ica_status status = ica_video_files_find(videos, filling->folders->found, err);
-    if (!status && videos->n > 0) {
-        status = ica_companions_find(&companions, others, withheld->n, err);
-    }
-    if (!status) {
-        ica_video_files_drop_companions(videos, &filling->companions, images, filling->n_images);
-        ica_video_files_drop_companions(videos, &companions, others, withheld->n);
-    }
-    ica_companions_clear(&companions);
-    return status;
-}
-
-/* Find the videos and their events. From then on, `companions` also has their sidecars. */
-static enum ica_status add_videos(struct filling *filling, const char *const images[],
-                                  const struct ica_capture captures[], struct ica_error *err)
-{
-    const struct ica_withheld_images *withheld = &filling->folders->withheld;
-    const struct ica_event_photos photos = {&filling->result->clustering, captures,
-                                            withheld->hidden, withheld->n_hidden};
-    struct ica_video_files *videos = &filling->videos;
-    enum ica_status status = list_videos(filling, images, err);
-    if (status || videos->n == 0) {
-        return status;
-    }
-    status = ica_video_files_match(videos, &photos, filling->folders->takeout, err);
-    /* A video that fits no event may be a hidden one's. */
-    filling->n_videos =
-        withheld->n_hidden > 0 ? ica_video_files_first(videos, ICA_NO_EVENT) : videos->n;
-    const char **paths = ica_array_new(filling->n_images + videos->n, sizeof *paths);
-    if (!paths) {
-        return ica_error_nomem(err, "the list of files");
-    }
-    for (size_t i = 0; i < filling->n_images + videos->n; i++) {
-        paths[i] = i < videos->n ? videos->items[i].path : images[i - videos->n];
-    }
-    ica_companions_clear(&filling->companions);
-    status = status ? status
-                    : ica_companions_find(&filling->companions, paths,
-                                          filling->n_images + videos->n, err);
-    free((void *)paths);
-    return status;
-}
-
-static enum ica_status plan_events(struct filling *filling, const char *const images[],
-                                   struct ica_error *err)
-{
-    const struct ica_result *result = filling->result;
-    struct ica_scratch memory = {0};
-    struct ica_capture *captures = ica_result_captures(result, &memory);
-    filling->events = ica_array_new(result->clustering.n_clusters, sizeof *filling->events);
-    if (!captures || !filling->events) {
-        ica_scratch_clear(&memory);
-        return ica_error_nomem(err, "the names of the folders");
-    }
-    enum ica_status status = ica_event_folders_name(result, captures, filling->events, err);
-    if (!status && filling->folders->found) {
-        status = add_videos(filling, images, captures, err);
-    }
-    ica_scratch_clear(&memory);
-    return status;
-}
-
-static enum ica_status begin(struct filling *filling, const char *const images[],
-                             struct ica_error *err)
+static enum ica_status begin(struct filling *filling, struct ica_error *err)
 {
     ica_copy_report_init(&filling->report);
-    size_t n_local = filling->folders->uploads ? 0 : filling->n_images;
-    enum ica_status status = ica_companions_find(&filling->companions, images, n_local, err);
-    if (!status && filling->result && ica_clustering_has_events(&filling->result->clustering)) {
-        status = plan_events(filling, images, err);
-    }
-    if (!status && filling->result && filling->folders->by_theme) {
-        status = ica_contents_list(filling->result, &filling->themes, err);
-    }
-    if (status) {
-        return status;
-    }
     filling->root = open(filling->folders->path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    status = filling->root < 0 ? ica_error_set_errno(err, errno) : check_contents(filling, err);
+    enum ica_status status =
+        filling->root < 0 ? ica_error_set_errno(err, errno) : check_contents(filling, err);
     if (!status) {
         status = mark(filling, err);
     }
     return status ? ica_error_prefix(err, status, "Folder %.300s: ", filling->folders->path)
                   : ICA_OK;
+}
+
+/* Say on stderr how many went with an event, and name those that fit none; these are in the folder
+ * `others`, or were left out if that is NULL. */
+static void report_videos(const struct ica_video_files *videos, const char *others)
+{
+    size_t n_matched = ica_video_files_first(videos, ICA_NO_EVENT);
+    size_t n = videos->n - n_matched;
+    if (n_matched > 0) {
+        ica_complain("%zu %s", n_matched,
+                     n_matched == 1 ? "video went with its event"
+                                    : "videos went with their events");
+    }
+    const char *subject = n == 1 ? "video matches" : "videos match";
+    const char *verb = n == 1 ? "is" : "are";
+    if (n > 0 && others) {
+        ica_complain("%zu %s no event and %s in \"%s\":", n, subject, verb, others);
+    } else if (n > 0) {
+        ica_complain("%zu %s no visible event and %s left out:", n, subject, verb);
+    }
+    for (size_t i = 0; i < n && i < MAX_NAMED; i++) {
+        ica_complain("  %s", videos->items[n_matched + i].path);
+    }
+    if (n > MAX_NAMED) {
+        ica_complain("  and %zu more", n - MAX_NAMED);
+    }
 }
 
 /* Tell how it went, unless the work was ended by `status`, and release everything. */
@@ -629,10 +445,11 @@ static enum ica_status end(struct filling *filling, enum ica_status status, stru
     if (folders->progress) {
         ica_progress_erase(folders->progress);
     }
-    if (!status && !folders->quiet) {
-        ica_video_files_report(&filling->videos,
-                               folders->withheld.n_hidden > 0 ? NULL : OTHER_VIDEOS);
-        if (folders->by_theme && filling->themes.n_themes == 0) {
+    if (!status && !folders->quiet && filling->plan) {
+        const struct ica_folder_plan *plan = filling->plan;
+        report_videos(&plan->videos,
+                      plan->sources.withheld.n_hidden > 0 ? NULL : ICA_OTHER_VIDEOS_FOLDER);
+        if (plan->sources.by_theme && !plan->has_themes) {
             ica_complain("These groups have no themes, so their folders are not nested.");
         }
     }
@@ -643,10 +460,6 @@ static enum ica_status end(struct filling *filling, enum ica_status status, stru
         }
     }
     ica_copy_report_clear(&filling->report);
-    ica_companions_clear(&filling->companions);
-    ica_video_files_clear(&filling->videos);
-    ica_contents_clear(&filling->themes);
-    free(filling->events);
     if (filling->mark >= 0) {
         (void)close(filling->mark);
     }
@@ -656,38 +469,31 @@ static enum ica_status end(struct filling *filling, enum ica_status status, stru
     return status;
 }
 
-static enum ica_status run(struct filling *filling, const char *const images[],
-                           struct ica_error *err)
+static enum ica_status run(struct filling *filling, struct ica_error *err)
 {
-    enum ica_status status = begin(filling, images, err);
+    filling->mark = -1;
+    enum ica_status status = begin(filling, err);
     return end(filling, status ? status : fill(filling, err), err);
 }
 
-enum ica_status ica_folders_fill(const struct ica_folders *folders, const struct ica_result *result,
-                                 const char *const files[], struct ica_error *err)
+enum ica_status ica_folders_fill(const struct ica_folders *folders,
+                                 const struct ica_folder_plan *plan, struct ica_error *err)
 {
-    const char **images = ica_array_new(result->n_images, sizeof *images);
-    if (!images) {
-        return ica_error_nomem(err, "the list of files");
-    }
-    for (size_t i = 0; i < result->n_images; i++) {
-        images[i] = files[result->images[i].source];
-    }
     struct filling filling = {.folders = folders,
-                              .result = result,
-                              .files = files,
-                              .n_images = result->n_images,
-                              .root = -1,
-                              .mark = -1};
-    enum ica_status status = run(&filling, images, err);
-    free(images);
-    return status;
+                              .plan = plan,
+                              .companions = &plan->companions,
+                              .n_files = plan->n_files};
+    return run(&filling, err);
 }
 
 enum ica_status ica_folder_fill(const struct ica_folders *folders, const char *const files[],
                                 size_t n, struct ica_error *err)
 {
+    struct ica_companions companions = {0};
     struct filling filling = {
-        .folders = folders, .files = files, .n_images = n, .root = -1, .mark = -1};
-    return run(&filling, files, err);
+        .folders = folders, .files = files, .companions = &companions, .n_files = n};
+    enum ica_status status = ica_companions_find(&companions, files, n, err);
+    status = status ? status : run(&filling, err);
+    ica_companions_clear(&companions);
+    return status;
 }

@@ -18,6 +18,8 @@ struct ica_report_options {
      * NULL if unknown; and the bytes at the start of each id that spell it. */
     const char *folder;
     size_t folder_length;
+    /* The gallery lists these paths, each of which ends with a zero byte. May be NULL. */
+    const struct ica_buffer *videos;
 };
 
 struct ica_report {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* No name leads out of the target folder. */
-#include "cli/copies/confined_path.h"
+#include "exports/confined_path.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -10,10 +10,10 @@
 #include <unistd.h>
 
 #include "base/text.h"
-#include "cli/copies/companions.h"
 #include "cli/copies/copy_file.h"
 #include "cli/copies/copy_folder.h"
 #include "domain/file_names/portable_name.h"
+#include "exports/companions.h"
 #include "support/test_random.h"
 
 #define MAX_PATH 256

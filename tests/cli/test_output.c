@@ -211,12 +211,25 @@ static void test_folder_names(void **state)
 static const char *const files[] = {"in/bad.jpg", "in/a.jpg", "in/b.jpg", "in/sub/a.jpg",
                                     "in/d.jpg",   "in/e.jpg", "in/f.jpg", "in/g.jpg"};
 
+static enum ica_status plan_and_fill(const struct ica_folders *folders,
+                                     const struct ica_result *result, bool by_theme,
+                                     struct ica_error *err)
+{
+    const struct ica_export_sources sources = {
+        .result = result, .files = files, .by_theme = by_theme};
+    struct ica_folder_plan plan;
+    assert_int_equal(ica_folder_plan_make(&plan, &sources, NULL, err), ICA_OK);
+    enum ica_status status = ica_folders_fill(folders, &plan, err);
+    ica_folder_plan_clear(&plan);
+    return status;
+}
+
 static void fill(const struct ica_result *result, bool link, enum ica_status expected)
 {
     struct ica_error err = {0};
     assert_int_equal(ica_folders_prepare("out", true, &err), ICA_OK);
     const struct ica_folders folders = {.path = "out", .link = link, .quiet = true};
-    assert_int_equal(ica_folders_fill(&folders, result, files, &err), expected);
+    assert_int_equal(plan_and_fill(&folders, result, false, &err), expected);
     if (expected) {
         assert_non_null(strstr(err.text, "in/g.jpg")); /* names the file */
     }
@@ -288,13 +301,13 @@ static void test_folders_are_filled(void **state)
 
 static enum ica_status fill_by_theme(const char *const themes[4])
 {
-    const struct ica_folders folders = {.path = "out", .by_theme = true, .quiet = true};
+    const struct ica_folders folders = {.path = "out", .quiet = true};
     struct ica_error err = {0};
     struct ica_result result;
     ica_sample_result_init(&result);
     ica_sample_result_set_themes(&result, themes);
     enum ica_status status = ica_folders_prepare("out", true, &err);
-    status = status ? status : ica_folders_fill(&folders, &result, files, &err);
+    status = status ? status : plan_and_fill(&folders, &result, true, &err);
     ica_result_clear(&result);
     return status;
 }

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { planDecisions, settingsOf } from "../../web/js/collection/keeping.js";
+import { stopsOf } from "../../web/js/collection/slider-stops.js";
 
 const group = (ids, title = "") => ({ ids: [...ids], renamed: title !== "", title });
 const numbers = new Map([..."abcdefgh"].map((id, i) => [id, i + 1]));
@@ -50,10 +51,13 @@ test("images that the server refused are left out", () => {
   assert.deepEqual(planDecisions(shown, numbers, kept([1])), { steps: [], alone: [] });
 });
 
-test("the slider's level is a number of groups, where the strategy takes one", () => {
-  const cut = { levels: [2, 5, 9], levelIndex: 0, chosenLevelIndex: 1 };
+test("the slider keeps its level, and its stops until images are added", () => {
+  const cut = { levels: [1, 2, 4, 8, 16], levelIndex: 1, chosenLevelIndex: 2, finestLevelIndex: 3, size: 16 };
   const options = { strategy: "auto", clusters: "", noise: "group" };
-  assert.deepEqual(settingsOf(cut, options), { strategy: "auto", clusters: "2", noise: "group" });
-  assert.deepEqual(settingsOf({ ...cut, levelIndex: 1 }, options), { strategy: "auto", noise: "group" });
-  assert.deepEqual(settingsOf(cut, { strategy: "hdbscan" }), { strategy: "hdbscan" });
+  const unmoved = { strategy: "auto", noise: "group", slider: "16 -1 -0.5 0 0.5" };
+  assert.deepEqual(settingsOf(cut, options), { ...unmoved, granularity: "-0.5" });
+  assert.deepEqual(settingsOf({ ...cut, levelIndex: 2 }, options), unmoved);
+  assert.deepEqual(stopsOf(unmoved, 16), [-1, -0.5, 0, 0.5]);
+  assert.deepEqual(stopsOf(unmoved, 17), stopsOf({}, 17));
+  assert.deepEqual(settingsOf({ ...cut, levelIndex: 3, byEvent: true }, {}), { granularity: "0.5" });
 });

@@ -130,11 +130,13 @@ test("a finer stop that yields fewer groups is given up, and the slider ends bef
   assert.equal(collection.finestLevelIndex, collection.levelIndex);
 });
 
-test("archives number folders by group id, and date photos by capture time or else by their files", async () => {
+test("archives have the server's paths, and date photos by capture time or else by their files", async () => {
   const { collection } = await open();
   collection.images.learn([{ id: 4, name: "dog.jpg", taken_at: "2024-05-06T10:20:30",
     modified_at: "2025-06-01T00:00:00Z" }]);
-  globalThis.fetch = async () => new Response("bytes");
+  const files = [[4, "dog.jpg", "04 dogs"], [6, "tree.jpg", "unclustered"]].map(([image, name, folder]) =>
+    ({ image, name, target: `${folder}/${name}`, url: "/original", size: 5, mtime: Date.UTC(2019, 5) / 1000 }));
+  globalThis.fetch = async (path) => new Response(path === "/original" ? "bytes" : JSON.stringify({ files }));
   const years = {};
   for await (const part of exportZipParts(collection, collection.images)) {
     const view = part instanceof Uint8Array && new DataView(part.buffer, part.byteOffset);

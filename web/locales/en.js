@@ -204,6 +204,7 @@ export default {
   export: {
     fileName: "Groups {day}",
     gallery: {
+      videos: "Videos",
       title: "{images} in {groups}",
       images: { one: "{count} image", other: "{count} images" },
       groups: { one: "{count} group", other: "{count} groups" },

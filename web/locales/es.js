@@ -207,6 +207,7 @@ export default {
   export: {
     fileName: "Grupos {day}",
     gallery: {
+      videos: "Vídeos",
       title: "{images} en {groups}",
       images: { one: "{count} imagen", other: "{count} imágenes" },
       groups: { one: "{count} grupo", other: "{count} grupos" },

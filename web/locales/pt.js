@@ -208,6 +208,7 @@ export default {
   export: {
     fileName: "Grupos {day}",
     gallery: {
+      videos: "Vídeos",
       title: "{images} em {groups}",
       images: { one: "{count} imagem", other: "{count} imagens" },
       groups: { one: "{count} grupo", other: "{count} grupos" },

@@ -8,183 +8,19 @@
 #include "application/collections/collection_run.h"
 #include "application/collections/derived/copy_check.h"
 #include "application/collections/derived/derived_result.h"
-#include "application/collections/derived/duplicate_sets.h"
-#include "application/collections/derived/folder_labels.h"
-#include "application/collections/grouping_import.h"
+#include "application/collections/derived/stored_scores.h"
 #include "application/collections/grouping_settings.h"
 #include "application/collections/previews.h"
+#include "application/collections/shown_images.h"
 #include "application/runs/copy_confirmation.h"
 #include "base/memory.h"
+#include "base/path_bytes.h"
 #include "base/text.h"
+#include "domain/clustering/index_sort.h"
+#include "domain/image/image_id.h"
+#include "domain/image/name_date.h"
 #include "domain/reason.h"
 #include "domain/themes/contents.h"
-
-/* Which images are shown, and the group of each as a number from 0 on. */
-struct shown {
-    int64_t *numbers; /* owned */
-    int32_t *labels;  /* owned */
-    int32_t *sets;    /* owned: of near-duplicates; NULL: they are not wanted */
-    size_t n;
-};
-
-static enum ica_status find_shown(struct shown *shown, const struct ica_snapshot *snapshot,
-                                  const struct ica_result_wish *wish, struct ica_error *err)
-{
-    const struct ica_decided_groups *groups = &snapshot->groups[wish->grouping];
-    int32_t *label_of = ica_array_new(snapshot->images->n, sizeof *label_of);
-    shown->numbers = ica_array_new(snapshot->images->n, sizeof *shown->numbers);
-    shown->labels = ica_array_new(snapshot->images->n, sizeof *shown->labels);
-    if (!label_of || !shown->numbers || !shown->labels) {
-        free(label_of);
-        return ica_error_nomem(err, "the groups");
-    }
-    for (size_t i = 0; i < snapshot->images->n; i++) {
-        label_of[i] = ICA_NOISE;
-    }
-    for (size_t g = 0; g < groups->n_groups; g++) {
-        for (size_t m = 0; m < groups->items[g].n_members; m++) {
-            label_of[groups->items[g].members[m]] = (int32_t)g;
-        }
-    }
-    for (size_t i = 0; i < snapshot->images->n; i++) {
-        bool is_hidden = label_of[i] != ICA_NOISE && groups->items[label_of[i]].is_hidden;
-        bool is_aside = snapshot->marks[i].is_aside && !wish->with_aside;
-        if (snapshot->images->items[i].is_embedded && !is_hidden && !is_aside) {
-            if (shown->sets) {
-                shown->sets[shown->n] = shown->sets[i];
-            }
-            shown->numbers[shown->n] = snapshot->images->numbers[i];
-            shown->labels[shown->n++] = label_of[i];
-        }
-    }
-    free(label_of);
-    return ICA_OK;
-}
-
-static int32_t find_named_group(const struct ica_decided_groups *groups, const char *name,
-                                size_t length)
-{
-    for (size_t g = 0; g < groups->n_groups; g++) {
-        const char *text = groups->items[g].text;
-        if (text && strlen(text) == length && strncmp(text, name, length) == 0) {
-            return (int32_t)g;
-        }
-    }
-    return ICA_NOISE;
-}
-
-/* A grouping that was imported from the folders follows later label decisions. An image whose new
- * class has no group there is exported without one, rather than with its wrong label. */
-static enum ica_status relabel_shown(struct shown *shown, struct ica_collections *collections,
-                                     const struct ica_snapshot *snapshot,
-                                     const struct ica_result_wish *wish, struct ica_error *err)
-{
-    const struct ica_grouping *grouping = &snapshot->groupings->items[wish->grouping];
-    const struct ica_decided_groups *groups = &snapshot->groups[wish->grouping];
-    if (strcmp(grouping->reason, ICA_IMPORTED_REASON) != 0) {
-        return ICA_OK;
-    }
-    struct ica_dataset dataset;
-    enum ica_status status =
-        ica_corrected_labels_find(&dataset, collections, snapshot, wish->monitor, err);
-    for (size_t i = 0; i < shown->n && !status; i++) {
-        const struct ica_sample *sample =
-            &dataset.samples[ica_snapshot_find_image(snapshot, shown->numbers[i])];
-        const char *path = sample->image->path;
-        size_t length = sample->label_offset + strlen(sample->original_label);
-        if (!sample->verdict || find_named_group(groups, path, length) == ICA_NOISE) {
-            continue;
-        }
-        char *folder = ica_sample_folder(sample);
-        if (folder) {
-            shown->labels[i] = find_named_group(groups, folder, strlen(folder));
-        } else {
-            status = ica_error_nomem(err, "a folder");
-        }
-        free(folder);
-    }
-    ica_dataset_clear(&dataset);
-    return status;
-}
-
-static void shown_clear(struct shown *shown)
-{
-    free(shown->numbers);
-    free(shown->labels);
-    free(shown->sets);
-}
-
-static void move_shown(struct shown *shown, size_t to, size_t from)
-{
-    shown->numbers[to] = shown->numbers[from];
-    shown->labels[to] = shown->labels[from];
-    if (shown->sets) {
-        shown->sets[to] = shown->sets[from];
-    }
-}
-
-/* Bytes of the path up to the first dot of its file name. */
-static size_t stem_length(const char *path)
-{
-    const char *slash = strrchr(path, '/');
-    const char *name = slash ? slash + 1 : path;
-    return (size_t)(name - path) + strcspn(name, ".");
-}
-
-static int compare_stems(const void *a, const void *b)
-{
-    const char *left = *(const char *const *)a;
-    const char *right = *(const char *const *)b;
-    size_t n_left = stem_length(left);
-    size_t n_right = stem_length(right);
-    int order = strncmp(left, right, ica_size_min(n_left, n_right));
-    return order ? order : (n_left > n_right) - (n_left < n_right);
-}
-
-static const char *path_of(const struct ica_snapshot *snapshot, int64_t number)
-{
-    return snapshot->images->items[ica_snapshot_find_image(snapshot, number)].path;
-}
-
-/* Keep the near-duplicates, and the images of the same stem: a raw file that is left out would be
- * taken for a related file of its JPEG. */
-static enum ica_status keep_duplicates(struct shown *shown, const struct ica_snapshot *snapshot,
-                                       struct ica_error *err)
-{
-    const char **stems = ica_array_new(shown->n, sizeof *stems);
-    size_t n_stems = 0;
-    size_t n = 0;
-    if (!stems) {
-        return ica_error_nomem(err, "near-duplicates");
-    }
-    for (size_t i = 0; i < shown->n; i++) {
-        if (shown->sets[i] != ICA_NOISE) {
-            stems[n_stems++] = path_of(snapshot, shown->numbers[i]);
-        }
-    }
-    qsort(stems, n_stems, sizeof *stems, compare_stems);
-    for (size_t i = 0; i < shown->n; i++) {
-        const char *path = path_of(snapshot, shown->numbers[i]);
-        if (bsearch(&path, stems, n_stems, sizeof *stems, compare_stems)) {
-            move_shown(shown, n++, i);
-        }
-    }
-    shown->n = n;
-    free(stems);
-    return ICA_OK;
-}
-
-/* Leave out what the run does not have: the model has not seen it yet. */
-static void match_run(struct shown *shown, const struct ica_collection_run *run)
-{
-    size_t n = 0;
-    for (size_t i = 0; i < shown->n && n < run->n; i++) {
-        if (shown->numbers[i] == run->images[n]->number) {
-            move_shown(shown, n++, i);
-        }
-    }
-    shown->n = n;
-}
 
 /* ---- Names, previews and duplicates as users decided ----------------------------------------- */
 
@@ -194,7 +30,7 @@ static void put_text(char *out, size_t size, const char *text)
 }
 
 static void set_themes(struct ica_result *result, const struct ica_decided_groups *groups,
-                       const struct shown *shown)
+                       const struct ica_shown_images *shown)
 {
     bool has_themes = groups->n_groups > 0 && groups->items[0].theme;
     for (size_t c = 0; c < result->clustering.n_clusters; c++) {
@@ -206,10 +42,15 @@ static void set_themes(struct ica_result *result, const struct ica_decided_group
     }
 }
 
-static void name_clusters(struct ica_collection_result *out, const struct ica_snapshot *snapshot,
-                          size_t grouping, const struct shown *shown)
+static enum ica_status name_clusters(struct ica_collection_result *out,
+                                     const struct ica_snapshot *snapshot, size_t grouping,
+                                     const struct ica_shown_images *shown, struct ica_error *err)
 {
     const struct ica_clustering *clustering = &out->result.clustering;
+    out->result.group_ids = ica_array_new(clustering->n_clusters, sizeof *out->result.group_ids);
+    if (!out->result.group_ids) {
+        return ica_error_nomem(err, "the groups");
+    }
     for (size_t c = 0; c < clustering->n_clusters; c++) {
         int32_t label = shown->labels[clustering->clusters[c].members[0]];
         out->result.group_ids[c] = ICA_NO_CLUSTER;
@@ -227,6 +68,8 @@ static void name_clusters(struct ica_collection_result *out, const struct ica_sn
             description->score = group->score;
         }
     }
+    set_themes(&out->result, &snapshot->groups[grouping], shown);
+    return ICA_OK;
 }
 
 static enum ica_status add_previews(struct ica_collection_result *out,
@@ -382,22 +225,26 @@ static enum ica_status choose_copies(struct ica_collection_result *out,
 }
 
 /* A file is decoded for this only once. */
-static enum ica_status confirm_copies(struct ica_result *result,
+static enum ica_status confirm_copies(struct ica_collection_result *out,
                                       struct ica_collections *collections,
-                                      struct ica_collection_run *run,
+                                      const struct ica_collection *collection,
                                       const struct ica_monitor *monitor, struct ica_error *err)
 {
     const struct ica_derived_result stored =
-        ica_derived_result_of(collections, run->snapshot->collection.id, "confirmed-copies");
+        ica_derived_result_of(collections, collection->id, "confirmed-copies");
     void *items = NULL;
     size_t n = 0;
     enum ica_status status =
         ica_derived_result_load(&stored, sizeof(struct ica_confirmed_copy), &items, &n, err);
     struct ica_confirmed_copies known = {items, n};
+    struct ica_original_files files = {0};
+    status = status ? status : ica_original_files_open(&files, collections, collection, err);
+    files.images = out->images;
     if (!status) {
-        status = ica_copies_confirm(result, ica_collections_config(collections)->engine,
-                                    &run->files.base, &known, monitor, err);
+        status = ica_copies_confirm(&out->result, ica_collections_config(collections)->engine,
+                                    &files.base, &known, monitor, err);
     }
+    ica_original_files_close(&files);
     if (known.n > n) {
         ica_derived_result_save(&stored, sizeof *known.items, known.items, known.n);
     }
@@ -424,7 +271,7 @@ static bool is_as_found(const struct ica_snapshot *snapshot, size_t grouping)
 
 /* The groups have stored names, so the quick describer stands in for one that looks at pictures. */
 static enum ica_status finish_groups(struct ica_result *result, const struct ica_engine *engine,
-                                     struct ica_run *run, const struct shown *shown,
+                                     struct ica_run *run, const struct ica_shown_images *shown,
                                      size_t n_groups, struct ica_grouping_options options,
                                      struct ica_error *err)
 {
@@ -446,47 +293,117 @@ static enum ica_status finish_groups(struct ica_result *result, const struct ica
     return status;
 }
 
-static enum ica_status make(struct ica_collection_result *out, struct ica_collections *collections,
-                            const struct ica_snapshot *snapshot, const struct ica_result_wish *wish,
-                            struct ica_collection_run *run, const struct shown *shown,
-                            struct ica_error *err)
+/* Give the result its images as a run would, but without reading their embeddings. */
+static enum ica_status add_images(struct ica_collection_result *out,
+                                  const struct ica_snapshot *snapshot,
+                                  const struct ica_shown_images *shown, struct ica_error *err)
 {
-    const struct ica_collections_config *config = ica_collections_config(collections);
-    const char *settings = snapshot->groupings->items[wish->grouping].settings;
-    struct ica_grouping_options options;
-    enum ica_status status = ica_grouping_settings_read(settings, &config->grouping, &options, err);
-    if (!status && run->n == 0) {
-        return ica_error_set(err, ICA_ENOTFOUND,
-                             "The collection has no embedded images that are not hidden.");
+    struct ica_image_ids ids = {0};
+    out->images = ica_array_new(shown->n, sizeof *out->images);
+    out->result.images = ica_array_new(shown->n, sizeof *out->result.images);
+    if (!out->images || !out->result.images) {
+        return ica_error_nomem(err, "the result");
     }
-    if (!status && !wish->finds_duplicates) {
-        options.clustering.duplicate_threshold = 0;
+    enum ica_status status = ICA_OK;
+    for (size_t row = 0; row < shown->n && !status; row++) {
+        const struct ica_collection_image *stored = out->images[row] =
+            &snapshot->images->items[ica_snapshot_find_image(snapshot, shown->numbers[row])];
+        struct ica_result_image *image = &out->result.images[out->result.n_images++];
+        size_t length = strlen(stored->path);
+        *image =
+            (struct ica_result_image){.id = ica_image_ids_add(&ids, stored->path, length),
+                                      .source = row,
+                                      .info = stored->info,
+                                      .notes = stored->notes ? ica_text_copy(stored->notes) : NULL,
+                                      .file_bytes = stored->size_bytes,
+                                      .sharpness = stored->sharpness,
+                                      .quality = stored->quality};
+        memcpy(image->sha256, stored->sha256, sizeof image->sha256);
+        ica_buffer_init(&image->thumbnail, SIZE_MAX);
+        ica_photo_take_name_date(&image->info, stored->path);
+        status = image->id && (image->notes || !stored->notes)
+                     ? ica_path_bytes(image->id, stored->path, length, &image->path_bytes, err)
+                     : ica_error_nomem(err, "the result");
     }
+    ica_image_ids_clear(&ids);
+    return status;
+}
+
+static enum ica_status compute_scores(struct ica_collection_result *out,
+                                      struct ica_collections *collections,
+                                      const struct ica_snapshot *snapshot,
+                                      const struct ica_result_wish *wish,
+                                      struct ica_shown_images *shown,
+                                      struct ica_grouping_options options, struct ica_error *err)
+{
+    struct ica_collection_run run;
     size_t n_groups = snapshot->groups[wish->grouping].n_groups;
-    if (!status && wish->only_duplicates) {
+    if (wish->only_duplicates) {
         options.describer = ICA_NO_DESCRIBER;
         options.clustering.hierarchy = false;
         /* One group for all: rating each copy against each group would take quadratic time. */
         memset(shown->labels, 0, shown->n * sizeof *shown->labels);
         n_groups = 1;
     }
+    enum ica_status status = ica_collection_run_open(&run, collections, snapshot, shown->numbers,
+                                                     shown->n, wish->monitor, err);
+    if (!status && run.n == 0) {
+        status = ica_error_set(err, ICA_ENOTFOUND,
+                               "The collection has no embedded images that are not hidden.");
+    }
     if (!status) {
-        status =
-            finish_groups(&out->result, config->engine, run->run, shown, n_groups, options, err);
+        ica_shown_images_match(shown, &run);
+        status = finish_groups(&out->result, ica_collections_config(collections)->engine, run.run,
+                               shown, n_groups, options, err);
+    }
+    out->images = run.images;
+    run.images = NULL;
+    ica_collection_run_close(&run);
+    return status;
+}
+
+/* Rating every image against every group is slow, so it is done once for the same groups. */
+static enum ica_status
+find_scores(struct ica_collection_result *out, struct ica_collections *collections,
+            const struct ica_snapshot *snapshot, const struct ica_result_wish *wish,
+            struct ica_shown_images *shown, const struct ica_grouping_options *options,
+            struct ica_error *err)
+{
+    const struct ica_derived_result stored =
+        ica_stored_scores_of(collections, snapshot, wish->grouping, shown);
+    const struct ica_model *model = &ica_collections_config(collections)->engine->embedder->model;
+    size_t n_wanted = shown->n;
+    enum ica_status status = add_images(out, snapshot, shown, err);
+    if (status || ica_stored_scores_load(&stored, model, options, &out->result)) {
+        return status;
+    }
+    ica_collection_result_clear(out);
+    status = compute_scores(out, collections, snapshot, wish, shown, *options, err);
+    if (!status && shown->n == n_wanted) {
+        ica_stored_scores_save(&stored, &out->result);
+    }
+    return status;
+}
+
+static enum ica_status make(struct ica_collection_result *out, struct ica_collections *collections,
+                            const struct ica_snapshot *snapshot, const struct ica_result_wish *wish,
+                            struct ica_shown_images *shown, struct ica_error *err)
+{
+    const struct ica_collections_config *config = ica_collections_config(collections);
+    const char *settings = snapshot->groupings->items[wish->grouping].settings;
+    struct ica_grouping_options options;
+    enum ica_status status = ica_grouping_settings_read(settings, &config->grouping, &options, err);
+    if (!wish->finds_duplicates) {
+        options.clustering.duplicate_threshold = 0;
+    }
+    if (!status && wish->only_duplicates) {
+        status = compute_scores(out, collections, snapshot, wish, shown, options, err);
+    } else if (!status) {
+        status = find_scores(out, collections, snapshot, wish, shown, &options, err);
+        status = status ? status : name_clusters(out, snapshot, wish->grouping, shown, err);
     }
     if (status) {
         return status;
-    }
-    out->images = run->images;
-    run->images = NULL;
-    out->result.group_ids =
-        ica_array_new(out->result.clustering.n_clusters, sizeof *out->result.group_ids);
-    if (!out->result.group_ids) {
-        return ica_error_nomem(err, "the groups");
-    }
-    if (!wish->only_duplicates) {
-        name_clusters(out, snapshot, wish->grouping, shown);
-        set_themes(&out->result, &snapshot->groups[wish->grouping], shown);
     }
     if (is_as_found(snapshot, wish->grouping)) {
         (void)snprintf(out->result.reason, sizeof out->result.reason, "%s",
@@ -498,7 +415,7 @@ static enum ica_status make(struct ica_collection_result *out, struct ica_collec
     if (wish->trusts_stamps) {
         ica_copies_trust_stamps(config, &snapshot->collection, out->images, &out->result);
     }
-    status = confirm_copies(&out->result, collections, run, wish->monitor, err);
+    status = confirm_copies(out, collections, &snapshot->collection, wish->monitor, err);
     status = status
                  ? status
                  : ica_copies_check(config, &snapshot->collection, out->images, &out->result, err);
@@ -512,29 +429,79 @@ enum ica_status ica_collection_result_make(struct ica_collection_result *out,
                                            const struct ica_result_wish *wish,
                                            struct ica_error *err)
 {
-    struct ica_collection_run run = {0};
-    struct shown shown = {0};
-    enum ica_status status = wish->finds_duplicates
-                                 ? ica_duplicate_sets_find(collections, snapshot, wish->grouping,
-                                                           wish->monitor, &shown.sets, err)
-                                 : ICA_OK;
-    status = status ? status : find_shown(&shown, snapshot, wish, err);
-    status = status ? status : relabel_shown(&shown, collections, snapshot, wish, err);
-    bool is_narrowed = wish->only_duplicates && shown.sets && shown.n > 0;
-    if (!status && is_narrowed) {
-        status = keep_duplicates(&shown, snapshot, err);
+    struct ica_shown_images shown = {0};
+    enum ica_status status = ica_shown_images_find(&shown, collections, snapshot, wish, err);
+    if (!status && (!shown.is_narrowed || shown.n > 0)) {
+        status = make(out, collections, snapshot, wish, &shown, err);
     }
-    bool has_work = !is_narrowed || shown.n > 0;
-    if (!status && has_work) {
-        status = ica_collection_run_open(&run, collections, snapshot, shown.numbers, shown.n,
-                                         wish->monitor, err);
+    ica_shown_images_clear(&shown);
+    return status;
+}
+
+/* ICA_NOISE is negative, so as an unsigned number it comes last. */
+static int compare_labels(const void *context, size_t a, size_t b)
+{
+    const uint32_t *labels = context;
+    return (labels[a] > labels[b]) - (labels[a] < labels[b]);
+}
+
+/* Make a cluster of each group and one of the ungrouped images. Members are in the order of their
+ * numbers, so of two files with one name the older image keeps it. */
+static enum ica_status add_clusters(struct ica_result *result, const struct ica_shown_images *shown,
+                                    size_t n_groups, struct ica_error *err)
+{
+    struct ica_clustering *out = &result->clustering;
+    size_t *order = ica_array_new(shown->n, sizeof *order);
+    out->n = shown->n;
+    out->memberships = ica_array_new(shown->n, sizeof *out->memberships);
+    out->clusters = ica_array_new(n_groups + 1, sizeof *out->clusters);
+    result->descriptions = ica_array_new(n_groups + 1, sizeof *result->descriptions);
+    bool has_room = order && out->memberships && out->clusters && result->descriptions;
+    if (has_room) {
+        ica_index_fill(order, shown->n);
+        has_room = ica_index_sort(order, shown->n, compare_labels, shown->labels);
     }
-    if (!status && has_work) {
-        match_run(&shown, &run);
-        status = make(out, collections, snapshot, wish, &run, &shown, err);
+    for (size_t first = 0, end = 0; first < shown->n && has_room; first = end) {
+        int32_t label = shown->labels[order[first]];
+        for (; end < shown->n && shown->labels[order[end]] == label; end++) {
+            out->memberships[order[end]].cluster = (int32_t)out->n_clusters;
+        }
+        size_t *members = ica_array_new(end - first, sizeof *members);
+        has_room = members != NULL;
+        if (members) {
+            memcpy(members, order + first, (end - first) * sizeof *members);
+            out->clusters[out->n_clusters++] =
+                (struct ica_cluster){.members = members,
+                                     .n_members = end - first,
+                                     .medoid = members[0],
+                                     .unclustered = label == ICA_NOISE};
+        }
     }
-    ica_collection_run_close(&run);
-    shown_clear(&shown);
+    free(order);
+    return has_room ? ICA_OK : ica_error_nomem(err, "the groups");
+}
+
+enum ica_status ica_collection_result_outline(struct ica_collection_result *out,
+                                              struct ica_collections *collections,
+                                              const struct ica_snapshot *snapshot,
+                                              const struct ica_result_wish *wish,
+                                              struct ica_error *err)
+{
+    const char *settings = snapshot->groupings->items[wish->grouping].settings;
+    size_t n_groups = snapshot->groups[wish->grouping].n_groups;
+    struct ica_result *result = &out->result;
+    struct ica_grouping_options options;
+    struct ica_shown_images shown = {0};
+    enum ica_status status = ica_grouping_settings_read(
+        settings, &ica_collections_config(collections)->grouping, &options, err);
+    result->language = options.language;
+    put_text(result->clustering.strategy, sizeof result->clustering.strategy,
+             ica_strategy_name(options.clustering.strategy));
+    status = status ? status : ica_shown_images_find(&shown, collections, snapshot, wish, err);
+    status = status ? status : add_images(out, snapshot, &shown, err);
+    status = status ? status : add_clusters(result, &shown, n_groups, err);
+    status = status ? status : name_clusters(out, snapshot, wish->grouping, &shown, err);
+    ica_shown_images_clear(&shown);
     return status;
 }
 

@@ -25,6 +25,7 @@ struct ica_result_wish {
     bool finds_duplicates;
     bool only_duplicates; /* only images with a near-duplicate, as one group; may leave none */
     bool with_aside;      /* also those that are set aside, as spare copies */
+    bool with_hidden;     /* also hidden groups */
     bool trusts_stamps;   /* see ica_copies_trust_stamps() */
     bool previews;
     const struct ica_monitor *monitor;
@@ -34,6 +35,14 @@ enum ica_status ica_collection_result_make(struct ica_collection_result *out,
                                            const struct ica_snapshot *snapshot,
                                            const struct ica_result_wish *wish,
                                            struct ica_error *err) ICA_MUST_CHECK;
+
+/* The same with only the images, groups, names and themes, which needs no embeddings. It has no
+ * scores, tags, near-duplicates or previews, and may have no images. */
+enum ica_status ica_collection_result_outline(struct ica_collection_result *out,
+                                              struct ica_collections *collections,
+                                              const struct ica_snapshot *snapshot,
+                                              const struct ica_result_wish *wish,
+                                              struct ica_error *err) ICA_MUST_CHECK;
 
 /* Accepts an all-zero struct. */
 void ica_collection_result_clear(struct ica_collection_result *result);

@@ -7,6 +7,7 @@
 #include "base/text.h"
 
 #define EMBEDDINGS "embeddings"
+#define SLIDER     "slider" /* the page keeps the stops of its slider here */
 
 static const struct ica_option *find(const char *name)
 {
@@ -24,6 +25,9 @@ static enum ica_status set(const char *name, const char *value, struct ica_group
                            struct ica_error *err)
 {
     char expected[200];
+    if (strcmp(name, SLIDER) == 0) {
+        return ICA_OK;
+    }
     if (strcmp(name, EMBEDDINGS) == 0) {
         return *value && strlen(value) < ICA_MAX_MODEL_NAME
                    ? ICA_OK

@@ -5,10 +5,10 @@
 
 #include "cli/collections/collection_verbs.h"
 #include "cli/commands.h"
-#include "cli/copies/confined_path.h"
 #include "cli/interrupt.h"
 #include "cli/listing.h"
 #include "domain/file_names/portable_name.h"
+#include "exports/confined_path.h"
 
 typedef enum ica_status run_verb(const struct ica_collection_command *command,
                                  struct ica_error *err);

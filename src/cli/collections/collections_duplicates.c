@@ -7,10 +7,10 @@
 #include "base/memory.h"
 #include "cli/collections/copy_moves.h"
 #include "cli/console.h"
-#include "cli/copies/confined_path.h"
 #include "cli/listing.h"
 #include "cli/progress.h"
 #include "cli/table.h"
+#include "exports/confined_path.h"
 
 #define MAX_TEXT_BYTES ((size_t)64 << 20)
 

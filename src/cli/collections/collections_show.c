@@ -6,23 +6,21 @@
 
 #include "application/collections/collection_result.h"
 #include "application/collections/grouping_settings.h"
-#include "base/file_io.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "cli/cluster_output.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
-#include "cli/folders.h"
 #include "cli/interrupt.h"
 #include "cli/listing.h"
 #include "domain/best_copy.h"
 #include "domain/collection/theme_list.h"
+#include "exports/collection_files.h"
 
 #define MAX_TABLE_BYTES  ((size_t)64 << 20)
 #define MIN_NAME_COLUMNS 36
 #define MAX_NAME_COLUMNS 56 /* the title of an event with two towns and two months */
 #define LEFT_COLUMNS     22 /* what stands before the images' names, besides the group's */
-#define MAX_FOUND_FILES  ((size_t)10 * ICA_MAX_IMAGES)
 #define MAX_COMPLAINTS   10
 
 /* ---- The table of groups --------------------------------------------------------------------- */
@@ -380,97 +378,6 @@ enum ica_status ica_collections_themes_verb(const struct ica_collection_command 
 
 /* ---- All that `cluster` writes --------------------------------------------------------------- */
 
-/* Where the files of the result's images are, so that they can be copied. */
-struct sources {
-    size_t n;
-    char **paths;               /* owned; of uploads, their safe names */
-    struct ica_upload *uploads; /* owned; NULL for a folder */
-    struct ica_withheld_images withheld;
-    struct ica_found_list found; /* all files of the folder, if videos are wanted */
-};
-
-static enum ica_status find_sources(struct sources *out, struct ica_blob_store *blobs,
-                                    const struct ica_collection_result *made, const char *folder,
-                                    struct ica_error *err)
-{
-    size_t n = made->result.n_images;
-    out->paths = ica_array_new(n, sizeof *out->paths);
-    out->uploads = *folder ? NULL : ica_array_new(n, sizeof *out->uploads);
-    if (!out->paths || (!*folder && !out->uploads)) {
-        return ica_error_nomem(err, "the images' paths");
-    }
-    out->n = n;
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < n && !status; i++) {
-        status = *folder ? ICA_OK : ica_upload_init(&out->uploads[i], blobs, made->images[i], err);
-        if (!status) {
-            out->paths[i] = *folder ? ica_file_path(folder, made->images[i]->path)
-                                    : ica_text_copy(out->uploads[i].name);
-            status = out->paths[i] ? ICA_OK : ica_error_nomem(err, "the images' paths");
-        }
-    }
-    return status;
-}
-
-/* A collection does not keep track of videos, so they are looked for when events are copied. */
-static enum ica_status find_videos(struct sources *out, const struct ica_settings *settings,
-                                   const struct ica_result *result, const char *folder,
-                                   struct ica_error *err)
-{
-    const struct ica_walk_options options = {
-        .recursive = true,
-        .max_files = MAX_FOUND_FILES,
-        .excluded = &settings->excluded,
-        .target = ica_folders_wanted(settings, NULL).path,
-        .monitor = &ica_interrupt_monitor,
-    };
-    char *const paths[] = {(char *)folder};
-    return *folder && *options.target && ica_clustering_has_events(&result->clustering)
-               ? ica_walk(&options, paths, 1, &out->found, err)
-               : ICA_OK;
-}
-
-static enum ica_status find_withheld(struct ica_withheld_images *out,
-                                     const struct ica_snapshot *snapshot, size_t grouping,
-                                     struct ica_error *err)
-{
-    const struct ica_decided_groups *groups = &snapshot->groups[grouping];
-    out->paths = ica_array_new(snapshot->images->n, sizeof *out->paths);
-    out->hidden = ica_array_new(snapshot->images->n, sizeof *out->hidden);
-    bool has_room = out->paths && out->hidden;
-    for (size_t i = 0; i < snapshot->images->n && has_room; i++) {
-        const struct ica_collection_image *image = &snapshot->images->items[i];
-        const struct ica_decided_group *group = ica_decided_groups_find(groups, groups->groups[i]);
-        bool is_hidden = group && group->is_hidden;
-        if (is_hidden) {
-            out->hidden[out->n_hidden++] = ica_capture_of(&image->info);
-        }
-        if (is_hidden || snapshot->marks[i].is_aside) {
-            out->paths[out->n] = ica_file_path(snapshot->collection.folder, image->path);
-            has_room = out->paths[out->n++] != NULL;
-        }
-    }
-    return has_room ? ICA_OK : ica_error_nomem(err, "the images' paths");
-}
-
-static void sources_clear(struct sources *sources)
-{
-    ica_found_list_clear(&sources->found);
-    for (size_t i = 0; i < sources->withheld.n; i++) {
-        free(sources->withheld.paths[i]);
-    }
-    free(sources->withheld.paths);
-    free(sources->withheld.hidden);
-    for (size_t i = 0; i < sources->n; i++) {
-        free(sources->paths[i]);
-        if (sources->uploads) {
-            ica_upload_clear(&sources->uploads[i]);
-        }
-    }
-    free(sources->paths);
-    free(sources->uploads);
-}
-
 static enum ica_status write_result(const struct ica_collection_command *command,
                                     const struct ica_snapshot *snapshot, size_t grouping,
                                     struct ica_error *err)
@@ -478,17 +385,17 @@ static enum ica_status write_result(const struct ica_collection_command *command
     struct ica_output output = {0};
     struct ica_collection_result made = {0};
     struct ica_progress progress;
-    struct sources sources = {0};
+    struct ica_collection_files files = {0};
     const struct ica_settings *settings = command->settings;
     ica_progress_init(&progress, command->tools.clock, snapshot->images->n,
                       command->settings->quiet);
     const struct ica_result_wish wish = {
         .grouping = grouping,
         .finds_duplicates = true,
+        .trusts_stamps = true,
         .previews = ica_output_thumbnail_side(command->settings, snapshot->images->n) > 0,
         .monitor = &progress.monitor,
     };
-    struct ica_blob_store *blobs = ica_collections_config(command->tools.collections)->blobs;
     enum ica_status status = ica_collection_check_copies(command, snapshot, err);
     if (!status) {
         status = ica_output_prepare(&output, command->reports, settings, err);
@@ -498,24 +405,17 @@ static enum ica_status write_result(const struct ica_collection_command *command
         status =
             ica_collection_result_make(&made, command->tools.collections, snapshot, &wish, err);
     }
-    if (!status) {
-        status = find_sources(&sources, blobs, &made, snapshot->collection.folder, err);
+    if (!status && ica_output_has_files(settings)) {
+        const struct ica_result_wish visible = {.grouping = grouping,
+                                                .monitor = &ica_interrupt_monitor};
+        status =
+            ica_collection_files_find(&files, command->tools.collections, snapshot, &visible, err);
+        files.sources.by_theme = settings->theme_folders;
     }
     if (!status) {
-        status = find_videos(&sources, settings, &made.result, snapshot->collection.folder, err);
+        status = ica_output_write(&output, &made.result, &files.sources, &progress, err);
     }
-    if (!status && sources.found.n_items > 0) {
-        status = find_withheld(&sources.withheld, snapshot, grouping, err);
-    }
-    if (!status) {
-        output.uploads = sources.uploads;
-        output.found = &sources.found;
-        output.takeout = command->program->takeout;
-        output.withheld = sources.withheld;
-        status = ica_output_write(&output, &made.result, (const char *const *)sources.paths,
-                                  &progress, err);
-    }
-    sources_clear(&sources);
+    ica_collection_files_clear(&files);
     ica_progress_erase(&progress);
     ica_collection_result_clear(&made);
     return status;

@@ -10,9 +10,9 @@
 #include "base/scratch.h"
 #include "cli/collections/sidecar_sources.h"
 #include "cli/console.h"
-#include "cli/copies/confined_path.h"
 #include "cli/interrupt.h"
 #include "domain/places/photo_place.h"
+#include "exports/confined_path.h"
 
 #define TOP_KEYWORD "Groups"
 #define OUTDATED    ".outdated" /* behind the name of an earlier export that cannot be renewed */

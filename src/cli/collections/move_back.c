@@ -8,10 +8,10 @@
 
 #include "base/file_io.h"
 #include "cli/collections/copy_moves.h"
-#include "cli/copies/confined_path.h"
 #include "cli/copies/move_file.h"
 #include "cli/copies/move_journal.h"
 #include "cli/interrupt.h"
+#include "exports/confined_path.h"
 
 struct returning {
     const struct ica_collection *collection;

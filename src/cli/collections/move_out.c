@@ -7,12 +7,12 @@
 #include "base/memory.h"
 #include "cli/collections/copy_moves.h"
 #include "cli/console.h"
-#include "cli/copies/companions.h"
-#include "cli/copies/confined_path.h"
 #include "cli/copies/copy_inspection.h"
 #include "cli/copies/move_file.h"
 #include "cli/copies/move_journal.h"
 #include "cli/interrupt.h"
+#include "exports/companions.h"
+#include "exports/confined_path.h"
 
 #define MAX_FILES (1 + ICA_MAX_COMPANIONS)
 

@@ -4,7 +4,7 @@
 #define ICA_CLI_COLLECTIONS_SIDECAR_SOURCES_H
 
 #include "cli/collections/collection_verbs.h"
-#include "cli/copies/companions.h"
+#include "exports/companions.h"
 
 struct ica_sidecar_sources {
     struct ica_buffer sidecars[ICA_N_SIDECAR_NAMINGS]; /* empty where there is none */

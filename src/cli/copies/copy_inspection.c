@@ -12,8 +12,8 @@
 
 #include "base/file_io.h"
 #include "base/memory.h"
-#include "cli/copies/companions.h"
 #include "domain/image/photo_name.h"
+#include "exports/companions.h"
 
 static bool is_link(const char *path)
 {

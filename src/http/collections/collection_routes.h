@@ -44,6 +44,10 @@ enum MHD_Result ica_http_collection_search_reply(struct ica_http_request *reques
 enum MHD_Result ica_http_vector_search_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_outliers_reply(struct ica_http_request *request);
 
+/* file_routes.c */
+enum MHD_Result ica_http_files_reply(struct ica_http_request *request);
+enum MHD_Result ica_http_related_file_reply(struct ica_http_request *request);
+
 /* dataset_routes.c */
 enum MHD_Result ica_http_dataset_reply(struct ica_http_request *request);
 

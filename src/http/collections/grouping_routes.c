@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The groupings of a collection. */
 #include <stdio.h>
+#include <string.h>
 
 #include "application/collections/grouping_import.h"
+#include "application/collections/update/grouping_adoption.h"
 #include "application/jobs/jobs.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
@@ -101,6 +103,79 @@ static enum MHD_Result create_with_groups(struct ica_http_request *request, cons
     return answer;
 }
 
+/* {"name": "boots", "theme": "Shoes", "score": 0.8, "images": [12, 15]} */
+static enum ica_status read_found_group(json_t *json, struct ica_scratch *memory,
+                                        struct ica_adopted_group *out, struct ica_error *err)
+{
+    json_t *images = NULL;
+    if (json_unpack(json, "{s:s, s?s, s?F, s:o !}", "name", &out->text, "theme", &out->theme,
+                    "score", &out->score, "images", &images) ||
+        json_array_size(images) == 0 || out->score < 0 || out->score > 1 ||
+        strlen(out->text) >= ICA_MAX_DESCRIPTION ||
+        (out->theme && strlen(out->theme) >= ICA_MAX_THEME)) {
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "A group must have a \"name\" of under %d bytes and some \"images\". It may have a "
+            "\"theme\" of under %d bytes and a \"score\" from 0 to 1.",
+            ICA_MAX_DESCRIPTION, ICA_MAX_THEME);
+    }
+    out->n_images = json_array_size(images);
+    int64_t *numbers = ica_scratch_array(memory, out->n_images, sizeof *numbers);
+    for (size_t i = 0; numbers && i < out->n_images; i++) {
+        numbers[i] = json_integer_value(json_array_get(images, i));
+    }
+    out->images = numbers;
+    return numbers ? ICA_OK : ica_error_nomem(err, "the groups");
+}
+
+static enum ica_status adopt(struct ica_collections *collections,
+                             const struct ica_snapshot *snapshot, int64_t grouping,
+                             const json_t *list, struct ica_adopted_groups groups,
+                             struct ica_error *err)
+{
+    struct ica_scratch memory = {0};
+    size_t index = ica_snapshot_find_grouping(snapshot, grouping);
+    groups.n = json_array_size(list);
+    if (index == SIZE_MAX) {
+        return ica_error_set(err, ICA_ENOTFOUND, "%s", no_grouping);
+    }
+    if (groups.n > snapshot->images->n) {
+        return ica_error_set(err, ICA_EINVALID, "There are more groups than images.");
+    }
+    groups.items = ica_scratch_array(&memory, groups.n, sizeof *groups.items);
+    enum ica_status status = groups.items ? ICA_OK : ica_error_nomem(err, "the groups");
+    for (size_t g = 0; groups.items && g < groups.n && !status; g++) {
+        status = read_found_group(json_array_get(list, g), &memory, &groups.items[g], err);
+    }
+    status = status ? status : ica_grouping_adopt(collections, snapshot, index, &groups, err);
+    ica_scratch_clear(&memory);
+    return status;
+}
+
+static enum MHD_Result replace_groups(struct ica_http_request *request, int64_t grouping)
+{
+    char settings[ICA_MAX_GROUPING_SETTINGS + 1] = "";
+    char reason[ICA_MAX_REASON] = "";
+    struct ica_error error = {0};
+    struct ica_http_members members = ica_http_members_of(request);
+    const json_t *list = ica_http_member_list(&members, "groups");
+    ica_http_members_need(&members, "settings");
+    (void)ica_http_member_settings(&members, settings);
+    (void)ica_http_member_text(&members, "reason", reason, sizeof reason);
+    struct ica_snapshot *snapshot =
+        ica_http_members_end(&members) ? ica_http_find_snapshot(request) : NULL;
+    if (!snapshot || !ica_http_may_change_collection(request, &snapshot->collection, true)) {
+        ica_snapshot_release(snapshot);
+        return ica_http_reply_problem(request);
+    }
+    const struct ica_adopted_groups groups = {.settings = settings, .reason = reason};
+    enum ica_status status =
+        adopt(request->service->config.collections, snapshot, grouping, list, groups, &error);
+    enum MHD_Result answer = reply(request, snapshot->collection.id, grouping, status, &error);
+    ica_snapshot_release(snapshot);
+    return answer;
+}
+
 /* ---- The routes ------------------------------------------------------------------------------ */
 
 enum MHD_Result ica_http_grouping_create_reply(struct ica_http_request *request)
@@ -120,8 +195,11 @@ enum MHD_Result ica_http_grouping_create_reply(struct ica_http_request *request)
 enum MHD_Result ica_http_grouping_change_reply(struct ica_http_request *request)
 {
     int64_t grouping = ica_http_part_number(request, "grouping");
-    return grouping > 0 ? put_grouping(request, grouping)
-                        : ica_http_reply_missing(request, no_grouping);
+    if (grouping <= 0) {
+        return ica_http_reply_missing(request, no_grouping);
+    }
+    return json_object_get(request->json, "groups") ? replace_groups(request, grouping)
+                                                    : put_grouping(request, grouping);
 }
 
 enum MHD_Result ica_http_grouping_remove_reply(struct ica_http_request *request)

@@ -198,9 +198,10 @@ export const group = (id, number, which, how) =>
   ask(withQuery(pathOf(id, "groups", number), which), how);
 
 /**
- * Group all images anew with other options; none is sent or looked at again.
+ * Group all images anew with other options; none is sent or looked at again. With `groups`, those are stored instead.
  * @type {(id: string, revision: Revision, grouping: number,
- *   change: {name?: string, settings?: Record<string, string>}) => Promise<{id: number, job: Job}>}
+ *   change: {name?: string, settings?: Record<string, string>, groups?: object[], reason?: string}) =>
+ *   Promise<{id: number, job: Job}>}
  */
 export const changeGrouping = (id, revision, grouping, change) =>
   ask(pathOf(id, "groupings", grouping), { method: "PATCH", revision, body: change });
@@ -296,9 +297,6 @@ export const previewUrl = (id, number) => pathOf(id, "images", number, "preview"
 /** Address of the file as it is. @type {(id: string, number: number) => string} */
 export const originalUrl = (id, number) => pathOf(id, "images", number, "original");
 
-/** Address of the XMP file that was sent with it. @type {(id: string, number: number) => string} */
-export const sidecarUrl = (id, number) => pathOf(id, "images", number, "sidecar");
-
 /** As many files as one request is to bring. @type {(files: NamedFile[], maxFiles: number) => NamedFile[][]} */
 function batches(files, maxFiles) {
   const list = [];
@@ -361,8 +359,7 @@ function upload(path, files, onSent, signal) {
  * @param {NamedFile[]} files
  * @param {OnProgress} [onProgress]
  * @param {How} [how]
- * @returns {Promise<{images: number[], errors: {name: string, reason: string}[], job: Job|null,
- *   requests: number}>}
+ * @returns {Promise<{images: number[], errors: {name: string, reason: string}[], job: Job|null}>}
  *   `images` are the new images' numbers in the order of the files, without those in `errors`
  */
 export async function sendImages(id, files, onProgress = () => {}, { signal } = {}) {
@@ -377,8 +374,7 @@ export async function sendImages(id, files, onProgress = () => {}, { signal } = 
     before += sizeOf(batch);
   }
   return { images: answers.flatMap((answer) => answer.images),
-    errors: answers.flatMap(({ errors }) => errors), job: answers.at(-1)?.job ?? null,
-    requests: answers.length };
+    errors: answers.flatMap(({ errors }) => errors), job: answers.at(-1)?.job ?? null };
 }
 
 // ---- Work in the background ----
@@ -394,14 +390,12 @@ export const isOver = ({ state }) => state !== "waiting" && state !== "running";
 
 /**
  * Wait for a job to end, however it does, and answer with how it ended.
- * It is not waited for any longer once `isEnough` says so.
- * @type {(first: Job, how?: How & {onProgress?: (job: Job) => void,
- *   isEnough?: (job: Job) => Promise<boolean>}) => Promise<Job>}
+ * @type {(first: Job, how?: How & {onProgress?: (job: Job) => void}) => Promise<Job>}
  */
-export async function jobEnd(first, { onProgress = () => {}, isEnough, signal } = {}) {
+export async function jobEnd(first, { onProgress = () => {}, signal } = {}) {
   let now = first;
   onProgress(now);
-  while (!isOver(now) && !await isEnough?.(now)) {
+  while (!isOver(now)) {
     await new Promise((resolve) => {
       setTimeout(resolve, JOB_MS);
     });
@@ -495,6 +489,14 @@ export const datasetUrl = (id, which) => withQuery(pathOf(id, "dataset"), which)
 
 /** @type {(id: string, which: DatasetQuery, how?: How) => Promise<Sample[]>} */
 export const samples = async (id, which, how) => (await ask(datasetUrl(id, which), how)).images;
+
+/**
+ * @typedef {{kind: "image"|"video"|"related", name: string, target: string, url: string, image: number|null,
+ *   group: number|null, size: number, mtime: number}} ExportFile
+ */
+
+/** The files of an export. @type {(id: string, which: {grouping: number, all: boolean}, how?: How) => Promise<ExportFile[]>} */
+export const exportFiles = async (id, which, how) => (await ask(withQuery(pathOf(id, "files"), which), how)).files;
 
 /** Two groupings side by side. @type {(id: string, which: {before: number, after: number}, how?: How) => Promise<any>} */
 export const comparison = (id, which, how) => ask(withQuery(pathOf(id, "comparison"), which), how);

@@ -121,7 +121,7 @@ export class Collection extends EventTarget {
     return this.#cutter.chosenIndex;
   }
 
-  /** The number of a group in folder names and galleries. */
+  /** The number of a group in galleries. */
   numberOf(index) {
     return index;
   }
@@ -156,8 +156,12 @@ export class Collection extends EventTarget {
 
   /** @returns {string|null} the theme that most images of a group have, at any level and after any edit */
   themeOf({ ids }) {
+    return this.#themeAfter(this.themeEdits, ids);
+  }
+
+  #themeAfter(edits, ids) {
     const { document: { clusters }, home, rows } = this.#answer;
-    return themeOfMost(ids, (id) => clusters[home[rows.get(id)]].theme ?? null, this.themeEdits);
+    return themeOfMost(ids, (id) => clusters[home[rows.get(id)]].theme ?? null, edits);
   }
 
   get themeEdits() {
@@ -196,6 +200,12 @@ export class Collection extends EventTarget {
   /** @returns {import("./edits.js").State} what the server gave */
   get suggested() {
     return this.#texts.shown(this.#first);
+  }
+
+  /** @returns {(import("./group.js").Group & {theme: string|null})[]} the groups of this level before any edit */
+  get uneditedGroups() {
+    return this.#texts.shown(cutState(this.#cutter, this.levelIndex)).groups
+      .map((group) => ({ ...group, theme: this.#themeAfter([], group.ids) }));
   }
 
   /** @returns {import("./group.js").Group|null} */

@@ -1,10 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-// From a one-off result to a kept collection: the server groups the images anew, and where its groups
-// are not those that the reader saw, decisions make them so.
+// From a one-off result to a kept collection: the server stores the groups as they were found, and the
+// reader's own edits become decisions.
 
 import * as api from "../api/collections.js";
 import { ApiError } from "../api/client.js";
 import { sidecarOf } from "../images/companions.js";
+import { reasonOf } from "../reason.js";
+import { sliderSettings } from "./slider-stops.js";
+
+/** The groups that the server finds during the upload are replaced, so SigLIP and captioners are spared. */
+const INTERIM_SETTINGS = { effort: "quick", describer: "concepts" };
+const ATTEMPTS = 3;
 
 /**
  * @typedef {{ids: string[], renamed: boolean, edited?: boolean, title: string, description?: string}} Shown
@@ -58,8 +64,8 @@ export function planDecisions({ clusters, unclustered, byCategory }, numbers, ke
   const steps = clusters.map(({ renamed, edited, title, description }, index) => {
     const partner = byCategory ? kept.find(({ name }) => name === description || name === title) : partners.get(index);
     const there = new Set(partner?.members);
-    const needsName = (edited || byCategory) && title // such as "Cats and dogs" after a merge
-      && title.toLowerCase() !== partner?.name?.toLowerCase();
+    // The server would describe an edited group anew, but never a category.
+    const needsName = title && (byCategory ? title.toLowerCase() !== partner?.name?.toLowerCase() : edited);
     return { group: partner?.id ?? null, images: shown[index].filter((image) => !there.has(image)),
       name: renamed || needsName ? title : null };
   }).filter(({ group, images, name }) => images.length > 0 || (group !== null && name !== null));
@@ -69,7 +75,7 @@ export function planDecisions({ clusters, unclustered, byCategory }, numbers, ke
 
 /**
  * The decisions that repeat the reader's edits of themes. Renaming comes first, as it also holds for groups
- * that are found later; then the groups that are not yet in the theme that the reader chose are moved.
+ * that are found later; then the groups that are not yet in the theme that the reader saw are moved.
  * @param {Result} shown
  * @param {Map<string, number>} numbers of the images on the server
  * @param {Kept[]} kept the groups after `planDecisions`
@@ -84,11 +90,10 @@ export function planThemes(shown, numbers, kept) {
       groups = groups.map((group) => (group.theme === theme ? { ...group, theme: text } : group));
     }
   }
-  const chosen = new Set(shown.themeEdits.map(({ text }) => text));
   const images = shown.clusters.map(({ ids }) => ids.flatMap((id) => numbers.get(id) ?? []));
   for (const [index, { id, theme }] of pairs(images, groups)) {
     const text = shown.themeOf(shown.clusters[index]) ?? "";
-    if (text !== theme && chosen.has(text)) {
+    if (text !== theme && text) {
       decisions.push({ kind: "theme", group: id, text });
     }
   }
@@ -96,15 +101,13 @@ export function planThemes(shown, numbers, kept) {
 }
 
 /**
- * The options that lead to the groups shown; a level of the slider is a number of groups.
- * @param {{levels: number[], levelIndex: number, chosenLevelIndex: number}} shown
- * @param {Record<string, string>} options as the form has them; `clusters` is there if the strategy
- *   takes a number of groups
+ * The options that lead to the groups shown.
+ * @param {Parameters<typeof sliderSettings>[0]} shown
+ * @param {Record<string, string>} options as the form has them
  * @returns {Record<string, string>}
  */
-export function settingsOf({ levels, levelIndex, chosenLevelIndex }, options) {
-  const isCut = levelIndex !== chosenLevelIndex && options.clusters !== undefined;
-  const all = { ...options, ...(isCut && { clusters: String(levels[levelIndex]) }) };
+export function settingsOf(shown, options) {
+  const all = { ...options, ...sliderSettings(shown) };
   return Object.fromEntries(Object.entries(all).filter(([, value]) => value !== ""));
 }
 
@@ -128,7 +131,7 @@ async function decideAll(id, shown, numbers) {
   if (alone.length) {
     await decide({ kind: "gather", images: alone, into: "none" });
   }
-  if (shown.themeEdits.length) {
+  if (shown.themeEdits.length || steps.length) {
     for (const decision of planThemes(shown, numbers, (await api.allGroups(id)).groups)) {
       await decide(decision);
     }
@@ -136,13 +139,30 @@ async function decideAll(id, shown, numbers) {
 }
 
 /**
- * The server sorts categories again after each move, so a group may come or go between two decisions.
- * @type {typeof decideAll}
+ * Replace the collection's groups with those that the result had before the reader's edits.
+ * @param {string} id
+ * @param {import("./collection.js").Collection} shown
+ * @param {Map<string, number>} numbers of the images on the server
+ * @param {Record<string, string>} settings
  */
-async function decideAllWithRetries(id, shown, numbers) {
-  for (let retries = shown.clusters.length; ; retries--) {
+async function storeGroups(id, shown, numbers, settings) {
+  const groups = shown.uneditedGroups.map(({ ids, cover, description, theme, score }) => ({
+    name: description, theme: theme ?? undefined, score: score ?? undefined,
+    images: [...new Set([cover, ...ids])].flatMap((image) => numbers.get(image) ?? []),
+  })).filter(({ images }) => images.length > 0);
+  const reason = shown.levelIndex === shown.chosenLevelIndex ? shown.reason : !shown.rearranged && reasonOf(shown).text;
+  const { groupings: [grouping], revision } = await api.collection(id);
+  await api.changeGrouping(id, revision, grouping.id, { settings, groups, reason: reason || undefined });
+}
+
+/**
+ * A job may change the collection between two requests: categories, for one, are sorted again after each move.
+ * @type {(attempts: number, act: () => Promise<void>) => Promise<void>}
+ */
+async function withRetries(attempts, act) {
+  for (let retries = attempts - 1; ; retries--) {
     try {
-      return await decideAll(id, shown, numbers);
+      return await act();
     } catch (error) {
       if (retries === 0 || !(error instanceof ApiError) || !["changed", "missing"].includes(error.code)) {
         throw error;
@@ -154,7 +174,7 @@ async function decideAllWithRetries(id, shown, numbers) {
 /**
  * Keep a result: its images are sent, and its groups and names become those of a collection. If that
  * fails or is cancelled, nothing is kept.
- * @param {Result} shown
+ * @param {import("./collection.js").Collection} shown
  * @param {{id: string, file: File, companions?: {file: File, path: string}[]}[]} images XMP files go along
  * @param {object} how
  * @param {string} how.name of the collection
@@ -165,7 +185,7 @@ async function decideAllWithRetries(id, shown, numbers) {
  * @returns {Promise<string>} the collection's id
  */
 export async function keep(shown, images, { name, settings, onProgress, signal }) {
-  const { id } = await api.createCollection({ name, settings });
+  const { id } = await api.createCollection({ name, settings: INTERIM_SETTINGS });
   try {
     const sent = await api.sendImages(id,
       images.map((image) => ({ file: image.file, name: image.id, sidecar: sidecarOf(image) })),
@@ -173,20 +193,13 @@ export async function keep(shown, images, { name, settings, onProgress, signal }
     const refused = new Set(sent.errors.map((error) => error.name));
     const numbers = new Map(images.filter((image) => !refused.has(image.id))
       .map((image, i) => [image.id, sent.images[i]]));
-    const onlyNamesAreLeft = async (/** @type {api.Job} */ { stage }) =>
-      stage === "describing" && !(await api.collection(id)).groupings[0].due;
-    const follow = (/** @type {api.Job} */ job) => api.jobEnd(job, { signal, isEnough: onlyNamesAreLeft,
+    const job = sent.job && await api.jobEnd(sent.job, { signal,
       onProgress: ({ stage, done, total }) => onProgress({ stage: stage ?? "embedding", done, total }) });
-    const job = sent.job && await follow(sent.job);
-    if (!job || (api.isOver(job) && job.state !== "done")) {
+    if (job?.state !== "done") {
       throw new ApiError("server", job?.message ?? "");
     }
-    if (sent.requests > 1) { // the first ones were grouped before the others came
-      const { groupings: [grouping], revision } = await api.collection(id);
-      await follow((await api.changeGrouping(id, revision, grouping.id,
-        { settings: { granularity: "0", ...settings } })).job);
-    }
-    await decideAllWithRetries(id, shown, numbers);
+    await withRetries(ATTEMPTS, () => storeGroups(id, shown, numbers, settings));
+    await withRetries(ATTEMPTS + shown.clusters.length, () => decideAll(id, shown, numbers));
     return id;
   } catch (error) {
     await api.forgetCollection(id).catch(() => {});

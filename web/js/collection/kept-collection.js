@@ -9,6 +9,7 @@ import { criterionOf, isByCategory, withCriterion } from "./criterion.js";
 import { KeptImages } from "./kept-images.js";
 import { readState } from "./kept-reading.js";
 import { actionOf, lastDone, nextToRedo, placesOf } from "./kept-state.js";
+import { stopsOf } from "./slider-stops.js";
 import { listThemes, OTHER_THEME, renameAction, withThemes } from "./themes.js";
 
 /**
@@ -22,10 +23,6 @@ const SETTLE_MS = 350; // after the slider's last move
 const CORRECTIONS = ["date", "place"];
 const REGROUPING = ["move", "merge", "undo", "redo", ...CORRECTIONS];
 const AFTER_GROUPING = ["describing", "mapping"]; // stages of a job in which its groups may be stored
-/** Stops of the slider: `granularity` of the grouping, from one group on; at 1 there would be none. */
-const GRANULARITIES = [-1, -0.8, -0.6, -0.45, -0.3, -0.15, 0, 0.15, 0.3, 0.45, 0.6, 0.8];
-/** The same for events: whole trips, days in the middle, and moments. */
-const EVENT_GRANULARITIES = [0, 0.125, 0.25, 0.375, 0.5];
 
 /**
  * "change": `kind` is that of the step, undo, redo, "level", "grown" after work on the server,
@@ -525,7 +522,7 @@ export class KeptCollection extends EventTarget {
   }
 
   get levels() {
-    return this.byCategory ? [0] : this.byEvent ? EVENT_GRANULARITIES : GRANULARITIES;
+    return stopsOf(this.grouping?.settings ?? {}, this.count);
   }
 
   get chosenLevelIndex() {
@@ -756,7 +753,12 @@ export class KeptCollection extends EventTarget {
     this.images.learn(await api.allImages(this.id, {}));
   }
 
-  /** The number of a group in folder names and galleries: its id, as on the command line. @param {number} index */
+  /** The files that `--copy-to` would make. @param {boolean} all also hidden and set-aside images @param {api.How} [how] */
+  exportFiles(all, how) {
+    return api.exportFiles(this.id, { grouping: this.grouping.id, all }, how);
+  }
+
+  /** The number of a group in galleries: its id, as on the command line. @param {number} index */
   numberOf(index) {
     return Number(this.clusters[index].key);
   }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The images of a kept collection, with what pages ask of a chosen one (images/image-store.js).
 
-import { originalUrl, previewUrl, sidecarUrl } from "../api/collections.js";
+import { originalUrl, previewUrl } from "../api/collections.js";
 
 /** A file on the server, which is fetched only by who wants its bytes. */
 export class RemoteFile {
@@ -32,7 +32,6 @@ export class KeptImage {
     this.id = id;
     this.thumbnail = previewUrl(collection, Number(id));
     this.original = originalUrl(collection, Number(id));
-    this.sidecar = sidecarUrl(collection, Number(id));
     /** @type {import("../api/collections.js").Image|null} */
     this.record = null;
   }
@@ -55,12 +54,6 @@ export class KeptImage {
 
   get file() {
     return new RemoteFile(this.original, this.record?.size ?? 0, this.#date);
-  }
-
-  /** What exports bring along. */
-  get companions() {
-    const path = this.record?.sidecar;
-    return path ? [{ file: new RemoteFile(this.sidecar, 0, this.#date), path }] : [];
   }
 
   /** The small picture's bytes, or null where there is none. @returns {Promise<Blob|null>} */

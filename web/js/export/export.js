@@ -1,12 +1,13 @@
 // What the reader can take away: folders of images, tables, data, a page to look at.
 
+import { RemoteFile } from "../collection/kept-images.js";
 import { t } from "../i18n.js";
 import { reasonOf } from "../reason.js";
 import { toCsv } from "./csv.js";
 import { canSaveAs, download, saveAs, writeParts } from "./download.js";
 import { eventFolderNames } from "./event-folders.js";
 import { fileName, FileNames, folderName, UNCLUSTERED } from "./folder-names.js";
-import { galleryParts } from "./gallery.js";
+import { baseName, galleryParts } from "./gallery.js";
 import { toJson } from "./json.js";
 import { zipParts } from "./zip.js";
 
@@ -20,12 +21,13 @@ export const BYTE_ORDER_MARK = "\uFEFF"; // without it, Excel shows accents as o
  * @typedef {object} ExportOptions
  * @property {(state: {done: number, total: number}) => void} [onProgress] bytes or images
  * @property {string[]} [only] the images of an archive, if not all
+ * @property {string[]} [groups] keys of the groups whose videos go along with `only`
  * @property {() => Promise<{image: number, target: string}[]>} [samples] an archive has these images at
  *   these paths instead of the groups
  * @property {string} [title] what the file is called
  * @property {AbortSignal} [signal]
- * @property {(id: string, error: Error) => void} [onUnreadable] an image whose file cannot be read
- *   any more; it is left out
+ * @property {(id: string, error: Error) => void} [onUnreadable] a file that cannot be read any more and
+ *   is left out: the id of a chosen image, or the name of a file on the server
  * @property {(path: string, name: string) => void} [onRenamed] a file that has another name in the
  *   archive
  */
@@ -55,7 +57,9 @@ export async function exportGallery(collection, images, { onProgress, signal } =
   const pieces = [];
   let text = "";
   let done = 0;
-  for await (const part of galleryParts(collection, images)) {
+  const files = collection.byEvent && await collection.exportFiles?.(false, { signal }) || [];
+  const videos = files.filter(({ kind }) => kind === "video").map(({ target }) => target);
+  for await (const part of galleryParts(collection, images, videos)) {
     signal?.throwIfAborted();
     text += part;
     done += part.text.startsWith("<figure>") ? 1 : 0;
@@ -73,72 +77,74 @@ function foldersOf(collection, count) {
   const { clusters, unclustered } = collection;
   const titles = clusters.map(({ renamed, title, description }) => (renamed ? title : description) ?? "");
   const photosOf = (ids) => ids.map((id) => collection.image(id) ?? {});
-  const numbers = clusters.map((_, index) => collection.numberOf(index));
-  const bound = numbers.reduce((most, number) => Math.max(most, number + 1), count);
   const names = collection.byEvent
     ? eventFolderNames(clusters.map(({ ids }, i) => ({ title: titles[i], photos: photosOf(ids) })), photosOf(unclustered))
-    : [...titles.map((title, index) => folderName(numbers[index], bound, title)), UNCLUSTERED];
+    : [...titles.map((title, index) => folderName(index, count, title)), UNCLUSTERED];
   return [...clusters, { ids: unclustered }].map(({ ids }, i) => ({ name: names[i], ids }));
-}
-
-/** The folders and the table with some images alone; those of hidden groups are in the last folder. */
-function narrowed(collection, folders, result, only) {
-  const left = new Set(only);
-  const names = new Set(only.map((id) => collection.image(id)?.id));
-  const some = folders.map(({ name, ids }) => ({ name, ids: ids.filter((id) => left.delete(id)) }));
-  some.at(-1).ids = some.at(-1).ids.concat([...left]);
-  return [some, { ...result, images: result.images.filter(({ id }) => names.has(id)), errors: [] }];
 }
 
 /** An image and what belongs to it. */
 const filesOf = ({ id, file, path, companions = [] }) => [{ file, path: path ?? id }, ...companions];
 
-/** The table, then the images that the page has and what belongs to them, folder by folder. */
-function* archiveFiles(table, folders, images, onRenamed) {
-  yield table;
+/**
+ * The files of a one-off result, folder by folder. The server does not have them, so the page names them by the
+ * program's rules; tests/browser/same-export.test.mjs compares the two.
+ */
+function* chosenFiles(folders, images, wanted) {
   for (const folder of folders) {
     const names = new FileNames();
-    for (const image of folder.ids.map((id) => images.get(id)).filter(Boolean)) {
+    for (const image of folder.ids.filter((id) => wanted?.has(id) ?? true).flatMap((id) => images.get(id) ?? [])) {
       const files = filesOf(image);
       const given = names.addAll(files.map(({ path }) => path));
-      for (const [i, { file, path }] of files.entries()) {
-        if (given[i]) {
-          if (!`/${path}`.endsWith(`/${given[i]}`)) {
-            onRenamed?.(path, given[i]);
-          }
-          const date = Number.isNaN(file.lastModified) ? table.date : new Date(file.lastModified);
-          yield { name: `${folder.name}/${given[i]}`, blob: file, date, id: image.id };
-        }
-      }
+      yield* files.flatMap(({ file, path }, i) => (given[i]
+        ? { name: `${folder.name}/${given[i]}`, path, blob: file, date: new Date(file.lastModified), id: image.id } : []));
     }
   }
 }
 
-/** The files of an archive of groups, and their size. */
-async function groupFiles(collection, images, { onRenamed, only }) {
-  const whole = collection.toDocument(); // as it is now: the reader may go on editing
-  const all = foldersOf(collection, whole.clusters.length);
-  const [folders, result] = only ? narrowed(collection, all, whole, only) : [all, whole];
-  const ids = folders.flatMap((folder) => folder.ids);
-  await pause();
-  const table = { name: CSV_NAME, blob: tableOf(result), date: new Date() };
-  const total = ids.map((id) => images.get(id)).filter(Boolean).flatMap(filesOf)
-    .reduce((sum, { file }) => sum + file.size, table.blob.size);
-  return { files: archiveFiles(table, folders, images, onRenamed), total };
+/** The files of a saved collection, as the server lists them. */
+async function savedFiles(collection, { only, groups = [], signal, onUnreadable }) {
+  const isPart = Boolean(only) || collection.showsHidden;
+  const ids = new Set(only ?? [...collection.clusters.flatMap((group) => group.ids), ...collection.unclustered]);
+  const files = (await collection.exportFiles(isPart, { signal })).filter(({ image, group }) =>
+    !isPart || (image === null ? !only || groups.includes(String(group)) : ids.has(String(image))));
+  files.forEach(({ image }) => ids.delete(String(image)));
+  ids.forEach((id) => onUnreadable?.(collection.images.get(id).path, new Error("The server does not list it.")));
+  return files.map(({ name, target, url, size, mtime, image }) => ({
+    name: target, path: name, id: name, blob: new RemoteFile(url, size),
+    date: new Date((image && collection.images.get(String(image)).record?.taken_at) || mtime * 1000),
+  }));
 }
 
-/** The files of an archive of class folders, and their size. */
+/** The files of an archive of groups: the table comes first. */
+async function groupFiles(collection, images, options) {
+  const { only, onRenamed } = options;
+  const whole = collection.toDocument(); // as it is now: the reader may go on editing
+  const names = new Set(only?.map((id) => collection.image(id)?.id));
+  const result = only ? { ...whole, images: whole.images.filter(({ id }) => names.has(id)), errors: [] } : whole;
+  const files = collection.exportFiles ? await savedFiles(collection, options)
+    : [...chosenFiles(foldersOf(collection, whole.clusters.length), images, only && new Set(only))];
+  for (const { path, name } of files) {
+    if (baseName(path) !== baseName(name)) {
+      onRenamed?.(path, baseName(name));
+    }
+  }
+  await pause();
+  return [{ name: CSV_NAME, blob: tableOf(result), date: new Date() }, ...files];
+}
+
+/** The files of an archive of class folders. */
 function sampleFiles(samples, images) {
   const date = new Date();
-  const files = samples.map(({ image, target }) =>
-    ({ id: String(image), name: target, blob: images.get(String(image)).file, date }));
-  return { files, total: files.reduce((sum, { blob }) => sum + blob.size, 0) };
+  return samples.map(({ image, target }) =>
+    ({ id: images.get(String(image)).path, name: target, blob: images.get(String(image)).file, date }));
 }
 
 /** @returns {AsyncGenerator<Uint8Array|Blob>} the archive in parts, files as they were chosen */
 export async function* exportZipParts(collection, images, options = {}) {
   const { onProgress, signal, onUnreadable, samples } = options;
-  const { files, total } = samples ? sampleFiles(await samples(), images) : await groupFiles(collection, images, options);
+  const files = samples ? sampleFiles(await samples(), images) : await groupFiles(collection, images, options);
+  const total = files.reduce((sum, { blob }) => sum + blob.size, 0);
   let done = 0;
   yield* zipParts(files, {
     signal,
@@ -193,11 +199,11 @@ function suggestedName(kind, title) {
  *   closed the dialog; leftOut are paths of images that could not be read any more, renamed such as
  *   "a:b.jpg → a_b.jpg"
  */
-export async function exportAs(kind, collection, images, { onProgress, signal, only, samples, title } = {}) {
+export async function exportAs(kind, collection, images, { title, ...which } = {}) {
   const name = suggestedName(kind, title);
   const leftOut = [];
   const renamed = [];
-  const options = { onProgress, signal, only, samples, onUnreadable: (id) => leftOut.push(images.get(id).path),
+  const options = { ...which, onUnreadable: (id) => leftOut.push(collection.exportFiles ? id : images.get(id).path),
     onRenamed: (path, given) => renamed.push(`${path} → ${given}`) };
   if (kind === "zip" && canSaveAs()) {
     const handle = await saveAs(name, { "application/zip": [".zip"] });

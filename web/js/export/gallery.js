@@ -22,7 +22,7 @@ async function dataUrl(blob) {
   return `data:image/jpeg;base64,${btoa(binary)}`;
 }
 
-const baseName = (path) => path.slice(path.lastIndexOf("/") + 1) || path;
+export const baseName = (path) => path.slice(path.lastIndexOf("/") + 1) || path;
 
 /** What a browser shows in place of a picture that it has not got. */
 function placeholder(path) {
@@ -112,6 +112,13 @@ async function* unclusteredSection(collection, ids, images) {
 `;
 }
 
+function videoSection(paths) {
+  return html`<section class="wide" id="videos"><div class="title"><h2>${t("export.gallery.videos")}</h2></div><ul>
+${paths.map((path) => html`<li><bdi>${path}</bdi></li>
+`)}</ul></section>
+`;
+}
+
 function errorSection(errors) {
   return html`<section class="wide"><div class="title"><h2>${
     plural("export.gallery.unreadable", errors.length)}</h2></div><ul>
@@ -162,9 +169,10 @@ function bottom({ answer: { model, strategy, describer } }) {
  * The page in parts, in order.
  * @param {import("../collection/collection.js").Collection} collection
  * @param {{get(id: string): object|undefined}} images
+ * @param {string[]} [videos] their paths in an archive
  * @returns {AsyncGenerator<Markup>}
  */
-export async function* galleryParts(collection, images) {
+export async function* galleryParts(collection, images, videos = []) {
   const { clusters, unclustered, errors } = collection;
   yield top(t("export.gallery.title", {
     images: plural("export.gallery.images", collection.size),
@@ -175,6 +183,9 @@ export async function* galleryParts(collection, images) {
   }
   if (unclustered.length > 0) {
     yield* unclusteredSection(collection, unclustered, images);
+  }
+  if (videos.length > 0) {
+    yield videoSection(videos);
   }
   if (errors.length > 0) {
     yield errorSection(errors);

@@ -1,4 +1,4 @@
-// What belongs to a photo and lies beside it, as src/cli/copies/companions.h says.
+// What belongs to a photo and lies beside it, as src/exports/companions.h says.
 
 import { formatOf } from "./file-types.js";
 

@@ -127,7 +127,7 @@ export class ExportMenu extends HTMLElement {
   exportSelection() {
     const { collection, images, selection: { kind, keys } } = this.#actions;
     const only = kind === "group" ? keys.flatMap((key) => collection.cluster(key).ids) : keys;
-    this.#progress.run("zip", collection, images, { only });
+    this.#progress.run("zip", collection, images, { only, groups: kind === "group" ? keys : [] });
   }
 }
 

@@ -285,6 +285,22 @@ static void wall(struct page *page)
     }
 }
 
+static void videos(struct page *page, const struct ica_buffer *paths)
+{
+    if (!paths || paths->size == 0) {
+        return;
+    }
+    const char *text = (const char *)paths->data;
+    ica_page_html(&page->base, "<section class=\"wide\" id=\"videos\"><div class=\"title\">"
+                               "<h2>Videos</h2></div><ul>\n");
+    for (size_t at = 0; at < paths->size; at += strlen(text + at) + 1) {
+        ica_page_html(&page->base, "<li><bdi>");
+        ica_page_text(&page->base, text + at);
+        ica_page_html(&page->base, "</bdi></li>\n");
+    }
+    ica_page_html(&page->base, "</ul></section>\n");
+}
+
 static void errors(struct page *page)
 {
     const struct ica_result *result = page->result;
@@ -367,7 +383,6 @@ static enum ica_status write_gallery(const struct ica_result *result,
                                      const struct ica_report_options *options,
                                      struct ica_buffer *out, struct ica_error *err)
 {
-    (void)options;
     struct page page = {.base = {.out = out, .err = err}, .result = result};
     const struct ica_clustering *clustering = &result->clustering;
     while (page.n_groups < clustering->n_clusters &&
@@ -377,6 +392,7 @@ static enum ica_status write_gallery(const struct ica_result *result,
     page.base.status = ica_contents_list(result, &page.contents, err);
     top(&page);
     wall(&page);
+    videos(&page, options->videos);
     errors(&page);
     bottom(&page);
     ica_contents_clear(&page.contents);

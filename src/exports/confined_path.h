@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Untrusted names, such as those of uploads, as paths that cannot leave a target folder. */
-#ifndef ICA_CLI_COPIES_CONFINED_PATH_H
-#define ICA_CLI_COPIES_CONFINED_PATH_H
+#ifndef ICA_EXPORTS_CONFINED_PATH_H
+#define ICA_EXPORTS_CONFINED_PATH_H
 
 #include <stdbool.h>
 

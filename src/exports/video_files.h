@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The videos that lie among the photos, each with the event that it belongs to. */
-#ifndef ICA_CLI_COPIES_VIDEO_FILES_H
-#define ICA_CLI_COPIES_VIDEO_FILES_H
+#ifndef ICA_EXPORTS_VIDEO_FILES_H
+#define ICA_EXPORTS_VIDEO_FILES_H
 
-#include "cli/copies/companions.h"
 #include "domain/events/video_events.h"
+#include "exports/companions.h"
 #include "ports/takeout.h"
 #include "support/files/walk.h"
 
@@ -39,15 +39,11 @@ void ica_video_files_drop_companions(struct ica_video_files *videos,
  * else that in its name, else its modification time. ICA_ECANCELLED, ICA_ENOMEM. */
 enum ica_status ica_video_files_match(struct ica_video_files *videos,
                                       const struct ica_event_photos *photos,
-                                      ica_takeout_read *takeout,
+                                      ica_takeout_read *takeout, const struct ica_monitor *monitor,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
 /* The index of the first video of `event` or of a later one. */
 size_t ica_video_files_first(const struct ica_video_files *videos, size_t event);
-
-/* Say on stderr how many went with an event, and name those that fit none; these are in the folder
- * `others`, or were left out if that is NULL. */
-void ica_video_files_report(const struct ica_video_files *videos, const char *others);
 
 void ica_video_files_clear(struct ica_video_files *videos);
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The images are taken folder by folder, so that each folder is listed once. */
-#include "cli/sidecars.h"
+#include "exports/sidecars.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "cli/copies/uploads.h"
+#include "exports/uploads.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -11,7 +11,7 @@
 #include "base/file_io.h"
 #include "base/temporary_file.h"
 #include "base/text.h"
-#include "cli/copies/confined_path.h"
+#include "exports/confined_path.h"
 
 #define NS_PER_S INT64_C(1000000000)
 
@@ -100,6 +100,16 @@ void ica_upload_files_close(struct ica_upload_files *files)
 {
     close_file(&files->image);
     close_file(&files->sidecar);
+}
+
+struct ica_photo_set ica_upload_set(const struct ica_upload *upload, const char *image,
+                                    const char *sidecar)
+{
+    struct ica_photo_set set =
+        ica_photo_set_of_upload(upload->name, image, upload->sidecar_name, sidecar);
+    set.identities[0] = upload->image->sha256;
+    set.identities[1] = upload->image->sidecar.sha256;
+    return set;
 }
 
 void ica_upload_clear(struct ica_upload *upload)

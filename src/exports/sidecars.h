@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What people have noted beside their photos, not in them. */
-#ifndef ICA_CLI_SIDECARS_H
-#define ICA_CLI_SIDECARS_H
+#ifndef ICA_EXPORTS_SIDECARS_H
+#define ICA_EXPORTS_SIDECARS_H
 
 #include "application/folders/outside_facts.h"
 #include "application/runs/cluster_images.h"

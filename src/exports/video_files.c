@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "cli/copies/video_files.h"
+#include "exports/video_files.h"
 
 #include <fcntl.h>
 #include <stdlib.h>
@@ -10,15 +10,12 @@
 
 #include "base/memory.h"
 #include "base/scratch.h"
-#include "cli/console.h"
-#include "cli/interrupt.h"
-#include "cli/sidecars.h"
 #include "domain/events/calendar.h"
 #include "domain/image/format.h"
 #include "domain/image/local_time.h"
 #include "domain/image/mp4_date.h"
+#include "exports/sidecars.h"
 
-#define MAX_NAMED 10
 #define COMPANION 0 /* in place of an event, while the list is made */
 
 static int by_path(const void *a, const void *b)
@@ -125,7 +122,8 @@ static size_t find_event(const char *path, struct ica_image_info info,
 
 enum ica_status ica_video_files_match(struct ica_video_files *videos,
                                       const struct ica_event_photos *photos,
-                                      ica_takeout_read *takeout, struct ica_error *err)
+                                      ica_takeout_read *takeout, const struct ica_monitor *monitor,
+                                      struct ica_error *err)
 {
     struct ica_scratch scratch = {0};
     const char **paths = ica_scratch_array(&scratch, videos->n, sizeof *paths);
@@ -144,7 +142,7 @@ enum ica_status ica_video_files_match(struct ica_video_files *videos,
     status = status ? status : ica_sidecars_read(&sidecars, facts, videos->n, err);
     for (size_t i = 0; i < videos->n && !status; i++) {
         videos->items[i].event = find_event(paths[i], facts[i].info, &matcher);
-        if (ica_interrupted()) {
+        if (!ica_monitor_step(monitor, "dating videos", i, videos->n)) {
             status = ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
         }
     }
@@ -169,30 +167,6 @@ size_t ica_video_files_first(const struct ica_video_files *videos, size_t event)
         }
     }
     return first;
-}
-
-void ica_video_files_report(const struct ica_video_files *videos, const char *others)
-{
-    size_t n_matched = ica_video_files_first(videos, ICA_NO_EVENT);
-    size_t n = videos->n - n_matched;
-    if (n_matched > 0) {
-        ica_complain("%zu %s", n_matched,
-                     n_matched == 1 ? "video went with its event"
-                                    : "videos went with their events");
-    }
-    const char *subject = n == 1 ? "video matches" : "videos match";
-    const char *verb = n == 1 ? "is" : "are";
-    if (n > 0 && others) {
-        ica_complain("%zu %s no event and %s in \"%s\":", n, subject, verb, others);
-    } else if (n > 0) {
-        ica_complain("%zu %s no visible event and %s left out:", n, subject, verb);
-    }
-    for (size_t i = 0; i < n && i < MAX_NAMED; i++) {
-        ica_complain("  %s", videos->items[n_matched + i].path);
-    }
-    if (n > MAX_NAMED) {
-        ica_complain("  and %zu more", n - MAX_NAMED);
-    }
 }
 
 void ica_video_files_clear(struct ica_video_files *videos)

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Uploaded images as files to be copied: the content is in the store, the name is only a name. */
-#ifndef ICA_CLI_COPIES_UPLOADS_H
-#define ICA_CLI_COPIES_UPLOADS_H
+#ifndef ICA_EXPORTS_UPLOADS_H
+#define ICA_EXPORTS_UPLOADS_H
 
 #include "base/error.h"
 #include "domain/collection/collection.h"
+#include "exports/companions.h"
 #include "ports/blob_store.h"
 
 struct ica_upload {
@@ -37,6 +38,10 @@ enum ica_status ica_upload_open(const struct ica_upload *upload, bool verifies,
                                 struct ica_error *err) ICA_MUST_CHECK;
 
 void ica_upload_files_close(struct ica_upload_files *files);
+
+/* The set of the image and its sidecar, whose content is at these paths. */
+struct ica_photo_set ica_upload_set(const struct ica_upload *upload, const char *image,
+                                    const char *sidecar);
 
 /* Accepts an all-zero struct. */
 void ica_upload_clear(struct ica_upload *upload);

@@ -2,8 +2,8 @@
 /* Folder names of events, which sort by date: "2025-07-12 Lisbon". Events that start on the same
  * day also get the time, "2025-07-12 14.30 Lisbon", and groups without a date start with
  * "undated". The page has the same rules in web/js/export/event-folders.js. */
-#ifndef ICA_CLI_COPIES_EVENT_FOLDERS_H
-#define ICA_CLI_COPIES_EVENT_FOLDERS_H
+#ifndef ICA_EXPORTS_EVENT_FOLDERS_H
+#define ICA_EXPORTS_EVENT_FOLDERS_H
 
 #include "domain/events/capture.h"
 #include "domain/file_names/portable_name.h"

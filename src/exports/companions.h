@@ -2,8 +2,8 @@
 /* What belongs to a photo and lies beside it: what was done to it (IMG.xmp, IMG.JPG.xmp, IMG.AAE),
  * the film of a Live Photo (IMG.MOV), the camera's own data of a JPEG (IMG.CR2) and others that
  * docs/files.md lists. */
-#ifndef ICA_CLI_COPIES_COMPANIONS_H
-#define ICA_CLI_COPIES_COMPANIONS_H
+#ifndef ICA_EXPORTS_COMPANIONS_H
+#define ICA_EXPORTS_COMPANIONS_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "cli/copies/confined_path.h"
+#include "exports/confined_path.h"
 
 #include <errno.h>
 #include <limits.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What belongs to a photo and lies beside it: all such files of all folders in one sorted list. */
-#include "cli/copies/companions.h"
+#include "exports/companions.h"
 
 #include <dirent.h>
 #include <limits.h>

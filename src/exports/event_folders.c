@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "cli/copies/event_folders.h"
+#include "exports/event_folders.h"
 
 #include <stdio.h>
 #include <stdlib.h>

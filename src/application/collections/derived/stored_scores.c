@@ -1,0 +1,228 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The bytes are a header, each cluster with its description and members, each set of
+ * near-duplicates, each image with its tags, and a checksum. They are full of indexes, so damaged
+ * ones must not be used. */
+#include "application/collections/derived/stored_scores.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/memory.h"
+
+struct header {
+    char strategy[sizeof((struct ica_clustering *)0)->strategy];
+    struct ica_neighbour_quality neighbours;
+    struct ica_findings findings;
+    size_t n_clusters;
+    size_t n_sets;
+    char describer[sizeof((struct ica_result *)0)->describer];
+    bool has_tags;
+};
+
+struct image_record {
+    struct ica_membership membership;
+    size_t look;
+    unsigned chroma;
+    size_t n_tags;
+    float certainties[ICA_MAX_IMAGE_TAGS];
+};
+
+struct ica_derived_result ica_stored_scores_of(struct ica_collections *collections,
+                                               const struct ica_snapshot *snapshot, size_t grouping,
+                                               const struct ica_shown_images *shown)
+{
+    const struct ica_engine *engine = ica_collections_config(collections)->engine;
+    const char *settings = snapshot->groupings->items[grouping].settings;
+    const size_t layout[] = {sizeof(struct header), sizeof(struct image_record),
+                             sizeof(struct ica_cluster), sizeof(struct ica_description),
+                             engine->siglip != NULL};
+    struct ica_derived_result stored =
+        ica_derived_result_of_groups(collections, snapshot, grouping, "scores");
+    ica_sha256_add(&stored.inputs, ICA_BUILD, sizeof ICA_BUILD);
+    ica_sha256_add(&stored.inputs, layout, sizeof layout);
+    ica_sha256_add(&stored.inputs, settings, strlen(settings) + 1);
+    for (size_t i = 0; i < shown->n; i++) {
+        size_t image = ica_snapshot_find_image(snapshot, shown->numbers[i]);
+        const int64_t values[] = {shown->numbers[i], shown->labels[i],
+                                  shown->sets ? shown->sets[i] : ICA_NOISE,
+                                  ica_quality_flags(&snapshot->images->items[image].quality)};
+        ica_sha256_add(&stored.inputs, values, sizeof values);
+    }
+    return stored;
+}
+
+static void find_checksum(const void *bytes, size_t size, char out[ICA_SHA256_TEXT_SIZE])
+{
+    struct ica_sha256 hash;
+    ica_sha256_init(&hash);
+    ica_sha256_add(&hash, bytes, size);
+    ica_sha256_text(&hash, out);
+}
+
+static bool put(struct ica_buffer *out, const void *bytes, size_t size)
+{
+    return ica_buffer_append(out, bytes, size, NULL) == ICA_OK;
+}
+
+static bool put_images(struct ica_buffer *out, const struct ica_result *result)
+{
+    bool ok = true;
+    for (size_t i = 0; i < result->n_images && ok; i++) {
+        struct image_record record = {.membership = result->clustering.memberships[i],
+                                      .look = result->images[i].copy.look,
+                                      .chroma = result->images[i].copy.chroma};
+        for (; result->tags && record.n_tags < result->tags[i].n; record.n_tags++) {
+            record.certainties[record.n_tags] = result->tags[i].items[record.n_tags].certainty;
+        }
+        ok = put(out, &record, sizeof record);
+        for (size_t t = 0; t < record.n_tags && ok; t++) {
+            const char *name = result->tags[i].items[t].name;
+            ok = put(out, name, strlen(name) + 1);
+        }
+    }
+    return ok;
+}
+
+static bool put_groups(struct ica_buffer *out, const struct ica_result *result)
+{
+    const struct ica_clustering *clustering = &result->clustering;
+    bool ok = true;
+    for (size_t c = 0; c < clustering->n_clusters && ok; c++) {
+        struct ica_cluster cluster = clustering->clusters[c];
+        cluster.members = NULL;
+        ok = put(out, &cluster, sizeof cluster) &&
+             put(out, &result->descriptions[c], sizeof *result->descriptions) &&
+             put(out, clustering->clusters[c].members, cluster.n_members * sizeof(size_t));
+    }
+    for (size_t s = 0; s < clustering->near_duplicates.n_sets && ok; s++) {
+        const struct ica_duplicate_set *set = &clustering->near_duplicates.sets[s];
+        ok = put(out, &set->n_members, sizeof(size_t)) &&
+             put(out, set->members, set->n_members * sizeof(size_t));
+    }
+    return ok;
+}
+
+void ica_stored_scores_save(const struct ica_derived_result *stored,
+                            const struct ica_result *result)
+{
+    const struct ica_clustering *clustering = &result->clustering;
+    struct header header = {.neighbours = clustering->neighbours,
+                            .findings = clustering->findings,
+                            .n_clusters = clustering->n_clusters,
+                            .n_sets = clustering->near_duplicates.n_sets,
+                            .has_tags = result->tags != NULL};
+    struct ica_buffer out;
+    memcpy(header.strategy, clustering->strategy, sizeof clustering->strategy);
+    memcpy(header.describer, result->describer, sizeof header.describer);
+    ica_buffer_init(&out, SIZE_MAX);
+    bool ok =
+        put(&out, &header, sizeof header) && put_groups(&out, result) && put_images(&out, result);
+    char checksum[ICA_SHA256_TEXT_SIZE];
+    find_checksum(out.data, out.size, checksum);
+    if (ok && put(&out, checksum, sizeof checksum)) {
+        ica_derived_result_save(stored, 1, out.data, out.size);
+    }
+    ica_buffer_clear(&out);
+}
+
+struct reader {
+    const char *at;
+    size_t left;
+};
+
+static bool take(struct reader *reader, void *out, size_t size)
+{
+    if (!out || size > reader->left) {
+        return false;
+    }
+    memcpy(out, reader->at, size);
+    reader->at += size;
+    reader->left -= size;
+    return true;
+}
+
+static bool take_members(struct reader *reader, size_t n, size_t **members)
+{
+    *members = ica_array_new(n, sizeof **members);
+    return take(reader, *members, n * sizeof **members);
+}
+
+static bool take_groups(struct reader *reader, const struct header *header,
+                        struct ica_result *result)
+{
+    struct ica_clustering *clustering = &result->clustering;
+    struct ica_near_duplicates *copies = &clustering->near_duplicates;
+    clustering->clusters = ica_array_new(header->n_clusters, sizeof *clustering->clusters);
+    result->descriptions = ica_array_new(header->n_clusters, sizeof *result->descriptions);
+    copies->sets = ica_array_new(header->n_sets, sizeof *copies->sets);
+    bool ok = clustering->clusters && result->descriptions && copies->sets;
+    for (size_t c = 0; c < header->n_clusters && ok; c++) {
+        struct ica_cluster *cluster = &clustering->clusters[clustering->n_clusters++];
+        ok = take(reader, cluster, sizeof *cluster) &&
+             take(reader, &result->descriptions[c], sizeof *result->descriptions) &&
+             take_members(reader, cluster->n_members, &cluster->members);
+    }
+    while (copies->n_sets < header->n_sets && ok) {
+        struct ica_duplicate_set *set = &copies->sets[copies->n_sets++];
+        ok = take(reader, &set->n_members, sizeof(size_t)) &&
+             take_members(reader, set->n_members, &set->members);
+    }
+    return ok;
+}
+
+/* The names of the tags share the allocation of `result->tags`, and are freed with it. */
+static bool take_images(struct reader *reader, bool has_tags, struct ica_result *result)
+{
+    size_t n = result->n_images;
+    struct ica_membership *memberships = result->clustering.memberships =
+        ica_array_new(n, sizeof *memberships);
+    result->tags = has_tags ? calloc(1, n * sizeof *result->tags + reader->left) : NULL;
+    bool ok = memberships && (result->tags || !has_tags);
+    char *names = result->tags ? (char *)(result->tags + n) : NULL;
+    for (size_t i = 0; i < n && ok; i++) {
+        struct image_record record = {0};
+        ok = take(reader, &record, sizeof record);
+        memberships[i] = record.membership;
+        result->images[i].copy =
+            (struct ica_copy_facts){.look = record.look, .chroma = record.chroma};
+        for (size_t t = 0; names && t < record.n_tags && ok; t++) {
+            size_t size = strnlen(reader->at, reader->left) + 1;
+            result->tags[i].items[result->tags[i].n++] =
+                (struct ica_image_tag){names, record.certainties[t]};
+            ok = take(reader, names, size);
+            names += size;
+        }
+    }
+    return ok;
+}
+
+bool ica_stored_scores_load(const struct ica_derived_result *stored, const struct ica_model *model,
+                            const struct ica_grouping_options *options, struct ica_result *result)
+{
+    char checksum[ICA_SHA256_TEXT_SIZE];
+    struct header header;
+    void *bytes = NULL;
+    size_t size = 0;
+    if (ica_derived_result_load(stored, 1, &bytes, &size, NULL) || size < sizeof checksum) {
+        free(bytes);
+        return false;
+    }
+    struct reader reader = {bytes, size - sizeof checksum};
+    find_checksum(bytes, reader.left, checksum);
+    bool ok = memcmp(reader.at + reader.left, checksum, sizeof checksum) == 0 &&
+              take(&reader, &header, sizeof header);
+    if (ok) {
+        result->clustering = (struct ica_clustering){
+            .n = result->n_images, .neighbours = header.neighbours, .findings = header.findings};
+        memcpy(result->clustering.strategy, header.strategy, sizeof header.strategy);
+        memcpy(result->describer, header.describer, sizeof header.describer);
+        result->model = *model;
+        result->language = options->language;
+        result->granularity = options->clustering.granularity;
+        result->duplicate_threshold = options->clustering.duplicate_threshold;
+        result->n_unused = ica_unused_options(&options->clustering, options->given, result->unused);
+        ok = take_groups(&reader, &header, result) && take_images(&reader, header.has_tags, result);
+    }
+    free(bytes);
+    return ok;
+}

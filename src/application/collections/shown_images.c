@@ -1,0 +1,186 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "application/collections/shown_images.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "application/collections/derived/duplicate_sets.h"
+#include "application/collections/derived/folder_labels.h"
+#include "application/collections/grouping_import.h"
+#include "base/memory.h"
+
+static enum ica_status find_shown(struct ica_shown_images *shown,
+                                  const struct ica_snapshot *snapshot,
+                                  const struct ica_result_wish *wish, struct ica_error *err)
+{
+    const struct ica_decided_groups *groups = &snapshot->groups[wish->grouping];
+    int32_t *label_of = ica_array_new(snapshot->images->n, sizeof *label_of);
+    shown->numbers = ica_array_new(snapshot->images->n, sizeof *shown->numbers);
+    shown->labels = ica_array_new(snapshot->images->n, sizeof *shown->labels);
+    if (!label_of || !shown->numbers || !shown->labels) {
+        free(label_of);
+        return ica_error_nomem(err, "the groups");
+    }
+    for (size_t i = 0; i < snapshot->images->n; i++) {
+        label_of[i] = ICA_NOISE;
+    }
+    for (size_t g = 0; g < groups->n_groups; g++) {
+        for (size_t m = 0; m < groups->items[g].n_members; m++) {
+            label_of[groups->items[g].members[m]] = (int32_t)g;
+        }
+    }
+    for (size_t i = 0; i < snapshot->images->n; i++) {
+        bool is_hidden =
+            label_of[i] != ICA_NOISE && groups->items[label_of[i]].is_hidden && !wish->with_hidden;
+        bool is_aside = snapshot->marks[i].is_aside && !wish->with_aside;
+        if (snapshot->images->items[i].is_embedded && !is_hidden && !is_aside) {
+            if (shown->sets) {
+                shown->sets[shown->n] = shown->sets[i];
+            }
+            shown->numbers[shown->n] = snapshot->images->numbers[i];
+            shown->labels[shown->n++] = label_of[i];
+        }
+    }
+    free(label_of);
+    return ICA_OK;
+}
+
+static int32_t find_named_group(const struct ica_decided_groups *groups, const char *name,
+                                size_t length)
+{
+    for (size_t g = 0; g < groups->n_groups; g++) {
+        const char *text = groups->items[g].text;
+        if (text && strlen(text) == length && strncmp(text, name, length) == 0) {
+            return (int32_t)g;
+        }
+    }
+    return ICA_NOISE;
+}
+
+/* A grouping that was imported from the folders follows later label decisions. An image whose new
+ * class has no group there is exported without one, rather than with its wrong label. */
+static enum ica_status relabel_shown(struct ica_shown_images *shown,
+                                     struct ica_collections *collections,
+                                     const struct ica_snapshot *snapshot,
+                                     const struct ica_result_wish *wish, struct ica_error *err)
+{
+    const struct ica_grouping *grouping = &snapshot->groupings->items[wish->grouping];
+    const struct ica_decided_groups *groups = &snapshot->groups[wish->grouping];
+    if (strcmp(grouping->reason, ICA_IMPORTED_REASON) != 0) {
+        return ICA_OK;
+    }
+    struct ica_dataset dataset;
+    enum ica_status status =
+        ica_corrected_labels_find(&dataset, collections, snapshot, wish->monitor, err);
+    for (size_t i = 0; i < shown->n && !status; i++) {
+        const struct ica_sample *sample =
+            &dataset.samples[ica_snapshot_find_image(snapshot, shown->numbers[i])];
+        const char *path = sample->image->path;
+        size_t length = sample->label_offset + strlen(sample->original_label);
+        if (!sample->verdict || find_named_group(groups, path, length) == ICA_NOISE) {
+            continue;
+        }
+        char *folder = ica_sample_folder(sample);
+        if (folder) {
+            shown->labels[i] = find_named_group(groups, folder, strlen(folder));
+        } else {
+            status = ica_error_nomem(err, "a folder");
+        }
+        free(folder);
+    }
+    ica_dataset_clear(&dataset);
+    return status;
+}
+
+void ica_shown_images_clear(struct ica_shown_images *shown)
+{
+    free(shown->numbers);
+    free(shown->labels);
+    free(shown->sets);
+}
+
+static void move_shown(struct ica_shown_images *shown, size_t to, size_t from)
+{
+    shown->numbers[to] = shown->numbers[from];
+    shown->labels[to] = shown->labels[from];
+    if (shown->sets) {
+        shown->sets[to] = shown->sets[from];
+    }
+}
+
+/* Bytes of the path up to the first dot of its file name. */
+static size_t stem_length(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    const char *name = slash ? slash + 1 : path;
+    return (size_t)(name - path) + strcspn(name, ".");
+}
+
+static int compare_stems(const void *a, const void *b)
+{
+    const char *left = *(const char *const *)a;
+    const char *right = *(const char *const *)b;
+    size_t n_left = stem_length(left);
+    size_t n_right = stem_length(right);
+    int order = strncmp(left, right, ica_size_min(n_left, n_right));
+    return order ? order : (n_left > n_right) - (n_left < n_right);
+}
+
+static const char *path_of(const struct ica_snapshot *snapshot, int64_t number)
+{
+    return snapshot->images->items[ica_snapshot_find_image(snapshot, number)].path;
+}
+
+/* Keep the near-duplicates, and the images of the same stem: a raw file that is left out would be
+ * taken for a related file of its JPEG. */
+static enum ica_status keep_duplicates(struct ica_shown_images *shown,
+                                       const struct ica_snapshot *snapshot, struct ica_error *err)
+{
+    const char **stems = ica_array_new(shown->n, sizeof *stems);
+    size_t n_stems = 0;
+    size_t n = 0;
+    if (!stems) {
+        return ica_error_nomem(err, "near-duplicates");
+    }
+    for (size_t i = 0; i < shown->n; i++) {
+        if (shown->sets[i] != ICA_NOISE) {
+            stems[n_stems++] = path_of(snapshot, shown->numbers[i]);
+        }
+    }
+    qsort(stems, n_stems, sizeof *stems, compare_stems);
+    for (size_t i = 0; i < shown->n; i++) {
+        const char *path = path_of(snapshot, shown->numbers[i]);
+        if (bsearch(&path, stems, n_stems, sizeof *stems, compare_stems)) {
+            move_shown(shown, n++, i);
+        }
+    }
+    shown->n = n;
+    free(stems);
+    return ICA_OK;
+}
+
+void ica_shown_images_match(struct ica_shown_images *shown, const struct ica_collection_run *run)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < shown->n && n < run->n; i++) {
+        if (shown->numbers[i] == run->images[n]->number) {
+            move_shown(shown, n++, i);
+        }
+    }
+    shown->n = n;
+}
+
+enum ica_status ica_shown_images_find(struct ica_shown_images *shown,
+                                      struct ica_collections *collections,
+                                      const struct ica_snapshot *snapshot,
+                                      const struct ica_result_wish *wish, struct ica_error *err)
+{
+    enum ica_status status = wish->finds_duplicates
+                                 ? ica_duplicate_sets_find(collections, snapshot, wish->grouping,
+                                                           wish->monitor, &shown->sets, err)
+                                 : ICA_OK;
+    status = status ? status : find_shown(shown, snapshot, wish, err);
+    status = status ? status : relabel_shown(shown, collections, snapshot, wish, err);
+    shown->is_narrowed = wish->only_duplicates && shown->sets && shown->n > 0;
+    return !status && shown->is_narrowed ? keep_duplicates(shown, snapshot, err) : status;
+}

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The images of a collection that a result has, with their groups and near-duplicates. */
+#ifndef ICA_APPLICATION_COLLECTIONS_SHOWN_IMAGES_H
+#define ICA_APPLICATION_COLLECTIONS_SHOWN_IMAGES_H
+
+#include "application/collections/collection_result.h"
+#include "application/collections/collection_run.h"
+
+/* Which images are shown, and the group of each as a number from 0 on. */
+struct ica_shown_images {
+    int64_t *numbers; /* owned */
+    int32_t *labels;  /* owned */
+    int32_t *sets;    /* owned: of near-duplicates; NULL: they are not wanted */
+    size_t n;
+    bool is_narrowed; /* there were images, and only the near-duplicates were kept */
+};
+
+/* Fill the all-zero `shown`, which is to be cleared whatever is returned. ICA_ECANCELLED,
+ * ICA_ENOMEM, and what the store fails with. */
+enum ica_status ica_shown_images_find(struct ica_shown_images *shown,
+                                      struct ica_collections *collections,
+                                      const struct ica_snapshot *snapshot,
+                                      const struct ica_result_wish *wish,
+                                      struct ica_error *err) ICA_MUST_CHECK;
+
+/* Leave out what the run does not have: the model has not seen it yet. */
+void ica_shown_images_match(struct ica_shown_images *shown, const struct ica_collection_run *run);
+
+void ica_shown_images_clear(struct ica_shown_images *shown);
+
+#endif

@@ -1,0 +1,196 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "exports/copy_names.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "base/memory.h"
+#include "base/text.h"
+
+#define MAX_NUMBER_BYTES 24 /* " (12345)" */
+
+/* How the files of a set are called without a number: what they share, and what follows that. */
+struct parts {
+    char stem[ICA_NAME_SIZE + 1];
+    char suffixes[1 + ICA_MAX_COMPANIONS][ICA_NAME_SIZE + 1];
+    size_t longest; /* of the suffixes */
+};
+
+/* ".JPG", or "_.JPG" where that is taken for the same as an earlier one. */
+static void add_suffix(struct parts *parts, size_t i, const char *suffix)
+{
+    char *out = parts->suffixes[i];
+    ica_portable_text(out, suffix, ica_name_length(suffix, strlen(suffix)));
+    for (size_t j = 0; j < i; j++) {
+        if (strcasecmp(parts->suffixes[j], out) == 0) {
+            out[0] = '_';
+            ica_portable_text(out + 1, suffix, ica_name_length(suffix, strlen(suffix)));
+        }
+    }
+    size_t length = strlen(out);
+    parts->longest = length > parts->longest ? length : parts->longest;
+}
+
+static void split(const struct ica_photo_set *set, struct parts *parts)
+{
+    const char *slash = strrchr(set->name, '/');
+    const char *name = slash ? slash + 1 : set->name;
+    size_t length = set->stem - (size_t)(name - set->name);
+    parts->longest = 0;
+    for (size_t i = 0; i < set->n; i++) {
+        add_suffix(parts, i, set->suffixes[i]);
+    }
+    if (parts->longest == 0) { /* nothing follows that would keep what is at the end */
+        length = ica_name_length(name, length);
+    }
+    bool is_device = ica_is_device_name(name);
+    parts->stem[0] = '_';
+    ica_portable_text(parts->stem + is_device, name, length);
+    if (!parts->stem[0]) {
+        (void)snprintf(parts->stem, sizeof parts->stem, "image");
+    }
+}
+
+/* "IMG_1", or "IMG_1 (2)" for the number 2, as much as leaves room for the suffixes. */
+static void number_stem(const struct parts *parts, size_t number, char out[ICA_NAME_SIZE])
+{
+    char behind[MAX_NUMBER_BYTES] = "";
+    if (number > 1) {
+        (void)snprintf(behind, sizeof behind, " (%zu)", number);
+    }
+    size_t used = parts->longest + strlen(behind) + 1; /* a dot stands for a stem's own name */
+    size_t room = used < ICA_NAME_SIZE ? ICA_NAME_SIZE - used : 0;
+    (void)snprintf(out, ICA_NAME_SIZE, "%.*s%s", (int)ica_text_cut(parts->stem, room), parts->stem,
+                   behind);
+}
+
+/* number_stem() has left room for the suffix. */
+static void join(char out[ICA_NAME_SIZE], const char *stem, const char *suffix)
+{
+    size_t length = strlen(stem);
+    size_t more = ica_size_min(strlen(suffix), ICA_NAME_SIZE - 1 - length);
+    memcpy(out, stem, length);
+    memcpy(out + length, suffix, more);
+    out[length + more] = 0;
+}
+
+static bool is_company(const struct ica_photo_set *set)
+{
+    return set->n > 1 || set->has_siblings;
+}
+
+static bool has_same_stem(const struct ica_taken_name *taken, const struct ica_photo_set *set)
+{
+    return taken->source && taken->stem == set->stem &&
+           strncmp(taken->source, set->name, set->stem) == 0 &&
+           set->name == set->paths[0]; /* uploads of one name have nothing to do with each other */
+}
+
+/* What belongs to one photo must not seem to belong to another. */
+static enum ica_status is_stem_free(const struct ica_copy_folder *folder,
+                                    const struct ica_photo_set *set, const char *stem, bool *out,
+                                    struct ica_error *err)
+{
+    char name[ICA_NAME_SIZE];
+    struct ica_taken_name *taken;
+    join(name, stem, ".");
+    enum ica_status status = ica_taken_names_find(&folder->names, name, &taken, err);
+    *out = !status &&
+           (!taken || has_same_stem(taken, set) || !(taken->has_company || is_company(set)));
+    return status;
+}
+
+/* Whether file `i` of the set can have the name that `out` gives it. */
+static enum ica_status is_name_free(const struct ica_copy_folder *folder,
+                                    const struct ica_photo_set *set, size_t i,
+                                    struct ica_copy_names *out, bool *is_free,
+                                    struct ica_error *err)
+{
+    const char *source = set->paths[i];
+    struct ica_taken_name *taken;
+    enum ica_status status = ica_taken_names_find(&folder->names, out->names[i], &taken, err);
+    bool is_known = !status && taken;
+    bool is_of_before = is_known && !taken->source && strcmp(taken->name, out->names[i]) == 0 &&
+                        folder->is_copy_of(source, folder->link, folder->fd, taken->name);
+    bool is_of_now = is_known && taken->source && strcmp(taken->source, set->identities[i]) == 0;
+    out->is_there[i] = is_of_before || is_of_now;
+    out->n_of_before += is_of_before;
+    *is_free = !status && (!taken || out->is_there[i]);
+    return status;
+}
+
+/* Fill `out` with the names that go with the number, as far as they are free. */
+static enum ica_status try_number(const struct ica_copy_folder *folder,
+                                  const struct ica_photo_set *set, const struct parts *parts,
+                                  size_t number, struct ica_copy_names *out, bool *is_free,
+                                  struct ica_error *err)
+{
+    char stem[ICA_NAME_SIZE];
+    number_stem(parts, number, stem);
+    out->n_of_before = 0;
+    enum ica_status status = is_stem_free(folder, set, stem, is_free, err);
+    for (size_t i = 0; i < set->n && *is_free && !status; i++) {
+        join(out->names[i], stem, parts->suffixes[i]);
+        if (i > 0 && i == set->marked) { /* number_stem() has left a byte to spare */
+            char *number_start = out->names[i] + strlen("IMG_");
+            memmove(number_start + 1, number_start, strlen(number_start) + 1);
+            *number_start = 'O';
+        }
+        status = is_name_free(folder, set, i, out, is_free, err);
+    }
+    return status;
+}
+
+static enum ica_status take_all(struct ica_copy_folder *folder, const struct ica_photo_set *set,
+                                const struct parts *parts, size_t number,
+                                const struct ica_copy_names *names, struct ica_error *err)
+{
+    char stem[ICA_NAME_SIZE];
+    char stem_name[ICA_NAME_SIZE];
+    struct ica_taken_name *taken;
+    number_stem(parts, number, stem);
+    join(stem_name, stem, ".");
+    enum ica_status status = ica_taken_names_add(&folder->names, stem_name, &taken, err);
+    if (!status && !taken->source) {
+        taken->source = set->name;
+        taken->stem = set->stem;
+        taken->has_company = is_company(set);
+    }
+    for (size_t i = 0; i < set->n && !status; i++) {
+        status = ica_taken_names_add(&folder->names, names->names[i], &taken, err);
+        if (!status) {
+            taken->source = set->identities[i];
+        }
+    }
+    return status;
+}
+
+enum ica_status ica_copy_folder_name(struct ica_copy_folder *folder,
+                                     const struct ica_photo_set *set, struct ica_copy_names *out,
+                                     struct ica_error *err)
+{
+    struct parts parts;
+    char first[ICA_NAME_SIZE];
+    struct ica_taken_name *taken;
+    split(set, &parts);
+    number_stem(&parts, 1, first);
+    char name[ICA_NAME_SIZE];
+    join(name, first, parts.suffixes[0]);
+    enum ica_status status = ica_taken_names_find(&folder->names, name, &taken, err);
+    /* Counting on from the last number keeps many files of one name cheap. */
+    size_t number = !status && taken ? taken->number : 0;
+    for (bool is_free = false; !is_free && !status;) {
+        status = try_number(folder, set, &parts, ++number, out, &is_free, err);
+    }
+    if (!status) {
+        status = take_all(folder, set, &parts, number, out, err);
+    }
+    if (!status) {
+        status = ica_taken_names_find(&folder->names, name, &taken, err);
+    }
+    if (!status && taken) {
+        taken->number = number;
+    }
+    return status;
+}

@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The names that a photo and its related files get in a folder of an export. */
+#ifndef ICA_EXPORTS_COPY_NAMES_H
+#define ICA_EXPORTS_COPY_NAMES_H
+
+#include <stdbool.h>
+
+#include "base/error.h"
+#include "domain/file_names/portable_name.h"
+#include "domain/file_names/taken_names.h"
+#include "exports/companions.h"
+
+/* All zero is an empty folder that is not on disk, as in an archive. */
+struct ica_copy_folder {
+    int fd;
+    bool link;
+    struct ica_taken_names names;
+    /* Whether a file that was there before this run is a copy of `path`. */
+    bool (*is_copy_of)(const char *path, bool link, int folder, const char *name);
+};
+
+/* What becomes of the files of a set. */
+struct ica_copy_names {
+    char names[1 + ICA_MAX_COMPANIONS][ICA_NAME_SIZE];
+    bool is_there[1 + ICA_MAX_COMPANIONS]; /* put by an earlier run, or with another photo */
+    size_t n_of_before;                    /* by an earlier run */
+};
+
+/* Find names for a set: its own where they are free, or all with the same number behind the stem,
+ * "IMG_1 (2).JPG" and "IMG_1 (2).xmp". Files that an earlier run has put there keep their names.
+ * What the set borrows must outlive the folder. ICA_ENOMEM. */
+enum ica_status ica_copy_folder_name(struct ica_copy_folder *folder,
+                                     const struct ica_photo_set *set, struct ica_copy_names *out,
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
+#endif

@@ -1,0 +1,279 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "exports/folder_plan.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "domain/file_names/taken_names.h"
+#include "domain/themes/contents.h"
+#include "exports/copy_names.h"
+#include "support/files/system_folder.h"
+
+/* Digits of the largest group's number. */
+static int number_width(const struct ica_result *result)
+{
+    int width = ICA_MIN_FOLDER_DIGITS;
+    size_t largest = result->clustering.n_clusters - 1;
+    for (size_t c = 0; result->group_ids && c < result->clustering.n_clusters; c++) {
+        size_t number = ica_result_group_number(result, c);
+        largest = number > largest ? number : largest;
+    }
+    for (; largest >= 100; largest /= 10) {
+        width++;
+    }
+    return width;
+}
+
+void ica_folder_name(const struct ica_result *result, size_t c, char name[ICA_FOLDER_NAME_SIZE])
+{
+    if (result->clustering.clusters[c].unclustered) {
+        (void)snprintf(name, ICA_FOLDER_NAME_SIZE, ICA_UNCLUSTERED_FOLDER);
+        return;
+    }
+    const char *text = result->descriptions[c].text;
+    char safe[ICA_NAME_SIZE];
+    ica_portable_text(safe, text, ica_text_cut(text, ICA_MAX_FOLDER_TEXT));
+    (void)snprintf(name, ICA_FOLDER_NAME_SIZE, "%0*zu%s%.*s", number_width(result),
+                   ica_result_group_number(result, c), *text ? " " : "",
+                   (int)ica_text_cut(safe, ICA_MAX_FOLDER_TEXT), safe);
+    name[ica_name_length(name, strlen(name))] = 0;
+}
+
+/* Users can rename a theme, and no number stands before its name. So "_" goes before one that would
+ * be hidden, lead out of the target, or mean something to a system. */
+static void theme_folder_name(const char *theme, char name[ICA_NAME_SIZE])
+{
+    char safe[ICA_NAME_SIZE];
+    ica_portable_text(safe, theme, strlen(theme));
+    safe[ica_name_length(safe, ica_text_cut(safe, ICA_MAX_FOLDER_TEXT))] = 0;
+    bool is_special =
+        !*safe || *safe == '.' || ica_is_device_name(safe) || ica_is_system_folder(safe);
+    (void)snprintf(name, ICA_NAME_SIZE, "%s%.*s", is_special ? "_" : "", ICA_MAX_FOLDER_TEXT, safe);
+}
+
+/* The videos that belong to no image, whether that is copied or withheld. */
+static enum ica_status list_videos(struct ica_folder_plan *plan, const char *const images[],
+                                   struct ica_error *err)
+{
+    const struct ica_withheld_images *withheld = &plan->sources.withheld;
+    const char *const *others = (const char *const *)withheld->paths;
+    struct ica_video_files *videos = &plan->videos;
+    struct ica_companions companions = {0};
+    enum ica_status status = ica_video_files_find(videos, plan->sources.found, err);
+    if (!status && videos->n > 0) {
+        status = ica_companions_find(&companions, others, withheld->n, err);
+    }
+    if (!status) {
+        ica_video_files_drop_companions(videos, &plan->companions, images,
+                                        plan->sources.result->n_images);
+        ica_video_files_drop_companions(videos, &companions, others, withheld->n);
+    }
+    ica_companions_clear(&companions);
+    return status;
+}
+
+/* Find the videos and their events. From then on, `companions` also has their sidecars. */
+static enum ica_status match_videos(struct ica_folder_plan *plan, const char *const images[],
+                                    const struct ica_capture captures[],
+                                    const struct ica_monitor *monitor, struct ica_error *err)
+{
+    const struct ica_export_sources *sources = &plan->sources;
+    const struct ica_event_photos photos = {&sources->result->clustering, captures,
+                                            sources->withheld.hidden, sources->withheld.n_hidden};
+    struct ica_video_files *videos = &plan->videos;
+    enum ica_status status = list_videos(plan, images, err);
+    if (status || videos->n == 0) {
+        return status;
+    }
+    size_t n = videos->n + sources->result->n_images;
+    const char **paths = ica_scratch_array(&plan->memory, n, sizeof *paths);
+    if (!paths) {
+        return ica_error_nomem(err, "the list of files");
+    }
+    for (size_t i = 0; i < n; i++) {
+        paths[i] = i < videos->n ? videos->items[i].path : images[i - videos->n];
+    }
+    ica_companions_clear(&plan->companions);
+    status = ica_companions_find(&plan->companions, paths, n, err);
+    return status ? status : ica_video_files_match(videos, &photos, sources->takeout, monitor, err);
+}
+
+static void add_folder(struct ica_folder_plan *plan, const char *theme, const char *name)
+{
+    struct ica_planned_folder *folder = &plan->folders[plan->n_folders++];
+    (void)snprintf(folder->theme, sizeof folder->theme, "%s", theme);
+    (void)snprintf(folder->name, sizeof folder->name, "%s", name);
+    folder->files = plan->files + plan->n_files;
+}
+
+/* The file goes into the folder that was added last. */
+static void add_file(struct ica_folder_plan *plan, struct ica_planned_file file)
+{
+    plan->files[plan->n_files++] = file;
+    plan->folders[plan->n_folders - 1].n_files++;
+}
+
+static void add_videos(struct ica_folder_plan *plan, size_t event)
+{
+    const struct ica_video_files *videos = &plan->videos;
+    for (size_t v = ica_video_files_first(videos, event);
+         v < videos->n && videos->items[v].event == event; v++) {
+        add_file(plan, (struct ica_planned_file){videos->items[v].path, NULL, SIZE_MAX});
+    }
+}
+
+/* Ungrouped images come last and share a folder. `events` is NULL for numbered folders. */
+static void add_cluster(struct ica_folder_plan *plan, size_t c, const char *theme,
+                        const struct ica_event_folder events[])
+{
+    const struct ica_export_sources *sources = &plan->sources;
+    const struct ica_cluster *clusters = sources->result->clustering.clusters;
+    if (c == 0 || !clusters[c - 1].unclustered) {
+        char numbered[ICA_FOLDER_NAME_SIZE];
+        ica_folder_name(sources->result, c, numbered);
+        add_folder(plan, theme, events ? events[c].name : numbered);
+    }
+    for (size_t m = 0; m < clusters[c].n_members; m++) {
+        size_t row = clusters[c].members[m];
+        size_t file = sources->result->images[row].source;
+        const struct ica_upload *upload = sources->uploads ? &sources->uploads[file] : NULL;
+        add_file(plan, (struct ica_planned_file){sources->files[file], upload, row});
+    }
+    add_videos(plan, c);
+}
+
+/* Ungrouped images are left out: their folder is in no theme. */
+static enum ica_status add_themes(struct ica_folder_plan *plan, struct ica_error *err)
+{
+    const struct ica_result *result = plan->sources.result;
+    struct ica_contents contents = {0};
+    struct ica_taken_names taken = {0};
+    char name[ICA_NAME_SIZE] = ICA_UNCLUSTERED_FOLDER;
+    enum ica_status status = ica_contents_list(result, &contents, err);
+    status = status ? status : ica_taken_names_add_unique(&taken, name, err);
+    for (size_t t = 0; t < contents.n_themes && !status; t++) {
+        const struct ica_listed_theme *theme = &contents.themes[t];
+        theme_folder_name(theme->name, name);
+        status = ica_taken_names_add_unique(&taken, name, err);
+        for (size_t i = 0; i < theme->n_clusters; i++) {
+            if (!result->clustering.clusters[theme->clusters[i]].unclustered) {
+                add_cluster(plan, theme->clusters[i], name, NULL);
+            }
+        }
+    }
+    plan->has_themes = contents.n_themes > 0;
+    ica_taken_names_clear(&taken);
+    ica_contents_clear(&contents);
+    return status;
+}
+
+static enum ica_status add_all(struct ica_folder_plan *plan, const struct ica_event_folder events[],
+                               struct ica_error *err)
+{
+    const struct ica_result *result = plan->sources.result;
+    const struct ica_clustering *clustering = &result->clustering;
+    plan->folders =
+        ica_scratch_array(&plan->memory, clustering->n_clusters + 1, sizeof *plan->folders);
+    plan->files =
+        ica_scratch_array(&plan->memory, result->n_images + plan->videos.n, sizeof *plan->files);
+    if (plan->memory.failed) {
+        return ica_error_nomem(err, "the list of files");
+    }
+    enum ica_status status = plan->sources.by_theme ? add_themes(plan, err) : ICA_OK;
+    for (size_t c = 0; c < clustering->n_clusters && !status; c++) {
+        if (!plan->has_themes || clustering->clusters[c].unclustered) {
+            add_cluster(plan, c, "", events);
+        }
+    }
+    /* A video that fits no event may be a hidden one's. */
+    if (plan->sources.withheld.n_hidden == 0 &&
+        ica_video_files_first(&plan->videos, ICA_NO_EVENT) < plan->videos.n) {
+        add_folder(plan, "", ICA_OTHER_VIDEOS_FOLDER);
+        add_videos(plan, ICA_NO_EVENT);
+    }
+    return status;
+}
+
+static enum ica_status add_events(struct ica_folder_plan *plan, const char *const images[],
+                                  const struct ica_monitor *monitor, struct ica_error *err)
+{
+    const struct ica_result *result = plan->sources.result;
+    struct ica_capture *captures = ica_result_captures(result, &plan->memory);
+    struct ica_event_folder *events =
+        ica_scratch_array(&plan->memory, result->clustering.n_clusters, sizeof *events);
+    if (!captures || !events) {
+        return ica_error_nomem(err, "the names of the folders");
+    }
+    enum ica_status status = ica_event_folders_name(result, captures, events, err);
+    if (!status && plan->sources.found) {
+        status = match_videos(plan, images, captures, monitor, err);
+    }
+    return status ? status : add_all(plan, events, err);
+}
+
+enum ica_status ica_folder_plan_make(struct ica_folder_plan *plan,
+                                     const struct ica_export_sources *sources,
+                                     const struct ica_monitor *monitor, struct ica_error *err)
+{
+    const struct ica_result *result = sources->result;
+    *plan = (struct ica_folder_plan){.sources = *sources};
+    const char **images = ica_scratch_array(&plan->memory, result->n_images, sizeof *images);
+    if (!images) {
+        return ica_error_nomem(err, "the list of files");
+    }
+    for (size_t i = 0; i < result->n_images; i++) {
+        images[i] = sources->files[result->images[i].source];
+    }
+    size_t n_local = sources->uploads ? 0 : result->n_images;
+    enum ica_status status = ica_companions_find(&plan->companions, images, n_local, err);
+    if (status) {
+        return status;
+    }
+    return ica_clustering_has_events(&result->clustering) ? add_events(plan, images, monitor, err)
+                                                          : add_all(plan, NULL, err);
+}
+
+static enum ica_status list_folder(const struct ica_folder_plan *plan,
+                                   const struct ica_planned_folder *planned, ica_visit_entry *visit,
+                                   void *context, struct ica_error *err)
+{
+    struct ica_copy_folder folder = {0};
+    enum ica_status status = ICA_OK;
+    for (size_t f = 0; f < planned->n_files && !status; f++) {
+        const struct ica_planned_file *file = &planned->files[f];
+        const struct ica_photo_set set =
+            file->upload ? ica_upload_set(file->upload, file->path, file->upload->sidecar_name)
+                         : ica_related_files_of(&plan->companions, file->path);
+        struct ica_copy_names names;
+        status = ica_copy_folder_name(&folder, &set, &names, err);
+        for (size_t i = 0; i < set.n && !status; i++) {
+            char target[3 * ICA_NAME_SIZE];
+            const struct ica_export_entry entry = {planned, file, i > 0, set.paths[i], target};
+            (void)snprintf(target, sizeof target, "%s%s%s/%.*s", planned->theme,
+                           *planned->theme ? "/" : "", planned->name, ICA_NAME_SIZE - 1,
+                           names.names[i]);
+            status = names.is_there[i] ? ICA_OK : visit(context, &entry, err);
+        }
+    }
+    ica_taken_names_clear(&folder.names);
+    return status;
+}
+
+enum ica_status ica_folder_plan_list(const struct ica_folder_plan *plan, ica_visit_entry *visit,
+                                     void *context, struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (size_t f = 0; f < plan->n_folders && !status; f++) {
+        status = list_folder(plan, &plan->folders[f], visit, context, err);
+    }
+    return status;
+}
+
+void ica_folder_plan_clear(struct ica_folder_plan *plan)
+{
+    ica_companions_clear(&plan->companions);
+    ica_video_files_clear(&plan->videos);
+    ica_scratch_clear(&plan->memory);
+    *plan = (struct ica_folder_plan){0};
+}

@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Which folders an export has, and which images and videos are in each.
+ *
+ * Groups become "00 black shoes", "01 dogs", ..., and "unclustered", or by theme "Dogs/01 dogs in
+ * the snow". Events are named by date instead (event_folders.h) and get their videos; those that
+ * fit none go to "other videos". */
+#ifndef ICA_EXPORTS_FOLDER_PLAN_H
+#define ICA_EXPORTS_FOLDER_PLAN_H
+
+#include "exports/event_folders.h"
+#include "exports/uploads.h"
+#include "exports/video_files.h"
+
+#define ICA_OTHER_VIDEOS_FOLDER "other videos"
+#define ICA_MIN_FOLDER_DIGITS   2
+
+/* What is exported. Everything is borrowed. */
+struct ica_export_sources {
+    const struct ica_result *result;
+    const char *const *files; /* the paths that the run was given, unreadable ones included */
+    const struct ica_upload *uploads;   /* one per file if they are in the store, else NULL */
+    const struct ica_found_list *found; /* the files that events take their videos from, or NULL */
+    ica_takeout_read *takeout;          /* reads the dates of videos; may be NULL */
+    struct ica_withheld_images withheld;
+    bool by_theme; /* nest the groups' folders, if the result has themes */
+};
+
+struct ica_planned_file {
+    const char *path;
+    const struct ica_upload *upload; /* NULL for a file on disk */
+    size_t row;                      /* the image's row in the result; SIZE_MAX for a video */
+};
+
+struct ica_planned_folder {
+    char theme[ICA_NAME_SIZE]; /* the folder that contains it, or "" */
+    char name[ICA_NAME_SIZE];
+    const struct ica_planned_file *files; /* images, then videos */
+    size_t n_files;
+};
+
+struct ica_folder_plan {
+    struct ica_export_sources sources;
+    struct ica_planned_folder *folders; /* those of one theme are adjacent */
+    size_t n_folders;
+    struct ica_planned_file *files; /* all of them, folder by folder */
+    size_t n_files;
+    bool has_themes;
+    struct ica_companions companions;
+    struct ica_video_files videos; /* includes those that are left out */
+    struct ica_scratch memory;
+};
+
+/* Fill `plan`, which is to be cleared whatever is returned. ICA_ECANCELLED, ICA_ENOMEM. */
+enum ica_status ica_folder_plan_make(struct ica_folder_plan *plan,
+                                     const struct ica_export_sources *sources,
+                                     const struct ica_monitor *monitor,
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
+/* One file of an export under its final name. It is valid during the visit only. */
+struct ica_export_entry {
+    const struct ica_planned_folder *folder;
+    const struct ica_planned_file *owner; /* the image or video that it is or belongs to */
+    bool is_related;
+    const char *source; /* its path, or the name of an upload */
+    const char *target; /* "01 dogs/IMG_1 (2).jpg" */
+};
+typedef enum ica_status ica_visit_entry(void *context, const struct ica_export_entry *entry,
+                                        struct ica_error *err);
+
+/* Visit the files that filling an empty folder would make. ICA_ENOMEM, or fails like `visit`. */
+enum ica_status ica_folder_plan_list(const struct ica_folder_plan *plan, ica_visit_entry *visit,
+                                     void *context, struct ica_error *err) ICA_MUST_CHECK;
+
+/* Accepts an all-zero struct. */
+void ica_folder_plan_clear(struct ica_folder_plan *plan);
+
+/* The name of the folder for group `c` of the result. */
+#define ICA_FOLDER_NAME_SIZE 160
+void ica_folder_name(const struct ica_result *result, size_t c, char name[ICA_FOLDER_NAME_SIZE]);
+
+#endif

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+// The page's archives and galleries have the folders and files that the command line makes.
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { readdirSync, readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { after, before } from "node:test";
+
+import { readArchive } from "./support/archive.mjs";
+import { pageTest } from "./support/browser.mjs";
+import { writeCameraRoll } from "./support/camera-roll.mjs";
+import { Client, t } from "./support/client.mjs";
+import { Scratch } from "./support/images.mjs";
+import { Server } from "./support/server.mjs";
+
+const photos = new Scratch();
+const scratch = new Scratch();
+const STORE = ["--collections", join(scratch.path, "store")];
+let roll;
+let server;
+let id;
+
+const run = (...words) => execFileSync(process.env.ICA_TEST_PROGRAM, [...words, "--quiet"]);
+
+before(async () => {
+  roll = writeCameraRoll(photos.path);
+  photos.file(roll.original.replace(/\.\w+$/, ".AAE"), "edits");
+  photos.file("what?.jpg", readFileSync(join(photos.path, roll.original)));
+  run("collections", "add", photos.path, "--name", "Roll", "--strategy", "events", ...STORE);
+  server = await Server.start(...STORE);
+  ({ collections: [{ id }] } = await (await fetch(`${server.api}/v1/collections`)).json());
+});
+
+after(async () => {
+  assert.equal(await server?.stop(), 0);
+  photos.remove();
+  scratch.remove();
+});
+
+/** The path and hash of each file that a command copies. */
+function copiedBy(name, ...words) {
+  const target = join(scratch.path, name, "Albums");
+  run(...words, "--copy-to", target);
+  return readdirSync(target, { recursive: true }).filter((path) => statSync(join(target, path)).isFile())
+    .map((path) => `${path} ${createHash("sha256").update(readFileSync(join(target, path))).digest("hex")}`).sort();
+}
+
+const archivedBy = async (client) => readArchive(await client.exportTo("zip"))
+  .filter(({ name }) => name !== "groups.csv").map(({ name, sha256 }) => `${name} ${sha256}`).sort();
+
+/** The images of each section of a gallery, and its videos. */
+function contentsOf(path) {
+  const sections = readFileSync(path, "utf8").split("<section").slice(1);
+  return sections.map((section) => [...new Set([...section.matchAll(/ alt="([^"]+)"|<li><bdi>([^<]+)/g)]
+    .map(([, image, video]) => image ?? video))].sort().join()).sort();
+}
+
+pageTest("a collection is exported alike, with its video", () => `${server.url}#/c/${id}`, { widths: [1440] }, async (page) => {
+  const client = new Client(page);
+  const gallery = join(scratch.path, "gallery.html");
+  const copied = copiedBy("saved", "collections", "show", "Roll", "--gallery", gallery, ...STORE);
+  await client.waitForResults();
+  assert.deepEqual(await archivedBy(client), copied);
+  assert.ok(copied.some((file) => file.includes(`Lisbon/${roll.video}`)));
+  assert.deepEqual(contentsOf(await client.exportTo("gallery")), contentsOf(gallery));
+  assert.ok(contentsOf(gallery).some((file) => file.endsWith(`Lisbon/${roll.video}`)));
+});
+
+pageTest("a one-off result is exported alike", () => `${server.url}#/`, { widths: [1440] }, async (page) => {
+  const client = new Client(page);
+  const files = readdirSync(photos.path).filter((name) => name !== roll.video).map((name) => join(photos.path, name));
+  const images = files.filter((path) => !path.endsWith(".AAE"));
+  await client.fileInput.setInputFiles(files);
+  await client.waitForChosen(images.length);
+  await client.startAndWait();
+  assert.deepEqual(await archivedBy(client), copiedBy("subjects", "cluster", ...images));
+  await client.groupBy(t("groupBy.event"));
+  assert.deepEqual(await archivedBy(client), copiedBy("events", "cluster", "--strategy", "events", ...images));
+});

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+// Saving a result changes nothing that the reader sees, at once or after the server's background work.
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { after, before } from "node:test";
+
+import { eventually, pageTest } from "./support/browser.mjs";
+import { Client, t } from "./support/client.mjs";
+import { samples, Scratch } from "./support/images.mjs";
+import { Server } from "./support/server.mjs";
+
+const scratch = new Scratch();
+const ONE_WIDTH = { widths: [1440] };
+let server;
+
+const url = () => `${server.url}#/`;
+const get = async (path) => (await fetch(`${server.api}/v1/${path}`)).json();
+
+// A tiny checkpoint stands in for SigLIP, so that there is a background pass.
+before(async () => {
+  const [checkpoint, models] = ["checkpoint", "models"].map((name) => join(scratch.path, name));
+  execFileSync("python3", ["-Bc", "import sys, tiny_checkpoint; tiny_checkpoint.write('siglip', sys.argv[1])", checkpoint],
+    { cwd: new URL("../integration/", import.meta.url).pathname });
+  execFileSync(process.env.ICA_TEST_PROGRAM,
+    ["models", "add", checkpoint, "--name", "siglip-base-patch16-224", "--models-dir", models]);
+  server = await Server.start("--models-dir", models);
+});
+
+after(async () => {
+  assert.equal(await server?.stop(), 0);
+  scratch.remove();
+});
+
+async function shownBy(client) {
+  const { clusters, reason } = JSON.parse(readFileSync(await client.exportTo("json"), "utf8"));
+  return {
+    groups: clusters.filter(({ unclustered }) => !unclustered)
+      .map(({ description, theme, image_ids: ids }) => [description.toLowerCase(), theme ?? null, ids.toSorted()]),
+    slider: await client.slider.evaluate(({ value, min, max }) => (value - min) / Math.max(1, max - min)),
+    reason,
+  };
+}
+
+/** Save, compare at once and after all work, and return the kinds of the collection's decisions. */
+async function saveAndCompare(client, changes = {}) {
+  const expected = { ...await shownBy(client), ...changes };
+  await client.button("kept.keepThis").click();
+  await client.button("kept.keep").click();
+  await client.page.locator("ic-collection ic-cluster-wall").waitFor();
+  assert.deepEqual({ ...await shownBy(client), ...changes }, expected);
+  const path = `collections/${/#\/c\/(\w+)/.exec(client.page.url())[1]}`;
+  await eventually(async () => {
+    const { background, images } = await get(path);
+    assert.equal(background.done, images);
+    assert.deepEqual((await get("jobs")).jobs.filter(({ state }) => state !== "done"), []);
+  });
+  await client.page.reload();
+  await client.waitForResults();
+  assert.deepEqual({ ...await shownBy(client), ...changes }, expected);
+  return (await get(`${path}/decisions`)).decisions.map(({ kind }) => kind);
+}
+
+pageTest("themes are saved as they are", url, ONE_WIDTH, async (page) => {
+  const client = new Client(page);
+  await client.choose(samples());
+  await client.openOptions();
+  await page.getByLabel(t("choose.option.themes.label"), { exact: true }).selectOption("on");
+  await client.startAndWait();
+  assert.ok(client.answer.themes.length > 0);
+  assert.deepEqual(await saveAndCompare(client), []);
+});
+
+pageTest("a moved slider stays where it is, and still leads back", url, ONE_WIDTH, async (page) => {
+  const client = new Client(page);
+  await client.cluster(samples(3));
+  const [suggested, { length }] = [Number(await client.slider.inputValue()), await client.groups()];
+  await client.setLevel(suggested - 2);
+  assert.deepEqual(await saveAndCompare(client), []);
+  await client.setLevel(suggested);
+  await client.waitForCards(length);
+});
+
+for (const criterion of ["groupBy.event", "groupBy.aspect.colour"]) {
+  pageTest(`${criterion} is saved as it is`, url, ONE_WIDTH, async (page) => {
+    const client = new Client(page);
+    await client.cluster(samples(3));
+    await client.groupBy(t(criterion));
+    assert.deepEqual(await saveAndCompare(client), []);
+  });
+}
+
+pageTest("only the reader's own edits become decisions", url, ONE_WIDTH, async (page) => {
+  const client = new Client(page);
+  await client.cluster(samples(3));
+  const [first, second] = await client.groups();
+  await client.rename(first.key, "Mine");
+  await client.merge([first.key, second.key]);
+  assert.deepEqual(await saveAndCompare(client, { reason: "is worded differently" }), ["gather", "name"]);
+});

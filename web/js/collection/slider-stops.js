@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+// The stops of a collection's slider, each of which is a `granularity` of its grouping. Pure.
+
+import { isByCategory } from "./criterion.js";
+
+/** @typedef {import("./criterion.js").Settings} Settings */
+
+/** They begin with one group; at 1 there would be none. */
+const GRANULARITIES = [-1, -0.8, -0.6, -0.45, -0.3, -0.15, 0, 0.15, 0.3, 0.45, 0.6, 0.8];
+/** Events go from whole trips over days, in the middle, to moments. */
+const EVENT_GRANULARITIES = [0, 0.125, 0.25, 0.375, 0.5];
+
+/**
+ * A saved result keeps its own stops until its number of images changes.
+ * @type {(settings: Settings, count: number) => number[]}
+ */
+export function stopsOf(settings, count) {
+  const [savedCount, ...saved] = (settings.slider ?? "").split(" ").map(Number);
+  return isByCategory(settings) ? [0] : settings.strategy === "events" ? EVENT_GRANULARITIES
+    : savedCount === count && saved.includes(0) ? saved : GRANULARITIES;
+}
+
+/**
+ * The settings that give a collection the slider of a one-off result.
+ * @param {{levels: number[], levelIndex: number, chosenLevelIndex: number, finestLevelIndex: number,
+ *   skippedLevels?: Set<number>, size: number, byEvent?: boolean}} result its levels are numbers of clusters
+ * @returns {Settings}
+ */
+export function sliderSettings({ levels, levelIndex, chosenLevelIndex: chosen, finestLevelIndex: finest, skippedLevels,
+  size, byEvent }) {
+  if (byEvent) {
+    const stop = Math.round((levelIndex - chosen) / (finest - chosen) * (EVENT_GRANULARITIES.length - 1));
+    return levelIndex > chosen ? { granularity: String(EVENT_GRANULARITIES[Math.max(1, stop)]) } : {};
+  }
+  // This is the inverse of ica_granularity_clusters().
+  const all = levels.map((count, level) => (level === chosen ? 0 : Number((Math.log(count / levels[chosen])
+    / Math.log(level < chosen ? levels[chosen] : size / levels[chosen])).toFixed(4))));
+  const stops = all.filter((_, level) => level === levelIndex || (level <= finest && !skippedLevels?.has(level)));
+  return { ...(stops.length > 1 && { slider: [size, ...stops].join(" ") }),
+    ...(levelIndex !== chosen && { granularity: String(all[levelIndex]) }) };
+}
