@@ -358,6 +358,50 @@ export interface components {
                 images: number[];
             }[];
         };
+        /** @description The groups of a one-off result, stored as if the collection had found them. */
+        FoundGroups: {
+            /** @description The options that the groups were found with. The page adds `slider`, which is only stored. */
+            settings: {
+                [key: string]: string | number | boolean | string[];
+            };
+            /** @description A sentence that explains how the groups were chosen. */
+            reason?: string;
+            /** @description Images not listed are ungrouped. */
+            groups: {
+                /** @description The group's description. */
+                name: string;
+                /** @description The theme that it is listed under. */
+                theme?: string;
+                /** @description How well the description fits. */
+                score?: number;
+                /** @description Their numbers, the most central first. */
+                images: number[];
+            }[];
+        };
+        ExportFiles: {
+            /** @description Each image or video is followed by its related files. */
+            files: {
+                /**
+                 * @description `related`: a sidecar, a raw file or the video of a Live Photo.
+                 * @enum {string}
+                 */
+                kind: "image" | "video" | "related";
+                /** @description Its path in the collection. */
+                name: string;
+                /** @description Its path in the export. */
+                target: string;
+                /** @description Where to download it, relative to the server. */
+                url: string;
+                /** @description The image that it is or belongs to. */
+                image: number | null;
+                /** @description The group whose folder it is in. */
+                group: number | null;
+                /** @description Bytes; 0 for an uploaded sidecar. */
+                size: number;
+                /** @description When it was modified or uploaded, in seconds since 1970. */
+                mtime: number;
+            }[];
+        };
         CollectionUpdate: {
             /**
              * @description Drop missing images even if nearly all are missing. By default they are kept, in case a disk is not mounted.
@@ -1837,6 +1881,32 @@ export interface components {
              */
             limit?: number;
         };
+        ExportFilesQuery: {
+            /**
+             * @description Which grouping; 0 is the first.
+             * @default 0
+             */
+            grouping?: number;
+            /**
+             * @description Include hidden groups and images that are set aside.
+             * @default false
+             */
+            all?: boolean;
+            /**
+             * @description Nest the groups' folders in those of their themes.
+             * @default false
+             */
+            theme_folders?: boolean;
+        };
+        ExportFileQuery: {
+            /**
+             * @description The image that the file belongs to; 0 for videos and their related files.
+             * @default 0
+             */
+            image?: number;
+            /** @description Identifies the file. */
+            key?: string;
+        };
         DatasetQuery: {
             /**
              * @description In `coco` and `fiftyone`, a class has the same number in every split.
@@ -1946,6 +2016,8 @@ export type Grouping = components['schemas']['Grouping'];
 export type NewCollection = components['schemas']['NewCollection'];
 export type NewName = components['schemas']['NewName'];
 export type NewGrouping = components['schemas']['NewGrouping'];
+export type FoundGroups = components['schemas']['FoundGroups'];
+export type ExportFiles = components['schemas']['ExportFiles'];
 export type CollectionUpdate = components['schemas']['CollectionUpdate'];
 export type CollectionImage = components['schemas']['CollectionImage'];
 export type Colour = components['schemas']['Colour'];
@@ -2018,6 +2090,8 @@ export type SearchCollectionQuery = components['schemas']['SearchCollectionQuery
 export type IssuesQuery = components['schemas']['IssuesQuery'];
 export type OutliersQuery = components['schemas']['OutliersQuery'];
 export type LabelsQuery = components['schemas']['LabelsQuery'];
+export type ExportFilesQuery = components['schemas']['ExportFilesQuery'];
+export type ExportFileQuery = components['schemas']['ExportFileQuery'];
 export type DatasetQuery = components['schemas']['DatasetQuery'];
 export type CompareGroupingsQuery = components['schemas']['CompareGroupingsQuery'];
 export type TimelineQuery = components['schemas']['TimelineQuery'];

@@ -8,12 +8,14 @@ import { join } from "node:path";
 import { after, before } from "node:test";
 
 import { eventually, pageTest } from "./support/browser.mjs";
+import { writeCameraRoll } from "./support/camera-roll.mjs";
 import { Client, t } from "./support/client.mjs";
 import { samples, Scratch } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
 
 const scratch = new Scratch();
 const ONE_WIDTH = { widths: [1440] };
+let dated;
 let server;
 
 const url = () => `${server.url}#/`;
@@ -26,6 +28,7 @@ before(async () => {
     { cwd: new URL("../integration/", import.meta.url).pathname });
   execFileSync(process.env.ICA_TEST_PROGRAM,
     ["models", "add", checkpoint, "--name", "siglip-base-patch16-224", "--models-dir", models]);
+  dated = Object.keys(writeCameraRoll(scratch.path).photos).slice(0, 24).map((name) => join(scratch.path, name));
   server = await Server.start("--models-dir", models);
 });
 
@@ -37,9 +40,10 @@ after(async () => {
 async function shownBy(client) {
   const { clusters, reason } = JSON.parse(readFileSync(await client.exportTo("json"), "utf8"));
   return {
-    groups: clusters.filter(({ unclustered }) => !unclustered)
+    groups: clusters.filter(({ unclustered, size }) => !unclustered && size > 1)
       .map(({ description, theme, image_ids: ids }) => [description.toLowerCase(), theme ?? null, ids.toSorted()]),
     slider: await client.slider.evaluate(({ value, min, max }) => (value - min) / Math.max(1, max - min)),
+    count: await client.page.locator("ic-granularity output").textContent(),
     reason,
   };
 }
@@ -83,10 +87,10 @@ pageTest("a moved slider stays where it is, and still leads back", url, ONE_WIDT
   await client.waitForCards(length);
 });
 
-for (const criterion of ["groupBy.event", "groupBy.aspect.colour"]) {
-  pageTest(`${criterion} is saved as it is`, url, ONE_WIDTH, async (page) => {
+for (const [what, criterion] of [["events", "groupBy.event"], ["categories", "groupBy.aspect.colour"]]) {
+  pageTest(`${what} are saved as they are`, url, ONE_WIDTH, async (page) => {
     const client = new Client(page);
-    await client.cluster(samples(3));
+    await client.cluster(dated);
     await client.groupBy(t(criterion));
     assert.deepEqual(await saveAndCompare(client), []);
   });

@@ -32,9 +32,9 @@ class Exports(CollectionTest):
             os.mkfifo(self.photos / "a/one.wav")
             for name in ("notes.json", ".trash/old.mp4", "a/one.json", "a/one.wav", "b/one.xmp"):
                 key = hashlib.sha256(bytes(self.photos.resolve() / name)).hexdigest()
-                statuses = {server.status("GET", f"{collection}/files/content?image={image}&key={key}") for image in range(6)}
+                statuses = {server.request("GET", f"{collection}/files/content?image={image}&key={key}").status for image in range(6)}
                 self.assertEqual(statuses, {200, 404} if name == "b/one.xmp" else {404}, name)
-            self.assertEqual(server.status("GET", collection + "/files?grouping=9"), 404)
+            self.assertEqual(server.request("GET", collection + "/files?grouping=9").status, 404)
 
     def test_found_groups_are_stored_and_exported_without_the_hidden_ones(self):
         with self.serve() as server:
@@ -73,6 +73,8 @@ class Exports(CollectionTest):
         first = self.report()
         self.assertTrue(first["near_duplicates"])
         self.assertEqual(self.report(), first)
+        table = ("show", "Shop", "--format", "csv")
+        self.assertEqual(self.command(*table), self.command(*table, "--gallery", self.folder / "all.html"))
         self.sql("UPDATE derived_results SET content = substr(content, 9) WHERE name LIKE 'scores/%'")
         self.assertEqual(self.report(), first)
         self.command("merge", "Shop", "0", "1")

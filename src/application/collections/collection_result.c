@@ -370,7 +370,7 @@ find_scores(struct ica_collection_result *out, struct ica_collections *collectio
             struct ica_error *err)
 {
     const struct ica_derived_result stored =
-        ica_stored_scores_of(collections, snapshot, wish->grouping, shown);
+        ica_stored_scores_of(collections, snapshot, wish->grouping, shown, options->describer);
     const struct ica_model *model = &ica_collections_config(collections)->engine->embedder->model;
     size_t n_wanted = shown->n;
     enum ica_status status = add_images(out, snapshot, shown, err);
@@ -385,6 +385,17 @@ find_scores(struct ica_collection_result *out, struct ica_collections *collectio
     return status;
 }
 
+static bool are_all_named(const struct ica_decided_groups *groups,
+                          const struct ica_shown_images *shown)
+{
+    bool is_named = true;
+    for (size_t i = 0; i < shown->n && is_named; i++) {
+        int32_t label = shown->labels[i];
+        is_named = label != ICA_NOISE && *ica_snapshot_group_name(&groups->items[label]);
+    }
+    return is_named;
+}
+
 static enum ica_status make(struct ica_collection_result *out, struct ica_collections *collections,
                             const struct ica_snapshot *snapshot, const struct ica_result_wish *wish,
                             struct ica_shown_images *shown, struct ica_error *err)
@@ -395,6 +406,9 @@ static enum ica_status make(struct ica_collection_result *out, struct ica_collec
     enum ica_status status = ica_grouping_settings_read(settings, &config->grouping, &options, err);
     if (!wish->finds_duplicates) {
         options.clustering.duplicate_threshold = 0;
+    }
+    if (wish->only_names && are_all_named(&snapshot->groups[wish->grouping], shown)) {
+        options.describer = ICA_NO_DESCRIBER;
     }
     if (!status && wish->only_duplicates) {
         status = compute_scores(out, collections, snapshot, wish, shown, options, err);

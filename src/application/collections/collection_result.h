@@ -27,6 +27,7 @@ struct ica_result_wish {
     bool with_aside;      /* also those that are set aside, as spare copies */
     bool with_hidden;     /* also hidden groups */
     bool trusts_stamps;   /* see ica_copies_trust_stamps() */
+    bool only_names;      /* evidence and covers are not needed, which saves most of the time */
     bool previews;
     const struct ica_monitor *monitor;
 };

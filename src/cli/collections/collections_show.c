@@ -393,6 +393,7 @@ static enum ica_status write_result(const struct ica_collection_command *command
         .grouping = grouping,
         .finds_duplicates = true,
         .trusts_stamps = true,
+        .only_names = strncmp(settings->format, "csv", strlen("csv")) == 0 && !*settings->gallery,
         .previews = ica_output_thumbnail_side(command->settings, snapshot->images->n) > 0,
         .monitor = &progress.monitor,
     };

@@ -29,15 +29,17 @@ struct image_record {
 
 struct ica_derived_result ica_stored_scores_of(struct ica_collections *collections,
                                                const struct ica_snapshot *snapshot, size_t grouping,
-                                               const struct ica_shown_images *shown)
+                                               const struct ica_shown_images *shown,
+                                               const char *describer)
 {
     const struct ica_engine *engine = ica_collections_config(collections)->engine;
     const char *settings = snapshot->groupings->items[grouping].settings;
+    const char *name = strcmp(describer, ICA_NO_DESCRIBER) == 0 ? "bare-scores" : "scores";
     const size_t layout[] = {sizeof(struct header), sizeof(struct image_record),
                              sizeof(struct ica_cluster), sizeof(struct ica_description),
                              engine->siglip != NULL};
     struct ica_derived_result stored =
-        ica_derived_result_of_groups(collections, snapshot, grouping, "scores");
+        ica_derived_result_of_groups(collections, snapshot, grouping, name);
     ica_sha256_add(&stored.inputs, ICA_BUILD, sizeof ICA_BUILD);
     ica_sha256_add(&stored.inputs, layout, sizeof layout);
     ica_sha256_add(&stored.inputs, settings, strlen(settings) + 1);

@@ -10,7 +10,8 @@
 /* Where the scores of these images and groups are stored. Names are not among the inputs. */
 struct ica_derived_result ica_stored_scores_of(struct ica_collections *collections,
                                                const struct ica_snapshot *snapshot, size_t grouping,
-                                               const struct ica_shown_images *shown);
+                                               const struct ica_shown_images *shown,
+                                               const char *describer);
 
 /* Complete a result that has only its images. Returns false if nothing usable is stored; the result
  * is then only fit to be cleared. */
