@@ -358,16 +358,17 @@ export interface components {
                 images: number[];
             }[];
         };
-        /** @description The groups of a one-off result, stored as if the collection had found them. */
-        FoundGroups: {
-            /** @description The options that the groups were found with. The page adds `slider`, which is only stored. */
-            settings: {
+        GroupingChange: {
+            /** @description The name. Not together with `groups`. */
+            name?: string;
+            /** @description All options, as for a new grouping. The page adds `slider`, which is only stored. */
+            settings?: {
                 [key: string]: string | number | boolean | string[];
             };
-            /** @description A sentence that explains how the groups were chosen. */
+            /** @description Only with `groups`: a sentence that explains how the groups were chosen. */
             reason?: string;
-            /** @description Images not listed are ungrouped. */
-            groups: {
+            /** @description The groups that a one-off run found with `settings`, to be stored as they are. Images not listed are ungrouped. */
+            groups?: {
                 /** @description The group's description. */
                 name: string;
                 /** @description The theme that it is listed under. */
@@ -2016,7 +2017,7 @@ export type Grouping = components['schemas']['Grouping'];
 export type NewCollection = components['schemas']['NewCollection'];
 export type NewName = components['schemas']['NewName'];
 export type NewGrouping = components['schemas']['NewGrouping'];
-export type FoundGroups = components['schemas']['FoundGroups'];
+export type GroupingChange = components['schemas']['GroupingChange'];
 export type ExportFiles = components['schemas']['ExportFiles'];
 export type CollectionUpdate = components['schemas']['CollectionUpdate'];
 export type CollectionImage = components['schemas']['CollectionImage'];

@@ -5,14 +5,14 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, statSync } from "node:fs";
-import { join } from "node:path";
-import { after, before } from "node:test";
+import { dirname, join } from "node:path";
+import { after, before, test } from "node:test";
 
 import { readArchive } from "./support/archive.mjs";
 import { pageTest } from "./support/browser.mjs";
 import { writeCameraRoll } from "./support/camera-roll.mjs";
 import { Client, t } from "./support/client.mjs";
-import { Scratch } from "./support/images.mjs";
+import { samples, Scratch } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
 
 const photos = new Scratch();
@@ -66,6 +66,12 @@ pageTest("a collection is exported alike, with its video", () => `${server.url}#
   assert.ok(copied.some((file) => file.includes(`Lisbon/${roll.video}`)));
   assert.deepEqual(contentsOf(await client.exportTo("gallery")), contentsOf(gallery));
   assert.ok(contentsOf(gallery).some((file) => file.endsWith(`Lisbon/${roll.video}`)));
+});
+
+test("a table that is made without the describer is the same", () => {
+  run("collections", "add", dirname(samples()[0]), "--name", "Samples", ...STORE);
+  const tableWith = (...flags) => String(run("collections", "show", "Samples", "--format", "csv", ...flags, ...STORE));
+  assert.equal(tableWith(), tableWith("--gallery", join(scratch.path, "samples.html")));
 });
 
 pageTest("a one-off result is exported alike", () => `${server.url}#/`, { widths: [1440] }, async (page) => {
