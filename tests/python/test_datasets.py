@@ -177,6 +177,21 @@ class Parquet(InFolder):
         self.assertEqual(self.rows(path)[0].content, b"a")
         self.assertEqual(self.paths(), ["a.jpg"])
 
+    def test_columns_of_unusual_names_are_not_guessed(self):
+        names = [self.write("a.jpg", b"a").name]
+        for columns in ({"md5": [b"5"], "bbox": [[1.0]]}, {"file_name": names, "md5": [b"5"]}, {"file_name": names, "bbox": [[1.0]]}):
+            path = self.parquet("metadata.parquet", columns)
+            with self.assertRaisesRegex(ica.InvalidInputError, ", ".join(columns)):
+                self.rows(path)
+            self.assertEqual(self.paths(), ["a.jpg"])
+        self.assertEqual(self.rows(path, column="file_name")[0].content, b"a")
+
+    def test_view_and_dictionary_columns(self):
+        names = [self.write("a.jpg", b"a").name]
+        for columns in ({"image": pa.array([b"a"], pa.binary_view())}, {"file_name": pa.array(names, pa.string_view())},
+                        {"file_name": pa.array(names).dictionary_encode()}):
+            self.assertEqual(self.rows(self.parquet("t.parquet", columns))[0].content, b"a")
+
     def test_a_damaged_row_group_loses_only_its_rows(self):
         path = self.parquet("t.parquet", {"image": [b"a", b"b", b"c", b"d"]}, row_group_size=2)
         path.write_bytes(b"PAR1" + b"\xff" * 12 + path.read_bytes()[16:])

@@ -49,12 +49,17 @@ def _item_type(kind: Any) -> Any:
     return kind.value_type if is_list else None
 
 
+def _type_name(kind: Any) -> str:
+    """Names are compared because older versions of pyarrow lack the view types."""
+    return str(kind.value_type if pa.types.is_dictionary(kind) else kind)
+
+
 def _is_text(kind: Any) -> bool:
-    return kind in (pa.string(), pa.large_string())
+    return _type_name(kind) in ("string", "large_string", "string_view")
 
 
 def _is_binary(kind: Any) -> bool:
-    return kind in (pa.binary(), pa.large_binary())
+    return _type_name(kind) in ("binary", "large_binary", "binary_view")
 
 
 def _is_image_struct(kind: Any) -> bool:
@@ -78,9 +83,12 @@ def _choose_column(file: File, schema: Any, column: str | None, is_named: bool) 
     else:
         usual = [field for field in schema if field.name.lower() in _USUAL_COLUMNS]
         choices = [[field for field in fields if test(field.type)] for test, fields in (
-            (_is_image_struct, usual), (_is_image_struct, schema), (_is_image_bytes, usual), (_is_embedding, usual),
-            (_is_image_bytes, schema), (_is_embedding, schema))]
-        choices.append([field for field in schema if is_named and field.name.lower() in _PATH_COLUMNS and _is_text(field.type)])
+            (_is_image_struct, usual), (_is_image_struct, schema), (_is_image_bytes, usual), (_is_embedding, usual))]
+        # Under other names, bytes may be hashes and floats may be boxes, so none of these takes precedence.
+        others = [field for field in schema if any(test(field.type) for test in kinds)]
+        paths = [field for field in schema if field.name.lower() in _PATH_COLUMNS and _is_text(field.type)]
+        if is_named or (others and posixpath.basename(file.name) != "metadata.parquet"):
+            choices.append(paths + others)
         found = next(filter(None, choices), [])
     if len(found) > 1:
         raise InvalidInputError(f"{file.name} has several columns that could be the input: "
