@@ -2,6 +2,7 @@
 /* Downloads from the Hugging Face hub, against a local mock and a cache in a temporary folder. */
 #include "support/cmocka_all.h"
 
+#include <curl/curlver.h>
 #include <ftw.h>
 #include <stdatomic.h>
 #include <stdio.h>
@@ -27,6 +28,7 @@ struct fixture {
     atomic_int n_busy;                /* requests that the hub still refuses */
     atomic_int busy_status;
     atomic_int retry_after_s;
+    atomic_bool sends_rate_limit;
     atomic_int n_hub_tokens; /* requests that came with the token */
     atomic_int n_storage_tokens;
     struct ica_model_file file;
@@ -47,7 +49,10 @@ static void serve_hub(void *context, const struct test_http_request *request, in
     const char *head = request->head;
     it->n_hub_tokens += strstr(head, "Authorization: Bearer " TOKEN "\r\n") != NULL;
     if (it->n_busy-- > 0) {
-        (void)snprintf(headers, sizeof headers, "Retry-After: %d\r\n", (int)it->retry_after_s);
+        (void)snprintf(headers, sizeof headers,
+                       it->sends_rate_limit ? "RateLimit: \"api\";r=0;t=%d\r\n"
+                                            : "Retry-After: %d\r\n",
+                       (int)it->retry_after_s);
         test_http_answer(fd, it->busy_status, headers, "text/plain", "busy");
     } else if (strstr(head, "/large ")) {
         (void)snprintf(headers, sizeof headers,
@@ -309,6 +314,16 @@ static void test_busy_hub_is_retried(void **state)
     it->retry_after_s = 3600; /* too long to wait for */
     assert_int_equal(describe(it, "large"), ICA_EUNAVAILABLE);
     assert_int_equal(test_http_server_count(it->hub), 10);
+    if (CURL_AT_LEAST_VERSION(7, 84, 0)) {
+        it->sends_rate_limit = true;
+        it->busy_status = 429;
+        assert_int_equal(describe(it, "large"), ICA_EUNAVAILABLE);
+        assert_int_equal(test_http_server_count(it->hub), 11);
+    }
+    it->retry_after_s = 0;
+    it->busy_status = 502;
+    it->n_busy = 1;
+    assert_int_equal(describe(it, "large"), ICA_OK);
 }
 
 /* Stops only after more steps than a request takes, so the wait is what gets cancelled. */

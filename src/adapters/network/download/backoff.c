@@ -8,7 +8,8 @@
 #include "base/log.h"
 #include "support/curl/retry.h"
 
-#define POLL_NS 20000000L
+#define POLL_NS    20000000L
+#define MAX_WAIT_S 300.0 /* the window of the hub's rate limit */
 
 /* False if cancelled. */
 static bool sleep_for(double wait_s, const struct ica_transfer *transfer,
@@ -30,9 +31,8 @@ bool ica_backoff_wait(struct ica_transfer *transfer, const struct ica_monitor *m
                       enum ica_status *status, struct ica_error *err)
 {
     const struct ica_curl_downloader_config *config = transfer->config;
-    bool is_busy = transfer->http_status == 429 || transfer->http_status == 503;
-    if (!is_busy || transfer->n_retries >= config->n_retries ||
-        transfer->retry_after_s > ICA_MAX_RETRY_AFTER_S) {
+    if (!ica_retry_status(transfer->http_status) || transfer->n_retries >= config->n_retries ||
+        transfer->retry_after_s > MAX_WAIT_S) {
         return false;
     }
     double wait_s = ica_retry_delay_s(config->first_wait_s, ++transfer->n_retries, (size_t)getpid(),

@@ -333,6 +333,25 @@ static const char *explain_code(CURLcode code)
     }
 }
 
+/* The hub says when its limit ends as in `RateLimit: "api";r=0;t=55`. Returns 0 if it does not. */
+static double rate_limit_reset_s(CURL *curl)
+{
+#if CURL_AT_LEAST_VERSION(7, 84, 0)
+    struct curl_header *header;
+    if (curl_easy_header(curl, "RateLimit", 0, CURLH_HEADER, -1, &header) == CURLHE_OK) {
+        for (const char *at = strchr(header->value, ';'); at; at = strchr(at, ';')) {
+            at += strspn(at, "; ");
+            if (strncmp(at, "t=", 2) == 0) {
+                return (double)strtoul(at + 2, NULL, 10);
+            }
+        }
+    }
+#else
+    (void)curl;
+#endif
+    return 0;
+}
+
 enum ica_status ica_transfer_explain(struct ica_transfer *transfer, CURLcode code,
                                      struct ica_error *err)
 {
@@ -348,7 +367,9 @@ enum ica_status ica_transfer_explain(struct ica_transfer *transfer, CURLcode cod
     }
     if (code == CURLE_HTTP_RETURNED_ERROR) {
         transfer->http_status = answer;
-        transfer->retry_after_s = (double)retry_after_s;
+        transfer->retry_after_s = answer == 429 && retry_after_s == 0
+                                      ? rate_limit_reset_s(transfer->curl)
+                                      : (double)retry_after_s;
         return explain_answer(transfer, answer, err);
     }
     const char *reason =
