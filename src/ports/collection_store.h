@@ -83,6 +83,9 @@ struct ica_collection_change {
     bool ends_quiet;    /* but now they should */
 };
 
+/* An unused file is kept this long after its upload, and after its collection's removal. */
+#define ICA_FILE_GRACE_S 86400
+
 struct ica_collection_store;
 
 /* Visitors are as in collection_reader.h. */
@@ -143,6 +146,11 @@ struct ica_collection_store_ops {
     /* Whether any collection has an upload or a preview of this content in the blob store. */
     enum ica_status (*uses)(struct ica_collection_store *self, const char *sha256, bool *used,
                             struct ica_error *err);
+
+    /* When a collection that used the file was last removed, since the epoch; 0 if none was. A
+     * removal is remembered for at least ICA_FILE_GRACE_S, unless the disk was full. */
+    enum ica_status (*released_at)(struct ica_collection_store *self, const char *sha256,
+                                   int64_t *time_s, struct ica_error *err);
 
     /* Bytes that the store takes. */
     enum ica_status (*size)(struct ica_collection_store *self, uint64_t *bytes,

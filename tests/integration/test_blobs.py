@@ -147,6 +147,19 @@ class CopiedDatabases(BlobsTest):
         self.assertIsNone(self.clean_up(original))
         self.assertEqual(self.files(), {photo("red", 0), photo("green", 0)})
 
+    def test_the_grace_period_counts_from_the_removal(self):
+        self.upload(photos(("red", 1)), *self.flags)
+        self.command("remove", "shop", *self.flags)
+        stray = next(self.place.glob("*/files")) / "ff" / ("f" * 64)  # This one is looked at last.
+        stray.parent.mkdir(exist_ok=True)
+        stray.write_bytes(b"stray")
+        self.clean_up(self.store)
+        self.assertEqual(self.files(), {photo("red", 0)})
+        with contextlib.closing(sqlite3.connect(self.store / "collections.db")) as database, database:
+            database.execute("UPDATE locks SET lease_ms = lease_ms - 86401000")
+        self.clean_up(self.store)
+        self.assertEqual(self.files(), set())
+
     def test_a_restored_backup(self):
         def restore():
             self.command("backup", self.folder / "backup")

@@ -26,7 +26,6 @@
 #define YIELD_MS        200  /* how often the background pass looks whether requests are done */
 #define SWEEP_S         3600 /* how often files are looked for that nobody needs */
 #define SWEEP_LOCK_MS   (2 * SWEEP_S * 1000)
-#define UNUSED_S        86400 /* after which a file without an image is one: an upload may go on */
 
 /* A job on its way. */
 struct work {
@@ -320,8 +319,8 @@ static void sweep(struct ica_jobs *jobs, const atomic_bool *stop)
     if (!is_sweeper(jobs)) {
         return;
     }
-    enum ica_status status = ica_upkeep_sweep(jobs->config.collections,
-                                              (int64_t)time(NULL) - UNUSED_S, stop, &room, &error);
+    enum ica_status status = ica_upkeep_sweep(
+        jobs->config.collections, (int64_t)time(NULL) - ICA_FILE_GRACE_S, stop, &room, &error);
     if (status && status != ICA_ECANCELLED) {
         ica_log(ICA_LOG_WARNING, AREA, "%s", error.text);
     }

@@ -31,7 +31,11 @@ static enum ica_status sweep_file(void *context, const char *sha256, uint64_t si
     }
     enum ica_status status = store->ops->uses(store, sha256, &used, err);
     if (!status && !used && put_s <= sweep->until_s) {
-        return blobs->ops->remove(blobs, sha256, sweep->until_s, err);
+        int64_t released_s = 0;
+        status = store->ops->released_at(store, sha256, &released_s, err);
+        if (!status && released_s <= sweep->until_s) {
+            return blobs->ops->remove(blobs, sha256, sweep->until_s, err);
+        }
     }
     sweep->room->n++;
     sweep->room->bytes += size_bytes;

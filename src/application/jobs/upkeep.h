@@ -17,8 +17,8 @@ struct ica_files_room {
     uint64_t unused_bytes;
 };
 
-/* Measure the files, and remove those that no image needs and that nobody has sent since `until_s`,
- * as what is sent at this moment has no image yet; 0 removes none. Ends with ICA_ECANCELLED once
+/* Measure the files, and remove those that no image needs, unless they were sent or their
+ * collection was removed after `until_s`; 0 removes none. Ends with ICA_ECANCELLED once
  * `is_over` is true; it may be NULL. Fails like both stores. */
 enum ica_status ica_upkeep_sweep(struct ica_collections *collections, int64_t until_s,
                                  const atomic_bool *is_over, struct ica_files_room *room,

@@ -11,6 +11,19 @@
 /* A row of `previews` that holds the hash of a blob in place of the JPEG. */
 #define ICA_SQL_PREVIEW_IS_BLOB "length(jpeg) = 64"
 
+/* A subquery with the `collection` and `hash` of each reference to a blob, in SQLITE or POSTGRES.
+ */
+#define ICA_SQL_BLOB_USES(dialect)                                                                 \
+    " (SELECT collection, sha256 AS hash" ICA_SQL_FROM_UPLOADS                                     \
+    " UNION ALL SELECT collection, sidecar" ICA_SQL_FROM_UPLOADS                                   \
+    " UNION ALL SELECT collection, " ICA_SQL_PREVIEW_HASH_##dialect                                \
+        " FROM previews JOIN images ON image = images.id WHERE " ICA_SQL_PREVIEW_IS_BLOB           \
+        ") AS uses"
+#define ICA_SQL_FROM_UPLOADS                                                                       \
+    " FROM images JOIN collections ON collection = collections.id WHERE folder IS NULL"
+#define ICA_SQL_PREVIEW_HASH_SQLITE   "CAST(jpeg AS TEXT)"
+#define ICA_SQL_PREVIEW_HASH_POSTGRES "encode(jpeg, 'escape')"
+
 /* To be called before such a row is written. Does nothing if they exist. */
 enum ica_status ica_sql_create_blob_tables(const struct ica_database *database,
                                            struct ica_error *err) ICA_MUST_CHECK;

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "adapters/stores/sql/blob_tables.h"
+#include "adapters/stores/sql/clock.h"
 #include "adapters/stores/sql/collections/collection_database.h"
 #include "adapters/stores/sql/collections/collection_queries.h"
 #include "adapters/stores/sql/collections/derived_store.h"
@@ -95,11 +96,35 @@ static enum ica_status create(struct ica_collection_store *self,
     return ica_pool_write(pool_of(self), write_change, &writing, err);
 }
 
+#define GRACE_MS (ICA_FILE_GRACE_S * INT64_C(1000))
+#define HOLD_FILES(dialect)                                                                        \
+    "INSERT INTO locks (name, owner, lease_ms) SELECT hash, 'removal', ?2"                         \
+    " FROM" ICA_SQL_BLOB_USES(                                                                     \
+        dialect) " WHERE collection = ?1 AND hash <> '' GROUP BY hash"                             \
+                 " ON CONFLICT (name) DO UPDATE SET lease_ms = excluded.lease_ms"
+
+/* Lease each file of the collection for the grace period, and drop the leases that have ended. */
+static enum ica_status hold_files(const struct ica_database *database, const char *id,
+                                  struct ica_error *err)
+{
+    int64_t now_ms = 0;
+    enum ica_status status = ica_sql_now_ms(database, &now_ms, err);
+    const struct ica_sql prune = {
+        "DELETE FROM locks WHERE owner = ?1 AND lease_ms < ?2", "removal", {now_ms}};
+    const struct ica_sql hold = {
+        ica_database_choose(database, HOLD_FILES(SQLITE), HOLD_FILES(POSTGRES)),
+        id,
+        {now_ms + GRACE_MS}};
+    status = status ? status : ica_sql_run(database, &prune, NULL, NULL, err);
+    return status ? status : ica_sql_run(database, &hold, NULL, NULL, err);
+}
+
 enum ica_status ica_collection_delete(const struct ica_database *database, const char *id,
                                       struct ica_error *err)
 {
     const struct ica_sql sql = {"DELETE FROM collections WHERE id = ?1", id, {0}};
-    enum ica_status status = ica_sql_run(database, &sql, NULL, NULL, err);
+    enum ica_status status = hold_files(database, id, err);
+    status = status ? status : ica_sql_run(database, &sql, NULL, NULL, err);
     return status || ica_database_changes(database) > 0
                ? status
                : ica_error_set(err, ICA_ENOTFOUND, "Collection %.16s not found.", id);
@@ -213,6 +238,15 @@ static enum ica_status uses(struct ica_collection_store *self, const char *sha25
     return ica_pool_give_back(pool_of(self), database, status);
 }
 
+static enum ica_status released_at(struct ica_collection_store *self, const char *sha256,
+                                   int64_t *time_s, struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        "SELECT (lease_ms - ?2) / 1000 FROM locks WHERE name = ?1", sha256, {GRACE_MS}};
+    *time_s = 0;
+    return read_number(self, &sql, time_s, err);
+}
+
 static enum ica_status size(struct ica_collection_store *self, uint64_t *bytes,
                             struct ica_error *err)
 {
@@ -273,6 +307,7 @@ static const struct ica_collection_store_ops ops = {
     .map = map,
     .change = change,
     .uses = uses,
+    .released_at = released_at,
     .size = size,
     .destroy = destroy,
 };
