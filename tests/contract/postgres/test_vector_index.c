@@ -290,6 +290,17 @@ static void test_the_index_is_rebuilt_after_the_extension_was_dropped(void **sta
     assert_true(is_indexed());
 }
 
+static void test_the_extension_may_be_outside_the_search_path(void **state)
+{
+    (void)state;
+    (void)sql("DROP EXTENSION vector CASCADE");
+    (void)sql("CREATE SCHEMA \"Our extensions\"");
+    (void)sql("CREATE EXTENSION vector SCHEMA \"Our extensions\"");
+    update_index();
+    assert_true(is_indexed());
+    search_around(9, LIMIT);
+}
+
 static void test_the_index_goes_with_its_collection(void **state)
 {
     (void)state;
@@ -314,6 +325,7 @@ int main(int argc, char *argv[])
         cmocka_unit_test(test_searches_see_changes_before_and_after_they_are_indexed),
         cmocka_unit_test(test_half_precision_is_rounded_as_pgvector_does),
         cmocka_unit_test(test_the_index_is_rebuilt_after_the_extension_was_dropped),
+        cmocka_unit_test(test_the_extension_may_be_outside_the_search_path),
         cmocka_unit_test(test_the_index_goes_with_its_collection),
     };
     f.has_pgvector = argc > 1 && strcmp(argv[1], "pgvector") == 0;

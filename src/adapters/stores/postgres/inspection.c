@@ -3,6 +3,8 @@
 
 #include "adapters/stores/postgres/connection.h"
 #include "adapters/stores/postgres/schema.h"
+#include "adapters/stores/sql/database_identity.h"
+#include "adapters/stores/sql/migration/target.h"
 #include "support/sql/statement.h"
 
 static enum ica_status read_facts(const struct ica_database *database,
@@ -13,7 +15,9 @@ static enum ica_status read_facts(const struct ica_database *database,
         "  current_setting('transaction_read_only')::boolean,"
         "  has_schema_privilege(current_schema(), 'CREATE'),"
         "  current_setting('is_superuser')::boolean,"
-        "  version, is_created, string_to_array(version, '.')::int[] >= '{0, 7}'"
+        "  version, is_created, version !~ '^0[.][0-6][.]',"
+        "  EXISTS (SELECT FROM pg_extension WHERE extname = 'vector'"
+        "   AND NOT has_schema_privilege(extnamespace, 'USAGE'))"
         " FROM (SELECT 1) AS one LEFT JOIN (SELECT installed_version IS NOT NULL AS is_created,"
         "  coalesce(installed_version, default_version) AS version"
         "  FROM pg_available_extensions WHERE name = 'vector') AS pgvector ON true";
@@ -29,6 +33,7 @@ static enum ica_status read_facts(const struct ica_database *database,
         (void)ica_column_text(row, 4, out->pgvector, sizeof out->pgvector);
         out->is_pgvector_created = ica_column_int(row, 5);
         out->has_halfvec = ica_column_int(row, 6);
+        out->is_pgvector_denied = ica_column_int(row, 7);
     }
     ica_statement_free(row);
     return status;
@@ -38,11 +43,15 @@ enum ica_status ica_postgres_inspect(const char *url, struct ica_postgres_facts 
                                      struct ica_error *err)
 {
     struct ica_postgres_connection connection = {0};
+    char identity[ICA_DATABASE_IDENTITY_SIZE];
     *out = (struct ica_postgres_facts){0};
     enum ica_status status = ica_postgres_url_name(url, out->name, err);
     status = status ? status : ica_postgres_connect(&connection, url, out->name, err);
     status = status ? status : ica_postgres_read_format(&connection.database, &out->format, err);
     status = status ? status : read_facts(&connection.database, out, err);
+    /* Every server and worker takes these two steps when it starts. */
+    status = status ? status : ica_migration_check_finished(&connection.database, err);
+    status = status ? status : ica_sql_database_identity(&connection.database, identity, err);
     ica_postgres_disconnect(&connection);
     return status;
 }

@@ -14,12 +14,14 @@ struct ica_postgres_facts {
     bool is_read_only;
     bool can_create_tables;
     bool is_superuser;
-    char pgvector[16]; /* its version; "" if the server does not have it */
+    char pgvector[64]; /* its version; "" if the server does not have it */
     bool is_pgvector_created;
-    bool has_halfvec; /* pgvector is 0.7 or newer */
+    bool is_pgvector_denied; /* the user may not use its schema */
+    bool has_halfvec;        /* pgvector is 0.7 or newer */
 };
 
-/* Connect and look; nothing is written. Fails like ica_postgres_pool_open(). */
+/* Connect and look; nothing is written. Fails like ica_postgres_pool_open(), and with ICA_ECORRUPT
+ * for an unfinished migration. */
 enum ica_status ica_postgres_inspect(const char *url, struct ica_postgres_facts *out,
                                      struct ica_error *err) ICA_MUST_CHECK;
 

@@ -28,6 +28,35 @@ static enum ica_status identify_file(const char *path, char out[ICA_DATABASE_IDE
     return ICA_OK;
 }
 
+/* A managed database may withhold the control functions, and on Amazon Aurora the second one fails
+ * unless wal_level is logical. Trying them would abort the caller's transaction. */
+static enum ica_status read_control_data(const struct ica_database *database, int64_t *cluster,
+                                         int64_t *timeline, struct ica_error *err)
+{
+    const struct {
+        const char *is_allowed;
+        const char *select;
+        int64_t *out;
+    } parts[] = {
+        {"SELECT 1 WHERE has_function_privilege('pg_control_system()', 'EXECUTE')",
+         "SELECT system_identifier FROM pg_control_system()", cluster},
+        {"SELECT 1 WHERE has_function_privilege('pg_control_checkpoint()', 'EXECUTE')"
+         " AND NOT EXISTS (SELECT FROM pg_proc WHERE proname = 'aurora_version')",
+         "SELECT timeline_id FROM pg_control_checkpoint()", timeline},
+    };
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < sizeof parts / sizeof *parts && !status; i++) {
+        int64_t is_allowed = 0;
+        status = ica_sql_number(database, &(struct ica_sql){.text = parts[i].is_allowed},
+                                &is_allowed, err);
+        if (!status && is_allowed) {
+            status = ica_sql_number(database, &(struct ica_sql){.text = parts[i].select},
+                                    parts[i].out, err);
+        }
+    }
+    return status;
+}
+
 /* A restored dump has another cluster or table, a copy from a template another database, and a
  * recovered base backup another timeline. A disk snapshot differs only in its address. */
 static enum ica_status identify_postgres(const struct ica_database *database,
@@ -35,18 +64,20 @@ static enum ica_status identify_postgres(const struct ica_database *database,
                                          struct ica_error *err)
 {
     static const char sql[] =
-        "SELECT format('cluster %s, timeline %s, database %s, table %s', system_identifier,"
-        "  timeline_id, pg_database.oid, 'blob_store'::regclass::oid)"
-        " FROM pg_control_system(), pg_control_checkpoint(), pg_database"
-        " WHERE datname = current_database()";
+        "SELECT format('database %s, table %s', oid, to_regclass('blob_store')::oid)"
+        " FROM pg_database WHERE datname = current_database()";
+    int64_t cluster = 0;
+    int64_t timeline = 0;
     const char *user_end = strchr(database->path, '@');
     const char *address = user_end ? user_end + 1 : database->path + strlen("postgres://");
     struct ica_statement *select = NULL;
     bool has_row = false;
-    enum ica_status status = ica_database_prepare(database, sql, &select, err);
+    enum ica_status status = read_control_data(database, &cluster, &timeline, err);
+    status = status ? status : ica_database_prepare(database, sql, &select, err);
     status = status ? status : ica_database_step(database, select, &has_row, err);
-    (void)snprintf(out, ICA_DATABASE_IDENTITY_SIZE, "postgres://%s (%s)", address,
-                   has_row ? ica_row_text(select, 0) : "");
+    (void)snprintf(out, ICA_DATABASE_IDENTITY_SIZE,
+                   "postgres://%s (cluster %lld, timeline %lld, %s)", address, (long long)cluster,
+                   (long long)timeline, has_row ? ica_row_text(select, 0) : "");
     ica_statement_free(select);
     return status;
 }

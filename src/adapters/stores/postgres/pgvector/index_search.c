@@ -52,6 +52,7 @@ static enum ica_status find_index(const struct ica_database *database,
         "  WHERE extname = 'vector')"
         " FROM vector_indexes ix JOIN collections ON collections.id = ix.collection"
         " WHERE ix.collection = ?1 AND" ICA_PGVECTOR_IS_OF_MODEL " AND" ICA_PGVECTOR_HAS_GRAPH
+        " AND to_regtype('halfvec') IS NOT NULL"
         " AND NOT EXISTS (SELECT FROM vectors WHERE" ICA_PGVECTOR_IS_PENDING
         "  ORDER BY vectors.id OFFSET ?6)";
     struct ica_statement *select = NULL;
@@ -172,7 +173,8 @@ enum ica_status ica_pgvector_search(const struct ica_database *database,
 {
     const struct ica_vector_query *query = search->query;
     struct ranking ranking = {0};
-    enum ica_status status = find_index(database, search, &ranking.index, err);
+    enum ica_status status = ica_pgvector_use_schema(database, err);
+    status = status ? status : find_index(database, search, &ranking.index, err);
     *is_indexed = ranking.index.id != 0;
     if (status || !*is_indexed || (query->among && query->n_among == 0)) {
         return status;

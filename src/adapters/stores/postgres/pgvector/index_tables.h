@@ -25,6 +25,18 @@
     " in_collection = ix.collection AND vectors.model = ix.model"                                  \
     " AND vectors.id > ix.last_vector"
 
+/* Append pgvector's schema to the search path until the transaction ends. */
+static inline enum ica_status ica_pgvector_use_schema(const struct ica_database *database,
+                                                      struct ica_error *err)
+{
+    return ica_database_run(
+        database,
+        "SELECT set_config('search_path',"
+        "  current_setting('search_path') || ',' || extnamespace::regnamespace, true)"
+        " FROM pg_extension WHERE extname = 'vector'",
+        err);
+}
+
 /* Bind ?2 to ?5. */
 static inline void ica_pgvector_bind_model(struct ica_statement *statement,
                                            const struct ica_model *model)

@@ -17,6 +17,7 @@
 #define SQL_SIZE   512
 
 struct update {
+    ica_sql_transaction *step;
     const struct ica_model *model;
     const atomic_bool *stop;
     bool has_worked; /* in the last transaction */
@@ -222,6 +223,7 @@ static enum ica_status advance(const struct ica_database *database, void *contex
         " WHERE" ICA_PGVECTOR_IS_OF_MODEL " AND (ix.revision <> used.revision"
         "  OR NOT" ICA_PGVECTOR_HAS_GRAPH " OR ix.last_vector < (SELECT max(id) FROM vectors"
         "   WHERE in_collection = ix.collection AND vectors.model = ix.model))"
+        "  AND to_regtype('halfvec') IS NOT NULL"
         " ORDER BY ix.last_vector LIMIT 1 FOR UPDATE OF ix SKIP LOCKED";
     struct update *update = context;
     struct index index;
@@ -239,6 +241,14 @@ static enum ica_status advance(const struct ica_database *database, void *contex
     return status || index.has_graph ? status : build_graph(database, update, &index, err);
 }
 
+static enum ica_status run_step(const struct ica_database *database, void *context,
+                                struct ica_error *err)
+{
+    struct update *update = context;
+    enum ica_status status = ica_pgvector_use_schema(database, err);
+    return status ? status : update->step(database, update, err);
+}
+
 enum ica_status ica_pgvector_update(struct ica_sql_pool *pool, const struct ica_model *model,
                                     const atomic_bool *stop, struct ica_error *err)
 {
@@ -247,10 +257,11 @@ enum ica_status ica_pgvector_update(struct ica_sql_pool *pool, const struct ica_
     struct update update = {.model = model, .stop = stop};
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < sizeof steps / sizeof *steps && !status; i++) {
+        update.step = steps[i];
         do {
             status = atomic_load(stop)
                          ? ica_error_set(err, ICA_ECANCELLED, "Indexing was cancelled.")
-                         : ica_pool_write(pool, steps[i], &update, err);
+                         : ica_pool_write(pool, run_step, &update, err);
         } while (!status && update.has_worked);
     }
     return status;
