@@ -136,7 +136,14 @@ static enum ica_status run_command(struct ica_program *program, const struct ica
 static void explain(const struct ica_settings *settings, enum ica_status status, bool usage_fault,
                     const struct ica_error *err)
 {
-    ica_complain("%s", status == err->status ? err->text : ica_status_text(status));
+    const char *text = status == err->status ? err->text : ica_status_text(status);
+    if (settings->log_format == ICA_LOG_JSON &&
+        (settings->command == ICA_COMMAND_SERVE || settings->command == ICA_COMMAND_WORKER)) {
+        ica_log_set_format(ICA_LOG_JSON);
+        ica_log(ICA_LOG_ERROR, ica_command_name(settings->command), "%s", text);
+        return;
+    }
+    ica_complain("%s", text);
     if (usage_fault) {
         const char *command = ica_command_name(settings->command);
         (void)fprintf(stderr, "Try `image-cluster-ai %s%s--help`.\n", command, *command ? " " : "");

@@ -105,7 +105,10 @@ static bool parse(struct ica_http_request *request, const struct ica_buffer *tex
     }
     if (!request->json) {
         ica_error_set(&error, ICA_EINVALID, "Invalid JSON in the body: line %d, column %d: %s.",
-                      place.line, place.column, place.text);
+                      place.line, place.column,
+                      json_error_code(&place) == json_error_null_character
+                          ? "a string must not contain \\u0000"
+                          : place.text);
     } else if (!json_is_object(request->json)) {
         ica_error_set(&error, ICA_EINVALID, "The body must be a JSON object.");
     }
