@@ -11,7 +11,9 @@ import time
 from proof import compose, roots
 from proof.report import ROOT, groups_of, use_server, wait_until
 
-MAX_ROOT_MB = 340  # of which 79 for SVG; SigLIP is not counted
+# The image has 373 MB without SigLIP. The margin allows for Debian's updates, but not for a leaked
+# compiler or another dependency like the SVG renderer (79 MB).
+MAX_ROOT_MB = 400
 WITHOUT_SIGLIP = "--exclude=siglip-base-patch16-224"
 MAX_START_S = 1.0
 STARTS = 5
