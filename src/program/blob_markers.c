@@ -88,6 +88,28 @@ enum ica_status ica_blob_markers_find(struct ica_blob_store *markers,
                                    : ica_error_set(err, ICA_ENOTFOUND, "No marker was found.");
 }
 
+static enum ica_status refuse_others(struct ica_blob_store *markers, const char *markers_path,
+                                     const struct marker *own, struct ica_error *err)
+{
+    struct search search = {.own = own->sha256};
+    enum ica_status status = markers->ops->list(markers, note_other, &search, err);
+    return status || !*search.other
+               ? status
+               : ica_error_set(err, ICA_ECONFLICT,
+                               "Clean-up is paused: another copy of this database has used the "
+                               "same files. If that copy is gone for good, delete its marker "
+                               "%.250s/%.2s/%s*",
+                               markers_path, search.other, search.other);
+}
+
+enum ica_status ica_blob_markers_check(struct ica_blob_store *markers, const char *markers_path,
+                                       const struct ica_database *database, struct ica_error *err)
+{
+    struct marker own;
+    enum ica_status status = make_marker(database, &own, err);
+    return status ? status : refuse_others(markers, markers_path, &own, err);
+}
+
 /* ---- The guarded store ---- */
 
 struct guard {
@@ -103,21 +125,13 @@ struct guard {
 static enum ica_status require_sole_user(const struct guard *guard, struct ica_error *err)
 {
     struct marker own;
-    struct search search = {.own = own.sha256};
     struct ica_blob_store *markers = guard->markers;
     const struct ica_database *database;
     enum ica_status status = ica_pool_take(guard->pool, ICA_CONNECTION_READ, &database, err);
     status = status ? status : make_marker(database, &own, err);
     (void)ica_pool_give_back(guard->pool, database, status);
     status = status ? status : put_if_missing(markers, &own, err);
-    status = status ? status : markers->ops->list(markers, note_other, &search, err);
-    return status || !*search.other
-               ? status
-               : ica_error_set(err, ICA_ECONFLICT,
-                               "Clean-up is paused: another copy of this database has used the "
-                               "same files. If that copy is gone for good, delete its marker "
-                               "%.250s/%.2s/%s*",
-                               guard->markers_path, search.other, search.other);
+    return status ? status : refuse_others(markers, guard->markers_path, &own, err);
 }
 
 static struct ica_blob_store *files_of(struct ica_blob_store *self)

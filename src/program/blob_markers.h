@@ -20,6 +20,11 @@ enum ica_status ica_blob_markers_find(struct ica_blob_store *markers,
                                       const struct ica_database *database,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
+/* ICA_ECONFLICT if another database has left a marker. Writes nothing. */
+enum ica_status ica_blob_markers_check(struct ica_blob_store *markers, const char *markers_path,
+                                       const struct ica_database *database,
+                                       struct ica_error *err) ICA_MUST_CHECK;
+
 /* Replace `*files` with a store whose `remove` fails with ICA_ECONFLICT while there is a marker of
  * another database than the pool's. On success it owns `*files` and `markers`, and keeps the pool.
  * `markers_path` (copied) is for its messages. */

@@ -144,6 +144,20 @@ enum ica_status ica_program_open_blobs(const struct ica_blobs_request *request,
     return status ? status : open_place(request, id, out, err);
 }
 
+enum ica_status ica_program_check_clean_up(const struct ica_blobs_request *request,
+                                           struct ica_error *err)
+{
+    char id[ICA_RANDOM_ID_SIZE];
+    char path[ICA_MAX_PATH];
+    struct ica_blob_store *markers = NULL;
+    enum ica_status status = ica_sql_blob_store_id(request->database, id, err);
+    status = status ? status : write_path(request->place, id, MARKER, path, err);
+    status = status ? status : open_part(request->place, id, MARKER, &markers, err);
+    status = status ? status : ica_blob_markers_check(markers, path, request->database, err);
+    ica_blob_store_destroy(markers);
+    return status;
+}
+
 enum ica_status ica_program_probe_blobs(const char *place, struct ica_error *err)
 {
     static const char text[] = "A probe by image-cluster-ai doctor.\n";

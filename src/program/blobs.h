@@ -27,6 +27,10 @@ enum ica_status ica_program_open_blobs(const struct ica_blobs_request *request,
                                        struct ica_blob_store **out,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
+/* ICA_ECONFLICT if clean-up is paused in the place, which the store must have used. */
+enum ica_status ica_program_check_clean_up(const struct ica_blobs_request *request,
+                                           struct ica_error *err) ICA_MUST_CHECK;
+
 /* Write, read and remove a small file in the place. Fails like the blob store. */
 enum ica_status ica_program_probe_blobs(const char *place, struct ica_error *err) ICA_MUST_CHECK;
 

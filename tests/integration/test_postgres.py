@@ -5,11 +5,15 @@ import json
 import os
 import pathlib
 import re
+import shutil
 import subprocess
+import unittest
+from unittest import mock
 
 import server as support
 from collection_server import ADD_THEME, CollectionTest, Worker, photos
 from postgres_server import Postgres
+from s3_server import S3Server
 
 FORMATS = pathlib.Path(__file__).parents[1] / "data/collections"
 SECRET = "hunter2"
@@ -184,6 +188,85 @@ class DoctorWithPgvector(PostgresTest):
         checks = self.doctor(self.name.replace("ica@", f"plain:{SECRET}@"))
         self.assertIn("cannot create tables", checks["database"])
         self.assertIn("CREATE EXTENSION vector", checks["pgvector"])
+
+
+class Managed(PostgresTest):
+    """The program's user owns the database and has no other rights."""
+    pgvector = True
+
+    def owned_database(self):
+        self.store = self.postgres.new_database()
+        name = self.store.rsplit("/", 1)[1]
+        self.sql(f"CREATE USER {name} PASSWORD '{SECRET}'; ALTER DATABASE {name} OWNER TO {name}; CREATE EXTENSION vector")
+        return self.store.replace(f"ica:{self.postgres.password}", f"{name}:{SECRET}")
+
+    def test_the_control_functions_may_be_denied(self):
+        url = self.owned_database()
+        self.sql("REVOKE EXECUTE ON FUNCTION pg_control_system, pg_control_checkpoint FROM PUBLIC")
+        self.command("list", *self.blobs, store=url)
+
+    def test_aurora_is_not_asked_for_its_timeline(self):
+        self.sql("CREATE FUNCTION aurora_version() RETURNS text RETURN '16.1';"
+                 "ALTER FUNCTION pg_control_checkpoint RENAME TO original;"
+                 "CREATE FUNCTION pg_control_checkpoint(OUT timeline_id int) LANGUAGE plpgsql AS $$BEGIN RAISE 'wal_level'; END$$")
+        self.command("list", *self.blobs)
+
+    def test_doctor_on_a_vendors_pgvector(self):
+        url = self.owned_database()
+        self.sql("UPDATE pg_extension SET extversion = '0.8.0.google-3' WHERE extname = 'vector'")
+        self.assertIn("version 0.8.0.google-3", self.doctor(url)["pgvector"])
+        self.sql("CREATE SCHEMA extensions; ALTER EXTENSION vector SET SCHEMA extensions")
+        self.assertIn("USAGE", self.doctor(url)["pgvector"])
+
+    def test_doctor_reports_an_unfinished_migration(self):
+        self.command("list", *self.blobs)
+        self.sql("ALTER TABLE collections RENAME TO migrating_collections")
+        self.assertRegex(self.doctor()["database"], "problem.*migrat")
+
+    def test_doctor_needs_no_folder_for_models_or_an_index(self):
+        unwritable = "/proc/sys/none"  # Even root cannot write there.
+        with mock.patch.dict(os.environ, HOME=unwritable, XDG_DATA_HOME=unwritable):
+            checks = self.doctor()
+        self.assertNotIn("index", checks)
+        self.assertNotIn("not writable", checks.get("models", ""))
+
+    def test_a_fatal_error_follows_the_log_format(self):
+        done = subprocess.run([support.PROGRAM, "worker", "--collections", self.store, "--log-format", "json",
+                               *support.SMALL_MODEL[:4]], capture_output=True, text=True, check=False)
+        self.assertIn("--blobs", str(json.loads(done.stderr.splitlines()[-1])))
+
+    def test_a_nul_in_json_is_explained(self):
+        with self.serve(*self.blobs) as server:
+            self.assertIn(b"must not contain", server.send_json("POST", "/v1/collections", {"name": "\0"}).body)
+
+    def run_script(self, script, url, place):
+        prelude = ('aws() { command aws --endpoint-url "$AWS_ENDPOINT_URL" "$@"; }\n'
+                   f'image-cluster-ai() {{ "{support.PROGRAM}" "$@" --port 0 --web-port 0 {" ".join(support.SMALL_MODEL[:4])}; }}\n'
+                   f'hash -p "{self.postgres.programs}/pg_dump" pg_dump; hash -p "{self.postgres.programs}/pg_restore" pg_restore\n')
+        done = subprocess.run(["bash", "-euc", prelude + script], cwd=self.folder, capture_output=True, text=True, check=False,
+                              env={**os.environ, "ICA_COLLECTIONS": url, "ICA_BLOBS": place, "AWS_EC2_METADATA_DISABLED": "true",
+                                   "AWS_CONFIG_FILE": os.devnull, "AWS_SHARED_CREDENTIALS_FILE": os.devnull})
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        return " ".join(done.stdout.split())
+
+    @unittest.skipUnless(shutil.which("aws"), "the AWS CLI is not installed")
+    def test_the_documented_backup_and_restore(self):
+        manual = (pathlib.Path(__file__).resolve().parents[2] / "docs/servers.md").read_text()
+        backup, restore = re.findall(r"```sh\n(.*?)```", manual.split("## Backup and restore")[1], re.DOTALL)[:2]
+        original, copy = self.owned_database(), self.owned_database()
+        with S3Server() as s3, mock.patch.dict(os.environ, s3.environment):
+            old, new = f"{s3.url}/old", f"{s3.url}/new"
+            with self.serve("--blobs", old, store=original) as server:
+                server.send(server.create("shop"), photos(("red", 1)))
+                server.wait()
+                self.run_script(backup, original, old)
+            report = self.run_script(restore, copy, new)
+            self.assertIn("all referenced files exist (2)", report)  # These are the upload and its preview.
+            self.assertIn("Clean-up is paused", report)
+            s3.request("DELETE", next(key for key in s3.keys("new/") if "/files/" in key))
+            self.assertIn("Missing files: 1 of 2", self.run_script("! image-cluster-ai doctor", copy, new))
+            self.command("remove", "shop", "--blobs", new, store=copy)
+            self.assertEqual(self.sql("SELECT count(*) FROM locks WHERE owner = 'removal'"), [("2",)])
 
 
 if __name__ == "__main__":

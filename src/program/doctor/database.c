@@ -36,6 +36,10 @@ static void report_pgvector(const struct ica_postgres_facts *facts, struct ica_c
         ica_checkup_add(checkup, "pgvector", ICA_CHECK_NOTE,
                         "Install pgvector 0.7 or newer on the database server, which has %s. %s",
                         *facts->pgvector ? facts->pgvector : "none", WITHOUT_INDEX);
+    } else if (facts->is_pgvector_denied) {
+        ica_checkup_add(checkup, "pgvector", ICA_CHECK_NOTE,
+                        "Grant this user USAGE on the schema of the extension vector. %s",
+                        WITHOUT_INDEX);
     } else if (!facts->is_pgvector_created && !facts->is_superuser) {
         ica_checkup_add(checkup, "pgvector", ICA_CHECK_NOTE,
                         "Run CREATE EXTENSION vector in this database as a superuser. %s",

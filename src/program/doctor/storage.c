@@ -141,18 +141,30 @@ static void check_uploads(struct ica_checkup *checkup)
     }
 }
 
+static bool is_writable(const char *path)
+{
+    char folder[ICA_MAX_PATH];
+    (void)snprintf(folder, sizeof folder, "%s", path);
+    find_folder(folder);
+    return access(folder, W_OK | X_OK) == 0;
+}
+
 void ica_check_storage(const struct ica_settings *settings, struct ica_checkup *checkup)
 {
     char store[ICA_MAX_PATH];
     struct ica_error err = {0};
+    /* Such a server often has a read-only root, with its models in the image. */
+    const bool is_stateless = ica_is_database_url(settings->collections);
     if (ica_path_model_store(store, settings->models_dir, &err)) {
         ica_checkup_add(checkup, "user", ICA_CHECK_NOTE,
                         "This user has no home directory. Set HOME or XDG_DATA_HOME, or give each "
                         "storage location as an option.");
-    } else {
+    } else if (!is_stateless || is_writable(store)) {
         check_place("models", store, "--models-dir", checkup);
     }
-    check_index(settings, checkup);
+    if (!is_stateless || *settings->library || *settings->index) {
+        check_index(settings, checkup);
+    }
     check_collections(settings, checkup);
     if (strstr(settings->blobs, "://")) {
         ica_check_bucket(settings->blobs, checkup);
