@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the functions of include/image_cluster_ai.h share. They translate between it and the use
- * cases, and do no work of their own. */
+/* Internals shared by the functions of include/image_cluster_ai.h, which only translate between the
+ * public API and the use cases. */
 #ifndef ICA_CAPI_CAPI_H
 #define ICA_CAPI_CAPI_H
 
@@ -11,19 +11,19 @@
 #include "image_cluster_ai.h"
 #include "program/program.h"
 
-/* The code to return for `status`; `*err`, which may be NULL, gets what `reason` says. */
+/* Returns the public code for `status`, and copies `reason` to `*err` unless `err` is NULL. */
 int ica_capi_finish(enum ica_status status, const struct ica_error *reason, struct icai_error *err);
 
-/* A caller's monitor as the program knows them. */
+/* Adapts the caller's progress and cancellation callback to the internal interface. */
 struct ica_capi_monitor {
     struct ica_monitor base;
     struct icai_monitor caller;
 };
 
-/* Copies `*caller`; NULL watches nothing. */
+/* Copies `*caller`; NULL means no callback. */
 void ica_capi_monitor_init(struct ica_capi_monitor *monitor, const struct icai_monitor *caller);
 
-/* Who reads options. */
+/* The part of the API that options are parsed for. */
 enum ica_capi_reader {
     ICA_CAPI_ENGINE,
     ICA_CAPI_EMBEDDING,
@@ -38,8 +38,9 @@ struct ica_capi_settings {
     char *texts;      /* owned; the arguments and the settings point into it */
 };
 
-/* Read `options` as the command `cluster` or `embed` does, without a word on stderr. ICA_EINVALID
- * also where one is not for this reader. To be cleared whatever is returned. */
+/* Parse `options` as the command `cluster` or `embed` does, but print nothing to stderr. An option
+ * that does not apply to `reader` also fails with ICA_EINVALID. Clear `settings` even after a
+ * failure. */
 enum ica_status ica_capi_settings_read(struct ica_capi_settings *settings,
                                        enum ica_capi_reader reader, const char *const options[],
                                        struct ica_error *err) ICA_MUST_CHECK;
@@ -53,11 +54,11 @@ struct icai_engine {
 };
 
 struct icai_run {
-    struct ica_file_source files; /* first: see read_again() in run.c */
+    struct ica_file_source files; /* must be first: see read_again() in run.c */
     struct ica_capi_settings settings;
     struct ica_capi_monitor monitor;
     struct ica_engine engine;
-    struct ica_feed feed; /* of the paths */
+    struct ica_feed feed; /* supplies the images given by path */
     struct ica_run *run;
     size_t n_contents; /* images that were given as bytes or features */
 };

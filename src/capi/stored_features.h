@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The opaque `details` and `miniature` of struct icai_features. Callers store them, so a change of
- * their layout needs a new format number. */
+/* The opaque `details` and `miniature` (a thumbnail for duplicate checks) of struct icai_features.
+ * Callers store them, so a change of their layout needs a new format number. */
 #ifndef ICA_CAPI_STORED_FEATURES_H
 #define ICA_CAPI_STORED_FEATURES_H
 
@@ -14,9 +14,9 @@ enum ica_status ica_details_pack(const struct ica_image_features *features,
                                  const struct ica_model *model, struct ica_buffer *out,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* Fill the all-zero `*out` from the embedding and details of `stored`. Its numbers and notes are to
- * be freed whatever is returned. ICA_EINVALID (another model or format), ICA_ECORRUPT, ICA_ENOMEM.
- */
+/* Fill the all-zero `*out` from the embedding and details of `stored`. Free its numbers and notes
+ * even after a failure. Fails with ICA_EINVALID (another model or format), ICA_ECORRUPT or
+ * ICA_ENOMEM. */
 enum ica_status ica_details_unpack(const struct icai_features *stored,
                                    const struct ica_model *model, struct ica_image_features *out,
                                    struct ica_error *err) ICA_MUST_CHECK;

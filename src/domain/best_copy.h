@@ -1,48 +1,48 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Which of several copies of one picture is to be kept, and why. */
+/* Which of several copies of one picture to keep, and why. */
 #ifndef ICA_DOMAIN_BEST_COPY_H
 #define ICA_DOMAIN_BEST_COPY_H
 
 #include "domain/result.h"
 
-/* What a copy may be better in, the more important first. */
+/* Ways in which a copy can be better than the others, most important first. */
 enum ica_merit {
     ICA_MERIT_ORIGINAL,    /* a raw file, or the others are named as edits */
     ICA_MERIT_COLOUR,      /* the others have lost their colours */
     ICA_MERIT_SHARPNESS,   /* the others are blurred, or enlarged */
     ICA_MERIT_RESOLUTION,  /* more pixels */
-    ICA_MERIT_FORMAT,      /* one that loses less */
+    ICA_MERIT_FORMAT,      /* a less lossy format */
     ICA_MERIT_COMPRESSION, /* a larger file of the same format */
-    ICA_MERIT_DATE,        /* it says when the photo was taken */
-    ICA_MERIT_METADATA,    /* it says more: place, camera, stars, keywords */
+    ICA_MERIT_DATE,        /* has a capture date */
+    ICA_MERIT_METADATA,    /* more metadata: place, camera, stars, keywords */
     ICA_MERIT_COMPANIONS,  /* it has related files that the others lack */
     ICA_N_MERITS,
 };
 
 struct ica_best_copy {
-    size_t row;                 /* of the image */
-    bool because[ICA_N_MERITS]; /* what others of the set fall short in; none if all are alike */
+    size_t row;                 /* the image's row in the result */
+    bool because[ICA_N_MERITS]; /* where it beats other copies; none if all are equal */
 };
 
-/* "sharpness", ...: as reports call them */
+/* The names used in reports: "sharpness", ... */
 extern const char *const ica_merit_names[ICA_N_MERITS];
 
 /* The best image of set `s` of the near-duplicates. */
 struct ica_best_copy ica_best_copy(const struct ica_result *result, size_t s);
 
-/* What becomes of a near-duplicate. Only a spare one can go. */
+/* Whether a near-duplicate stays, and why. Only a spare one may be removed. */
 struct ica_copy_fate {
     enum ica_copy_verdict {
         ICA_COPY_BEST,
-        ICA_COPY_CHOSEN,      /* by a user */
-        ICA_COPY_VERSION,     /* it is another version than the best */
-        ICA_COPY_UNIQUE,      /* none that stays has everything that it has */
-        ICA_COPY_LINKED,      /* it is a link, or the same file as one that stays */
-        ICA_COPY_CHANGED,     /* it is not on the disk as it was compared */
-        ICA_COPY_UNCONFIRMED, /* no chosen copy is */
+        ICA_COPY_CHOSEN,      /* a user chose to keep it */
+        ICA_COPY_VERSION,     /* a different version of the picture than the best copy */
+        ICA_COPY_UNIQUE,      /* no kept copy has everything that it has */
+        ICA_COPY_LINKED,      /* a link, or the same file as a kept copy */
+        ICA_COPY_CHANGED,     /* changed or missing on disk since the comparison */
+        ICA_COPY_UNCONFIRMED, /* a chosen copy is changed or missing on disk */
         ICA_COPY_SPARE,
     } verdict;
-    size_t instead; /* of a spare one: the row of a copy that stays, and is on the disk */
+    size_t instead; /* for a spare copy: the row of a kept copy that is on disk */
 };
 
 /* Fill in a fate for each member of set `s`, in their order. With `follows_choice`, copies that a

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Whether one near-duplicate has everything that another has. In doubt it has not. */
+/* Whether one near-duplicate has everything that another has. When in doubt, the answer is no. */
 #ifndef ICA_DOMAIN_COPY_WORTH_H
 #define ICA_DOMAIN_COPY_WORTH_H
 
 #include "domain/image/miniature.h"
 #include "domain/result.h"
 
-/* Set `look` and `chroma` of the result's near-duplicates. There is a miniature for each image, or
- * NULL; without one an image looks only like identical files. */
+/* Set `look` and `chroma` of the result's near-duplicates. There is a miniature (small thumbnail)
+ * for each image, or NULL; without one an image looks only like identical files. */
 void ica_copies_find_looks(struct ica_result *result, const struct ica_miniature miniatures[]);
 
 /* Whether the name is one that programs give to edits: IMG_E0001.JPG, a-edited.jpg. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What clustering sees of a set of images: one row of numbers per image. */
+/* The input of clustering: an embedding and optional class probabilities per image. */
 #ifndef ICA_DOMAIN_FEATURES_H
 #define ICA_DOMAIN_FEATURES_H
 
@@ -14,25 +14,27 @@ struct ica_weight_rows;
 
 /* A borrowed view; row i of both matrices belongs to image i. All values are finite. */
 struct ica_features {
-    size_t n;                   /* images */
-    size_t dim;                 /* > 0 */
-    const float *embeddings;    /* n x dim, of any length > 0 */
-    size_t n_classes;           /* 0 when the model has no classifier */
-    size_t n_everyday;          /* of these, the last ones: see struct ica_model */
+    size_t n;                /* images */
+    size_t dim;              /* > 0 */
+    const float *embeddings; /* n x dim; rows have any norm > 0 */
+    size_t n_classes;        /* 0 when the model has no classifier */
+    size_t n_everyday; /* how many of the last classes are everyday classes (struct ica_model) */
     const float *probabilities; /* n x n_classes, each row sums to 1; NULL when n_classes is 0 */
-    /* Their square roots, or NULL: whoever needs them makes them. They may take the place of the
-     * probabilities, in which case nothing but the order of two rows can be told from those. */
+    /* Square roots of the probabilities, or NULL to compute them on demand. They may overwrite
+     * `probabilities`, which is then good only for ordering rows. */
     const float *class_roots;
-    const struct ica_weight_rows *metric; /* of the model, or NULL: see struct ica_model */
+    const struct ica_weight_rows *metric; /* the model's learnt linear metric, or NULL */
     bool is_image_text;                   /* the model has a text encoder, as CLIP and SigLIP do */
-    /* n, to tell which images show the same picture; NULL: their vectors alone tell. */
+    /* n small thumbnails that confirm near-duplicates; NULL: the embeddings alone decide. */
     const struct ica_miniature *miniatures;
-    /* n, equal for near-duplicates and negative for other images; NULL: they are to be found. */
+    /* n precomputed ids of near-duplicate sets, negative for other images; NULL: search for the
+     * sets. */
     const int32_t *duplicate_sets;
     /* Another model's features of the same rows, in which near-duplicates are sought; or NULL. */
     const struct ica_features *for_duplicates;
-    const bool *is_blank;               /* n, the quality flag; NULL: no image has it */
-    const struct ica_capture *captures; /* n, for the strategy `events`; else NULL */
+    const bool *is_blank; /* n quality flags; NULL: no image is blank */
+    /* n times and places for the strategy `events`; else NULL */
+    const struct ica_capture *captures;
 };
 
 static inline bool ica_features_is_blank(const struct ica_features *features, size_t row)

@@ -23,22 +23,22 @@
 
 /* The model that the vocabulary is made for: it improves descriptions and text search. */
 #define ICA_SIGLIP_MODEL "siglip-base-patch16-224"
-/* Takes its place in text search if it is installed, because it reads any language. */
+/* Replaces that model in text search if it is installed, because it reads any language. */
 #define ICA_MULTILINGUAL_MODEL "siglip2-base-patch16-224"
 
 struct ica_weight_rows;
 
 enum ica_input_layout {
-    ICA_LAYOUT_NHWC, /* a pixel's samples beside each other */
+    ICA_LAYOUT_NHWC, /* interleaved channels */
     ICA_LAYOUT_NCHW, /* a plane per channel */
 };
 
-/* How the pixels of a square become the numbers of the graph's input. */
+/* How a square image becomes the graph's input tensor. */
 struct ica_model_input {
     char name[ICA_MAX_MODEL_TENSOR];
     enum ica_input_layout layout;
     bool is_bgr;
-    bool is_float; /* else 8-bit samples as they are, and the graph normalises itself */
+    bool is_float; /* otherwise raw 8-bit samples, which the graph normalises */
     /* Per channel in RGB order, for samples of 0 to 255: (sample - mean) * scale */
     float mean[3];
     float scale[3];
@@ -46,20 +46,20 @@ struct ica_model_input {
 
 /* How an output becomes one vector per image. */
 enum ica_pooling {
-    ICA_POOLING_NONE,  /* it is one: [n, dim] */
+    ICA_POOLING_NONE,  /* already pooled: [n, dim] */
     ICA_POOLING_FIRST, /* the first token of [n, tokens, dim], the class token of a ViT */
     ICA_POOLING_MEAN,  /* the mean of all tokens of [n, tokens, dim] */
 };
 
-/* The text tower of a model that reads words: vectors of the same space as the images'. */
+/* The text encoder of an image-text model; its embeddings share the images' space. */
 struct ica_text_tower {
     char input[ICA_MAX_MODEL_TENSOR];  /* token ids; "" when the model has no such tower */
     char mask[ICA_MAX_MODEL_TENSOR];   /* 1 for a token, 0 for padding; "" when there is none */
     char output[ICA_MAX_MODEL_TENSOR]; /* dim numbers per text */
-    size_t context;                    /* tokens that it reads; a shorter text is filled up */
+    size_t context;                    /* context length in tokens; shorter texts are padded */
     bool is_32_bit;                    /* ids and mask are 32-bit numbers, else 64-bit ones */
     bool is_lower_case;                /* it was trained on texts in lower case */
-    bool is_padded_with_0;             /* else with the padding of its tokenizer */
+    bool is_padded_with_0;             /* otherwise padded with the tokenizer's pad token */
 };
 
 struct ica_model {
@@ -67,11 +67,11 @@ struct ica_model {
     char version[ICA_MAX_MODEL_VERSION];      /* "1" */
     char licence[64];                         /* SPDX expression */
     char weights_sha256[ICA_SHA256_HEX_SIZE]; /* lower-case hex */
-    struct ica_crop crop; /* resize rule; what is seen is a square of crop.size */
+    struct ica_crop crop;                     /* resize rule; the input is a square of crop.size */
     struct ica_model_input input;
     size_t dim;        /* numbers per embedding; 0 for a captioner */
     size_t n_classes;  /* class logits of the same pass, or 0 */
-    size_t n_everyday; /* of these, the last ones, which everyday_classes.h adds */
+    size_t n_everyday; /* how many of the last classes are added by everyday_classes.h */
     /* A learnt linear map of the embeddings, after which their cosine tells better whether two
      * images are of one kind; NULL if there is none for this model. Borrowed from the model set's
      * config. */
@@ -80,9 +80,9 @@ struct ica_model {
     char embedding_output[ICA_MAX_MODEL_TENSOR];
     char logits_output[ICA_MAX_MODEL_TENSOR]; /* "" when n_classes is 0 */
     struct ica_text_tower text;
-    struct ica_caption_decoder caption; /* of a model that writes captions and gives no vectors */
+    struct ica_caption_decoder caption; /* only for captioners, which give no embeddings */
     bool has_proof;
-    float proof[ICA_PROOF_NUMBERS]; /* of the vector of a known picture: model_proof.h */
+    float proof[ICA_PROOF_NUMBERS]; /* fingerprint of a test picture's embedding: model_proof.h */
 };
 
 static inline bool ica_model_is_captioner(const struct ica_model *model)

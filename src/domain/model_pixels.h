@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* From the pixels of a model's picture to the numbers of its graph's input. */
+/* Converts a resized picture to a model's input tensor. */
 #ifndef ICA_DOMAIN_MODEL_PIXELS_H
 #define ICA_DOMAIN_MODEL_PIXELS_H
 

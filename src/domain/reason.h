@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Why the groups are as they are: a sentence or two for people, in their language. */
+/* Explains a clustering to the user in a sentence or two, in their language. */
 #ifndef ICA_DOMAIN_REASON_H
 #define ICA_DOMAIN_REASON_H
 
@@ -13,7 +13,7 @@ void ica_reason_write(const struct ica_clustering_options *options,
                       const struct ica_clustering *clustering, enum ica_language language,
                       char text[ICA_MAX_REASON]);
 
-/* The same of groups that a user has corrected: no strategy can say why they are so. */
+/* The explanation for groups that a user has corrected, which no strategy accounts for. */
 void ica_reason_write_corrected(const struct ica_clustering *clustering, enum ica_language language,
                                 char text[ICA_MAX_REASON]);
 

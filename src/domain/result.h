@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What one run gives: the groups, their descriptions, and what could not be read. */
+/* The result of one run: the groups, their descriptions, and the files that could not be read. */
 #ifndef ICA_DOMAIN_RESULT_H
 #define ICA_DOMAIN_RESULT_H
 
@@ -19,12 +19,12 @@
 #include "domain/quality/quality.h"
 #include "domain/reason.h"
 
-/* What counts in the choice between near-duplicates (best_copy.h); all zero for other images. */
+/* Inputs to the choice between near-duplicates (best_copy.h); all zero for other images. */
 struct ica_copy_facts {
     size_t look;     /* equal for the images of a set that differ by no visible edit */
-    unsigned chroma; /* ica_miniature_chroma() */
+    unsigned chroma; /* colourfulness: ica_miniature_chroma() */
     bool is_chosen;  /* a user has decided that it stays */
-    /* From the disk, where there is one: */
+    /* Only for files on disk: */
     bool is_changed;   /* its file is missing, or not the one that was compared */
     bool is_untouched; /* its size and times vouch for its content, so it is not read */
     bool is_link;      /* its path leads through a symbolic link */
@@ -38,12 +38,12 @@ struct ica_copy_facts {
 struct ica_result_image {
     char *id;         /* owned, valid UTF-8, unique within the result */
     char *path_bytes; /* owned; base/path_bytes.h */
-    size_t source;    /* which of the files that were added it is, counting those in errors */
+    size_t source;    /* index among all input files, including those that failed */
     struct ica_image_info info;
     char *notes; /* owned; domain/image/photo_notes.h */
     uint64_t file_bytes;
-    char sha256[ICA_SHA256_TEXT_SIZE]; /* of the file */
-    double sharpness;                  /* of what the model sees; domain/image/sharpness.h */
+    char sha256[ICA_SHA256_TEXT_SIZE]; /* hash of the file's contents */
+    double sharpness;                  /* measured on the model's input; domain/image/sharpness.h */
     struct ica_quality quality;
     struct ica_buffer thumbnail; /* JPEG, empty unless asked for */
     struct ica_copy_facts copy;
@@ -57,8 +57,7 @@ struct ica_result_error {
     char reason[ICA_MAX_ERROR_TEXT]; /* a full sentence, valid UTF-8 */
 };
 
-/* A file in a folder that people call a picture or a film, but that is of no format that is read.
- */
+/* An image or video file that was found in a folder but has an unsupported format. */
 struct ica_result_skipped {
     char *id;         /* owned, valid UTF-8 */
     char *path_bytes; /* owned; as above */
@@ -81,18 +80,19 @@ struct ica_result {
     size_t n_skipped;
     struct ica_result_skipped *skipped;        /* in the order they were found */
     struct ica_clustering clustering;          /* rows are images[] */
-    char reason[ICA_MAX_REASON];               /* for the groups, in the language below */
+    char reason[ICA_MAX_REASON];               /* explanation of the groups, in `language` */
     struct ica_image_tags *tags;               /* one per image; NULL without classes */
     struct ica_description *descriptions;      /* one per cluster */
     struct ica_description *node_descriptions; /* one per node of clustering.hierarchy */
-    /* Of a collection: the id of each cluster's group, negative for ungrouped images. Else NULL. */
+    /* For a collection: the id of each cluster's group, negative for ungrouped images. Else
+     * NULL. */
     int64_t *group_ids;
     size_t n_unused;
-    struct ica_unused_option unused[ICA_MAX_UNUSED_OPTIONS]; /* that were asked for */
-    double granularity;                                      /* that was asked for */
-    double duplicate_threshold;                              /* the same */
-    char describer[32];         /* that was asked for: "concepts", "none" */
-    enum ica_language language; /* that was asked for */
+    struct ica_unused_option unused[ICA_MAX_UNUSED_OPTIONS]; /* options given without effect */
+    double granularity;                                      /* as requested */
+    double duplicate_threshold;                              /* as requested */
+    char describer[32];                                      /* as requested: "concepts", "none" */
+    enum ica_language language;                              /* as requested */
     struct ica_model model;
     struct ica_timings timings;
 };
@@ -100,7 +100,7 @@ struct ica_result {
 /* The number that people see for cluster `c`: the id of its group in a collection, else `c`. */
 size_t ica_result_group_number(const struct ica_result *result, size_t c);
 
-/* When and where each image was taken, and its album, in `memory`. NULL when that is short. */
+/* When and where each image was taken, and its album, in `memory`. NULL when out of memory. */
 struct ica_capture *ica_result_captures(const struct ica_result *result,
                                         struct ica_scratch *memory);
 

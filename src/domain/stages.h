@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The stages that a monitor hears of (base/parallel.h), in their order. */
+/* The stages reported to progress callbacks (base/parallel.h), in order, with the unit of
+ * `done`. */
 #ifndef ICA_DOMAIN_STAGES_H
 #define ICA_DOMAIN_STAGES_H
 
-#define ICA_STAGE_FINDING    "finding" /* done: files; how many there are is not known: total is 0 */
+#define ICA_STAGE_FINDING    "finding"    /* done: files; the total is unknown, so 0 */
 #define ICA_STAGE_EMBEDDING  "embedding"  /* done: images */
 #define ICA_STAGE_CLUSTERING "clustering" /* done: steps of the strategy */
 #define ICA_STAGE_DESCRIBING "describing" /* done: clusters */
@@ -13,9 +14,9 @@
  */
 #define ICA_STAGE_PHRASES "phrases" /* done: phrases */
 
-#define ICA_STAGE_CONVERTING "converting" /* of a model's installation; done: bytes of weights */
+#define ICA_STAGE_CONVERTING "converting" /* installing a model; done: bytes of weights */
 
-/* Of a migration; done: rows of the current table, or files. */
+/* Stages of a migration; done: rows of the current table, or files. */
 #define ICA_STAGE_COPYING   "copying"
 #define ICA_STAGE_VERIFYING "verifying"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A linear layer on top of a model's vectors: for each of its rows a weighted sum of the vector's
- * numbers. Learnt for one model; it says nothing of the vectors of others. */
+/* A linear layer on top of a model's embeddings. It is learnt for one model and invalid for any
+ * other. */
 #ifndef ICA_DOMAIN_WEIGHT_ROWS_H
 #define ICA_DOMAIN_WEIGHT_ROWS_H
 
@@ -12,7 +12,7 @@
 /* Starts all zero. */
 struct ica_weight_rows {
     char model_name[ICA_MAX_MODEL_NAME];
-    char weights_sha256[ICA_SHA256_HEX_SIZE]; /* of the model */
+    char weights_sha256[ICA_SHA256_HEX_SIZE]; /* hash of the model's weights */
     size_t n;
     size_t dim;
     char **names;   /* owned, as each of the n names is */

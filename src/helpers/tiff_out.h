@@ -12,18 +12,18 @@
 struct ica_tiff_out {
     uint32_t width;
     uint32_t height;
-    uint32_t samples; /* of a pixel, 8 bits each: RGB, RGBA, or four inks */
+    uint32_t samples; /* per pixel, 8 bits each: RGB, RGBA or CMYK */
     bool inks;
     bool premultiplied;
     const uint8_t *icc; /* borrowed; NULL without one */
     size_t icc_bytes;
-    const uint8_t *exif; /* the block of the picture, borrowed; NULL without one */
+    const uint8_t *exif; /* the source's EXIF block, borrowed; NULL if none */
     size_t exif_bytes;
-    const uint8_t *xmp; /* likewise its XMP packet */
+    const uint8_t *xmp; /* the source's XMP packet, borrowed; NULL if none */
     size_t xmp_bytes;
 };
 
-/* Write all that comes before the pixels. They follow row by row, and may end early. */
+/* Write everything before the pixels. They follow row by row, and may end early. */
 void ica_tiff_out_begin(const struct ica_tiff_out *tiff);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Keys that people are given to use a server with, and what each allows. */
+/* The server's API keys, with their rights and rate limits. */
 #ifndef ICA_DOMAIN_ACCESS_ACCESS_KEY_H
 #define ICA_DOMAIN_ACCESS_ACCESS_KEY_H
 
@@ -15,24 +15,24 @@
 #define ICA_MAX_ACCESS_KEYS     1000
 #define ICA_MAX_ACCESS_KEY_NAME 64
 
-/* Each includes those before it. */
+/* Each level includes those before it. */
 enum ica_rights {
     ICA_RIGHTS_NONE,
-    ICA_RIGHTS_READ,  /* to group images, and to see what is the key's own */
-    ICA_RIGHTS_WRITE, /* to keep and change it */
-    ICA_RIGHTS_ADMIN, /* to see and change what anybody keeps, and to open folders of the server */
+    ICA_RIGHTS_READ,  /* cluster images, and read the key's own data */
+    ICA_RIGHTS_WRITE, /* store and change the key's own data */
+    ICA_RIGHTS_ADMIN, /* read and change everyone's data, and open folders on the server */
 };
 
-/* The words for them, but for none. */
+/* Names of all levels except ICA_RIGHTS_NONE. */
 extern const struct ica_choice ica_rights_names[];
 
 struct ica_access_key {
-    char id[ICA_RANDOM_ID_SIZE]; /* for people and logs: it opens nothing */
+    char id[ICA_RANDOM_ID_SIZE]; /* for display and logs; not a secret */
     char name[ICA_MAX_ACCESS_KEY_NAME];
-    char sha256[ICA_SHA256_TEXT_SIZE]; /* of the secret, which is not kept */
+    char sha256[ICA_SHA256_TEXT_SIZE]; /* hash of the secret, which is not stored */
     enum ica_rights rights;
-    uint64_t max_requests; /* a minute; 0 = any number */
-    uint64_t max_images;   /* a day; 0 = any number */
+    uint64_t max_requests; /* per minute; 0 = unlimited */
+    uint64_t max_images;   /* per day; 0 = unlimited */
     int64_t created_s;     /* since the epoch */
 };
 
@@ -43,7 +43,7 @@ struct ica_access_keys {
     size_t capacity;
 };
 
-/* False when memory is short, or there are ICA_MAX_ACCESS_KEYS already. */
+/* False when out of memory, or there are ICA_MAX_ACCESS_KEYS already. */
 bool ica_access_keys_add(struct ica_access_keys *keys, const struct ica_access_key *key);
 
 /* NULL if there is none. */
@@ -54,16 +54,15 @@ enum ica_status ica_access_keys_resolve(const struct ica_access_keys *keys, cons
                                         struct ica_access_key *out,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* Remove the key of that id; false if there is none. */
+/* Remove the key with that id; false if there is none. */
 bool ica_access_keys_remove(struct ica_access_keys *keys, const char *id);
 
 void ica_access_keys_clear(struct ica_access_keys *keys);
 
-/* Whether two texts of `size` bytes are the same; takes as long whichever byte differs. */
+/* Whether two strings of `size` bytes are equal, in constant time. */
 bool ica_secret_is(const char *a, const char *b, size_t size);
 
-/* The key whose secret this is; NULL if it is none. How long that takes tells nothing of the keys
- * but their number. */
+/* The key with this secret, or NULL. The timing reveals only the number of keys. */
 const struct ica_access_key *ica_access_keys_find(const struct ica_access_keys *keys,
                                                   const char *secret);
 

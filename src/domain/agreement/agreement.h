@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* How far groups agree with other groups of the same images, or with labels they have. */
+/* How well a clustering agrees with labels, or with another clustering of the same images. */
 #ifndef ICA_DOMAIN_AGREEMENT_AGREEMENT_H
 #define ICA_DOMAIN_AGREEMENT_AGREEMENT_H
 
@@ -8,16 +8,16 @@
 
 #include "base/error.h"
 
-/* What the images of a group are labelled. */
+/* The majority label of one group. */
 struct ica_group_purity {
     int64_t group;
     size_t n_images;
-    size_t n_labelled; /* of these */
-    int64_t label;  /* the most frequent one, the lowest of equal ones; negative if there is none */
-    size_t n_alike; /* images that have it */
+    size_t n_labelled;
+    int64_t label;  /* most frequent label, the lowest in a tie; negative if none */
+    size_t n_alike; /* images with that label */
 };
 
-/* Starts all zero. Shares of nothing are 1. */
+/* Starts all zero. A ratio of 0 / 0 counts as 1. */
 struct ica_agreement {
     /* Adjusted Rand index (Hubert, Arabie 1985): 1 where groups and labels divide the images in the
      * same way, about 0 where they have no more in common than by chance. */
@@ -27,7 +27,7 @@ struct ica_agreement {
     double
         purity; /* share of labelled images in groups that have the group's most frequent label */
     size_t n_groups;
-    struct ica_group_purity *groups; /* owned, by their number */
+    struct ica_group_purity *groups; /* owned, sorted by group number */
 };
 
 /* Compare `n` images' groups with their labels. Negative numbers mean that an image is in no group

@@ -12,24 +12,23 @@
 
 struct ica_label_doubt {
     size_t image;
-    int64_t label;  /* that it has */
-    int64_t likely; /* that the images near to it have */
-    /* How much nearer those are than the ones with its own label: the difference of the mean cosine
-     * distances to the five nearest of either (fewer, if its label has fewer). Above 0. */
+    int64_t label;  /* current label */
+    int64_t likely; /* label of the nearest neighbours */
+    /* Mean cosine distance to the five nearest images with `label`, minus that to the five nearest
+     * with `likely` (fewer if `label` has fewer). Above 0. */
     double certainty;
 };
 
 /* Starts all zero. */
 struct ica_label_doubts {
     size_t n;
-    struct ica_label_doubt *items; /* owned, surest first */
+    struct ica_label_doubt *items; /* owned, most certain first */
 };
 
-/* List the images that are nearer to those of another label than to those of their own. Where
- * `groups` is not NULL, only images whose label is not the most frequent one of their group, and no
- * images that are in none. Negative numbers are no label and no group; an image that is the only
- * one with its label is never listed. By embeddings alone. The monitor hears of
- * ICA_STAGE_CLUSTERING. ICA_ECANCELLED, ICA_ENOMEM. */
+/* List the images whose embedding is nearer to those of another label than to those of their own.
+ * If `groups` is not NULL, skip ungrouped images and those with their group's majority label.
+ * Negative numbers mean no label or no group. The only image of a label is never listed. Reports
+ * progress as ICA_STAGE_CLUSTERING. Fails with ICA_ECANCELLED or ICA_ENOMEM. */
 enum ica_status ica_label_doubts_find(const struct ica_features *images, const int64_t *labels,
                                       const int64_t *groups, struct ica_work work,
                                       struct ica_label_doubts *doubts,

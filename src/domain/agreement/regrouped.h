@@ -8,14 +8,14 @@
 
 #include "base/error.h"
 
-/* A group before and the one that continues it; either is negative where there is none. */
+/* An old group and its successor; either is negative if there is none. */
 struct ica_group_match {
     int64_t before;
     int64_t after;
     size_t n_shared; /* images in both */
-    /* Of a merged group: the one that took more than half of its images, and how many. Otherwise
-     * negative, and 0. A group that is continued counts as merged only if other groups brought
-     * more than half as many images as it did. */
+    /* For a merged group: the one that took more than half of its images, and how many. Otherwise
+     * negative, and 0. A group with a successor counts as merged only if other groups brought more
+     * than half as many images as it did. */
     int64_t merged_into;
     size_t n_merged;
 };
@@ -24,11 +24,11 @@ struct ica_group_match {
 struct ica_regrouped {
     size_t n_matches;
     struct ica_group_match
-        *matches; /* owned: each group once; those after by number, then gone ones */
+        *matches; /* owned: each group once; new groups by number, then vanished ones */
     size_t n_moved;
-    size_t *moved; /* owned, ascending: images that did not go the way of their group */
+    size_t *moved; /* owned, ascending: images that did not follow their group */
     size_t n_merged;
-    size_t *merged; /* owned, ascending: those of `moved` that went along in a merge */
+    size_t *merged; /* owned, ascending: the subset of `moved` that a merge moved */
 };
 
 /* Compare the groups that `n` images are in, before and after; a negative number is no group, and

@@ -13,17 +13,17 @@ struct ica_shot_measures {
     double brightness; /* > 0; the mean, up to 256 */
 };
 
-/* `sharpness` is that of ica_sharpness(); the miniature has its samples at hand. */
+/* `sharpness` comes from ica_sharpness(). The miniature (thumbnail) must be in memory. */
 struct ica_shot_measures ica_shot_measure(const struct ica_miniature *miniature, double sharpness,
                                           int rating);
 
 struct ica_best_shot {
     size_t index;
-    unsigned because; /* enum ica_shot_merit */
+    unsigned because; /* bits of enum ica_shot_merit */
 };
 
 /* The highest rating wins; then sharpness, less a penalty for an exposure unlike that of the
- * others. Of equal ones the first. `scratch` has room for `n` + 1 numbers; `n` > 0. */
+ * others. The first wins a tie. `scratch` has room for `n` + 1 numbers; `n` > 0. */
 struct ica_best_shot ica_best_shot(const struct ica_shot_measures shots[], size_t n,
                                    double scratch[]);
 

@@ -10,30 +10,30 @@
 
 #include "base/choice.h"
 
-/* What the best shot may be better in; a bit each. */
+/* Bit flags: why the best shot is better than the others. */
 enum ica_shot_merit {
     ICA_SHOT_RATING = 1,
     ICA_SHOT_SHARPNESS = 2,
     ICA_SHOT_EXPOSURE = 4,
 };
 
-/* "rating", ...: as reports call them. */
+/* The names used in reports: "rating", ... */
 extern const struct ica_choice ica_shot_merits[];
 
 /* Has no padding, so that it can be stored. The members from `is_best` on describe its shot. */
 struct ica_burst_file {
     int64_t image;
     bool begins_burst;
-    bool begins_shot; /* this file stands for the shot */
+    bool begins_shot; /* this file represents the shot */
     bool is_best;
     bool is_suggested; /* to be kept: the best shot, and those that are marked or in a series */
     bool is_series;    /* the burst steps through exposures, views or focus distances */
     bool is_rapid;     /* taken in one go, of a scene in which nothing seems to move */
-    uint16_t because;  /* of the best shot: enum ica_shot_merit; 0 if all are as good */
+    uint16_t because;  /* best shot only: bits of enum ica_shot_merit; 0 if all are equal */
 };
 
 struct ica_bursts {
-    struct ica_burst_file *files; /* owned; burst after burst, the shots in the order of taking */
+    struct ica_burst_file *files; /* owned; burst after burst, shots in capture order */
     size_t n;
 };
 

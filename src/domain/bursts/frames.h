@@ -15,7 +15,7 @@ struct ica_frame {
     const struct ica_image_info *info;
     int64_t clock_s;        /* ica_frame_clock() */
     double sharpness;       /* ica_sharpness() */
-    const float *embedding; /* of length one */
+    const float *embedding; /* unit length */
     size_t dim;
     struct ica_miniature miniature;
 };
@@ -23,16 +23,16 @@ struct ica_frame {
 /* What the camera's clock showed, in seconds. False if the photo's date is only a guess. */
 bool ica_frame_clock(const struct ica_image_info *info, int64_t *clock_s);
 
-/* Of two photos that one camera took in the same second: whether they are raw file and JPEG,
- * original and edit, or copies. */
+/* Whether two photos that one camera took in the same second are raw file and JPEG, original and
+ * edit, or copies. */
 bool ica_frames_are_one_shot(const struct ica_frame *a, const struct ica_frame *b);
 
-/* Of two files of one shot: whether `a` rather than `b` is to stand for it. */
+/* Whether `a` rather than `b` should represent the shot that both files belong to. */
 bool ica_frame_is_plainer(const struct ica_frame *a, const struct ica_frame *b);
 
-/* Whether they show the same scene with the same subject. `pause_s` is how long the camera rested
- * before the later one: in a short time a subject can move, but not be exchanged. False if a
- * miniature cannot be read. */
+/* Whether they show the same scene with the same subject. `pause_s` is the pause before the later
+ * one: in a short time a subject can move, but not be replaced. False if a miniature (thumbnail)
+ * cannot be read. */
 bool ica_frames_show_one_scene(const struct ica_frame *a, const struct ica_frame *b,
                                int64_t pause_s);
 

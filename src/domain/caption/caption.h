@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a captioning model says of one picture. */
+/* A captioning model's output for one picture. */
 #ifndef ICA_DOMAIN_CAPTION_CAPTION_H
 #define ICA_DOMAIN_CAPTION_CAPTION_H
 

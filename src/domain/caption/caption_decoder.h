@@ -15,21 +15,21 @@
 #define ICA_MAX_SPECIAL_TOKENS     256
 
 struct ica_caption_decoder {
-    char architecture[32]; /* "florence": who can run it; "" for a model that writes no captions */
-    size_t n_patches;      /* rows that the decoder sees of an image */
+    char architecture[32]; /* selects the implementation, e.g. "florence"; "" if not a captioner */
+    size_t n_patches;      /* encoder output rows per image */
     size_t n_layers;
-    size_t n_heads; /* of keys and values */
+    size_t n_heads; /* key-value heads */
     size_t head_size;
-    size_t width;         /* of a token's embedding, where the image comes as tokens; else 0 */
-    uint32_t image_token; /* the placeholder of such a token in the prompt */
-    size_t n_tokens;      /* of the vocabulary */
+    size_t width;         /* token embedding size, if the image is passed as tokens; else 0 */
+    uint32_t image_token; /* placeholder for an image token in the prompt */
+    size_t n_tokens;      /* vocabulary size */
     size_t max_length;    /* tokens per caption, the first and the last included */
     uint32_t begin;
-    bool has_first; /* `first` follows in all captions */
+    bool has_first; /* force `first` as the token after `begin` */
     uint32_t first;
     uint32_t end;
-    size_t no_repeat; /* tokens in a row that no caption says twice; 0 = any may come again */
-    uint32_t special[ICA_MAX_SPECIAL_TOKENS]; /* tokens that are no text */
+    size_t no_repeat; /* size of n-grams that must not repeat; 0 = no restriction */
+    uint32_t special[ICA_MAX_SPECIAL_TOKENS]; /* tokens omitted from the text */
     size_t n_special;
 };
 

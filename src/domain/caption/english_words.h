@@ -11,7 +11,7 @@ enum ica_word_list {
     ICA_WORDS_ARTICLE,     /* a, an: the noun is countable and singular */
     ICA_WORDS_DETERMINER,  /* articles, numbers, possessives */
     ICA_WORDS_POSSESSIVE,  /* its, their */
-    ICA_WORDS_PREPOSITION, /* and conjunctions */
+    ICA_WORDS_PREPOSITION, /* includes conjunctions */
     ICA_WORDS_PLACE,       /* prepositions that need no verb */
     ICA_WORDS_CLAUSE,      /* that, is: the noun phrase ends here */
     ICA_WORDS_POSTURE,     /* standing, held: verbs that add nothing */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The WordPieces of a language model and the text that a row of them stands for. */
+/* A WordPiece vocabulary, and the decoding of token ids to text. */
 #ifndef ICA_DOMAIN_CAPTION_VOCABULARY_H
 #define ICA_DOMAIN_CAPTION_VOCABULARY_H
 
@@ -16,7 +16,7 @@
 struct ica_token_list {
     char *text;          /* owned: the pieces, a 0 after each */
     const char **pieces; /* owned list, by id; each points into `text` */
-    bool *special;       /* owned: pieces that are no part of a text, such as [SEP] */
+    bool *special;       /* owned: marks pieces omitted from the text, such as [SEP] */
     size_t n;
 };
 
@@ -28,9 +28,9 @@ enum ica_status ica_token_list_init(struct ica_token_list *vocabulary, const cha
 
 void ica_token_list_clear(struct ica_token_list *vocabulary);
 
-/* Write the text of the `n` ids, special ones and those that are not in the vocabulary left out, in
- * `size` > 0 bytes; where they do not suffice the text is cut. Pieces that begin with ## continue
- * the word before. Blanks before punctuation and in contractions go: "dog ' s ." is "dog's.". */
+/* Decode the `n` ids into `size` > 0 bytes, truncating if necessary. Special and unknown ids are
+ * skipped. Pieces that begin with ## continue the previous word. Spaces before punctuation and in
+ * contractions are removed: "dog ' s ." becomes "dog's.". */
 void ica_token_list_decode(const struct ica_token_list *vocabulary, const uint32_t *ids, size_t n,
                            char *text, size_t size);
 

@@ -12,11 +12,11 @@
 #include "domain/clustering/partition.h"
 #include "domain/vectors/cosine_distance.h"
 
-/* Fill `clusters` and all of `memberships` but `noise`, whose array `out` has already. In
+/* Fill `clusters` and every field of the already allocated `memberships` except `noise`. In
  * `partition` each row has a label, the first `n_found` clusters are the strategy's and the others
  * unclustered images; row i there is row order[i] of `out`, and lower rows go first where sizes or
- * distances are equal. The nearest other cluster is never an unclustered one. ICA_ECANCELLED,
- * ICA_ENOMEM. */
+ * distances are equal. The nearest other cluster is never an unclustered one. Fails with
+ * ICA_ECANCELLED or ICA_ENOMEM. */
 enum ica_status ica_clustering_arrange(struct ica_clustering *out,
                                        const struct ica_partition *partition, size_t n_found,
                                        const struct ica_cosine_distance *rows, const size_t *order,

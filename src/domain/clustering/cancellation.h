@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The look at the monitor that all long loops of the clustering share. */
+/* The progress report and cancellation check of all long clustering loops. */
 #ifndef ICA_DOMAIN_CLUSTERING_CANCELLATION_H
 #define ICA_DOMAIN_CLUSTERING_CANCELLATION_H
 

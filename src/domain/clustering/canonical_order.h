@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* An order of images by what they are, so that nothing depends on the order in which they came. */
+/* Orders images by content, so that results do not depend on the input order. */
 #ifndef ICA_DOMAIN_CLUSTERING_CANONICAL_ORDER_H
 #define ICA_DOMAIN_CLUSTERING_CANONICAL_ORDER_H
 
@@ -13,8 +13,8 @@
 int ica_canonical_compare(const struct ica_features *features, size_t a, size_t b);
 
 /* Fill order[0] to order[n - 1] with the rows, sorted by embedding, then by class probabilities:
- * element by element, smaller first. Rows that are equal in both stay in the order they are in.
- * Captures, if the features have them, count before both: the rows of an event then lie together.
+ * element by element, smaller first. Rows that are equal in both keep their order. Capture times
+ * and places, if present, take precedence, so that the rows of an event are adjacent. Fails with
  * ICA_ENOMEM. */
 enum ica_status ica_canonical_order(const struct ica_features *features, size_t *order,
                                     struct ica_error *err) ICA_MUST_CHECK;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Mean cosine distances between an image and the members of a cluster, without looking at each
+/* Mean cosine distances between an image and the members of a cluster, without visiting each
  * member: they follow from the sum of the members' unit vectors. */
 #ifndef ICA_DOMAIN_CLUSTERING_CENTROIDS_H
 #define ICA_DOMAIN_CLUSTERING_CENTROIDS_H
@@ -15,14 +15,14 @@
 struct ica_centroids {
     const struct ica_cosine_distance *rows; /* borrowed */
     size_t n_clusters;
-    double *sums;       /* owned, n_clusters x dim: of the members at unit length */
+    double *sums;       /* owned, n_clusters x dim: sums of the members' unit vectors */
     size_t *sizes;      /* owned, n_clusters: members */
     size_t *zero_sizes; /* owned, n_clusters: members that are all zero and so add nothing */
     bool is_sequence;   /* set it to search only the adjacent clusters (partition.h) */
 };
 
-/* From the labels of the rows; rows with labels outside 0 to n_clusters - 1 are in no cluster.
- * Borrows `rows` until the clear. ICA_ENOMEM. */
+/* Build the sums from the labels of the rows; rows with labels outside 0 to n_clusters - 1 are in
+ * no cluster. Borrows `rows` until cleared. Fails with ICA_ENOMEM. */
 enum ica_status ica_centroids_init(struct ica_centroids *centroids,
                                    const struct ica_cosine_distance *rows, const int32_t *labels,
                                    size_t n_clusters, struct ica_error *err) ICA_MUST_CHECK;
@@ -38,8 +38,8 @@ double ica_centroids_member_distance(const struct ica_centroids *centroids, size
                                      size_t cluster);
 
 /* nearest[i] = the cluster of the first `n_candidates` ones, other than labels[i], with the
- * smallest mean distance to row i, the first of equal ones; ICA_NOISE if there is none. `monitor`
- * hears that all rows are done: the search comes after the strategy. ICA_ECANCELLED. */
+ * smallest mean distance to row i, the first in a tie; ICA_NOISE if there is none. Reports progress
+ * as complete, since this runs after the strategy. Fails with ICA_ECANCELLED. */
 enum ica_status ica_centroids_nearest(const struct ica_centroids *centroids, const int32_t *labels,
                                       size_t n_candidates, struct ica_work work, int32_t *nearest,
                                       struct ica_error *err) ICA_MUST_CHECK;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Clustering of images: one call for all strategies. Results do not depend on the order of the rows
- * nor on the number of threads: rows are put into an order of their own (by content) first. */
+ * or on the number of threads: rows are first sorted by content. */
 #ifndef ICA_DOMAIN_CLUSTERING_CLUSTERING_H
 #define ICA_DOMAIN_CLUSTERING_CLUSTERING_H
 
@@ -19,16 +19,16 @@
 #include "domain/clustering/representatives.h"
 #include "domain/features.h"
 
-/* One image's place. What the two measures mean depends on the strategy; for HDBSCAN they are its
- * membership strength and GLOSH, for auto see auto_clustering.c, and for agglomerative, k-means and
- * clusters that a granularity has changed see rating.h. */
+/* One image's cluster and scores. The meaning of `probability` and `outlier_score` depends on the
+ * strategy; for HDBSCAN they are its membership strength and GLOSH, for auto see auto_clustering.c,
+ * and for agglomerative, k-means and clusters that a granularity has changed see rating.h. */
 struct ica_membership {
     int32_t cluster; /* index into clusters[]; after the noise policy never ICA_NOISE */
     int32_t nearest; /* nearest other cluster by mean cosine distance, never an unclustered one;
                         ICA_NOISE if there is none */
-    /* Mean cosine distance to the images of the nearest other cluster less that to the others of
-     * its own, which is 0 for an image alone: around 0 between the two, negative where the other
-     * one is nearer; 0 if there is none. */
+    /* Mean cosine distance to the nearest other cluster, minus that to the rest of its own (0 for a
+     * singleton). About 0 on the boundary, negative if the other cluster is nearer, and 0 if there
+     * is no other. */
     double margin;
     double probability;    /* strength in [0, 1]; 0 for noise */
     double outlier_score;  /* in [0, 1], 0 = typical, towards 1 = outlier */
@@ -41,12 +41,12 @@ struct ica_cluster {
     size_t *members;  /* owned; rows, the most central first (by mean cosine distance) */
     size_t n_members; /* > 0 */
     size_t medoid;    /* == members[0] */
-    /* The medoid, then each time the member that is farthest from those before, outliers left out;
-     * never two that look the same. */
+    /* Farthest-point sample that starts at the medoid, without outliers or images that look the
+     * same. */
     size_t representatives[ICA_MAX_REPRESENTATIVES];
     size_t n_representatives;
     double persistence; /* stability of the cluster as the strategy measures it, >= 0 */
-    bool unclustered;   /* what a noise policy made: a single noise image, or their group */
+    bool unclustered;   /* created by the noise policy: one noise image, or the group of all */
 };
 
 struct ica_clustering {
@@ -55,12 +55,13 @@ struct ica_clustering {
     size_t n_clusters;
     /* Larger first, equal sizes by content; for `events` oldest first. Unclustered ones last. */
     struct ica_cluster *clusters;
-    char strategy[32];                       /* what ran: "hdbscan", "poc", "auto", ... */
-    struct ica_neighbour_quality neighbours; /* that it is based on */
+    char strategy[32]; /* the strategy that ran: "hdbscan", "poc", "auto", ... */
+    struct ica_neighbour_quality neighbours; /* accuracy of the neighbour search */
     struct ica_findings findings;
-    /* Empty unless asked for, and for more than ICA_MAX_HIERARCHY_ROWS except with `events`. */
+    /* The dendrogram. Empty unless requested, and above ICA_MAX_HIERARCHY_ROWS rows except with
+     * `events`. */
     struct ica_hierarchy hierarchy;
-    /* Whatever their clusters; empty unless asked for. */
+    /* Found across all clusters; empty unless requested. */
     struct ica_near_duplicates near_duplicates;
 };
 
@@ -72,10 +73,10 @@ enum ica_status ica_clustering_run(const struct ica_features *features,
                                    struct ica_work work, struct ica_clustering *out,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same for groups that are known already: groups[i] is that of row i, from 0 to n_groups - 1,
- * or ICA_NOISE; such a row is never assigned to one. A group without rows gives no cluster. Which
- * cluster is which group tells any of its members. Of the options those count that are not for a
- * strategy, but for `granularity`; with `events` the groups are put in chronological order. */
+/* Like ica_clustering_run(), for known groups. groups[i] is the group of row i, from 0 to n_groups
+ * - 1, or ICA_NOISE for a row that is never assigned. An empty group gives no cluster. To find a
+ * cluster's group, look up any member. Strategy-specific options and `granularity` are ignored;
+ * with `events` the groups are sorted chronologically. */
 enum ica_status ica_clustering_of_groups(const struct ica_features *features,
                                          const int32_t groups[], size_t n_groups,
                                          const struct ica_clustering_options *options,
@@ -84,19 +85,20 @@ enum ica_status ica_clustering_of_groups(const struct ica_features *features,
 
 /* Groups that were found by other means, in place of the strategy. */
 struct ica_found_groups {
-    const int32_t *groups; /* as above */
+    const int32_t *groups; /* as for ica_clustering_of_groups() */
     size_t n_groups;
     struct ica_findings findings;
 };
 
-/* Like ica_clustering_run() from there on: the granularity and the noise policy apply. */
+/* Like ica_clustering_run(), but starting from `found`: the granularity and the noise policy
+ * apply. */
 enum ica_status ica_clustering_of_found(const struct ica_features *features,
                                         const struct ica_found_groups *found,
                                         const struct ica_clustering_options *options,
                                         struct ica_work work, struct ica_clustering *out,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* Whether the strategy `events` made it. */
+/* Whether the strategy `events` produced the clustering. */
 bool ica_clustering_has_events(const struct ica_clustering *clustering);
 
 /* Free everything and return to all zero. */

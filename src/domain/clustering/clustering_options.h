@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a clustering can be told, as a struct for programs and as options for users. */
+/* Clustering parameters: their struct, and the table of user-facing options. */
 #ifndef ICA_DOMAIN_CLUSTERING_CLUSTERING_OPTIONS_H
 #define ICA_DOMAIN_CLUSTERING_CLUSTERING_OPTIONS_H
 
@@ -30,8 +30,8 @@ enum ica_strategy {
     ICA_STRATEGY_AUTO,          /* no parameter needed */
     ICA_STRATEGY_HDBSCAN,       /* cosine distance, all usual parameters */
     ICA_STRATEGY_POC,           /* HDBSCAN, leaf, min_cluster_size 2, min_samples 1 */
-    ICA_STRATEGY_AGGLOMERATIVE, /* groups join, nearest first; a number of groups or a threshold */
-    ICA_STRATEGY_KMEANS,        /* spherical k-means; a number of groups */
+    ICA_STRATEGY_AGGLOMERATIVE, /* takes a number of groups or a threshold */
+    ICA_STRATEGY_KMEANS,        /* spherical k-means; takes a number of groups */
     ICA_STRATEGY_EVENTS, /* by time and place, oldest first; undated images in one last group */
 };
 
@@ -44,24 +44,23 @@ struct ica_clustering_options {
     enum ica_selection selection;
     double epsilon; /* cluster_selection_epsilon, cosine distance, >= 0 */
     enum ica_neighbour_search neighbours;
-    /* For ICA_STRATEGY_AUTO, ICA_STRATEGY_AGGLOMERATIVE and ICA_STRATEGY_KMEANS: how many groups,
-     * images that are alone among them; 0 = not said. Fewer where there are fewer different images.
-     * If neither this nor a threshold is said, the last two take the number with the best mean
-     * silhouette. */
+    /* For ICA_STRATEGY_AUTO, ICA_STRATEGY_AGGLOMERATIVE and ICA_STRATEGY_KMEANS: the number of
+     * groups, singletons included; 0 = unset. Capped at the number of distinct images. Without this
+     * or a threshold, the last two take the number with the best mean silhouette. */
     uint64_t n_clusters;
     /* For ICA_STRATEGY_AGGLOMERATIVE */
     enum ica_linkage linkage;
-    double distance_threshold; /* groups join up to this distance, if n_clusters does not say when
-                                  to stop; negative = not said */
-    /* For ICA_STRATEGY_KMEANS: other numbers start it elsewhere */
+    /* largest merge distance, if n_clusters is unset; negative = unset */
+    double distance_threshold;
+    /* For ICA_STRATEGY_KMEANS: seeds the initial centres */
     uint64_t seed;
-    /* For ICA_STRATEGY_AUTO: of a larger set, so many images at a time are compared pair by pair;
-     * 0 = ICA_DEFAULT_SAMPLE_SIZE */
+    /* For ICA_STRATEGY_AUTO: how many images of a larger set are compared pairwise at a time; 0 =
+     * ICA_DEFAULT_SAMPLE_SIZE */
     size_t sample_size;
-    /* -1 = one cluster, 0 = as the strategy chose, 1 = each image alone: which cut of the
-     * hierarchy is taken (ica_granularity_clusters()). Images of no cluster count as alone, except
-     * with ICA_NOISE_ASSIGN, where they are assigned before; images that are alone after the cut
-     * are in no cluster, and ICA_NOISE_GROUP puts them into its group. */
+    /* Where to cut the dendrogram (ica_granularity_clusters()): -1 = one cluster, 0 = the
+     * strategy's choice, 1 = all singletons. Noise images count as singletons, unless
+     * ICA_NOISE_ASSIGN assigns them first. Singletons after the cut are noise, which
+     * ICA_NOISE_GROUP collects in one group. */
     double granularity;
     bool hierarchy; /* fill ica_clustering.hierarchy */
     /* Cosine distance up to which images are near-duplicates, up to ICA_MAX_DUPLICATE_THRESHOLD;
@@ -76,31 +75,30 @@ extern const size_t ica_n_clustering_options;
 /* All at their defaults; no hierarchy. */
 struct ica_clustering_options ica_clustering_options_default(void);
 
-/* ICA_EINVALID: an option that the strategy takes is out of range. */
+/* Fails with ICA_EINVALID if an option that the strategy takes is out of range. */
 enum ica_status ica_clustering_options_check(const struct ica_clustering_options *options,
                                              struct ica_error *err) ICA_MUST_CHECK;
 
-/* An option that was given in vain. */
+/* An option that was given but has no effect. */
 struct ica_unused_option {
     const struct ica_option *option;
-    char reason[160]; /* to go on after its name: "makes no difference to ...; it is for ..." */
+    char reason[160]; /* follows the option's name: "makes no difference to ...; it is for ..." */
 };
 
 #define ICA_MAX_UNUSED_OPTIONS 16
 
-/* Put those into `out` that the user gave - bit i of `given` is option i - and that the strategy
- * does not take, and return how many there are. One that was given as 0, -1 or auto, where that is
- * the default, asks for nothing. */
+/* List the options that the user gave (bit i of `given` is option i) but the strategy ignores, and
+ * return their number. An option set to its default of 0, -1 or auto is not listed. */
 size_t ica_unused_options(const struct ica_clustering_options *options, unsigned given,
                           struct ica_unused_option out[ICA_MAX_UNUSED_OPTIONS]);
 
-/* "hdbscan" */
+/* For example "hdbscan". */
 const char *ica_strategy_name(enum ica_strategy strategy);
 
 /* The names of an option's `strategies`: "hdbscan, poc"; "" for all. Cut at `size`. */
 void ica_strategies_list(unsigned strategies, char *text, size_t size);
 
-/* What HDBSCAN is told for ICA_STRATEGY_HDBSCAN and ICA_STRATEGY_POC. */
+/* The HDBSCAN parameters for ICA_STRATEGY_HDBSCAN and ICA_STRATEGY_POC. */
 struct ica_hdbscan_options
 ica_clustering_hdbscan_options(const struct ica_clustering_options *options);
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Keeps images with a quality flag from standing for their group. */
+/* Keeps images with a quality flag from representing their group. */
 #ifndef ICA_DOMAIN_CLUSTERING_COVERS_H
 #define ICA_DOMAIN_CLUSTERING_COVERS_H
 

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a clustering came to, in numbers: all that a sentence about it needs besides the options
- * (domain/reason.h). */
+/* Summary statistics of a clustering, from which domain/reason.h writes its explanation. */
 #ifndef ICA_DOMAIN_CLUSTERING_FINDINGS_H
 #define ICA_DOMAIN_CLUSTERING_FINDINGS_H
 
@@ -13,19 +12,20 @@ struct ica_tally {
     size_t n_alone;
 };
 
-/* How sure `auto` is. The two are means over the images in clusters, 0 where there are none. */
+/* The confidence of `auto`. `own` and `next` are means over the images in clusters, 0 where there
+ * are none. */
 struct ica_certainty {
     double own;        /* probability that an image belongs with the others of its cluster */
-    double next;       /* the same with the closest images outside it */
-    size_t n_given_up; /* images that were left alone without a comparison with all others */
+    double next;       /* that probability for the closest images outside the cluster */
+    size_t n_given_up; /* images left ungrouped without being compared with all others */
 };
 
 struct ica_findings {
-    struct ica_tally found; /* by the strategy, before anything is done about images alone */
-    /* What a granularity made of what; both zero where it changed nothing. */
+    struct ica_tally found; /* the strategy's result, before the noise policy */
+    /* Before and after applying the granularity; both zero if it changed nothing. */
     struct ica_tally before;
     struct ica_tally after;
-    double silhouette; /* the mean one that decided how many clusters there are; 0 = none did */
+    double silhouette; /* mean silhouette, if it chose the number of clusters; else 0 */
     struct ica_certainty certainty;
     bool is_by_names; /* `auto` chose names first, and sorted the images under them */
     size_t n_retimed; /* images whose camera's clock `events` found to be wrong */

@@ -6,12 +6,11 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* Less than 0, 0 or greater than 0 when the thing that `a` stands for comes before, is equal to or
- * comes after that of `b`. */
+/* Negative, 0 or positive if item `a` sorts before, with or after item `b`. */
 typedef int ica_index_compare(const void *context, size_t a, size_t b);
 
 /* Sort the `n` values in `indices`; equal ones keep their order. False, and nothing changed, when
- * memory is short. */
+ * out of memory. */
 bool ica_index_sort(size_t *indices, size_t n, ica_index_compare *compare, const void *context);
 
 /* Fill `indices` with 0 to n - 1. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a strategy finds: each row in one cluster or in none. Rows are in the order of
+/* The output of a clustering strategy: each row in one cluster or in none. Rows are in the order of
  * canonical_order.h when a whole clustering runs. */
 #ifndef ICA_DOMAIN_CLUSTERING_PARTITION_H
 #define ICA_DOMAIN_CLUSTERING_PARTITION_H
@@ -31,7 +31,7 @@ struct ica_partition {
     bool is_sequence;
 };
 
-/* Room for `n` rows, all zero, and for no cluster. ICA_ENOMEM. */
+/* Allocate `n` zeroed rows and no clusters. Fails with ICA_ENOMEM. */
 enum ica_status ica_partition_init(struct ica_partition *partition, size_t n,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
@@ -39,8 +39,8 @@ enum ica_status ica_partition_init(struct ica_partition *partition, size_t n,
 enum ica_status ica_partition_resize(struct ica_partition *partition, size_t n_clusters,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* Labels and number of clusters from groups[i] < n_groups, the group of row i. A group of one row
- * is no cluster: that row is noise. ICA_ENOMEM. */
+/* Set the labels and number of clusters from groups[i] < n_groups, the group of row i. Singletons
+ * become noise. Fails with ICA_ENOMEM. */
 enum ica_status ica_partition_label(struct ica_partition *partition, const size_t *groups,
                                     size_t n_groups, struct ica_error *err) ICA_MUST_CHECK;
 

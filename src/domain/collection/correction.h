@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The dates and places that users give to photos. */
+/* Manual corrections to the dates and places of photos. */
 #ifndef ICA_DOMAIN_COLLECTION_CORRECTION_H
 #define ICA_DOMAIN_COLLECTION_CORRECTION_H
 
@@ -15,7 +15,7 @@
 bool ica_correction_apply(enum ica_decision_kind kind, const char *text,
                           struct ica_image_info *info);
 
-/* ICA_EINVALID unless the text is such a date. */
+/* Fails with ICA_EINVALID unless the text is a date or shift in one of the forms above. */
 enum ica_status ica_correction_check_date(const char *text, struct ica_error *err) ICA_MUST_CHECK;
 
 /* Turn coordinates or the name of a town into the text of a decision. Names are not stored, because

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What users have decided about single images while cleaning up. */
+/* Culling: which images users have kept or set aside (rejected) while cleaning up. */
 #ifndef ICA_DOMAIN_COLLECTION_CULLING_H
 #define ICA_DOMAIN_COLLECTION_CULLING_H
 
@@ -26,20 +26,20 @@ struct ica_clean_up_summary {
     struct ica_clean_up_tally certain[ICA_N_CLEAN_UP_SECTIONS];
 };
 
-/* All zero: nothing was decided. */
+/* The culling state of one image. All zero: undecided. */
 struct ica_cull_mark {
-    int64_t decision;  /* the number of the cull that counts for it; 0: none does */
-    int64_t decided_s; /* when that was, since the epoch */
+    int64_t decision;  /* number of the cull decision in force; 0: none */
+    int64_t decided_s; /* time of that decision, since the epoch */
     int64_t instead;   /* if it is set aside: the image that was kept in its place, or 0 */
     bool is_aside;     /* exports leave it out, and its file may be moved */
     bool is_fine;      /* its quality flags are dismissed */
 };
 
-/* Whether it is in force and of a kind that changes marks. */
+/* Whether the decision is in force and of a kind that changes marks. */
 bool ica_decision_marks_images(const struct ica_decision *decision);
 
-/* Replay the decisions into a mark for each of the `n` ascending image `numbers`. The last word
- * counts: `keep` and `fine` bring an image back. */
+/* Replay the decisions into a mark for each of the `n` ascending image `numbers`. The latest
+ * decision wins: `keep` and `fine` bring an image back. */
 void ica_cull_marks_make(const struct ica_decisions *decisions, const int64_t numbers[], size_t n,
                          struct ica_cull_mark marks[]);
 

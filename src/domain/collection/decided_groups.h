@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The groups of a collection as users see them: what a strategy has found, with all that was
- * decided since. */
+/* The groups of a collection as users see them: the clustering result, with their decisions (manual
+ * edits) replayed on top. A decision identifies its group by witnesses, a sample of the members at
+ * the time. */
 #ifndef ICA_DOMAIN_COLLECTION_DECIDED_GROUPS_H
 #define ICA_DOMAIN_COLLECTION_DECIDED_GROUPS_H
 
@@ -16,13 +17,13 @@ struct ica_decided_group {
     int64_t id;
     const size_t *members;   /* indices of its images, the most typical first */
     size_t n_members;        /* > 0 */
-    const char *name;        /* the user's, borrowed from the decision; NULL without */
-    const char *description; /* likewise */
+    const char *name;        /* set by a user, borrowed from the decision; NULL if none */
+    const char *description; /* set by a user, borrowed; NULL if none */
     const char *theme;       /* borrowed; NULL if the grouping has no themes */
     size_t cover;            /* index of an image */
     int64_t chosen_cover; /* the number of the image that a user chose, even if it has left; or 0 */
-    const char *text;     /* the program's name for it, where the owner of the groups has set it */
-    double score;         /* of that name */
+    const char *text;     /* generated name, if the owner of this struct has filled it in */
+    double score;         /* how well the members support `text` */
     bool is_hidden;
     bool is_pinned;
 };
@@ -31,30 +32,31 @@ struct ica_decided_group {
 struct ica_decided_groups {
     size_t n;          /* images */
     int64_t *groups;   /* owned, n: the id of each image's group, or ICA_NO_CLUSTER */
-    size_t *positions; /* owned, n: of each image among the members of its group */
+    size_t *positions; /* owned, n: each image's rank within its group */
     size_t n_groups;
     struct ica_decided_group *items; /* owned: pinned ones first, then larger ones, then by id */
     size_t *members;                 /* owned */
-    bool *holds;         /* owned, per decision: whether it makes sense of these groups */
+    bool *holds;                     /* owned, per decision: whether it applies to these groups */
     int64_t last_target; /* the group that the last decision about a group was applied to */
-    /* Whether images had joined a group whose founding was undone: they follow its founders, also
-     * through later decisions. */
+    /* Whether images had joined a group whose creation was undone. They follow its original
+     * members, through later decisions too. */
     bool has_followers;
 };
 
-/* Apply the decisions, by number, to the assignments and themes that a strategy has `found`.
- * `numbers` are the images that there are, ascending; assignments of others are passed over, and
- * images without a place are in no group.
+/* Apply the decisions, in order of number, to the assignments and themes in `found`. `numbers`
+ * lists the existing images, ascending. Assignments of other images are ignored, and unassigned
+ * images are in no group.
  *
- * Images are gathered where most of the group's witnesses are now. What is said of a group holds
- * for the one that has more than half of them, unless it is more than twice as large as the group
- * was: that is another one. Images that came later do not count. A decision without witnesses
- * means the group with its id.
+ * A gather decision moves images to the group that now has most of its witnesses. Other decisions
+ * apply to the group that has more than half of them, unless it is more than twice the size of the
+ * original group, not counting images added later. A decision without witnesses finds its group by
+ * id.
  *
- * In a grouping with themes, every group has one: that of its texts, that of most of the images it
- * was founded with, or else "Other photos". Renaming a theme to the name of another merges them.
+ * In a grouping with themes, every group has one: the theme of its texts, the majority theme of the
+ * images it was created with, or else "Other photos". Renaming a theme to the name of another
+ * merges them.
  *
- * `*out` borrows texts of the grouping and the decisions. ICA_ENOMEM. */
+ * `*out` borrows strings from the grouping and the decisions. Fails with ICA_ENOMEM. */
 enum ica_status ica_decided_groups_make(struct ica_decided_groups *out, const int64_t numbers[],
                                         size_t n, const struct ica_grouping *found,
                                         const struct ica_decision decisions[], size_t n_decisions,
@@ -65,7 +67,7 @@ enum ica_status ica_decided_groups_put_flagged_last(struct ica_decided_groups *g
                                                     const bool is_flagged[],
                                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* The group of that id; NULL if there is none. */
+/* The group with that id; NULL if there is none. */
 const struct ica_decided_group *ica_decided_groups_find(const struct ica_decided_groups *groups,
                                                         int64_t id);
 

@@ -16,8 +16,8 @@
 struct ica_facet_value {
     char *text; /* owned */
     size_t n_images;
-    uint32_t place; /* of a town, region or country: its id, as names are not unique */
-    int64_t image;  /* the number of the first one */
+    uint32_t place; /* id of a town, region or country, as names are not unique */
+    int64_t image;  /* number of the first image with this value */
 };
 
 /* A hash table until ica_facets_sort(), then a list of `n` values. */
@@ -28,22 +28,22 @@ struct ica_facet {
 };
 
 struct ica_photo_place {
-    double latitude; /* of the first image there, degrees */
+    double latitude; /* position of the first image there, in degrees */
     double longitude;
-    int64_t image; /* its number */
+    int64_t image; /* number of that image */
     size_t n_images;
 };
 
 /* Starts all zero, except for the language. */
 struct ica_facets {
-    enum ica_language language; /* of place names */
+    enum ica_language language; /* language of place names */
     struct ica_facet tags;
     struct ica_facet colours;
     struct ica_facet cameras;
     struct ica_facet towns;
     struct ica_facet regions;
     struct ica_facet countries;
-    struct ica_photo_place places[ICA_MAX_PLACES]; /* further ones are left out */
+    struct ica_photo_place places[ICA_MAX_PLACES]; /* further places are dropped */
     size_t n_places;
 };
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* How far a job is that brings a collection up to date. */
+/* The state of a job that updates a collection. */
 #ifndef ICA_DOMAIN_COLLECTION_JOB_STATE_H
 #define ICA_DOMAIN_COLLECTION_JOB_STATE_H
 

@@ -10,7 +10,7 @@
 #define ICA_MEMBER_SAMPLE_SIZE 48
 
 struct ica_member_sample {
-    size_t n_members; /* of the whole group */
+    size_t n_members; /* size of the whole group */
     size_t n;
     int64_t images[ICA_MEMBER_SAMPLE_SIZE]; /* ascending */
 };

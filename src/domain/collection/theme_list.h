@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The themes of a grouping, collected from its groups. */
+/* The themes (parent categories) of a grouping, collected from its groups. */
 #ifndef ICA_DOMAIN_COLLECTION_THEME_LIST_H
 #define ICA_DOMAIN_COLLECTION_THEME_LIST_H
 
@@ -11,7 +11,7 @@
 struct ica_collection_theme {
     char *name; /* owned */
     size_t n_images;
-    int64_t *groups; /* owned; ids in the order of adding */
+    int64_t *groups; /* owned; ids in insertion order */
     size_t n_groups;
     size_t capacity;
 };

@@ -8,7 +8,7 @@
 /* Starts all zero. */
 struct ica_classes {
     size_t n;
-    const char **names; /* sorted; the array is owned, the names are the samples' */
+    const char **names; /* sorted; the array is owned, the names are borrowed from the samples */
 };
 
 enum ica_class_source {

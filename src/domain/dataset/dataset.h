@@ -67,7 +67,7 @@ struct ica_dataset_query {
 enum ica_status ica_verdict_check(const char *text, struct ica_error *err) ICA_MUST_CHECK;
 
 /* One sample for each of the `n` images, whose `numbers` ascend. Borrows the images and decisions.
- * `*out` is to be cleared whatever is returned. ICA_ENOMEM. */
+ * Clear `*out` even after a failure. Fails with ICA_ENOMEM. */
 enum ica_status ica_dataset_make(struct ica_dataset *out,
                                  const struct ica_collection_image images[],
                                  const int64_t numbers[], size_t n,
@@ -87,7 +87,7 @@ bool ica_sample_is_selected(const struct ica_sample *sample, const struct ica_da
 /* "kept", "relabelled", or the reason for omitting it, such as "excluded". */
 const char *ica_sample_status(const struct ica_sample *sample);
 
-/* The folder that the image belongs in, such as "train/dog". Owned; NULL when memory is short. */
+/* The folder that the image belongs in, such as "train/dog". Owned; NULL when out of memory. */
 char *ica_sample_folder(const struct ica_sample *sample);
 
 void ica_dataset_clear(struct ica_dataset *dataset);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Texts for the clusters of one answer: what each shows, and what sets it apart from the others. */
+/* Texts for the clusters of one result: what each shows, and what sets it apart from the others. */
 #ifndef ICA_DOMAIN_DESCRIPTION_CONCEPT_TEXT_H
 #define ICA_DOMAIN_DESCRIPTION_CONCEPT_TEXT_H
 
@@ -13,11 +13,12 @@
 #include "domain/features.h"
 #include "domain/themes/sorting.h"
 
-/* What zero-shot classification knows of the rows of a set. Everything is borrowed. */
+/* Zero-shot classification results per row. Everything is borrowed. */
 struct ica_scored_rows {
     const struct ica_name_tree *tree;
-    const struct ica_name_scores *scores; /* NULL: nothing is known */
-    const struct ica_shelf *shelves;      /* if the clusters are these shelves; else NULL */
+    const struct ica_name_scores *scores; /* NULL if unavailable */
+    /* themes and names, if the clusters were sorted by them; else NULL */
+    const struct ica_shelf *shelves;
     const struct ica_capture *captures;
 };
 
@@ -26,7 +27,8 @@ struct ica_naming_input {
     const struct ica_features *features;
     const struct ica_colour_shares *colours;
     const struct ica_clustering *clustering;
-    const struct ica_own_concepts *own; /* may be NULL; they come before other names */
+    /* user-taught concepts, which take precedence; may be NULL */
+    const struct ica_own_concepts *own;
     struct ica_scored_rows scored;
     /* Names the features' classes if there are no scores. Without those either, and for clusters of
      * blank images, the texts rest on colour alone. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Naming each cluster against its siblings: namesakes get something that a person can see or check.
- */
+/* Distinguishes namesakes (clusters with the same name) by something that a person can see or
+ * check. */
 #ifndef ICA_DOMAIN_DESCRIPTION_CONTRAST_H
 #define ICA_DOMAIN_DESCRIPTION_CONTRAST_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The short text of a cluster and what it rests on. */
+/* The short description of a cluster, and the evidence for it. */
 #ifndef ICA_DOMAIN_DESCRIPTION_DESCRIPTION_H
 #define ICA_DOMAIN_DESCRIPTION_DESCRIPTION_H
 
@@ -8,7 +8,7 @@
 
 #include "domain/events/occasions.h"
 
-#define ICA_MAX_DESCRIPTION 320 /* the captions of three pictures */
+#define ICA_MAX_DESCRIPTION 320 /* bytes; fits the captions of three pictures */
 #define ICA_MAX_EVIDENCE    5
 #define ICA_MAX_NOTE        200
 #define ICA_MAX_SUBJECT     64
@@ -31,8 +31,7 @@ struct ica_description {
      * unless it is specific: "dogs in the snow", not "people". */
     char subject[ICA_MAX_SUBJECT];
     struct ica_occasion_guess occasion;
-    /* Why the describer that was asked for did not write this text, as a full sentence; "" if it
-     * did. */
+    /* Why the requested describer did not write this text, as a full sentence; "" if it did. */
     char note[ICA_MAX_NOTE];
 };
 

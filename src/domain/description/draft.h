@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A description in the making: what is to be said of one cluster, and the text of it. */
+/* A draft description: the terms chosen for one cluster, and their rendering as text. */
 #ifndef ICA_DOMAIN_DESCRIPTION_DRAFT_H
 #define ICA_DOMAIN_DESCRIPTION_DRAFT_H
 
@@ -22,18 +22,21 @@ struct ica_term {
 };
 
 struct ica_draft {
-    struct ica_term said[ICA_MAX_SAID_TERMS]; /* none if nothing is true, several if it is mixed */
+    /* the chosen names: none if none fits, several for a mixed cluster */
+    struct ica_term said[ICA_MAX_SAID_TERMS];
     size_t n_said;
-    /* Other true names that are no broader, the best first: they can tell it from a namesake. */
+    /* Other fitting names that are no broader, best first, to distinguish clusters of the same
+     * name. */
     struct ica_term alternatives[ICA_MAX_ALTERNATIVES];
     size_t n_alternatives;
     const struct ica_forms *adjective; /* its material or pattern, or NULL */
     struct ica_colour_words colours;
-    struct ica_colour_words weak_colours; /* that most members show at all; none for people */
-    const char *own;                      /* a name that the user gave, borrowed; or NULL */
-    bool is_single;                       /* one image: singular */
-    bool is_blank;                        /* all members are: there is no subject to name */
-    bool is_subject;                      /* telling enough for the title of an event */
+    /* colours that most members show at all; none for people */
+    struct ica_colour_words weak_colours;
+    const char *own; /* a name that the user gave, borrowed; or NULL */
+    bool is_single;  /* one image: singular */
+    bool is_blank;   /* all members are blank, so there is no subject to name */
+    bool is_subject; /* specific enough for the title of an event */
 };
 
 void ica_draft_write(const struct ica_draft *draft, const struct ica_wording *wording,

@@ -13,9 +13,9 @@ struct ica_album {
     char title[ICA_MAX_ALBUM_TITLE];
 };
 
-/* Give each capture the album that paths[i] lies in, if any. An undated one gets the date that its
- * folders spell, unless its album has dated photos. The folders that all paths share say nothing.
- * The albums live in `memory`. O(n log n). ICA_ENOMEM. */
+/* Give each capture the album that paths[i] lies in, if any. An undated one gets the date in its
+ * folders' names, unless its album has dated photos. The folders that all paths share are ignored.
+ * The albums live in `memory`. O(n log n). Fails with ICA_ENOMEM. */
 enum ica_status ica_albums_find(struct ica_capture captures[], const char *const paths[], size_t n,
                                 struct ica_scratch *memory, struct ica_error *err) ICA_MUST_CHECK;
 

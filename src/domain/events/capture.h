@@ -9,7 +9,7 @@
 #include "domain/image/photo_date.h"
 
 #define ICA_NO_EVENT   SIZE_MAX
-#define ICA_RESET_DAYS 45 /* that a clock may run after a reset before its dates count */
+#define ICA_RESET_DAYS 45 /* dates this soon after a clock's reset date are suspect */
 
 struct ica_position {
     double latitude; /* degrees */
@@ -24,10 +24,10 @@ struct ica_capture {
     bool has_offset;
     bool has_position;
     bool is_secondhand; /* a screenshot or a received picture: its date is not that of a shot */
-    int32_t offset_s;   /* of the clock from UTC */
+    int32_t offset_s;   /* the clock's offset from UTC */
     int64_t clock_s;    /* what the camera's clock showed, as seconds since the epoch */
     struct ica_position position;
-    uint64_t camera;               /* a hash of its name; 0 = unknown */
+    uint64_t camera;               /* hash of the camera's name; 0 = unknown */
     const struct ica_album *album; /* borrowed; NULL unless ica_albums_find() sets it */
 };
 
@@ -39,16 +39,16 @@ uint64_t ica_capture_hash(const char *name);
 /* `clock_s`, or noon for a date without a time. */
 int64_t ica_capture_time_s(const struct ica_capture *capture);
 
-/* The offset from UTC of solar time at its position. */
+/* The offset from UTC of solar time at the capture's position. */
 int32_t ica_capture_solar_offset_s(const struct ica_capture *capture);
 
-/* Whether its date is in the first weeks of 1970, 1980 or 2000, where clocks restart. */
+/* Whether the date is in the first weeks of 1970, 1980 or 2000, where clocks restart. */
 bool ica_capture_has_default_date(const struct ica_capture *capture);
 
 /* A total order, by date first; 0 only for equal captures. */
 int ica_capture_compare(const struct ica_capture *a, const struct ica_capture *b);
 
-/* Along the great circle. */
+/* Great-circle distance. */
 double ica_position_distance_km(struct ica_position a, struct ica_position b);
 
 #endif

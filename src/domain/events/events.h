@@ -15,7 +15,7 @@ struct ica_events_input {
     const struct ica_capture *captures;
     const size_t *order;
     const struct ica_cosine_distance *rows;
-    /* NULL, or groups that are taken for the events: groups[order[i]] is below `n_groups`, or is
+    /* NULL, or known groups to use as the events: groups[order[i]] is below `n_groups`, or is
      * ICA_NOISE. */
     const int32_t *groups;
     size_t n_groups;
@@ -23,9 +23,9 @@ struct ica_events_input {
     double granularity;
 };
 
-/* Fill the all-zero `*out` with a sequence of events and its tree. Undated images that fit no event
- * are noise; an event may have a single image. O(n log n). ICA_ECANCELLED, ICA_ENOMEM; `*out` is to
- * be cleared whatever is returned. */
+/* Fill the all-zero `*out` with a sequence of events and its dendrogram. Undated images that fit no
+ * event are noise; an event may have a single image. O(n log n). Fails with ICA_ECANCELLED or
+ * ICA_ENOMEM; clear `*out` even then. */
 enum ica_status ica_events_run(const struct ica_events_input *input, struct ica_work work,
                                struct ica_partition *out, struct ica_findings *findings,
                                struct ica_error *err) ICA_MUST_CHECK;

@@ -14,8 +14,8 @@ enum ica_folder_kind {
     ICA_FOLDER_TITLED,
 };
 
-/* Write the title, if there is one, tidied and without the date: "Lake Garda". `*date` comes with
- * what the folders above have said, and is completed or replaced; its unknown parts are 0. */
+/* Write the title, if there is one, tidied and without the date: "Lake Garda". On entry `*date`
+ * holds the date from the parent folders, and is completed or replaced; its unknown parts are 0. */
 enum ica_folder_kind ica_folder_name_read(const char *name, struct ica_date *date,
                                           char title[ICA_MAX_ALBUM_TITLE]);
 

@@ -16,12 +16,12 @@
 
 struct ica_signature;
 
-/* Starts all zero but for `rows`, which is borrowed. */
+/* Starts all zero except for `rows`, which is borrowed. */
 struct ica_lookalikes {
     const struct ica_cosine_distance *rows;
     struct ica_signature *signatures; /* per row; NULL until prepared */
     uint32_t *tables; /* the rows, sorted by one part of the signature after another */
-    uint32_t *places; /* per table and row: where the row is in it */
+    uint32_t *places; /* per table and row: the row's index in that table */
     struct ica_scratch memory;
 };
 
@@ -39,7 +39,7 @@ enum ica_status ica_lookalikes_prepare(struct ica_lookalikes *index,
 size_t ica_lookalikes_find(const struct ica_lookalikes *index, size_t row, const bool is_wanted[],
                            size_t effort, struct ica_lookalike out[ICA_MAX_LOOKALIKES]);
 
-/* The same among `n` given rows. */
+/* Like ica_lookalikes_find(), among `n` given rows. */
 size_t ica_lookalikes_among(const struct ica_lookalikes *index, size_t row, const size_t rows[],
                             size_t n, struct ica_lookalike out[ICA_MAX_LOOKALIKES]);
 

@@ -9,7 +9,7 @@
 
 #define ICA_MAX_OCCASIONS 48
 
-/* The name of each sign of each occasion, or ICA_NO_NAME. */
+/* Per occasion, the tree's index of each sign (a name that is evidence for it), or ICA_NO_NAME. */
 struct ica_occasion_finder {
     const struct ica_name_tree *tree;
     uint16_t names[ICA_MAX_OCCASIONS][ICA_MAX_OCCASION_SIGNS];

@@ -11,16 +11,16 @@
 
 enum ica_occasion_kind {
     ICA_OCCASION_CEREMONY, /* a few photos of it name the day: a wedding */
-    ICA_OCCASION_ACTIVITY, /* many must show it: a hike */
+    ICA_OCCASION_ACTIVITY, /* many photos must show it: a hike */
     ICA_OCCASION_HOLIDAY,  /* once a year, and only in its season */
 };
 
 struct ica_occasion {
-    const char *names[ICA_LANGUAGE_COUNT]; /* as a title begins */
+    const char *names[ICA_LANGUAGE_COUNT]; /* capitalised to begin a title */
     enum ica_occasion_kind kind;
     /* Names of the vocabulary that are evidence for it; the unused ones are NULL. */
     const char *signs[ICA_MAX_OCCASION_SIGNS];
-    /* Of a holiday: the days on which it can be celebrated, as 100 * month + day. */
+    /* For a holiday: the days on which it can be celebrated, as 100 * month + day. */
     int season_from;
     int season_to;
 };
@@ -34,7 +34,7 @@ extern const size_t ica_n_occasions;
 /* The occasion that the photos of a group suggest most. */
 struct ica_occasion_guess {
     const struct ica_occasion *occasion; /* NULL: none */
-    double share;                        /* of the photos that show it, [0, 1] */
+    double share;                        /* fraction of the photos that show it */
 };
 
 #endif

@@ -14,10 +14,10 @@
 
 struct ica_period {
     int64_t start_s;   /* the clock time of the first photo */
-    int64_t end_s;     /* that of the last one */
+    int64_t end_s;     /* the clock time of the last photo */
     int64_t first_day; /* day numbers: calendar.h */
     int64_t last_day;  /* a night that ends in the small hours counts for its evening */
-    enum ica_date_precision precision; /* It is partial if all dates are. */
+    enum ica_date_precision precision; /* month or year only if all dates are partial */
 };
 
 /* The period of captures[members[i]]; false if none has a date. Photos with a position have the

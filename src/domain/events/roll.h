@@ -29,12 +29,12 @@ struct ica_roll {
     size_t n;
     size_t n_dated;
     size_t n_cameras;
-    struct ica_rhythm rhythm; /* all zero until events are looked for */
+    struct ica_rhythm rhythm; /* which weeks have photos; all zero until event detection */
     double typical_distance;  /* the median cosine distance between two images */
 };
 
-/* Row i of `rows` has captures[order[i]]. Both are borrowed until the clear. No shot has an event
- * yet. ICA_ENOMEM. */
+/* Row i of `rows` has captures[order[i]]. Both are borrowed until the roll is cleared. No shot has
+ * an event yet. Fails with ICA_ENOMEM. */
 enum ica_status ica_roll_init(struct ica_roll *roll, const struct ica_capture captures[],
                               const size_t order[], const struct ica_cosine_distance *rows,
                               struct ica_error *err) ICA_MUST_CHECK;
@@ -42,10 +42,10 @@ enum ica_status ica_roll_init(struct ica_roll *roll, const struct ica_capture ca
 /* Restore the order and `n_dated` after times were changed. */
 void ica_roll_sort(struct ica_roll *roll);
 
-/* Whether it is dated by a camera's own clock, unlike a screenshot or a received picture. */
+/* Whether the shot is dated by a camera's own clock, unlike a screenshot or a received picture. */
 bool ica_shot_is_firsthand(const struct ica_shot *shot);
 
-/* Its day number (calendar.h), where the small hours belong to the evening before. */
+/* The shot's day number (calendar.h), where the small hours belong to the evening before. */
 int64_t ica_shot_day(const struct ica_shot *shot);
 
 /* Accepts an all-zero struct. */

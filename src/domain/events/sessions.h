@@ -13,15 +13,15 @@
 enum ica_whereabouts { ICA_WHEREVER, ICA_AT_HOME, ICA_AWAY };
 
 struct ica_session {
-    struct ica_shot **shots; /* by time */
+    struct ica_shot **shots; /* sorted by time */
     size_t n;                /* > 0 */
     const struct ica_shot *first;
     const struct ica_shot *last;
-    const struct ica_position *from; /* its first position; NULL without any */
-    const struct ica_position *to;   /* its last one */
+    const struct ica_position *from; /* first position; NULL if none */
+    const struct ica_position *to;   /* last position */
     enum ica_whereabouts whereabouts;
-    double home_km; /* of the farther of the two; infinity without a home */
-    double weight;  /* its shots, where repeats within a minute count less */
+    double home_km; /* distance from home to the farther of the two; infinity without a home */
+    double weight;  /* number of shots, discounting repeats within a minute */
     bool is_busy;   /* it has clearly more shots than this photographer's everyday sessions */
     bool
         is_sparse; /* the library has no everyday photos then, so any session is part of an event */
@@ -31,13 +31,13 @@ struct ica_session {
 /* Starts all zero. */
 struct ica_sessions {
     const struct ica_roll *roll;
-    struct ica_session *items; /* by their first shot */
+    struct ica_session *items; /* sorted by their first shot */
     size_t n;
     struct ica_scratch memory;
 };
 
-/* Divide `n` dated shots of the roll, given by time. Sessions overlap in time where cameras are in
- * different places. ICA_ENOMEM; `*out` is to be cleared whatever is returned. */
+/* Divide `n` dated shots of the roll, sorted by time. Sessions overlap in time where cameras are in
+ * different places. Fails with ICA_ENOMEM; clear `*out` even then. */
 enum ica_status ica_sessions_find(struct ica_sessions *out, const struct ica_roll *roll,
                                   struct ica_shot *const shots[], size_t n,
                                   const struct ica_homes *homes,

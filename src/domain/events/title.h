@@ -18,7 +18,7 @@ struct ica_title_context {
     enum ica_language language;
 };
 
-/* ICA_ENOMEM. To be cleared whatever is returned. */
+/* Fails with ICA_ENOMEM; clear `context` even then. */
 enum ica_status ica_title_context_init(struct ica_title_context *context,
                                        const struct ica_capture captures[], size_t n,
                                        enum ica_language language,

@@ -16,7 +16,7 @@
 struct ica_venue {
     size_t n_places;                               /* 0: unknown */
     struct ica_place places[ICA_MAX_VENUE_PLACES]; /* the one with the most photos first */
-    const char *country; /* follows a name that says little alone; else NULL */
+    const char *country;                           /* appended to an obscure name; else NULL */
     bool is_home;
 };
 
@@ -30,7 +30,7 @@ struct ica_venue ica_venue_find(const struct ica_capture captures[], const size_
 void ica_venue_write(const struct ica_venue *venue, enum ica_language language,
                      char text[ICA_VENUE_TEXT_SIZE]);
 
-/* What joins an occasion to the venue: " in ", " in the ", " no ". Static. */
+/* The preposition that joins an occasion to the venue: " in ", " in the ", " no ". Static. */
 const char *ica_venue_preposition(const struct ica_venue *venue, enum ica_language language);
 
 #endif

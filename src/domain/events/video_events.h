@@ -9,9 +9,9 @@
 struct ica_video_time {
     int64_t time_s; /* since the epoch; noon if only the day is known */
     bool has_time;
-    bool is_utc;           /* else it is what a clock showed there */
+    bool is_utc;           /* otherwise local time */
     bool may_be_local;     /* Many cameras write local time where the format asks for UTC. */
-    int32_t home_offset_s; /* from UTC; used where the photos do not reveal their time zone */
+    int32_t home_offset_s; /* UTC offset to assume where the photos do not reveal their time zone */
 };
 
 struct ica_video_matcher {
@@ -23,11 +23,12 @@ struct ica_video_matcher {
 struct ica_event_photos {
     const struct ica_clustering *events;
     const struct ica_capture *captures; /* per row of `events` */
-    const struct ica_capture *hidden;   /* of hidden events, whose videos must go to no other */
+    /* photos of hidden events, whose videos must join no other event */
+    const struct ica_capture *hidden;
     size_t n_hidden;
 };
 
-/* ICA_ENOMEM. To be cleared whatever is returned. */
+/* Fails with ICA_ENOMEM; clear `matcher` even then. */
 enum ica_status ica_video_matcher_init(struct ica_video_matcher *matcher,
                                        const struct ica_event_photos *photos,
                                        struct ica_error *err) ICA_MUST_CHECK;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The names that are taken in a folder. They are compared as the least exact file system does, so
- * that what is put there can be copied to any other. */
+/* The names in use in a folder. Case and Unicode normalisation are ignored, so that the folder can
+ * be copied to any file system. */
 #ifndef ICA_DOMAIN_FILE_NAMES_TAKEN_NAMES_H
 #define ICA_DOMAIN_FILE_NAMES_TAKEN_NAMES_H
 
@@ -10,15 +10,16 @@
 #include "base/error.h"
 #include "domain/file_names/portable_name.h"
 
-/* That of a stem, which ends with a dot as no file's does, says to which photo's files that stem
- * belongs. */
+/* A file name, or a stem reserved for one photo's files. Stems end with a dot, which file names
+ * never do. */
 struct ica_taken_name {
-    char *key;          /* owned; ica_name_key() */
-    char *name;         /* owned; as it stands in the folder */
-    const char *source; /* borrowed; what was put there in this run; NULL: it was there before */
-    size_t stem;        /* bytes of the source's stem */
-    size_t number;      /* the last that a file of this name was given */
-    bool has_company;   /* of a stem: more than one file belongs to the photo */
+    char *key;  /* owned; ica_name_key() */
+    char *name; /* owned; as spelt in the folder */
+    /* borrowed; the file placed here in this run; NULL: the name already existed */
+    const char *source;
+    size_t stem;      /* bytes of the source's stem */
+    size_t number;    /* last number given to a file of this name */
+    bool has_company; /* for a stem: the photo has more than one file */
 };
 
 /* Zero-initialised is empty. */
@@ -26,12 +27,12 @@ struct ica_taken_names {
     void *tree; /* see tsearch(3) */
 };
 
-/* What has the name, or NULL. */
+/* Set `*out` to the entry for `name`, or NULL. */
 enum ica_status ica_taken_names_find(const struct ica_taken_names *names, const char *name,
                                      struct ica_taken_name **out,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same, and the name is taken if it was not. */
+/* Set `*out` to the entry for `name`, adding it if necessary. */
 enum ica_status ica_taken_names_add(struct ica_taken_names *names, const char *name,
                                     struct ica_taken_name **out,
                                     struct ica_error *err) ICA_MUST_CHECK;

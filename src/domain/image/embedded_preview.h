@@ -22,7 +22,7 @@ struct ica_image_part {
     uint32_t top;
     uint32_t image_width;
     uint32_t image_height;
-    unsigned orientation; /* EXIF's, of the image */
+    unsigned orientation; /* EXIF orientation of the main image */
 };
 
 /* Whether the upright RGB `preview` has the part's colours in the part's place. False if the part

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What we need of an EXIF block: orientation, date, camera, place. */
+/* Reads orientation, date, camera and place from an EXIF block. */
 #ifndef ICA_DOMAIN_IMAGE_EXIF_H
 #define ICA_DOMAIN_IMAGE_EXIF_H
 
@@ -8,8 +8,8 @@
 
 #include "domain/image/image.h"
 
-/* TIFFs of this program's own helpers have the whole EXIF block of the picture that they were made
- * of in an entry of this number, which is free for such use. Its orientation does not count. */
+/* A private TIFF tag, in which the helper programs pass on the source image's whole EXIF block. The
+ * orientation in that block is ignored. */
 #define ICA_EXIF_BLOCK_TAG 65000
 
 /* Read `orientation`, `taken_at` and `facts` from an EXIF block (TIFF structure, with or without
@@ -17,8 +17,8 @@
  * wrong leaves the default: upright, no date, nothing known. */
 void ica_exif_read(const uint8_t *bytes, size_t size, struct ica_image_info *info);
 
-/* Read the same, but for the orientation, from a raw photo of Canon (CR3), which has the
- * directories of EXIF in boxes of their own. */
+/* Like ica_exif_read(), without the orientation, for a Canon CR3 file, which stores the EXIF
+ * directories in separate boxes. */
 void ica_exif_read_cr3(const uint8_t *bytes, size_t size, struct ica_image_info *info);
 
 /* The date of an image in ISO 8601, local time: "2024-05-01T10:20:30"; "" without a date. */

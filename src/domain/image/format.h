@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The formats of files that people call a picture or a film: those that are read here, and those
- * that can only be told of by name. Whoever lists formats makes the list from this table. */
+/* Image and video formats: those that can be decoded, and those that are only recognised. Every
+ * list of formats is generated from this table. */
 #ifndef ICA_DOMAIN_IMAGE_FORMAT_H
 #define ICA_DOMAIN_IMAGE_FORMAT_H
 
@@ -12,19 +12,19 @@
 
 enum ica_format_use {
     ICA_FORMAT_READ,
-    ICA_FORMAT_NOT_BUILT, /* would be read if its library had been there when this was compiled */
+    ICA_FORMAT_NOT_BUILT, /* supported, but its library was missing at build time */
     ICA_FORMAT_UNREAD,
 };
 
 struct ica_format {
-    const char *name;     /* of results and of GET /v1/info: "jpeg" */
-    const char *title;    /* for people: "JPEG" */
-    const char *suffixes; /* of files' names: "jpg jpeg jpe" */
+    const char *name;     /* as in results and GET /v1/info: "jpeg" */
+    const char *title;    /* for display: "JPEG" */
+    const char *suffixes; /* file extensions: "jpg jpeg jpe" */
     enum ica_format_use use;
     bool foreign; /* not every browser shows it */
 };
 
-/* Ends with a row without a name. What is read, or may be, comes first. */
+/* Ends with a row without a name. Supported formats come first, whether built or not. */
 extern const struct ica_format ica_formats[];
 
 /* How many files there are of each format, in the order of the table. Starts all zero. */
@@ -33,23 +33,23 @@ struct ica_format_counts {
     size_t of[ICA_MAX_FORMATS];
 };
 
-/* One more of `format`; of NULL, none. */
+/* Count one file of `format`; NULL is ignored. */
 void ica_format_count(struct ica_format_counts *counts, const struct ica_format *format);
 
-/* The format that results call by that name; NULL: none. */
+/* The format with that `name`, or NULL. */
 const struct ica_format *ica_format_find(const char *name);
 
-/* The format that a file's name promises; NULL: none. */
+/* The format that the file extension indicates, or NULL. */
 const struct ica_format *ica_format_by_suffix(const char *path);
 
-/* Whether a file's name promises an image that can be read. */
+/* Whether the file extension is that of a readable image format. */
 bool ica_is_image_name(const char *path);
 
-/* Whether a file's name promises a video. */
+/* Whether the file extension is that of a video. */
 bool ica_is_video_name(const char *path);
 
-/* Which format a file has that no codec knows: its name counts, unless that promises what would be
- * read, and then the `size` bytes at `head`, with which it begins. NULL: no picture, no film. */
+/* Identify a file that no codec recognises: by its extension or, if that names a readable format,
+ * by its first `size` bytes at `head`. NULL if it is neither image nor video. */
 const struct ica_format *ica_format_unread(const char *path, const uint8_t *head, size_t size);
 
 #endif

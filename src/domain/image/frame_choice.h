@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Which frame of an animation stands for it: the first, unless it shows nothing (all black, white
- * or empty). Then it is the one at which a picture has come in. */
+/* Chooses the frame that represents an animation: the first, or if that is blank (all black, white
+ * or empty), the one where the picture has faded in. */
 #ifndef ICA_DOMAIN_IMAGE_FRAME_CHOICE_H
 #define ICA_DOMAIN_IMAGE_FRAME_CHOICE_H
 
@@ -10,13 +10,13 @@
 
 /* All zero before the first frame. */
 struct ica_frame_choice {
-    double contrast; /* of the best frame yet */
+    double contrast; /* contrast of the best frame so far */
     unsigned n_frames;
-    bool take; /* whether the last frame is the best yet, to be taken instead of those before */
+    bool take; /* the latest frame is the best so far and replaces the earlier ones */
 };
 
-/* Look at the next frame: `n` pixels of red, green, blue, already multiplied with alpha, and alpha.
- * Returns whether the frame after it matters. */
+/* Examine the next frame, `n` pixels of premultiplied RGBA. Returns whether another frame is
+ * needed. */
 bool ica_frame_choice_look(struct ica_frame_choice *choice, const uint8_t *rgba, size_t n);
 
 #endif

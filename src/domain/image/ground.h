@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The ground under a transparent picture: white, unless nothing could be seen on it. */
+/* The background ("ground") for a transparent picture: white, unless that would hide the
+ * picture. */
 #ifndef ICA_DOMAIN_IMAGE_GROUND_H
 #define ICA_DOMAIN_IMAGE_GROUND_H
 

@@ -14,21 +14,21 @@
 #define ICA_DEFAULT_MAX_DECODE_BYTES (UINT64_C(3) << 29) /* what one decoder may hold at once */
 #define ICA_MAX_SIDE                 UINT32_C(65535)
 
-/* What is said of an image with `incomplete`. */
+/* The warning for an image marked `incomplete`. */
 #define ICA_INCOMPLETE_NOTE "The file is truncated; the readable part was used."
 
 #define ICA_ORIENTATION_UPRIGHT 1
 #define ICA_TAKEN_AT_SIZE       20
 
 struct ica_image_info {
-    const char *format;               /* static, lower case: "jpeg", "png", "webp", ... */
-    bool foreign;                     /* no format that every browser shows */
-    uint32_t width;                   /* pixels as stored, before orientation */
-    uint32_t height;                  /* pixels as stored, before orientation */
-    unsigned orientation;             /* EXIF 1 to 8; 1 = upright, also when unknown */
-    bool incomplete;                  /* known after decoding: the end of the file is missing */
-    uint64_t decode_bytes;            /* memory that the codec needs besides the shrunk result */
-    unsigned halvings;                /* that the codec can do before: each saves three quarters */
+    const char *format;    /* static, lower case: "jpeg", "png", "webp", ... */
+    bool foreign;          /* not every browser shows the format */
+    uint32_t width;        /* pixels as stored, before orientation */
+    uint32_t height;       /* pixels as stored, before orientation */
+    unsigned orientation;  /* EXIF 1 to 8; 1 = upright, also when unknown */
+    bool incomplete;       /* known after decoding: the end of the file is missing */
+    uint64_t decode_bytes; /* memory that the codec needs besides the shrunk result */
+    unsigned halvings;     /* times the codec can halve the image; each saves three quarters */
     char taken_at[ICA_TAKEN_AT_SIZE]; /* local time, EXIF's "YYYY:MM:DD HH:MM:SS"; or "" */
     struct ica_photo_facts facts;
 };

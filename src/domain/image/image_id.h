@@ -17,7 +17,7 @@ struct ica_image_ids {
 
 struct ica_image_id_slot {
     char *id;      /* owned; NULL = free */
-    size_t number; /* the last number that was tried for a further image of this name */
+    size_t number; /* last number tried for another image of this name */
 };
 
 /* Free the set; ids that were returned stay with their owners. */
@@ -25,7 +25,7 @@ void ica_image_ids_clear(struct ica_image_ids *ids);
 
 /* Make the id for the next image from its `size` bytes of name: "image" when the name is empty; the
  * second of the same name becomes "name (2).ext", the third "name (3).ext". Returned owned; NULL
- * when memory is short. */
+ * when out of memory. */
 char *ica_image_ids_add(struct ica_image_ids *ids, const char *name, size_t size);
 
 #endif

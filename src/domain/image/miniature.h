@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A small grey picture of a whole image, kept to tell whether two files show the same; it does the
- * work of a perceptual hash. */
+/* A miniature is a small greyscale pyramid of a whole image. Like a perceptual hash, it tells
+ * whether two files show the same picture. */
 #ifndef ICA_DOMAIN_IMAGE_MINIATURE_H
 #define ICA_DOMAIN_IMAGE_MINIATURE_H
 
@@ -10,18 +10,19 @@
 
 #include "domain/image/pixels.h"
 
-/* About, of the finest level. With a quarter of them different letters are taken for one. */
+/* Approximate size of the finest level. With a quarter as many pixels, different letters are
+ * confused. */
 #define ICA_MINIATURE_PIXELS 16384
 
-/* Of one run, which take 2 GB; images behind them are known by their vectors alone. */
+/* Limit per run (2 GB); further images are compared by their embeddings alone. */
 #define ICA_MAX_MINIATURES 100000
 
 #define ICA_MINIATURE_LEVELS  4
 #define ICA_MINIATURE_COLOURS 4 /* cells a side */
 
-/* Where the samples of many miniatures are while nobody looks at them. Thread-safe. */
+/* Storage for the samples of miniatures that were spilled from memory. Thread-safe. */
 struct ica_miniature_source {
-    /* Fill `samples` with what is at `place`; false if it cannot be read. */
+    /* Read the samples stored at `place`; false on failure. */
     bool (*read)(const struct ica_miniature_source *self, uint64_t place, uint8_t *samples,
                  size_t size);
 };
@@ -29,11 +30,12 @@ struct ica_miniature_source {
 /* Starts all zero. */
 struct ica_miniature {
     uint8_t *samples; /* owned: brightness, each level half as wide and high as the one before */
-    const struct ica_miniature_source *shelf; /* borrowed; has them instead, if it is not NULL */
-    uint64_t place;                           /* there */
-    uint16_t width;                           /* of the finest */
+    /* borrowed; holds the samples if they were spilled, else NULL */
+    const struct ica_miniature_source *shelf;
+    uint64_t place; /* location of the samples in `shelf` */
+    uint16_t width; /* size of the finest level */
     uint16_t height;
-    /* Mean blue and red less brightness, in cells of the whole picture. */
+    /* Mean chroma (blue and red minus brightness) on a grid over the picture. */
     int8_t colours[2][ICA_MINIATURE_COLOURS][ICA_MINIATURE_COLOURS];
 };
 
@@ -41,8 +43,7 @@ struct ica_miniature_level {
     const uint8_t *samples;
     int width;
     int height;
-    double span_x; /* how many of its pixels the picture is wide, the last one of which may be a
-                      part */
+    double span_x; /* picture width in this level's pixels; may be fractional */
     double span_y;
     double step_x; /* 1 / span_x */
     double step_y;
@@ -58,10 +59,11 @@ enum ica_status ica_miniature_make(struct ica_miniature *miniature, const struct
 /* Bytes of the samples. */
 size_t ica_miniature_size(const struct ica_miniature *miniature);
 
-/* The miniature with its samples at hand, to be cleared; false if there are none. */
+/* Copy the miniature to `out` with its samples in memory; the caller clears it. False if there are
+ * no samples. */
 bool ica_miniature_take(const struct ica_miniature *miniature, struct ica_miniature *out);
 
-/* One of its levels; 0 is the finest. */
+/* One level of the pyramid; 0 is the finest. */
 struct ica_miniature_level ica_miniature_level(const struct ica_miniature *miniature,
                                                unsigned level);
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Colours that a file describes by numbers (ITU-T H.273) instead of an ICC profile. */
+/* Colour spaces given as CICP code points (ITU-T H.273) instead of an ICC profile. */
 #ifndef ICA_DOMAIN_IMAGE_NUMBERED_PROFILE_H
 #define ICA_DOMAIN_IMAGE_NUMBERED_PROFILE_H
 
@@ -10,9 +10,9 @@
 #define ICA_NUMBERED_PROFILE_BYTES (276u + 2u * ICA_NUMBERED_PROFILE_STEPS)
 
 /* Write an ICC profile for RGB of these colour primaries and transfer characteristics. High dynamic
- * range (PQ, HLG) comes with the way back to an ordinary screen: what is lit like white paper and
- * less stays nearly as it is, highlights are compressed. False, and nothing written, if sRGB is
- * near enough or the numbers are unknown. */
+ * range (PQ, HLG) is tone-mapped for an ordinary screen: levels up to diffuse white stay nearly
+ * unchanged, and highlights are compressed. False, and nothing written, if sRGB is near enough or
+ * the numbers are unknown. */
 bool ica_numbered_profile(unsigned primaries, unsigned transfer,
                           uint8_t icc[ICA_NUMBERED_PROFILE_BYTES]);
 

@@ -12,8 +12,7 @@
 enum ica_status ica_orientation_apply(struct ica_pixels *pixels, unsigned orientation,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
-/* Whether the stored columns, or rows, are in the reverse order of those lines (columns or rows)
- * that they are in the upright picture. */
+/* Whether making the picture upright reverses the order of its stored columns, or rows. */
 bool ica_orientation_reverses_columns(unsigned orientation);
 bool ica_orientation_reverses_rows(unsigned orientation);
 

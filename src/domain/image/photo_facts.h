@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a file tells of how its photo was taken.
+/* Photo metadata ("facts"): date, camera, lens, place and rating.
  *
- * The functions take texts as files have them: any bytes, with blanks and zeros around them. What
- * makes no sense is left out, so that a fact is either right or missing. */
+ * The functions accept raw strings from files: any bytes, padded with spaces or zeros. Invalid
+ * values are dropped, so a fact is either right or missing. */
 #ifndef ICA_DOMAIN_IMAGE_PHOTO_FACTS_H
 #define ICA_DOMAIN_IMAGE_PHOTO_FACTS_H
 
@@ -14,12 +14,11 @@
 #define ICA_UTC_OFFSET_SIZE 7
 #define ICA_MAX_RATING      5 /* stars */
 
-/* What the date of an image (`taken_at`) is; a higher one counts more. */
+/* The source of an image's date (`taken_at`); higher values take precedence. */
 enum ica_date_kind {
     ICA_DATE_NONE,
-    ICA_DATE_CHANGED,   /* the file's last change by a program that knew of EXIF; a date in its name
-                         */
-    ICA_DATE_DIGITIZED, /* of a scan, for instance; that of a photo service's export */
+    ICA_DATE_CHANGED,   /* EXIF modification date, or a date in the file name */
+    ICA_DATE_DIGITIZED, /* date of a scan, for instance, or from a photo service's export */
     ICA_DATE_TAKEN,
 };
 
@@ -38,7 +37,7 @@ enum ica_photo_trait {
 /* All texts are valid UTF-8 without control characters; "" where nothing is known. */
 struct ica_photo_facts {
     enum ica_date_kind date_kind;
-    char utc_offset[ICA_UTC_OFFSET_SIZE]; /* of the date: "+02:00" */
+    char utc_offset[ICA_UTC_OFFSET_SIZE]; /* the date's offset: "+02:00" */
     char camera[ICA_CAMERA_SIZE];         /* "Canon EOS 80D" */
     char lens[ICA_LENS_SIZE];
     bool has_place;
@@ -50,13 +49,13 @@ struct ica_photo_facts {
 
 struct ica_image_info;
 
-/* Copy a text: blanks at its ends go, those within become one, and bytes that are no UTF-8 are read
- * as Latin-1, which old cameras write. What exceeds `size` is cut off. */
+/* Copy a string, trimming and collapsing spaces. Invalid UTF-8 is read as Latin-1, which old
+ * cameras write. Truncates to `size`. */
 void ica_photo_text(const char *bytes, size_t n_bytes, char *out, size_t size);
 
-/* Take a date for that of the image, unless it has one of this kind or a better one. Both the form
- * of EXIF, "2019:05:01 10:20:30", and that of XMP are known, "2019-05-01T10:20:30.5+02:00"; without
- * a time it is midnight. `offset` is where EXIF has the offset from UTC; NULL without one. */
+/* Set the image's date, unless it has one of this kind or a better one. Accepts the EXIF form,
+ * "2019:05:01 10:20:30", and the XMP form, "2019-05-01T10:20:30.5+02:00"; a missing time is
+ * midnight. `offset` is EXIF's separate UTC offset, or NULL. */
 void ica_photo_take_date(struct ica_image_info *info, enum ica_date_kind kind, const char *date,
                          size_t date_bytes, const char *offset, size_t offset_bytes);
 
@@ -64,10 +63,10 @@ void ica_photo_take_date(struct ica_image_info *info, enum ica_date_kind kind, c
 void ica_photo_take_camera(struct ica_photo_facts *facts, const char *make, size_t make_bytes,
                            const char *model, size_t model_bytes);
 
-/* Take the name of a lens; "----" and the like stand for one that the camera did not know. */
+/* Set the lens name, ignoring placeholders such as "----". */
 void ica_photo_take_lens(struct ica_photo_facts *facts, const char *bytes, size_t n_bytes);
 
-/* Degrees; 0, 0 is what devices write that do not know where they are. */
+/* Set the position, in degrees. Ignores 0, 0, which devices write without a GPS fix. */
 void ica_photo_take_place(struct ica_photo_facts *facts, double latitude, double longitude);
 
 /* Kilometres from where the photo was taken; infinity if that is not known. */
@@ -80,7 +79,7 @@ bool ica_photo_caption_is_personal(const char *caption);
 /* The traits of the metadata, together with those that the rating and the file name imply. */
 unsigned ica_photo_traits(const struct ica_photo_facts *facts, const char *path);
 
-/* Add to the date and the facts of `info` those of `more` that it lacks. */
+/* Fill in the date and facts that `info` lacks from `more`. */
 void ica_photo_complete(struct ica_image_info *info, const struct ica_image_info *more);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the names of files tell of how photos are related. Folders in a path do not count. */
+/* Infers from file names how photos are related. Folders in a path are ignored. */
 #ifndef ICA_DOMAIN_IMAGE_PHOTO_NAME_H
 #define ICA_DOMAIN_IMAGE_PHOTO_NAME_H
 

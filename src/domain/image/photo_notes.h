@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What people have noted in a photo, as one text of lines: its title, which may be empty, then each
- * keyword and remark. A remark is a caption or a person's name, and begins with a space. Valid
- * UTF-8, without control characters but the line feed that ends each line. NULL stands for no
- * notes. */
+/* Notes: the text that people have added to a photo, as one string of lines. First comes the title,
+ * which may be empty, then each keyword and remark. A remark is a caption or a person's name, and
+ * begins with a space. Valid UTF-8, without control characters except the line feed that ends each
+ * line. NULL stands for no notes. */
 #ifndef ICA_DOMAIN_IMAGE_PHOTO_NOTES_H
 #define ICA_DOMAIN_IMAGE_PHOTO_NOTES_H
 
 #include <stdbool.h>
 #include <stddef.h>
 
-#define ICA_MAX_NOTES_BYTES 16384 /* keywords beyond are left out */
-#define ICA_MAX_NOTE_BYTES  512   /* of a title or keyword; the rest is cut off */
+#define ICA_MAX_NOTES_BYTES 16384 /* further keywords are dropped */
+#define ICA_MAX_NOTE_BYTES  512   /* longer titles and keywords are truncated */
 
-/* One line, not ended by 0. */
+/* One line, not null-terminated. */
 struct ica_note {
     const char *text; /* NULL after the last */
     size_t size;
@@ -34,11 +34,11 @@ struct ica_note_lines {
 void ica_note_lines_add(struct ica_note_lines *lines, const char *text, size_t size,
                         bool is_remark);
 
-/* Make notes of a title and further lines. NULL if both are empty, or memory is short. */
+/* Make notes of a title and further lines. NULL if both are empty, or when out of memory. */
 char *ica_notes_new(const char *title, const char *lines);
 
 /* Give the owned `*notes` the remarks of `more`, its title if they have none, and its keywords if
- * they have none. They stay unchanged when memory is short. */
+ * they have none. They stay unchanged when out of memory. */
 void ica_notes_complete(char **notes, const char *more);
 
 #endif

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Whether a file holds a known picture or an edit of it. Stricter than same_picture.h in the first
- * case and more lenient in the second. Miniatures have their samples at hand; rotating by right
- * angles and mirroring make no difference. */
+ * case and more lenient in the second. Miniatures (small grey thumbnails) must be in memory;
+ * rotating by right angles and mirroring make no difference. */
 #ifndef ICA_DOMAIN_IMAGE_PICTURE_IDENTITY_H
 #define ICA_DOMAIN_IMAGE_PICTURE_IDENTITY_H
 
@@ -9,7 +9,7 @@
 
 #include "domain/image/miniature.h"
 
-/* Of the brightness; quick to compare, and nearly equal for one picture. */
+/* Brightness statistics: quick to compare, and nearly equal for copies of a picture. */
 struct ica_picture_tone {
     double mean;
     double deviation;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Where a codec puts its rows: an image that is shrunk by a whole factor while it is read, so that
- * a large picture never stands in memory at full size. */
+/* Receives a codec's rows and downscales them by an integer factor on the fly, so that a large
+ * picture is never in memory at full size. */
 #ifndef ICA_DOMAIN_IMAGE_RASTER_SINK_H
 #define ICA_DOMAIN_IMAGE_RASTER_SINK_H
 
@@ -17,11 +17,11 @@ struct ica_raster_sink {
     /* Settings */
     uint32_t wanted_short_side; /* a codec that can scale by itself keeps at least this much */
     /* State */
-    uint32_t width; /* of the rows that come in */
+    uint32_t width; /* size of the incoming image */
     uint32_t height;
     uint32_t factor;
     uint32_t rows_in;
-    uint32_t samples; /* of a pixel: one more than the layout's where the ground shows through */
+    uint32_t samples; /* per pixel: one more than the layout's if the image is transparent */
     uint8_t *row;     /* one row for the codec to build, when it cannot be built in the raster */
     uint16_t *sums;   /* the columns of up to `factor` rows, summed */
 };
@@ -29,11 +29,11 @@ struct ica_raster_sink {
 #define ICA_MAX_ICC_BYTES     (4u << 20)
 #define ICA_MAX_SHRINK_FACTOR 256u /* so that a column's sum fits in 16 bits */
 
-/* The whole factor by which a width x height picture is shrunk so that its shorter side keeps at
+/* The integer factor by which a width x height picture is shrunk so that its shorter side keeps at
  * least `wanted_short_side` pixels: 1 to ICA_MAX_SHRINK_FACTOR. */
 uint32_t ica_shrink_factor(uint32_t width, uint32_t height, uint32_t wanted_short_side);
 
-/* How often a codec that can halve a picture does so for a whole factor: `most` times at most. */
+/* How many times a codec should halve a picture for this shrink factor, up to `most`. */
 unsigned ica_halvings(uint32_t factor, unsigned most);
 
 /* A sink whose result keeps a shorter side of at least `wanted_short_side` (> 0) pixels where the
@@ -49,8 +49,9 @@ enum ica_status ica_raster_sink_begin(struct ica_raster_sink *sink, uint32_t wid
                                       enum ica_pixel_layout layout,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same for RGB pictures that may be transparent. All rows of those that are come through
- * ica_raster_sink_rgba_row(); the ground is chosen at the end (see ground.h). */
+/* Like ica_raster_sink_begin(), for RGB pictures that may be transparent. If `transparent`, all
+ * rows must come through ica_raster_sink_rgba_row(); the background is chosen at the end
+ * (ground.h). */
 enum ica_status ica_raster_sink_begin_rgba(struct ica_raster_sink *sink, uint32_t width,
                                            uint32_t height, bool transparent,
                                            struct ica_error *err) ICA_MUST_CHECK;
@@ -63,8 +64,8 @@ uint8_t *ica_raster_sink_next(struct ica_raster_sink *sink);
  * Rows beyond `height` are ignored. */
 void ica_raster_sink_row(struct ica_raster_sink *sink, const uint8_t *samples);
 
-/* The same for RGB rows that come as four samples per pixel, red, green, blue and alpha.
- * `premultiplied` says whether alpha is already in the colour. Only transparent pictures use it. */
+/* Like ica_raster_sink_row(), for RGBA rows. `premultiplied` says whether alpha is already in the
+ * colour. Only transparent pictures use alpha. */
 void ica_raster_sink_rgba_row(struct ica_raster_sink *sink, const uint8_t *rgba,
                               bool premultiplied);
 
@@ -81,7 +82,7 @@ enum ica_status ica_raster_sink_end(struct ica_raster_sink *sink,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
 /* To be called instead when the file has no more rows. True if at least half of them came: the
- * result ends with them and is marked as incomplete. Else it is of no use. */
+ * result ends with them and is marked as incomplete. Otherwise the result is unusable. */
 bool ica_raster_sink_end_early(struct ica_raster_sink *sink) ICA_MUST_CHECK;
 
 #endif

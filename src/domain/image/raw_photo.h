@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Raw photos of cameras, as far as they can be known without being developed: nearly all are built
- * like a TIFF, and bring a JPEG of what the photographer saw. */
+/* Reads camera raw files without developing them. Nearly all have a TIFF structure and embed a JPEG
+ * preview. */
 #ifndef ICA_DOMAIN_IMAGE_RAW_PHOTO_H
 #define ICA_DOMAIN_IMAGE_RAW_PHOTO_H
 
@@ -10,7 +10,7 @@
 
 struct ica_raw_photo {
     bool has_exif;  /* the file itself can be read with ica_exif_read() */
-    uint32_t width; /* of what the sensor saw, as stored; 0 = unknown */
+    uint32_t width; /* size of the sensor data, as stored; 0 = unknown */
     uint32_t height;
     struct {
         const uint8_t *bytes; /* within the file; NULL if there is none */
@@ -20,11 +20,11 @@ struct ica_raw_photo {
     } preview; /* the largest JPEG */
 };
 
-/* Whether the file is a raw photo. Only then `photo` is filled. */
+/* Whether the file is a raw photo. Only then is `photo` filled. */
 bool ica_raw_photo_read(const uint8_t *bytes, size_t size, struct ica_raw_photo *photo);
 
-/* Whether a preview of that size can stand for the photo: models look at 224 to 384 pixels, and
- * twice that is as good as all (see DETAIL in local_decoder.c). */
+/* Whether a preview of that size can stand for the photo: models take 224 to 384 pixels, and twice
+ * that is as good as full size (see DETAIL in local_decoder.c). */
 bool ica_raw_preview_suffices(uint32_t width, uint32_t height);
 
 #endif

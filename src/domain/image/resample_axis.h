@@ -27,7 +27,7 @@ struct ica_axis {
     unsigned sum_bits;
 };
 
-/* Fill `*axis`, to be cleared. ICA_ENOMEM, and then it is empty. */
+/* Fill `*axis`, which the caller clears. Fails with ICA_ENOMEM, leaving it empty. */
 enum ica_status ica_axis_init(struct ica_axis *axis, struct ica_axis_part part,
                               enum ica_resize_filter filter, struct ica_error *err) ICA_MUST_CHECK;
 

@@ -13,7 +13,7 @@
 
 /* How a picture becomes a square. */
 enum ica_resize_rule {
-    ICA_RESIZE_CROP,    /* the shorter side becomes `short_side`, then the centre is cut */
+    ICA_RESIZE_CROP,    /* the shorter side becomes `short_side`, then the centre is cropped */
     ICA_RESIZE_STRETCH, /* each side becomes `size`, whatever the proportions were */
     ICA_RESIZE_PAD,     /* the longer side becomes `size`, the rest is filled on both sides */
 };
@@ -24,12 +24,13 @@ enum ica_resize_filter {
     ICA_FILTER_BILINEAR, /* triangle */
 };
 
-/* What happens to fractions: of the longer side's length, and of the place where the crop begins.
- * One pixel more or less moves what is seen. */
+/* How the longer side's length and the crop's offset are rounded. A difference of one pixel changes
+ * the model's input. */
 enum ica_side_rounding {
-    ICA_ROUND_NEAREST,  /* the length, halves to the even number; the place down */
-    ICA_ROUND_DOWN,     /* the length down; the place to the nearest, halves to the even number: as
-                           Resize and CenterCrop of torchvision, hence timm and OpenCLIP */
+    ICA_ROUND_NEAREST, /* length: half to even; offset: down */
+    /* length: down; offset: half to even. Matches torchvision's Resize and CenterCrop, hence timm
+     * and OpenCLIP. */
+    ICA_ROUND_DOWN,
     ICA_ROUND_ALL_DOWN, /* both down, as the image processors of transformers */
 };
 
@@ -41,24 +42,24 @@ struct ica_crop {
     enum ica_resize_rule rule;
     enum ica_resize_filter filter;
     enum ica_side_rounding rounding;
-    uint8_t padding[3]; /* RGB of what ICA_RESIZE_PAD fills in */
+    uint8_t padding[3]; /* RGB fill colour for ICA_RESIZE_PAD */
 };
 
-/* ICA_EINVALID if the rule is not as said above. */
+/* Fails with ICA_EINVALID unless `crop` meets the conditions above. */
 enum ica_status ica_crop_check(struct ica_crop crop, struct ica_error *err) ICA_MUST_CHECK;
 
 /* Apply `crop` to `from` (any layout), stored in EXIF's `orientation` (1: upright), into the empty
- * `to`, stored like it: what is cut is what would be cut of the upright picture. Only the pixels
- * that reach the square are computed. The filters are widened by the scale when shrinking (what
- * Pillow and torchvision call antialiased). With ICA_RESIZE_PAD `to` has the picture alone:
- * ica_resize_pad() makes the square of it, once its colours are final. ICA_ENOMEM, ICA_EINVALID. */
+ * `to`, in the same orientation. The crop covers the same area as on the upright picture. Only the
+ * pixels that reach the square are computed. The filters are widened by the scale when shrinking
+ * (what Pillow and torchvision call antialiased). With ICA_RESIZE_PAD `to` is not yet padded:
+ * ica_resize_pad() does that once its colours are final. Fails with ICA_ENOMEM or ICA_EINVALID. */
 enum ica_status ica_resize_crop(const struct ica_pixels *from, unsigned orientation,
                                 struct ica_crop crop, struct ica_pixels *to,
                                 struct ica_error *err) ICA_MUST_CHECK;
 
 /* Fill upright sRGB `pixels`, no side longer than crop.size, up to a square of crop.padding, in
- * place. An odd rest has its extra pixel at the right or below, as torchvision's and timm's padding
- * has. ICA_ENOMEM, ICA_EINVALID. */
+ * place. Odd padding has its extra pixel at the right or below, as in torchvision and timm. Fails
+ * with ICA_ENOMEM or ICA_EINVALID. */
 enum ica_status ica_resize_pad(struct ica_pixels *pixels, struct ica_crop crop,
                                struct ica_error *err) ICA_MUST_CHECK;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Whether two images show the same picture, by their miniatures. */
+/* Whether two images show the same picture, judged by their miniatures (small grey thumbnails). */
 #ifndef ICA_DOMAIN_IMAGE_SAME_PICTURE_H
 #define ICA_DOMAIN_IMAGE_SAME_PICTURE_H
 
@@ -7,9 +7,9 @@
 
 #include "domain/image/miniature.h"
 
-/* Whether one is the other after it was made smaller or larger, saved again, cut by a few
- * hundredths, made brighter or darker, or mirrored. What differs in a place is another picture:
- * other words on the same form, a person who moved. */
+/* Whether one is a copy of the other that was resized, re-encoded, cropped by a few percent,
+ * brightened, darkened or mirrored. A local difference makes it another picture: other words on the
+ * same form, a person who moved. */
 bool ica_same_picture(const struct ica_miniature *a, const struct ica_miniature *b);
 
 /* Whether they are the same picture with no visible edit: at most the size and the compression

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the XMP file beside a photo is called. */
+/* File names of XMP sidecars. */
 #ifndef ICA_DOMAIN_IMAGE_SIDECAR_NAME_H
 #define ICA_DOMAIN_IMAGE_SIDECAR_NAME_H
 
@@ -10,7 +10,7 @@ enum ica_sidecar_naming {
 };
 
 /* The path of the sidecar of the photo at `path`, to be freed by the caller. Programs that know
- * both names look for them in this order. NULL when memory is short. */
+ * both names look for them in the order of the enum. NULL when out of memory. */
 char *ica_sidecar_path(const char *path, enum ica_sidecar_naming naming);
 
 /* How a sidecar is named after its photo. */

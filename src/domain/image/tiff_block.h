@@ -18,7 +18,7 @@ struct ica_tiff_entry {
     uint32_t tag;
     uint32_t type;
     uint32_t count;
-    size_t value; /* where in the block the values, or the only one, begin */
+    size_t value; /* offset of the first value in the block */
 };
 
 #define ICA_TIFF_BYTE            1
@@ -30,8 +30,8 @@ struct ica_tiff_entry {
 #define ICA_TIFF_SIGNED_RATIONAL 10
 #define ICA_TIFF_UTF8            129 /* Exif 3.0 */
 
-/* Read the header: the byte order and where the first directory is. The marks of Olympus' and
- * Panasonic's raw photos count as TIFF's. False if there is no such header. */
+/* Read the header: the byte order and where the first directory is. The magic numbers of Olympus'
+ * and Panasonic's raw photos count as TIFF's. False if there is no such header. */
 bool ica_tiff_block_open(struct ica_tiff_block *block, const uint8_t *bytes, size_t size,
                          uint32_t *directory);
 
@@ -39,7 +39,7 @@ bool ica_tiff_block_open(struct ica_tiff_block *block, const uint8_t *bytes, siz
 bool ica_tiff_block_uint(const struct ica_tiff_block *block, size_t offset, size_t count,
                          uint32_t *out);
 
-/* How many entries the directory at `offset` has; 0 also where none can be. */
+/* How many entries the directory at `offset` has; 0 if the offset is invalid. */
 uint32_t ica_tiff_block_entries(const struct ica_tiff_block *block, uint32_t offset);
 
 /* Entry `i` of the directory; false if it, or its values, are not inside the block. */
@@ -49,8 +49,8 @@ bool ica_tiff_block_entry(const struct ica_tiff_block *block, uint32_t offset, u
 /* Where the directory after the one at `offset` is; 0 after the last. */
 bool ica_tiff_block_next(const struct ica_tiff_block *block, uint32_t offset, uint32_t *next);
 
-/* Number `i` of an entry; false beyond its count and for types other than SHORT and LONG. A count
- * of 0, which some cameras write, stands for 1. */
+/* Value `i` of an entry; false beyond its count and for types other than SHORT and LONG. A count of
+ * 0, which some cameras write, stands for 1. */
 bool ica_tiff_entry_uint(const struct ica_tiff_block *block, const struct ica_tiff_entry *entry,
                          uint32_t i, uint32_t *out);
 

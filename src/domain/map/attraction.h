@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Which images of a map pull one another together, and how much. */
+/* The attractive forces of t-SNE: affinities between neighbouring images. */
 #ifndef ICA_DOMAIN_MAP_ATTRACTION_H
 #define ICA_DOMAIN_MAP_ATTRACTION_H
 
@@ -10,11 +10,11 @@
 #include "base/parallel.h"
 #include "domain/clustering/neighbours/neighbour_lists.h"
 
-#define ICA_MAP_NEIGHBOURS 15 /* that pull an image, at most */
+#define ICA_MAP_NEIGHBOURS 15 /* maximum per image */
 
-/* weights[j] = the share of neighbour j among the `k` > 0 at `list`, nearest first, that pull an
- * image of a map of `n`: less for farther ones, and as much less as it takes to let about ten
- * count, or a third of all where there are few. They sum to 1; places that are free have none. */
+/* Set weights[j] to the affinity of neighbour j of the `k` > 0 in `list`, nearest first. The
+ * perplexity is about ten, or a third of the map's `n` images if there are few. The weights sum to
+ * 1; empty slots get 0. */
 void ica_attraction_weigh(const struct ica_neighbour *list, size_t k, size_t n, double *weights);
 
 struct ica_pull {
@@ -22,14 +22,14 @@ struct ica_pull {
     float weight;
 };
 
-/* Starts all zero. Each pair of neighbours is in it both ways. */
+/* A sparse matrix that holds each pair of neighbours in both directions. Starts all zero. */
 struct ica_attraction {
     size_t n;
-    size_t *starts;         /* owned, n + 1: where the pulls on a row begin */
+    size_t *starts;         /* owned, n + 1: each row's offset into `pulls` */
     struct ica_pull *pulls; /* owned; all weights sum to 1 */
 };
 
-/* From sorted lists. ICA_ENOMEM. */
+/* Build the affinities from sorted neighbour lists. Fails with ICA_ENOMEM. */
 enum ica_status ica_attraction_init(struct ica_attraction *attraction,
                                     const struct ica_neighbour_lists *lists,
                                     struct ica_parallel *parallel,

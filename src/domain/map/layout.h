@@ -8,9 +8,9 @@
 #include "domain/map/attraction.h"
 #include "domain/map/point.h"
 
-/* Move the points, which begin anywhere, in rounds. Their scale then is that of the forces: near
- * neighbours are less than 1 apart. The same for any number of threads. The monitor hears of
- * `total` - `done` steps. ICA_ECANCELLED, ICA_ENOMEM. */
+/* Optimise the points from any initial positions. Near neighbours end up less than 1 apart. The
+ * result does not depend on the number of threads. Reports progress from `done` to `total`. Fails
+ * with ICA_ECANCELLED or ICA_ENOMEM. */
 enum ica_status ica_layout_run(const struct ica_attraction *attraction, struct ica_work work,
                                size_t done, size_t total, struct ica_point *points,
                                struct ica_error *err) ICA_MUST_CHECK;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A place on a plane. */
+/* A point in the plane. */
 #ifndef ICA_DOMAIN_MAP_POINT_H
 #define ICA_DOMAIN_MAP_POINT_H
 

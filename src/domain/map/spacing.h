@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Keeps points of a map from lying on one another. */
+/* Keeps the points of a map from overlapping. */
 #ifndef ICA_DOMAIN_MAP_SPACING_H
 #define ICA_DOMAIN_MAP_SPACING_H
 

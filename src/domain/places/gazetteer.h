@@ -26,7 +26,7 @@ enum ica_place_kind {
 };
 
 struct ica_place {
-    uint32_t id; /* unique; that of GeoNames up to 10^9; 0: no place, and the strings are "" */
+    uint32_t id; /* unique; GeoNames ids up to 10^9; 0: no place, and the strings are "" */
     enum ica_place_kind kind;
     const char *name;         /* in the requested language: "Lisbon", "Lisboa" */
     const char *country_code; /* ISO 3166-1 alpha-2: "PT"; "" for some remote outlines */
@@ -41,7 +41,7 @@ struct ica_location {
     struct ica_place country;
     struct ica_place destination;    /* the smallest one here, if any */
     uint32_t ids[ICA_MAX_PLACES_AT]; /* every place here, the country first; 0 is unused */
-    double town_km;                  /* from the town's centre; 0 without a town */
+    double town_km;                  /* distance from the town's centre; 0 without a town */
 };
 
 /* Reverse geocoding. False on the open sea and for an invalid position; `out` then holds no

@@ -5,7 +5,7 @@
 
 #include "domain/places/gazetteer.h"
 
-#define ICA_BANDS_PER_DEGREE  8  /* of latitude, in the index of towns */
+#define ICA_BANDS_PER_DEGREE  8  /* latitude bands in the index of towns */
 #define ICA_PIXELS_PER_DEGREE 64 /* the resolution of the map of countries and regions */
 
 /* Sorted by band from the south, then by longitude. A district only marks its city's extent. */
@@ -13,7 +13,7 @@ struct ica_town_row {
     float latitude;
     float longitude;
     uint32_t id;   /* 0: a district */
-    uint32_t name; /* offset in ica_place_names; of a district, the row of its city */
+    uint32_t name; /* offset in ica_place_names; for a district, the row of its city */
     uint16_t area; /* the row of its region, or of its country if it has no region */
     uint16_t size; /* 10 times the square root of the population */
 };
@@ -23,7 +23,7 @@ struct ica_area_row {
     uint32_t id;
     uint32_t name; /* offset in ica_place_names */
     uint32_t population;
-    uint16_t country; /* its row; a country's own */
+    uint16_t country; /* row of the country; a country refers to itself */
     uint8_t kind;
     bool is_obscure;
     char country_code[4];

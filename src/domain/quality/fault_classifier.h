@@ -10,12 +10,12 @@ struct ica_fault_classifier {
     size_t n_features;
     size_t n_hidden;
     double bias;
-    const double *units; /* for each hidden one: its weight in the output, its bias, its weights */
+    const double *units; /* per hidden unit: output weight, bias, input weights */
 };
 
-extern const struct ica_fault_classifier ica_blurred_classifier;     /* of focus.h's features */
-extern const struct ica_fault_classifier ica_dark_classifier;        /* of tones.h's */
-extern const struct ica_fault_classifier ica_overexposed_classifier; /* likewise */
+extern const struct ica_fault_classifier ica_blurred_classifier;     /* input: focus.h */
+extern const struct ica_fault_classifier ica_dark_classifier;        /* input: tones.h */
+extern const struct ica_fault_classifier ica_overexposed_classifier; /* input: tones.h */
 
 /* In [0, 1]; from 0.5 on the image has the fault. */
 double ica_fault_classify(const struct ica_fault_classifier *classifier, const double features[]);

@@ -9,7 +9,7 @@
 #define ICA_N_FOCUS_FEATURES 30
 
 /* `bands` are the levels of a Laplacian pyramid, the finest first. False if the picture is too
- * small, or the scratch has failed. */
+ * small, or `scratch` is out of memory. */
 bool ica_focus_measure(const struct ica_luma_plane bands[ICA_N_FOCUS_BANDS],
                        double features[ICA_N_FOCUS_FEATURES], struct ica_scratch *scratch);
 

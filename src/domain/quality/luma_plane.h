@@ -9,7 +9,7 @@
 
 #define ICA_LUMA_UNIT 4 /* values per step of an 8-bit sample */
 
-/* `values` belong to a scratch, and are NULL if that has failed. */
+/* `values` belongs to a scratch arena, and is NULL if that ran out of memory. */
 struct ica_luma_plane {
     int16_t *values;
     size_t width;

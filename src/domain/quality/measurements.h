@@ -16,10 +16,10 @@ struct ica_quality_measurements {
     double
         strongest_edge; /* largest detail at a quarter of the size, where noise has averaged out */
     double brightest_point; /* how far a pixel stands out from its neighbours */
-    double darkest;         /* of areas of about 8 x 8 pixels */
+    double darkest;         /* brightness of the darkest area of about 8 x 8 pixels */
     double brightest;
     double colour_range; /* how much the colour differs between parts of the picture */
-    bool has_focus;      /* false: it is too small to judge */
+    bool has_focus;      /* false if the picture is too small to judge */
 };
 
 /* `picture` may have any layout and orientation. ICA_ENOMEM. */

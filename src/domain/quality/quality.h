@@ -58,8 +58,8 @@ static inline double ica_quality_score(const struct ica_quality *quality, enum i
 /* Set a score from a number that is clamped to [0, 1]. */
 void ica_quality_set(struct ica_quality *quality, enum ica_fault fault, double score);
 
-/* The same for ICA_FAULT_FOREIGN. It stays 0 if the quality is unknown, or if another flag explains
- * why the embedding is unusual. */
+/* Set the score of ICA_FAULT_FOREIGN. It stays 0 if the quality is unknown, or if another flag
+ * explains why the embedding is unusual. */
 void ica_quality_set_foreign(struct ica_quality *quality, double score);
 
 /* Foreign and blank images are outliers, whichever group they landed in. */
@@ -68,7 +68,7 @@ static inline bool ica_quality_is_junk(const struct ica_quality *quality)
     return ica_quality_has(quality, ICA_FAULT_FOREIGN) || ica_quality_has(quality, ICA_FAULT_BLANK);
 }
 
-/* That does not hold in a set that consists of them, such as colour swatches. */
+/* Such images are outliers only as a minority, and not in a set of colour swatches, say. */
 static inline bool ica_junk_stands_out(size_t n_junk, size_t n_images)
 {
     return 2 * n_junk < n_images;

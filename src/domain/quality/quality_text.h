@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The quality of an image as text. The functions fail as the buffer does. */
+/* The quality of an image as text. The functions pass on the buffer's errors. */
 #ifndef ICA_DOMAIN_QUALITY_QUALITY_TEXT_H
 #define ICA_DOMAIN_QUALITY_QUALITY_TEXT_H
 

@@ -14,7 +14,7 @@ struct ica_date_phrase {
     struct ica_date_span span;
 };
 
-/* The longest phrase that begins at word `at`. `today` is a day number. */
+/* The longest phrase that begins at word `at`. `today` counts days since 1970. */
 struct ica_date_phrase ica_date_phrase_read(const struct ica_query_words *words, size_t at,
                                             int64_t today);
 

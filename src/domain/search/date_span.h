@@ -13,7 +13,7 @@
 
 enum ica_hemisphere { ICA_NORTH, ICA_SOUTH, ICA_HEMISPHERE_COUNT };
 
-/* Day numbers, inclusive. */
+/* Days since 1970, inclusive. */
 struct ica_day_range {
     int64_t first;
     int64_t last;
@@ -22,8 +22,8 @@ struct ica_day_range {
 enum ica_yearly_kind {
     ICA_YEARLY_ALL,
     ICA_YEARLY_DAYS,   /* `from` and `to` are 100 * month + day; 231 is the end of February */
-    ICA_YEARLY_SEASON, /* likewise in the north, and six months later in the south */
-    ICA_YEARLY_EASTER, /* they count days from Easter Sunday */
+    ICA_YEARLY_SEASON, /* like ICA_YEARLY_DAYS in the north; six months later in the south */
+    ICA_YEARLY_EASTER, /* `from` and `to` count days from Easter Sunday */
 };
 
 /* A part of every year. It runs into the next year if `to` is before `from`. */

@@ -10,7 +10,7 @@
 enum ica_date_part {
     ICA_PART_DAY = 'D',      /* 12, 12th, 1º */
     ICA_PART_MONTH = 'M',    /* July, jul */
-    ICA_PART_DIGITS = 'd',   /* one or two */
+    ICA_PART_DIGITS = 'd',   /* one or two digits */
     ICA_PART_YEAR = 'y',     /* four digits */
     ICA_PART_DECADE = 'X',   /* 1990s, anos 90 */
     ICA_PART_PERIOD = 'P',   /* a season or a holiday */
@@ -21,7 +21,7 @@ enum ica_date_part {
     ICA_PART_LAST = 'L',     /* last, passado */
     ICA_PART_THIS = 'T',
     ICA_PART_AGO = 'A',        /* after the amount: ago, atrás */
-    ICA_PART_AGO_BEFORE = 'B', /* before it: há, hace */
+    ICA_PART_AGO_BEFORE = 'B', /* before the amount: há, hace */
 };
 
 enum ica_date_unit { ICA_UNIT_DAY, ICA_UNIT_WEEKEND, ICA_UNIT_WEEK, ICA_UNIT_MONTH, ICA_UNIT_YEAR };
@@ -37,7 +37,8 @@ struct ica_date_word {
     size_t n_words; /* 0: there is no such part */
     int value;
     enum ica_date_certainty certainty;
-    struct ica_yearly yearly; /* of a period; its `value` is -1 if it begins in the year before */
+    /* for a season or holiday; `value` is -1 if it begins the year before */
+    struct ica_yearly yearly;
 };
 
 /* Read the part that begins at word `at`, which may be past the end. Years run from 1826, that of

@@ -9,7 +9,7 @@
 
 /* Append the terms in English word order: "cachorro preto na praia" gives "black dog on the beach".
  * Unknown words stay as typed. Excluded terms are left out, because text encoders overlook
- * "without". Fails like the buffer. */
+ * "without". Passes on the buffer's errors. */
 enum ica_status ica_query_write_english(const struct ica_parsed_query *query,
                                         const struct ica_vocabulary *vocabulary,
                                         struct ica_buffer *out,

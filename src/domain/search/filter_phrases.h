@@ -14,8 +14,8 @@
 struct ica_filter_context {
     const struct ica_term_index *terms;
     const struct ica_searched_photos *photos; /* prepared; NULL: assume photos everywhere, always */
-    int64_t today;                            /* a day number */
-    enum ica_language language;               /* the user's */
+    int64_t today;                            /* days since 1970 */
+    enum ica_language language;               /* the user's language */
 };
 
 /* Words from `first` to before `end`. */
@@ -30,8 +30,8 @@ struct ica_filter_phrases {
     struct ica_query_words words;
     struct ica_filter_phrase items[ICA_MAX_SEARCH_FILTERS]; /* in the order of the text */
     size_t n;
-    bool has_content;           /* other words than these and stop words */
-    enum ica_language language; /* of the text */
+    bool has_content;           /* the text has words besides these phrases and stop words */
+    enum ica_language language; /* the language of the text */
 };
 
 /* `out` points into `text`. */

@@ -6,7 +6,7 @@
 #include "domain/search/search_filters.h"
 #include "domain/search/searched_photos.h"
 
-#define ICA_MAX_FILTER_PLACES    64 /* of one name */
+#define ICA_MAX_FILTER_PLACES    64 /* places that share one name */
 #define ICA_MAX_FILTER_SPELLINGS (1 + ICA_LANGUAGE_COUNT)
 #define ICA_FILTER_SPELLING_SIZE 128
 
@@ -20,7 +20,7 @@ struct ica_filter_rule {
     size_t n_spellings;
     bool is_excluded;       /* "not in Lisbon" */
     bool contains_previous; /* "Lisbon, Portugal": a label that spells Lisbon passes both */
-    bool is_alternative;    /* to the rule before: "Lisbon or Porto" */
+    bool is_alternative;    /* ORed with the previous rule: "Lisbon or Porto" */
     bool may_be_content;    /* a name without a preposition: "Canada flag" */
 };
 

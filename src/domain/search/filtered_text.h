@@ -11,12 +11,13 @@ struct ica_filtered_text {
     struct ica_search_filters filters; /* one per rule; the counts are 0 */
     const char *content; /* the whole text, or that of `filters`; NULL: there is none */
     char
-        *loose_content; /* owned; the same with the filters that may be content; NULL if none may */
-    enum ica_language language; /* to prefer for the content */
+        /* owned; `content` plus the filters that may be content; NULL if there are none */
+        *loose_content;
+    enum ica_language language; /* preferred language for parsing the content */
 };
 
-/* `out` borrows `text`; clear its `filters` and free its `loose_content` whatever is returned.
- * ICA_ENOMEM. */
+/* `out` borrows `text`; clear its `filters` and free its `loose_content` even after a failure.
+ * Fails with ICA_ENOMEM. */
 enum ica_status ica_filtered_text_init(struct ica_filtered_text *out, const char *text,
                                        const struct ica_filter_context *context,
                                        struct ica_error *err) ICA_MUST_CHECK;

@@ -23,7 +23,7 @@ bool ica_text_next_word(const char **text, struct ica_text_word *out);
  * Returns the length. */
 size_t ica_text_fold(const char *text, char *out, size_t size);
 
-/* The same, but punctuation and spaces stay as they are. */
+/* Like ica_text_fold(), but keeps punctuation and spaces. */
 void ica_text_fold_case(const char *text, char *out, size_t size);
 
 /* Whether folded text begins in a script that does not mark where words end, such as Chinese,

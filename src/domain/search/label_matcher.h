@@ -16,8 +16,8 @@ struct ica_label_matcher {
 };
 
 /* A term is spelt as it was typed, as any of its synonyms, or as a narrower name, in English or in
- * the query's language. `index`, which has `n_entries` entries, and
- * `query` are borrowed until the caller clears `out`, whatever is returned. ICA_ENOMEM. */
+ * the query's language. `index`, which has `n_entries` entries, and `query` are borrowed until the
+ * caller clears `out`, which it must do even after a failure. Fails with ICA_ENOMEM. */
 enum ica_status ica_label_matcher_init(struct ica_label_matcher *out,
                                        const struct ica_parsed_query *query,
                                        const struct ica_term_index *index, size_t n_entries,

@@ -9,7 +9,7 @@
 struct ica_match_evidence {
     uint32_t seen;                    /* terms that the image was compared with: */
     double odds[ICA_MAX_QUERY_WORDS]; /* their log-odds */
-    bool has_sentence;                /* it was compared with the text encoder's embedding: */
+    bool has_sentence;                /* the image was compared with the whole query's embedding */
     double sentence_odds;
     bool may_be_nonsense; /* the encoder knows only English, and the vocabulary none of the words */
     uint32_t given_labels;    /* terms in labels that people gave */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Tells the term index which names of the taxonomy are kinds of which. */
+/* Adds the taxonomy's is-a relations to the term index. */
 #ifndef ICA_DOMAIN_SEARCH_NAME_LINKS_H
 #define ICA_DOMAIN_SEARCH_NAME_LINKS_H
 

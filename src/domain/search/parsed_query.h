@@ -17,18 +17,18 @@ struct ica_query_term {
     size_t typed_size;
     char folded[ICA_MAX_TERM_BYTES];
     uint32_t entry;   /* ICA_NO_TERM: an unknown word */
-    uint32_t setting; /* a second reading, see ica_query_find_settings(); or ICA_NO_TERM */
+    uint32_t setting; /* the term read as a setting ("on the beach"), or ICA_NO_TERM */
     bool is_modifier;
     bool is_corrected;   /* an unknown word, taken for a typo of `entry` */
     bool is_excluded;    /* "without people", "-people" */
-    bool is_alternative; /* to the term before: "cats or dogs" */
-    bool is_adjacent;    /* to the term before, with no stop word between them */
+    bool is_alternative; /* ORed with the previous term: "cats or dogs" */
+    bool is_adjacent;    /* follows the previous term with no stop word between them */
     bool is_foreign;     /* found in another language than the query's */
 };
 
 struct ica_parsed_query {
     enum ica_language language;
-    bool has_only_stop_words; /* so they are its terms */
+    bool has_only_stop_words; /* the stop words then serve as terms */
     size_t n_terms;           /* 0 only if the text has no letters or digits */
     struct ica_query_term terms[ICA_MAX_QUERY_WORDS];
 };

@@ -13,12 +13,14 @@ struct ica_query_evidence {
     struct ica_evidence_source source;
     const struct ica_parsed_query *query;
     struct ica_term_evidence *terms[ICA_MAX_QUERY_WORDS]; /* NULL for a term that is not compared */
-    struct ica_term_evidence *settings[ICA_MAX_QUERY_WORDS]; /* of the terms that have one */
-    struct ica_term_evidence *sentence;                      /* may be NULL */
+    /* for terms that can also be read as a setting */
+    struct ica_term_evidence *settings[ICA_MAX_QUERY_WORDS];
+    struct ica_term_evidence *sentence; /* may be NULL */
 };
 
 /* `source` is copied and initialised. `query` and `sentence`, SigLIP's unit embedding of the text
- * or NULL, are borrowed until the caller clears `out`, whatever is returned. ICA_ENOMEM. */
+ * or NULL, are borrowed until the caller clears `out`, which it must do even after a failure. Fails
+ * with ICA_ENOMEM. */
 enum ica_status ica_query_evidence_init(struct ica_query_evidence *out,
                                         const struct ica_evidence_source *source,
                                         const struct ica_parsed_query *query, const float *sentence,

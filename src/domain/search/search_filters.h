@@ -19,7 +19,7 @@ struct ica_search_filter {
     char *text;         /* as typed: "in dec 2025" */
     char *label;        /* as understood, in the search's language: "December 2025" */
     char *text_without; /* the whole search text without this filter */
-    size_t n_images;    /* that pass this filter, whatever the others say */
+    size_t n_images;    /* images that pass this filter, regardless of the others */
 };
 
 /* Starts all zero. */

@@ -12,7 +12,7 @@
 #define ICA_UNDATED INT64_MAX
 
 struct ica_searched_photo {
-    int64_t id;     /* the caller's */
+    int64_t id;     /* chosen by the caller */
     int64_t time_s; /* by the camera's clock; or ICA_UNDATED */
     double latitude;
     double longitude;

@@ -16,14 +16,15 @@ struct ica_single_date {
     struct ica_day_range days[ICA_HEMISPHERE_COUNT];
 };
 
-/* The longest date that begins at word `at`. `today` is a day number. */
+/* The longest date that begins at word `at`. `today` counts days since 1970. */
 struct ica_single_date ica_single_date_read(const struct ica_query_words *words, size_t at,
                                             int64_t today);
 
-/* The part of the year that it names, if it has no `days`. */
+/* The part of the year that the date names, if it has no `days`. */
 struct ica_yearly ica_single_date_yearly(const struct ica_single_date *date);
 
-/* Its days. Without a year, those of the latest occurrence that has begun by `today`. */
+/* The days that the date covers. Without a year, those of the latest occurrence that has begun by
+ * `today`. */
 struct ica_day_range ica_single_date_days(const struct ica_single_date *date,
                                           enum ica_hemisphere hemisphere, int64_t today);
 

@@ -32,9 +32,9 @@ struct ica_evidence_source {
     const struct ica_weight_rows *everyday;
     bool projects; /* the default model's embeddings are to be scored */
     /* Set by ica_evidence_source_init(): */
-    struct ica_scratch memory; /* of this and of all evidence made from it */
-    float *mean;               /* of the names' embeddings */
-    const float **columns;     /* of the projection */
+    struct ica_scratch memory; /* arena for this struct and all evidence made from it */
+    float *mean;               /* mean embedding of all names */
+    const float **columns;     /* columns of the projection matrix */
 };
 
 /* A linear function of an image's unit embedding, such as its cosine with a text. */
@@ -45,40 +45,39 @@ struct ica_probe {
 
 struct ica_term_evidence {
     const struct ica_evidence_source *source;
-    /* The term, the mean, the narrower names, the rivals */
+    /* In order: the term, the mean, the narrower names, the rivals. */
     struct ica_probe probes[ICA_SPACE_COUNT][ICA_MAX_PROBES];
     bool is_sentence; /* it has no narrower names and no rivals */
     size_t n_narrower;
     size_t n_rivals;
     double bias;               /* how much more generic it is than other entries of its kind */
-    struct ica_probe *classes; /* the log-odds of those that are the term or narrower */
+    struct ica_probe *classes; /* log-odds of the classes that equal the term or are narrower */
     size_t n_classes;
 };
 
 size_t ica_evidence_dim(const struct ica_evidence_source *source, enum ica_embedding_space space);
 
-/* This and the next set `source->memory.failed` when memory is short; the caller clears that
+/* This and the next function set `source->memory.failed` when out of memory; the caller clears that
  * memory. */
 void ica_evidence_source_init(struct ica_evidence_source *source);
 
 /* For an entry of the vocabulary, or with ICA_NO_TERM for the unit embedding `sentence`, which is
- * borrowed. `related` flags the entries that are no rivals.
- */
+ * borrowed. `related` flags the entries that must not be rivals. */
 void ica_term_evidence_init(struct ica_term_evidence *out, struct ica_evidence_source *source,
                             uint32_t entry, const float *sentence, const bool related[]);
 
-/* What all terms need to know of an image. */
+/* Per-image values that all terms share. */
 struct ica_weighed_image {
     enum ica_embedding_space space;
     const float *embedding; /* borrowed */
     double length;
-    double all_classes; /* the sum of their odds, in which ImageNet's together count 1 */
+    double all_classes; /* sum of all classes' odds, with ImageNet's together counting 1 */
 };
 
 struct ica_weighed_image ica_evidence_image(const struct ica_evidence_source *source,
                                             enum ica_embedding_space space, const float *embedding);
 
-/* The image's length must be above 0. */
+/* The embedding's norm, `image->length`, must be above 0. */
 double ica_term_evidence_odds(const struct ica_term_evidence *evidence,
                               const struct ica_weighed_image *image);
 

@@ -11,7 +11,7 @@
 #include "base/error.h"
 #include "domain/description/words/language.h"
 
-#define ICA_MAX_TERM_BYTES 64 /* of a folded phrase, with the final 0; longer ones are left out */
+#define ICA_MAX_TERM_BYTES 64 /* per folded phrase, with the final 0; longer ones are left out */
 #define ICA_NO_TERM        UINT32_MAX
 
 enum ica_term_role {
@@ -33,7 +33,7 @@ struct ica_term_meaning {
     enum ica_language language;
     enum ica_term_role role;
     enum ica_term_rank rank;
-    uint32_t entry; /* of a name or modifier */
+    uint32_t entry; /* vocabulary index of a name or modifier */
 };
 
 struct ica_term {
@@ -86,8 +86,7 @@ const char *ica_term_index_object(const struct ica_term_index *index, const stru
 size_t ica_term_index_find_similar(const struct ica_term_index *index, const char *word,
                                    enum ica_language language, const struct ica_term **out);
 
-/* Also mark, in `marked`, which has a flag per entry, all that is narrower or broader than what is
- * marked already. */
+/* Extend `marked`, a flag per entry, to everything narrower (or broader) than a marked entry. */
 void ica_term_index_mark_narrower(const struct ica_term_index *index, bool marked[]);
 void ica_term_index_mark_broader(const struct ica_term_index *index, bool marked[]);
 

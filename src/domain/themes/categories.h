@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The groups that images are classified into: the values of an aspect, or names that the user has
- * typed. Each is described by prompts, which are text embeddings of SigLIP. */
+/* The groups that images are classified into: the values of an aspect (such as colour or setting),
+ * or names that the user has typed. Each is described by prompts, which are text embeddings of
+ * SigLIP. */
 #ifndef ICA_DOMAIN_THEMES_CATEGORIES_H
 #define ICA_DOMAIN_THEMES_CATEGORIES_H
 
@@ -19,12 +20,12 @@ struct ica_category {
     size_t n_prompts;
     const float **prompts;
     double *offsets;             /* per prompt, added to its logit */
-    double floor;                /* the least logit of any image */
-    enum ica_colour_term colour; /* the pixels that speak for it; else ICA_COLOUR_COUNT */
+    double floor;                /* lower bound of every image's logit */
+    enum ica_colour_term colour; /* pixel colour that is evidence for it; else ICA_COLOUR_COUNT */
     bool *covers; /* per name of the tree, whether it implies the category; may be NULL */
 };
 
-/* When memory is short, the functions below set `memory.failed`. The owner clears `memory`. */
+/* When out of memory, the functions below set `memory.failed`. The owner clears `memory`. */
 struct ica_categories {
     const struct ica_name_tree *tree;
     enum ica_aspect aspect; /* ICA_ASPECT_SUBJECT for the user's own names */

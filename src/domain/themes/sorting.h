@@ -7,7 +7,8 @@
 #include "domain/description/description.h"
 #include "domain/themes/theme_choice.h"
 
-/* Where an image is filed. Images with equal shelves form a group. */
+/* A shelf is the theme (parent category) and name assigned to an image. Images with equal shelves
+ * form a group. */
 struct ica_shelf {
     uint16_t theme; /* ICA_NO_THEME: "Other photos" */
     uint16_t name;  /* ICA_NO_NAME: the rest of the theme, "more dogs" */
@@ -18,7 +19,8 @@ struct ica_sorting {
     const struct ica_name_tree *tree;
     const struct ica_name_scores *scores;
     size_t n;
-    /* When images join a library: its shelves, all of which stay, and its size with them. */
+    /* When adding images to a library: its existing shelves, all of which stay, and its size
+     * including the new images. */
     const struct ica_shelf *shelves;
     size_t n_shelves;
     size_t n_library;
@@ -28,8 +30,8 @@ struct ica_sorting {
 enum ica_status ica_sort_by_names(const struct ica_sorting *sorting, struct ica_shelf out[],
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* Whether the shelf's name, or else its theme, may be true of the image. This asks less than
- * sorting does. `support` is working memory. */
+/* Whether the shelf's name, or else its theme, may be true of the image. This is a looser test than
+ * sorting uses. `support` is working memory. */
 bool ica_shelf_is_plausible(const struct ica_name_tree *tree, struct ica_shelf shelf,
                             const struct ica_name_scores *scores, struct ica_support *support);
 
@@ -45,7 +47,7 @@ void ica_theme_write(const struct ica_name_tree *tree, uint16_t theme, enum ica_
 void ica_shelf_write(const struct ica_name_tree *tree, struct ica_shelf shelf, bool is_alone,
                      enum ica_language language, char text[ICA_MAX_DESCRIPTION]);
 
-/* The shelf that these were written for. False if there is none. Takes linear time. */
+/* The shelf that has this text and theme. False if there is none. Takes linear time. */
 bool ica_shelf_find(const struct ica_name_tree *tree, const char *text, const char *theme,
                     enum ica_language language, struct ica_shelf *out);
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Which themes a set of images is listed under, and which of them each image or group belongs to.
- */
+/* Which themes (parent categories) a set of images is listed under, and which of them each image or
+ * group belongs to. */
 #ifndef ICA_DOMAIN_THEMES_THEME_CHOICE_H
 #define ICA_DOMAIN_THEMES_THEME_CHOICE_H
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Upper bounds of the products of many rows with many rows, from seven bits of each element: with
- * AVX2 over twice as fast as product_kernel.h, and enough where most pairs are far apart.
+/* Upper bounds of the dot products of many rows with many rows, from seven bits of each element:
+ * with AVX2 over twice as fast as product_kernel.h, and enough where most pairs are far apart.
  *
- * A row of length 1 is kept as s q + e, with whole numbers q from -63 to 63, a scale s, and the
- * length of the error e. By Cauchy and Schwarz, the product of two rows is at most
- * s s' (q q') + |e| + |e'| (1 + |e|), and q q' is exact. */
+ * A row of length 1 is quantized as s q + e, with integers q from -63 to 63, a scale s, and the
+ * length of the error e. By Cauchy-Schwarz, the product of two rows is at most s s' (q q') + |e| +
+ * |e'| (1 + |e|), and q q' is exact. */
 #ifndef ICA_DOMAIN_VECTORS_BYTE_PACKS_H
 #define ICA_DOMAIN_VECTORS_BYTE_PACKS_H
 
@@ -15,40 +15,40 @@
 #include "domain/vectors/cosine_distance.h"
 #include "domain/vectors/product_kernel.h"
 
-#define ICA_BYTE_GROUP 4 /* numbers of a row that lie side by side */
+#define ICA_BYTE_GROUP 4 /* elements of a row that are stored together */
 #define ICA_BYTE_STEP  8 /* the depth of a pack is a multiple of it */
 
 /* ICA_PACK_ROWS rows. */
 struct ica_byte_pack {
     float scales[ICA_PACK_ROWS];
     float errors[ICA_PACK_ROWS];
-    int32_t sums[ICA_PACK_ROWS]; /* of a row's numbers */
+    int32_t sums[ICA_PACK_ROWS]; /* sum of each row's quantized elements */
     int8_t numbers[];            /* a group of the first row, one of the second, ... */
 };
 
-/* What a vector unit does for them. */
+/* The implementation for one SIMD instruction set. */
 struct ica_byte_kernel {
-    /* Make row `r` of a pack of `dim` elements, whose squares add up to `squared_norm`. */
+    /* Quantize `dim` elements, whose squares add up to `squared_norm`, into row `r` of the pack. */
     void (*fill_row)(struct ica_byte_pack *pack, size_t r, const float *elements, size_t dim,
                      double squared_norm);
 
     /* out[i * ICA_PACK_ROWS + j]: at least 1 minus the cosine distance between row i of `a` and row
-     * j of `b`, two packs of that depth. Means nothing where there is no row. */
+     * j of `b`, two packs of that depth. Undefined for unused rows. */
     void (*bound)(const struct ica_byte_pack *a, const struct ica_byte_pack *b, size_t depth,
                   float *out);
 };
 
-extern const struct ica_byte_kernel ica_byte_avx2; /* on x86 processors */
+extern const struct ica_byte_kernel ica_byte_avx2; /* x86 only */
 
-/* Room for packs. Starts all zero. */
+/* Storage for packs. Starts all zero. */
 struct ica_byte_packs {
     const struct ica_byte_kernel *kernel;
-    size_t depth; /* numbers of a row */
+    size_t depth; /* elements per packed row */
     size_t pack_bytes;
     char *memory; /* owned */
 };
 
-/* Room for `n_packs` packs of rows of `dim` elements. ICA_ENOMEM. */
+/* Allocate `n_packs` packs of rows of `dim` elements. Fails with ICA_ENOMEM. */
 enum ica_status ica_byte_packs_init(struct ica_byte_packs *packs,
                                     const struct ica_byte_kernel *kernel, size_t n_packs,
                                     size_t dim, struct ica_error *err) ICA_MUST_CHECK;

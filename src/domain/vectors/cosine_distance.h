@@ -17,28 +17,29 @@ struct ica_cosine_distance {
 };
 
 /* Distances between the `n` rows of `dim` floats at `matrix`; row i here is row order[i] there, or
- * row i where `order` is NULL. Borrows `matrix` until the clear. Any length of a row will do; a row
- * of zeros has distance 0 to other such rows and 1 to all else. ICA_ENOMEM. */
+ * row i where `order` is NULL. Borrows `matrix` until cleared. Rows need not be normalised; a row
+ * of zeros has distance 0 to other such rows and 1 to all else. Fails with ICA_ENOMEM. */
 enum ica_status ica_cosine_distance_init(struct ica_cosine_distance *self, const float *matrix,
                                          size_t n, size_t dim, const size_t *order,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same for `n` borrowed rows that lie anywhere; takes the array `rows`, also on failure. */
+/* Like ica_cosine_distance_init(), for `n` separate borrowed rows. Takes ownership of the array
+ * `rows`, even on failure. */
 enum ica_status ica_cosine_distance_init_rows(struct ica_cosine_distance *self, const float **rows,
                                               size_t n, size_t dim,
                                               struct ica_error *err) ICA_MUST_CHECK;
 
-/* The distance between two rows: the same bits as in every block. */
+/* The distance between two rows, bit-identical to the result of block(). */
 double ica_cosine_distance_pair(const struct ica_cosine_distance *self, size_t a, size_t b);
 
 /* The distance from row `a` of `self` to row `b` of `other`, which has as many floats per row. */
 double ica_cosine_distance_across(const struct ica_cosine_distance *self, size_t a,
                                   const struct ica_cosine_distance *other, size_t b);
 
-/* Whether two rows have the same numbers. */
+/* Whether two rows are identical. */
 bool ica_cosine_distance_same(const struct ica_cosine_distance *self, size_t a, size_t b);
 
-/* How many rows differ, where equal ones follow one another. */
+/* The number of distinct rows, provided that equal rows are adjacent. */
 size_t ica_cosine_distance_count(const struct ica_cosine_distance *self);
 
 /* Accepts an all-zero struct. */

@@ -6,12 +6,12 @@
 
 #include <stddef.h>
 
-/* Most rows that an algorithm asks for in one block. */
+/* Maximum number of rows per block. */
 #define ICA_DISTANCE_BLOCK_ROWS 32
 
-/* Embedded first in a struct with the data. All members are constant once it is made. */
+/* Implementations embed this as their first member. Immutable after initialisation. */
 struct ica_distance {
-    size_t n; /* rows that distances exist between */
+    size_t n; /* rows */
 
     /* Rows worth asking for at once: 1 where a distance costs nothing, more where reading the other
      * rows from memory is the cost. At most ICA_DISTANCE_BLOCK_ROWS. */

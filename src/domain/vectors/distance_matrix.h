@@ -29,7 +29,7 @@ static inline double *ica_distance_matrix_at(const struct ica_distance_matrix *s
 enum ica_status ica_distance_matrix_init(struct ica_distance_matrix *self, size_t n,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* Fill it from `source`: row i here is rows[i] there, or row i where `rows` is NULL. */
+/* Fill the matrix from `source`: row i here is rows[i] there, or row i where `rows` is NULL. */
 void ica_distance_matrix_fill(struct ica_distance_matrix *self, const struct ica_distance *source,
                               const size_t *rows, struct ica_parallel *parallel);
 

@@ -26,9 +26,9 @@ static inline float *ica_float_matrix_at(const struct ica_float_matrix *matrix, 
     return matrix->values + low * (2 * matrix->n - low - 1) / 2 + (high - low - 1);
 }
 
-/* Fill it with the distances, or only with their lower bounds, between rows of `source`: row i is
- * rows[i] there. n is 1 to ICA_MAX_FLOAT_MATRIX. `monitor` hears of the first half of n.
- * ICA_ECANCELLED, ICA_ENOMEM; the matrix is empty then. */
+/* Fill the matrix with the distances, or only with their lower bounds, between rows of `source`:
+ * row i is rows[i] there. n is 1 to ICA_MAX_FLOAT_MATRIX. Reports the first half of n progress
+ * steps. Fails with ICA_ECANCELLED or ICA_ENOMEM; the matrix is then empty. */
 enum ica_status ica_float_matrix_init(struct ica_float_matrix *matrix,
                                       const struct ica_distance *source, bool bounds,
                                       const size_t *rows, size_t n, struct ica_work work,

@@ -56,7 +56,7 @@ static inline __attribute__((always_inline)) void add_tile(const float *a, const
     }
 }
 
-/* The packs are read-only while it runs; the thread sanitizer would look at each access to them. */
+/* The packs are read-only here, so ThreadSanitizer need not check each access. */
 __attribute__((no_sanitize("thread"))) void KERNEL_NAME(const float *a, const float *b,
                                                         size_t depth, float *out)
 {

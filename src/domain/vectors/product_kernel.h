@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Scalar products of many rows with many rows in float32, as fast as the processor's multiply-add
+/* Dot products of many rows with many rows in float32, as fast as the processor's multiply-add
  * units allow: the inner part of a matrix product (Goto, van de Geijn 2008, "Anatomy of
- * high-performance matrix multiplication"), once per vector unit, chosen at run time.
+ * high-performance matrix multiplication"), with one kernel per SIMD instruction set, chosen at run
+ * time.
  *
- * Rows come in packs: ICA_PACK_ROWS rows side by side, element by element, so that
- * pack[k * ICA_PACK_ROWS + r] is element k of row r. The products of two packs are a square tile.
+ * Rows come in packs: ICA_PACK_ROWS rows side by side, element by element, so that pack[k *
+ * ICA_PACK_ROWS + r] is element k of row r. The products of two packs are a square tile.
  *
  * The kernels round differently. So their products decide nothing: with ica_product_error() they
  * bound the true value, and what the bound leaves open is computed in double (dot.h). */
@@ -20,12 +21,12 @@
 struct ica_byte_kernel; /* byte_packs.h */
 
 struct ica_product_kernel {
-    const char *name; /* of the vector unit, lower case */
+    const char *name; /* the instruction set, in lower case */
 
     /* Upper bounds that take less time than the products; NULL if there are none. */
     const struct ica_byte_kernel *bounds;
 
-    /* Whether this processor has it. */
+    /* Whether this processor supports the kernel. */
     bool (*usable)(void);
 
     /* out[i * ICA_PACK_ROWS + j] = product of row i of pack `a` and row j of pack `b`, both of
@@ -44,11 +45,11 @@ struct ica_product_kernel {
 extern const struct ica_product_kernel *const ica_product_kernels[];
 extern const size_t ica_n_product_kernels;
 
-/* The widest that this processor has. */
+/* The widest kernel that this processor supports. */
 const struct ica_product_kernel *ica_product_kernel_best(void);
 
-/* How far a kernel's product of two rows of length at most 1, each of `depth` elements that were
- * rounded to float, is from the product of the rows before rounding, at most. */
+/* Error bound of a kernel's dot product for rows of `depth` elements and norm at most 1, including
+ * their rounding to float. */
 double ica_product_error(size_t depth);
 
 #endif

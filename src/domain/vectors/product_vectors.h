@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The kernels of each vector unit; product_kernel.h has those that were compiled in. */
+/* The dot product kernels for each SIMD instruction set; product_kernel.h has those that were
+ * compiled in. */
 #ifndef ICA_DOMAIN_VECTORS_PRODUCT_VECTORS_H
 #define ICA_DOMAIN_VECTORS_PRODUCT_VECTORS_H
 

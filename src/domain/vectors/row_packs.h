@@ -15,7 +15,7 @@
 #include "domain/vectors/cosine_distance.h"
 #include "domain/vectors/product_kernel.h"
 
-/* Room for packs. Starts all zero. */
+/* Storage for packs. Starts all zero. */
 struct ica_row_packs {
     size_t depth;   /* elements of a packed row */
     size_t n_packs; /* > 0 */
@@ -35,7 +35,7 @@ static inline size_t ica_pack_count(size_t n)
     return (n + ICA_PACK_ROWS - 1) / ICA_PACK_ROWS;
 }
 
-/* Room for `n_packs` packs of rows of `dim` elements. ICA_ENOMEM. */
+/* Allocate `n_packs` packs of rows of `dim` elements. Fails with ICA_ENOMEM. */
 enum ica_status ica_row_packs_init(struct ica_row_packs *packs, size_t n_packs, size_t dim,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
@@ -44,8 +44,8 @@ static inline float *ica_row_packs_at(const struct ica_row_packs *packs, size_t 
     return packs->first + i * packs->depth * ICA_PACK_ROWS;
 }
 
-/* Fill `pack` with up to ICA_PACK_ROWS rows of `rows`, those numbered which[0] to which[n - 1]; the
- * places that are left over become rows of nothing, whose products are 0. */
+/* Fill `pack` with up to ICA_PACK_ROWS rows of `rows`, those numbered which[0] to which[n - 1];
+ * unused rows are zeroed, so their products are 0. */
 void ica_row_pack_fill(const struct ica_product_kernel *kernel,
                        const struct ica_cosine_distance *rows, const uint32_t *which, size_t n,
                        float *pack);

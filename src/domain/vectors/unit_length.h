@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Rows of length one. */
+/* L2 normalisation of rows. */
 #ifndef ICA_DOMAIN_VECTORS_UNIT_LENGTH_H
 #define ICA_DOMAIN_VECTORS_UNIT_LENGTH_H
 
@@ -10,7 +10,7 @@
  * False, and zeros, for a row of zeros: it has no direction. */
 bool ica_unit_length(const float *row, size_t dim, float *out);
 
-/* Whether the row is what ica_unit_length() makes: of length one but for rounding, or zeros. */
+/* Whether the row has length one, up to rounding, or is all zero. */
 bool ica_is_unit_length(const float *row, size_t dim);
 
 #endif

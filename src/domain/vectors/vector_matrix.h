@@ -41,7 +41,8 @@ struct ica_vector_source {
 };
 
 /* Make the matrix of `source`, reading only the rows that `older` (of the same `dim`, or NULL)
- * lacks. Calls that may add rows to it must not overlap. ICA_ENOMEM, and what `read` fails with. */
+ * lacks. Calls that may add rows to it must not overlap. Fails with ICA_ENOMEM or the error of
+ * `read`. */
 enum ica_status ica_vector_matrix_make(struct ica_vector_matrix **out,
                                        const struct ica_vector_source *source,
                                        const struct ica_vector_matrix *older,
@@ -50,13 +51,13 @@ enum ica_status ica_vector_matrix_make(struct ica_vector_matrix **out,
 /* The row of an image, or SIZE_MAX. */
 size_t ica_vector_matrix_find(const struct ica_vector_matrix *matrix, int64_t image);
 
-/* Whether it has that version of the embedding. Accepts NULL. */
+/* Whether the matrix has that version of the embedding. Accepts NULL. */
 bool ica_vector_matrix_has(const struct ica_vector_matrix *matrix, struct ica_vector_key key);
 
-/* One more user; returns the matrix. */
+/* Add a reference; returns the matrix. */
 struct ica_vector_matrix *ica_vector_matrix_keep(struct ica_vector_matrix *matrix);
 
-/* The last user frees it. Accepts NULL. */
+/* Drop a reference; the last one frees the matrix. Accepts NULL. */
 void ica_vector_matrix_release(struct ica_vector_matrix *matrix);
 
 #endif

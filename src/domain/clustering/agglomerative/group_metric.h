@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Distances between groups that join: what makes one linkage differ from another. */
+/* The distance between groups: the interface that each linkage implements. */
 #ifndef ICA_DOMAIN_CLUSTERING_AGGLOMERATIVE_GROUP_METRIC_H
 #define ICA_DOMAIN_CLUSTERING_AGGLOMERATIVE_GROUP_METRIC_H
 
@@ -8,29 +8,29 @@
 
 #include "base/error.h"
 
-/* Most groups that are searched for at once. */
+/* Maximum number of groups per search() call. */
 #define ICA_GROUP_METRIC_ROWS 8
 
-/* What is nearest to a group, as far as was looked. Starts as {.distance = HUGE_VAL}. */
+/* The nearest group found so far. Starts as {.distance = HUGE_VAL}. */
 struct ica_nearest_group {
     double distance;
     size_t group;
 };
 
-/* Embedded first in a struct with the data. Groups are of `n` points, each alone at first, and are
- * named by their lowest point. A group of two that join is never nearer to a third than the nearer
- * of the two was, but for rounding. */
+/* Implementations embed this as their first member. Each of the `n` points starts as its own group,
+ * and a group is identified by its lowest point. The linkage must be reducible: up to rounding, a
+ * merged group is never nearer to a third than the nearer of its two parts. */
 struct ica_group_metric {
     size_t n;
-    bool known; /* the distances are in memory: searching for several groups at once gains nothing,
-                   and half of the work is done */
+    /* The distances are precomputed: batched searches gain nothing, and progress starts at half. */
+    bool known;
 
-    /* Finite, not negative, the same bits both ways. */
+    /* Finite, non-negative and exactly symmetric. */
     double (*distance)(const struct ica_group_metric *self, size_t a, size_t b);
 
-    /* For 1 to ICA_GROUP_METRIC_ROWS groups: nearest[i] becomes the group of the `others`,
-     * ascending, that is nearest to groups[i], the lowest of equal ones, if it is nearer than what
-     * is there. A group is not its own neighbour. Called from several threads at once. */
+    /* For 1 to ICA_GROUP_METRIC_ROWS groups: update nearest[i] if one of the ascending `others` is
+     * nearer to groups[i]; the lowest wins a tie. A group is not its own neighbour. Called from
+     * several threads at once. */
     void (*search)(const struct ica_group_metric *self, const size_t *groups, size_t n_groups,
                    const size_t *others, size_t n_others, struct ica_nearest_group *nearest);
 

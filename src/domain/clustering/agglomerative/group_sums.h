@@ -14,10 +14,9 @@
 struct ica_group_sum;
 
 struct ica_group_sums {
-    /* Average linkage: the mean of the cosine distances between the rows of two groups. Ward's
-     * method: what joining them adds to the sum of the squared distances from the rows' unit
-     * vectors to the mean of their group, which for two rows that are not all zero is their cosine
-     * distance too. */
+    /* Average linkage: the mean cosine distance between the rows of two groups. Ward's method: the
+     * increase in the within-group sum of squares of the unit vectors, which for two non-zero rows
+     * equals their cosine distance. */
     struct ica_group_metric base;
     const struct ica_cosine_distance *rows; /* borrowed */
     bool ward;
@@ -27,9 +26,9 @@ struct ica_group_sums {
 };
 
 /* Point i is row points[i], counted weights[i] >= 1 times; there are n >= 1 of them. Up to
- * `max_matrix` (at most ICA_MAX_FLOAT_MATRIX) are helped by a matrix, without which the result is
- * the same. Borrows `rows` until the clear. `monitor` hears of the first half of n if there is a
- * matrix. ICA_ECANCELLED, ICA_ENOMEM. */
+ * `max_matrix` (at most ICA_MAX_FLOAT_MATRIX) points use a matrix for speed, with the same result.
+ * Borrows `rows` until cleared. Building the matrix reports the first half of n progress steps.
+ * Fails with ICA_ECANCELLED or ICA_ENOMEM. */
 enum ica_status ica_group_sums_init(struct ica_group_sums *self,
                                     const struct ica_cosine_distance *rows, const size_t *points,
                                     const size_t *weights, size_t n, bool ward, size_t max_matrix,

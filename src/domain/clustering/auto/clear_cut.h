@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Where to cut a dendrogram: at the partition whose groups are clearest. */
+/* Cuts a dendrogram where the groups are best separated. */
 #ifndef ICA_DOMAIN_CLUSTERING_AUTO_CLEAR_CUT_H
 #define ICA_DOMAIN_CLUSTERING_AUTO_CLEAR_CUT_H
 
@@ -9,7 +9,7 @@
 #include "base/parallel.h"
 #include "domain/clustering/hierarchy/merge_tree.h"
 
-/* Of n images. Starts all zero. */
+/* A partition of n images. Starts all zero. */
 struct ica_clear_cut {
     size_t n;
     size_t n_groups;
@@ -19,9 +19,9 @@ struct ica_clear_cut {
 };
 
 /* `affinities` is n x n, symmetric, in [0, 1], with a diagonal of 0: how likely two images belong
- * together. It is used up. `edges` are the n - 1 merges of ica_average_linkage(). n >= 1. `monitor`
- * hears now and then of `step` of `total_steps`. ICA_ECANCELLED, ICA_ENOMEM; `*cut` is empty then.
- */
+ * together. It is overwritten. `edges` are the n - 1 merges of ica_average_linkage(). n >= 1.
+ * Periodically reports `step` of `total_steps`. Fails with ICA_ECANCELLED or ICA_ENOMEM; `*cut` is
+ * then empty. */
 enum ica_status ica_clear_cut_init(struct ica_clear_cut *cut, double *affinities,
                                    const struct ica_edge *edges, size_t n,
                                    const struct ica_monitor *monitor, size_t step,

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the pair model compares of a set of images, for `auto` and for growing sets alike. */
+/* The inputs of the pair model, which predicts whether two images belong together. Used by `auto`
+ * and by incremental clustering. */
 #ifndef ICA_DOMAIN_CLUSTERING_AUTO_PAIR_EVIDENCE_H
 #define ICA_DOMAIN_CLUSTERING_AUTO_PAIR_EVIDENCE_H
 
@@ -15,18 +16,20 @@
 struct ica_pair_evidence {
     const struct ica_pair_rule *rule;
     const struct ica_distance
-        *embeddings;                    /* cosine distances, in the model's metric if it has one */
-    const struct ica_distance *classes; /* between roots of class probabilities, or NULL */
+        *embeddings; /* cosine distances, in the model's metric if it has one */
+    /* distances of square roots of class probabilities, or NULL */
+    const struct ica_distance *classes;
     double *confidences; /* owned, per row: probability of the best everyday class; or NULL */
 
     float *mapped; /* owned: the embeddings after the metric, or NULL */
-    float *roots;  /* owned; NULL if the features bring their own */
+    float *roots;  /* owned: those square roots; NULL if the features supply them */
     struct ica_cosine_distance mapped_distance;
     struct ica_cosine_distance class_distance;
 };
 
 /* Row i of the evidence, like row i of `rows`, is image order[i] of `features`. Borrows all three
- * until the clear. ICA_ECANCELLED, ICA_ENOMEM; the caller clears `*evidence` also then. */
+ * until cleared. Fails with ICA_ECANCELLED or ICA_ENOMEM; the caller clears `*evidence` even
+ * then. */
 enum ica_status ica_pair_evidence_init(struct ica_pair_evidence *evidence,
                                        const struct ica_features *features, const size_t *order,
                                        const struct ica_cosine_distance *rows, struct ica_work work,

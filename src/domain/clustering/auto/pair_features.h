@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What can be told of two images of a set by similarities alone: cosines of embeddings, and of
- * square roots of class probabilities (the Bhattacharyya coefficient). */
+/* Features of a pair of images within a set, derived from the cosines of embeddings and of square
+ * roots of class probabilities (the Bhattacharyya coefficient). An image's context is its vector of
+ * residual cosines with the landmarks, a sample of the set. */
 #ifndef ICA_DOMAIN_CLUSTERING_AUTO_PAIR_FEATURES_H
 #define ICA_DOMAIN_CLUSTERING_AUTO_PAIR_FEATURES_H
 
@@ -12,25 +13,24 @@
 
 #define ICA_MAX_LANDMARKS 512
 
-/* Of one pair. */
 struct ica_pair_features {
-    double cosine;  /* of the embeddings */
-    double centred; /* cosine after the set's mean is taken off */
-    double local;   /* the same, less where both have many close neighbours anyway */
-    double context; /* whether both see the other images of the set alike */
+    double cosine;  /* cosine of the embeddings */
+    double centred; /* cosine after subtracting the set's mean */
+    double local;   /* `centred`, reduced where both have many close neighbours */
+    double context; /* similarity of the two contexts */
     double classes; /* overlap of the class probabilities */
-    double mean;    /* of all cosines in the set */
+    double mean;    /* mean of all cosines in the set */
     double spread;  /* their standard deviation */
 };
 
-/* How one image stands to the set. */
+/* Statistics of one image relative to the set. */
 struct ica_pair_standing {
-    double pull;          /* scalar product with the set's centre */
+    double pull;          /* dot product with the set's centre */
     double density;       /* mean centred cosine with its nearest images */
     double deviation;     /* squared length of the context */
     const float *context; /* n_landmarks: cosines beyond what both images' means explain */
-    double mean;          /* of all cosines in the set, the image included */
-    double spread;        /* the same */
+    double mean;          /* mean of all cosines in the set, the image included */
+    double spread;        /* their standard deviation */
 };
 
 /* Starts all zero. */
@@ -40,39 +40,39 @@ struct ica_pair_set {
     const size_t *images;                  /* borrowed, n: rows of the two above */
     size_t n;
     struct ica_distance_matrix cosines; /* cosine distances within the set */
-    double mean;                        /* of the cosines */
+    double mean;                        /* mean of all cosines */
     double spread;                      /* their standard deviation */
-    double centre;                      /* the centre's scalar product with itself */
-    double density;                     /* mean of the images' */
-    /* Centred cosines with the 10th to 12th nearest images over those with the three nearest, in
-     * the mean: about 0.4 or less among groups of a few images, 0.6 or more among large groups. */
+    double centre;                      /* squared norm of the centre */
+    double density;                     /* mean density of the images */
+    /* Mean centred cosine with the 10th to 12th nearest images, divided by that with the three
+     * nearest: about 0.4 or less among groups of a few images, 0.6 or more among large groups. */
     double reach;
     double *row_means; /* owned, n: mean cosine with the others */
     size_t n_landmarks;
     size_t *landmarks;                   /* owned, n_landmarks: images of the set, ascending */
-    size_t *places;                      /* owned, n: among the landmarks, or n_landmarks */
+    size_t *places;                      /* owned, n: index in `landmarks`, or n_landmarks */
     float *contexts;                     /* owned, n x n_landmarks */
     struct ica_pair_standing *standings; /* owned, n */
 };
 
-/* Learn about the set of the `n` rows `images`, 2 <= n <= ICA_MAX_DISTANCE_MATRIX. Borrows its
- * inputs until the clear. ICA_EINVALID, ICA_ENOMEM; `*set` is empty then. */
+/* Compute the statistics of the `n` rows `images`, 2 <= n <= ICA_MAX_DISTANCE_MATRIX. Borrows its
+ * inputs until cleared. Fails with ICA_EINVALID or ICA_ENOMEM; `*set` is then empty. */
 enum ica_status ica_pair_set_init(struct ica_pair_set *set, const struct ica_distance *embeddings,
                                   const struct ica_distance *classes, const size_t *images,
                                   size_t n, struct ica_parallel *parallel,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* The features of images i and j of the set, i not j. `dot` is the scalar product of their
- * contexts, `overlap` that of the roots of their class probabilities, 0 without classes. */
+/* The features of images i and j of the set, i != j. `dot` is the dot product of their contexts,
+ * `overlap` that of the roots of their class probabilities, 0 without classes. */
 struct ica_pair_features ica_pair_set_features(const struct ica_pair_set *set, size_t i, size_t j,
                                                double dot, double overlap);
 
-/* How an image outside of the set stands to it. `distances` are the n cosine distances to its
+/* Statistics of an image outside the set. `distances` are the n cosine distances to the set's
  * images; `context` has room for n_landmarks floats and is borrowed by the result. */
 struct ica_pair_standing ica_pair_set_place(const struct ica_pair_set *set, const double *distances,
                                             float *context);
 
-/* The same features for such an image and image j of the set. */
+/* The features of the outside image `other` and image j of the set. */
 struct ica_pair_features ica_pair_set_compare(const struct ica_pair_set *set,
                                               const struct ica_pair_standing *other, size_t j,
                                               double cosine, double dot, double overlap);

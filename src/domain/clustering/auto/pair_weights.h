@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The fitted weights of the pair model (pair_model.h), by kind of model and shape of the set. */
+/* The fitted weights that predict whether two images belong together (pair_model.h), by kind of
+ * embedding model and shape of the set. A "look" is one of the two scoring passes. */
 #ifndef ICA_DOMAIN_CLUSTERING_AUTO_PAIR_WEIGHTS_H
 #define ICA_DOMAIN_CLUSTERING_AUTO_PAIR_WEIGHTS_H
 
@@ -16,9 +17,9 @@ struct ica_pair_weights {
     double classes;
     double mean;
     double spread;
-    double walk;     /* whether walks from both lead to the same images, in large sets */
-    double large;    /* always, in large sets */
-    double constant; /* always */
+    double walk;     /* random-walk similarity, in large sets */
+    double large;    /* additional bias in large sets */
+    double constant; /* bias */
 };
 
 struct ica_pair_looks {
@@ -34,14 +35,14 @@ const struct ica_pair_rule *ica_pair_rule_for(const struct ica_features *feature
 
 struct ica_set_shape {
     size_t n;
-    double reach;      /* see struct ica_pair_set */
+    double reach;      /* higher when groups are large: see struct ica_pair_set */
     double confidence; /* mean probability of an image's best everyday class; 0 without those */
 };
 
 /* How the pair model treats one set. */
 struct ica_pair_calibration {
     struct ica_pair_looks looks;
-    size_t n_neighbours; /* of each image in the walks, 1 to ICA_WALK_NEIGHBOURS */
+    size_t n_neighbours; /* edges per image in the random walks, 1 to ICA_WALK_NEIGHBOURS */
 };
 
 struct ica_pair_calibration ica_pair_rule_calibrate(const struct ica_pair_rule *rule,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Whether two images are joined by many short paths through images that are alike: what tells
- * groups apart where single similarities do not. */
+/* Random-walk similarity: whether many short paths in the neighbour graph connect two images. It
+ * separates groups where pairwise similarities do not. */
 #ifndef ICA_DOMAIN_CLUSTERING_AUTO_SHORT_WALKS_H
 #define ICA_DOMAIN_CLUSTERING_AUTO_SHORT_WALKS_H
 
@@ -10,15 +10,14 @@
 #include "base/parallel.h"
 #include "domain/vectors/distance_matrix.h"
 
-/* Edges that a walk may take from an image, at most; those of others that lead to it come on top.
- */
+/* Maximum number of neighbours per image, not counting reverse edges. */
 #define ICA_WALK_NEIGHBOURS 7
 
 /* Starts all zero. */
 struct ica_short_walks {
     size_t n;
     size_t n_nearest; /* edges of each image */
-    float *alike; /* owned, n x n, symmetric but for rounding: 0 to 1, 1 from an image to itself */
+    float *alike; /* owned, n x n similarities in [0, 1]; symmetric up to rounding, diagonal 1 */
 };
 
 /* The images are those of `distances`, the negative log-odds that two of them belong together.
@@ -28,8 +27,8 @@ enum ica_status ica_short_walks_init(struct ica_short_walks *walks,
                                      size_t n_neighbours, struct ica_parallel *parallel,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* alike[i] = the same between a further image and image i of the set, as seen through the images
- * of the set that it is likely together with: its log-odds with image i are log_odds[i]. */
+/* Set alike[i] to the walk similarity between an outside image and image i, estimated through its
+ * likely neighbours in the set. log_odds[i] are its log-odds with image i. */
 void ica_short_walks_extend(const struct ica_short_walks *walks, const double *log_odds,
                             double *alike);
 

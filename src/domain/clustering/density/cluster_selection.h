@@ -16,8 +16,8 @@ enum ica_selection {
 
 /* Set selected[c] for each of the tree's clusters; no two selected ones contain each other, and the
  * root is never selected. Clusters born at a distance under `epsilon` give way to the ancestor that
- * is born at a larger one. masses[c] is the mass that c counted with: its stability, or by excess
- * of mass the sum of the masses below it where that is larger. ICA_ENOMEM. */
+ * is born at a larger one. masses[c] is the mass used for c: its stability, or by excess of mass
+ * the sum of the masses below it where that is larger. Fails with ICA_ENOMEM. */
 enum ica_status ica_clusters_select(const struct ica_condensed_tree *tree,
                                     enum ica_selection selection, double epsilon, bool *selected,
                                     double *masses, struct ica_error *err) ICA_MUST_CHECK;

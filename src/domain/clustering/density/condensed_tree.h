@@ -10,10 +10,10 @@
 
 /* Density is lambda = 1 / distance; infinite at distance 0. */
 struct ica_condensed_cluster {
-    size_t parent;    /* cluster; the root is its own */
+    size_t parent;    /* the root is its own parent */
     size_t child;     /* first of two clusters, child and child + 1; 0 = none */
     size_t size;      /* rows when it is born */
-    double birth;     /* lambda where it comes off its parent; 0 for the root */
+    double birth;     /* lambda where it splits from its parent; 0 for the root */
     double death;     /* largest lambda at which a row or a child leaves it */
     double stability; /* sum over its rows of (lambda at which the row leaves - birth) */
 };
@@ -23,7 +23,7 @@ struct ica_condensed_tree {
     size_t n_clusters;                      /* > 0 */
     struct ica_condensed_cluster *clusters; /* owned; [0] is the root, parents before children */
     size_t *row_clusters;                   /* owned, n: the last cluster that the row was in */
-    double *row_lambdas;                    /* owned, n: where it left that cluster */
+    double *row_lambdas; /* owned, n: lambda at which the row left that cluster */
 };
 
 /* Condense the n - 1 `merges` of `n` >= 2 rows: a group that splits into two of at least

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* One look at all pairs of many rows, for two things at once: the nearest neighbours of each row,
- * and the edges that a forest lacks to be the lightest spanning tree. */
+/* One pass over all pairs of rows that finds both each row's nearest neighbours and the edges that
+ * turn a forest into the minimum spanning tree. */
 #ifndef ICA_DOMAIN_CLUSTERING_DENSITY_PAIR_SEARCH_H
 #define ICA_DOMAIN_CLUSTERING_DENSITY_PAIR_SEARCH_H
 
@@ -15,25 +15,25 @@
 #include "domain/vectors/cosine_distance.h"
 #include "domain/vectors/product_kernel.h"
 
-/* What a search works on; all borrowed. */
+/* The inputs of a search; all borrowed. */
 struct ica_pair_search {
     const struct ica_cosine_distance *rows;
     const double *cores; /* core distance of each row, for the weights of edges */
-    /* The pairs to look at: those of two columns of which one is wanted. Both are per row; NULL
-     * means all rows. */
+    /* Per-row masks; NULL means all rows. A pair is compared if both rows are in `columns` and at
+     * least one is `wanted`. */
     const bool *columns;
     const bool *wanted;
     struct ica_neighbour_lists *lists; /* unsorted; NULL: only edges are sought */
     const struct ica_product_kernel *kernel;
-    struct ica_work work; /* its monitor hears of `n_steps` steps from `first_step` */
+    struct ica_work work; /* progress: `n_steps` steps from `first_step` */
     size_t first_step;
     size_t n_steps;
     size_t total_steps;
 };
 
-/* Make `forest` the lightest one of its own edges and of those between the pairs, and offer the
- * lists of both rows of each pair the other one. The results are the same for every kernel and
- * number of threads. ICA_ECANCELLED, ICA_ENOMEM. */
+/* Make `forest` the minimum spanning forest of its own edges and the pairs, and offer each row of a
+ * pair to the other's neighbour list. The results are the same for every kernel and number of
+ * threads. Fails with ICA_ECANCELLED or ICA_ENOMEM. */
 enum ica_status ica_pair_search_run(const struct ica_pair_search *how,
                                     struct ica_reach_forest *forest,
                                     struct ica_error *err) ICA_MUST_CHECK;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The lightest spanning tree of the mutual reachability graph of many rows, in which the weight of
+/* The minimum spanning tree of the mutual reachability graph of many rows, in which the weight of
  * an edge is max(core of either end, distance), and the core distance of a row is that to its k-th
- * nearest other (Campello, Moulavi, Sander 2013). */
+ * nearest neighbour (Campello, Moulavi, Sander 2013). */
 #ifndef ICA_DOMAIN_CLUSTERING_DENSITY_REACH_TREE_H
 #define ICA_DOMAIN_CLUSTERING_DENSITY_REACH_TREE_H
 
@@ -14,21 +14,21 @@
 #include "domain/vectors/cosine_distance.h"
 #include "domain/vectors/product_kernel.h"
 
-/* Rows up to which a look at every pair is worth its time: the default limit of the exact way. */
+/* Default limit on the rows for the exact method, which compares every pair. */
 #define ICA_MAX_EXACT_ROWS 150000
 
 struct ica_reach_tree_options {
     size_t k; /* 1 <= k < n */
     bool approximate;
     const struct ica_product_kernel *kernel;
-    struct ica_work work; /* its monitor hears of steps up to n */
+    struct ica_work work; /* progress counts up to n */
 };
 
 /* Fill `edges` with the n - 1 edges of the tree of the n >= 2 rows, lightest first, in the order of
- * reach_forest.h. Exact: the one lightest tree. Approximate: what a graph of most neighbours
- * (neighbour_graph.h) and a sample of its parts say; `*recall` receives the share of the true
- * nearest neighbours that the graph has, by a sample (1 for an exact tree). Every kernel and number
- * of threads gives the same. ICA_ECANCELLED, ICA_ENOMEM. */
+ * reach_forest.h. Exact: the unique minimum tree. Approximate: built from an approximate neighbour
+ * graph (neighbour_graph.h) and a sample of its parts; `*recall` receives the share of the true
+ * nearest neighbours that the graph has, estimated from a sample (1 for an exact tree). Every
+ * kernel and number of threads gives the same result. Fails with ICA_ECANCELLED or ICA_ENOMEM. */
 enum ica_status ica_reach_tree_find(const struct ica_cosine_distance *rows,
                                     const struct ica_reach_tree_options *options,
                                     struct ica_edge *edges, double *recall,

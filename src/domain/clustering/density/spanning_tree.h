@@ -11,11 +11,10 @@
 #include "domain/vectors/distance.h"
 
 /* Fill `edges` with the n - 1 edges of the tree in the order in which they are found, `a` being the
- * end that was in the tree before. The weight of a pair is max(cores[a], cores[b], distance).
- * Among edges of equal weight that leave the tree, one between twins (distance 0) comes first, then
- * the one to the lowest row, from the end that entered the tree first.
- * Calls `monitor` with steps from `first_step` of `total_steps`, n of them. ICA_ECANCELLED,
- * ICA_ENOMEM. */
+ * end that was in the tree before. The weight of a pair is max(cores[a], cores[b], distance). Among
+ * edges of equal weight that leave the tree, one between twins (distance 0) comes first, then the
+ * one to the lowest row, from the end that entered the tree first. Reports n progress steps of
+ * `total_steps`, from `first_step` on. Fails with ICA_ECANCELLED or ICA_ENOMEM. */
 enum ica_status ica_spanning_tree(const struct ica_distance *distance, const double *cores,
                                   struct ica_work work, size_t first_step, size_t total_steps,
                                   struct ica_edge *edges, struct ica_error *err) ICA_MUST_CHECK;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Which images are nearer to each other than a threshold, directly or by way of others. */
+/* Connected components of the pairs of images within a distance threshold. */
 #ifndef ICA_DOMAIN_CLUSTERING_DUPLICATES_CLOSE_PAIRS_H
 #define ICA_DOMAIN_CLUSTERING_DUPLICATES_CLOSE_PAIRS_H
 
@@ -18,10 +18,10 @@ struct ica_pair_check {
 };
 
 /* Join the sets of every two of the `n` rows `points` whose distance is at most `threshold`, below
- * 1, and that pass the `check`, if there is one. None of them is all zero; `sets` has a set for
- * each row of `rows`. Of more than 1,500 rows only the nearest are checked. If it need not be
- * `exact`, a few joins may be missing, the same ones each time, and the time is not quadratic.
- * ICA_ECANCELLED, ICA_ENOMEM. */
+ * 1, and that pass the `check`, if there is one. No row is all zero; `sets` has a set for each row
+ * of `rows`. Above 1,500 rows, only nearest neighbours are checked. Unless `exact`, a few joins may
+ * be missing, the same ones each time, and the time is subquadratic. Fails with ICA_ECANCELLED or
+ * ICA_ENOMEM. */
 enum ica_status ica_close_pairs_join(const struct ica_cosine_distance *rows, const size_t *points,
                                      size_t n, double threshold, bool exact,
                                      const struct ica_pair_check *check, struct ica_work work,

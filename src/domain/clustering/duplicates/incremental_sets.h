@@ -20,15 +20,16 @@ struct ica_compared_images {
     size_t n;
 };
 
-/* Set `miniatures[rows[i]]` for each of the `n` ascending rows that has one. */
+/* Load the miniature (the thumbnail that confirms duplicates) into `miniatures[rows[i]]` for each
+ * of the `n` ascending rows that has one. */
 typedef enum ica_status ica_load_miniatures(void *context, const size_t rows[], size_t n,
                                             struct ica_miniature miniatures[],
                                             struct ica_error *err);
 
 struct ica_duplicate_search {
     const struct ica_vector_matrix *matrix;
-    const bool *is_excluded; /* per row: it is treated as removed; NULL: none is */
-    double threshold;        /* as of ica_near_duplicates_find() */
+    const bool *is_excluded; /* per row: treat it as removed; NULL: exclude none */
+    double threshold;        /* as for ica_near_duplicates_find() */
     ica_load_miniatures *load;
     void *context;
     struct ica_work work;
@@ -36,9 +37,9 @@ struct ica_duplicate_search {
 
 /* Fill `out` (to be freed), an item per row, with the sets of ica_near_duplicates_find(). `known`,
  * which may be empty, is an earlier result for the same threshold: only new and changed rows are
- * compared with the rest, and the members of a set that lost an image with each other. Of more than
- * 1,500 rows, a new one's picture is compared with its 32 nearest only. ICA_ECANCELLED, ICA_ENOMEM,
- * and what `load` fails with. */
+ * compared with the rest, and the members of a set that lost an image with each other. Above 1,500
+ * rows, a new image's pixels are compared only with its 32 nearest neighbours. Fails with
+ * ICA_ECANCELLED, ICA_ENOMEM or the error of `load`. */
 enum ica_status ica_duplicate_sets_update(const struct ica_duplicate_search *search,
                                           struct ica_compared_images known,
                                           struct ica_compared_images *out,

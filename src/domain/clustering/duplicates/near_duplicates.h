@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Images that show the same picture: copies that were saved again, made smaller or larger, or cut a
- * little. */
+/* Near-duplicates: copies that were re-encoded, resized or slightly cropped. Embeddings find the
+ * candidates, and miniatures (small grey thumbnails) confirm them. */
 #ifndef ICA_DOMAIN_CLUSTERING_DUPLICATES_NEAR_DUPLICATES_H
 #define ICA_DOMAIN_CLUSTERING_DUPLICATES_NEAR_DUPLICATES_H
 
@@ -13,7 +13,7 @@
 
 #define ICA_DEFAULT_DUPLICATE_THRESHOLD 0.2 /* near_duplicates.c says why */
 #define ICA_MAX_DUPLICATE_THRESHOLD     0.5
-#define ICA_MAX_EXACT_DUPLICATES        100000 /* images that are different */
+#define ICA_MAX_EXACT_DUPLICATES        100000 /* distinct images */
 
 struct ica_duplicate_set {
     size_t *members;  /* owned; rows, the most central first (by mean cosine distance) */
@@ -28,11 +28,11 @@ struct ica_near_duplicates {
 
 /* Fill the all-zero `*out`: two images are near-duplicates if their cosine distance is at most
  * `threshold`, above 0 and up to ICA_MAX_DUPLICATE_THRESHOLD, and their `miniatures`, by row of
- * `out`, show the same picture; and then so are the near-duplicates of either. With NULL the
- * distance alone decides. Rows that are all zero are near each other. Row i of `rows` is row
- * order[i] of `out`, and lower rows go first where sizes or distances are equal. No matrix is made.
- * Exact for up to ICA_MAX_EXACT_DUPLICATES images; of more, some of the less near pairs may be
- * missed. ICA_EINVALID, ICA_ECANCELLED, ICA_ENOMEM; `*out` is empty then. */
+ * `out`, show the same picture. The relation is transitive. If `miniatures` is NULL, the distance
+ * alone decides. Rows that are all zero are near each other. Row i of `rows` is row order[i] of
+ * `out`, and lower rows go first where sizes or distances are equal. Needs no distance matrix.
+ * Exact for up to ICA_MAX_EXACT_DUPLICATES images; beyond that, some of the more distant pairs may
+ * be missed. Fails with ICA_EINVALID, ICA_ECANCELLED or ICA_ENOMEM; `*out` is then empty. */
 enum ica_status ica_near_duplicates_find(struct ica_near_duplicates *out,
                                          const struct ica_cosine_distance *rows,
                                          const size_t *order, double threshold,
@@ -40,8 +40,8 @@ enum ica_status ica_near_duplicates_find(struct ica_near_duplicates *out,
                                          struct ica_work work,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same where the sets are known: rows of `out` with equal `sets`, unless negative, belong
- * together. ICA_ENOMEM. */
+/* Like ica_near_duplicates_find(), for known sets: rows of `out` with equal `sets`, unless
+ * negative, belong together. Fails with ICA_ENOMEM. */
 enum ica_status ica_near_duplicates_arrange(struct ica_near_duplicates *out,
                                             const struct ica_cosine_distance *rows,
                                             const size_t *order, const int32_t sets[],

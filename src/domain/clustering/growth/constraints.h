@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What users have decided about pairs of images: these two belong together, those two do not.
- * Merging clusters, splitting them, pinning an image, naming a cluster: all of it comes down to
- * such pairs. */
+/* Must-link and cannot-link constraints. Users' decisions (merging, splitting or naming clusters,
+ * pinning an image) all reduce to such pairs. */
 #ifndef ICA_DOMAIN_CLUSTERING_GROWTH_CONSTRAINTS_H
 #define ICA_DOMAIN_CLUSTERING_GROWTH_CONSTRAINTS_H
 
@@ -14,8 +13,8 @@
 
 enum ica_link_kind {
     ICA_LINK_UNSET,
-    ICA_MUST_LINK,   /* in one cluster */
-    ICA_CANNOT_LINK, /* in two clusters, or one or both in none */
+    ICA_MUST_LINK,   /* the rows share a cluster */
+    ICA_CANNOT_LINK, /* the rows do not share a cluster; either may be in none */
 };
 
 /* A decision about two rows. */
@@ -25,22 +24,22 @@ struct ica_link {
     size_t b;
 };
 
-/* The decisions about a set, thought to their end: rows that must be in one cluster are a unit, and
- * so are all rows of a cluster that there is. Starts all zero. */
+/* The transitive closure of the links. A unit is a set of rows that must stay together: must-linked
+ * rows, or an existing cluster. Starts all zero. */
 struct ica_constraints {
     size_t n; /* rows */
     size_t n_units;
     size_t *units;        /* owned, n: unit of each row; units are numbered by their lowest row */
-    int64_t *clusters;    /* owned, n_units: id of the unit's cluster; ICA_NO_CLUSTER */
-    size_t *apart_begins; /* owned, n_units + 1: in `apart` */
-    size_t *apart;        /* owned: per unit, ascending, those that it must not join */
+    int64_t *clusters;    /* owned, n_units: id of the unit's cluster, or ICA_NO_CLUSTER */
+    size_t *apart_begins; /* owned, n_units + 1: offsets into `apart` */
+    size_t *apart;        /* owned: per unit, ascending, the units that it must not join */
 };
 
-/* Think through `n_links` links of `n` rows, of which clusters[i] is the id of the cluster that row
- * i is in, at least 0, or ICA_NO_CLUSTER. ICA_EINVALID if a link is none (a row is not below `n`,
- * its kind is not known, a row is to be apart from itself) or contradicts the others or the
- * clusters: the message names the two rows, and `*culprit`, which may be NULL, receives the link.
- * ICA_ENOMEM. `*out` is empty then. */
+/* Resolve `n_links` links among `n` rows. clusters[i] is the cluster id (>= 0) of row i, or
+ * ICA_NO_CLUSTER. Fails with ICA_ENOMEM, or with ICA_EINVALID if a link is malformed (row out of
+ * range, unknown kind, cannot-link to itself) or contradicts the other links or the clusters. The
+ * message then names the two rows, and `*culprit` (may be NULL) gets the link. `*out` is empty
+ * after a failure. */
 enum ica_status ica_constraints_init(struct ica_constraints *out, const struct ica_link *links,
                                      size_t n_links, const int64_t *clusters, size_t n,
                                      struct ica_link *culprit,

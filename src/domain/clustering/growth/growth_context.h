@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Which images of a large set its growth needs. A round of growth looks at a sample anyway
- * (growth_sample.h), so a few new images can do with their neighbours, some members of the
- * neighbours' clusters, and an even sample of all. */
+/* Selects the known images that incremental clustering (growth) needs. Each round uses only a
+ * sample anyway (growth_sample.h), so a few new images need only their neighbours, some members of
+ * the neighbours' clusters, and an even sample of all. */
 #ifndef ICA_DOMAIN_CLUSTERING_GROWTH_GROWTH_CONTEXT_H
 #define ICA_DOMAIN_CLUSTERING_GROWTH_GROWTH_CONTEXT_H
 
@@ -11,9 +11,9 @@
 #include "base/parallel.h"
 #include "domain/vectors/cosine_distance.h"
 
-#define ICA_GROWTH_BACKGROUND 2048 /* images of the even sample */
+#define ICA_GROWTH_BACKGROUND 2048 /* size of the even sample */
 
-/* Whether choosing leaves out enough to be worth it. */
+/* Whether selecting leaves out enough images to be worthwhile. */
 bool ica_growth_context_pays(size_t n_known, size_t n_new);
 
 /* Set chosen[i] for the known rows that are needed; other elements stay. clusters[i] is the id of

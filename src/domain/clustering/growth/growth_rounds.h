@@ -11,16 +11,16 @@
 #include "domain/clustering/growth/growth_groups.h"
 #include "domain/vectors/cosine_distance.h"
 
-/* What the search looks at. All of it is borrowed; places are rows in canonical order. */
+/* The inputs of the search, all borrowed. Rows are in canonical order. */
 struct ica_growth_scene {
     const struct ica_cosine_distance *rows;
     const struct ica_pair_evidence *evidence;
-    const size_t *units; /* per place */
+    const size_t *units; /* per row: its unit (set of rows that must stay together) */
     struct ica_work work;
 };
 
-/* Join groups that belong together, where one of them is open; open groups of two places and more
- * are clusters afterwards. ICA_ECANCELLED, ICA_ENOMEM. */
+/* Merge groups that belong together if one of them is open (has new images). Open groups of two or
+ * more rows become clusters. Fails with ICA_ECANCELLED or ICA_ENOMEM. */
 enum ica_status ica_growth_rounds(const struct ica_growth_scene *scene,
                                   struct ica_growth_groups *groups,
                                   struct ica_error *err) ICA_MUST_CHECK;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* One tree over all images that goes through a given clustering. */
+/* Builds a dendrogram over all images that has a given clustering as a cut. */
 #ifndef ICA_DOMAIN_CLUSTERING_HIERARCHY_DENDROGRAM_H
 #define ICA_DOMAIN_CLUSTERING_HIERARCHY_DENDROGRAM_H
 

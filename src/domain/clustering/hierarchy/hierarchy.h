@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* How clusters split and join: one dendrogram over all images, of which the clustering at hand is a
- * cut, so that it can be made coarser or finer without looking at the images again. */
+/* A dendrogram over all images that has the current clustering as a cut, so that the clustering can
+ * be made coarser or finer without the embeddings. */
 #ifndef ICA_DOMAIN_CLUSTERING_HIERARCHY_HIERARCHY_H
 #define ICA_DOMAIN_CLUSTERING_HIERARCHY_HIERARCHY_H
 
@@ -17,13 +17,13 @@ struct ica_hierarchy_node {
     size_t size;
 };
 
-/* Starts all zero, which is: no hierarchy. */
+/* Starts all zero, meaning no hierarchy. */
 struct ica_hierarchy {
     size_t n; /* rows */
-    /* Owned, n - 1, in the order in which they are made. Heights are how much of the differences
-     * between all images lies within groups after the merge, 0 to 1 (merge_heights.h). */
+    /* Owned, n - 1, in merge order. A height is the fraction of the total variance that lies within
+     * groups after the merge (merge_heights.h). */
     struct ica_merge *merges;
-    size_t n_chosen; /* the first so many merges give the clusters of the clustering */
+    size_t n_chosen; /* this many merges give the current clustering */
     size_t n_levels;
     size_t *levels; /* owned, ascending: numbers of clusters worth stopping at, the chosen one
                        among them */
@@ -32,8 +32,8 @@ struct ica_hierarchy {
                                          node */
 };
 
-/* How many clusters `granularity` in [-1, 1] stands for, where `n` rows are in `n_clusters` as it
- * is: -1 = one, 0 = as it is, 1 = each row alone, geometric in between. */
+/* How many clusters `granularity` in [-1, 1] stands for, where `n` rows are in `n_clusters` now: -1
+ * = one, 0 = unchanged, 1 = each row alone, geometric in between. */
 size_t ica_granularity_clusters(double granularity, size_t n_clusters, size_t n);
 
 /* Free everything and return to all zero. */

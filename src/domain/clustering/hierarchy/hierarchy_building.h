@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* From a clustering to the hierarchy that it is a cut of. */
+/* Builds the hierarchy (dendrogram and levels) that has a given clustering as a cut. */
 #ifndef ICA_DOMAIN_CLUSTERING_HIERARCHY_HIERARCHY_BUILDING_H
 #define ICA_DOMAIN_CLUSTERING_HIERARCHY_HIERARCHY_BUILDING_H
 

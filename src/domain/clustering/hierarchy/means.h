@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Groups of images that are known by the mean of their unit vectors and by their size, and what it
- * costs to join two of them by Ward's method. A single image is such a group too. */
+/* Groups of images summarised by their size and mean unit vector, with Ward's cost of merging two.
+ * A single image is such a group too. */
 #ifndef ICA_DOMAIN_CLUSTERING_HIERARCHY_MEANS_H
 #define ICA_DOMAIN_CLUSTERING_HIERARCHY_MEANS_H
 
@@ -10,16 +10,16 @@
 #include "domain/vectors/cosine_distance.h"
 
 struct ica_means {
-    /* Between groups of sizes v and w: the squared length between their means times v w / (v + w),
-     * which is the cosine distance where both are single images. */
+    /* Between groups of sizes v and w: the squared distance between their means times v w / (v +
+     * w), which is the cosine distance where both are single images. */
     struct ica_distance base;
     struct ica_cosine_distance directions; /* owned; its rows are borrowed, or in `vectors` */
-    float *vectors;                        /* owned: means of two images and more */
-    double *lengths;                       /* owned, n: of the means; 0 to 1 */
-    double *weights;                       /* owned, n: images */
+    float *vectors;                        /* owned: means of two or more images */
+    double *lengths;                       /* owned, n: norms of the means, 0 to 1 */
+    double *weights;                       /* owned, n: images per group */
 };
 
-/* Each row a group of its own. Borrows the rows' values until the clear. ICA_ENOMEM. */
+/* Each row a group of its own. Borrows the rows' values until cleared. Fails with ICA_ENOMEM. */
 enum ica_status ica_means_init_rows(struct ica_means *means, const struct ica_cosine_distance *rows,
                                     struct ica_error *err) ICA_MUST_CHECK;
 

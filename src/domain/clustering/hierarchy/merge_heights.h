@@ -9,9 +9,9 @@
 #include "domain/clustering/hierarchy/means.h"
 #include "domain/clustering/hierarchy/merge_tree.h"
 
-/* Set the heights of the n - 1 `merges` of `rows`, each a group of its own: how much of the
- * differences between the rows lies within groups after the merge, from 0 to 1 for all in one
- * group; it never falls. All 0 where the rows are the same. ICA_ENOMEM. */
+/* Set the heights of the n - 1 `merges` of `rows`, each a group of its own. A height is the
+ * fraction of the total variance that lies within groups after the merge. It never decreases, and
+ * ends at 1. All 0 if the rows are identical. Fails with ICA_ENOMEM. */
 enum ica_status ica_merge_heights(const struct ica_means *rows, struct ica_merge *merges,
                                   struct ica_error *err) ICA_MUST_CHECK;
 

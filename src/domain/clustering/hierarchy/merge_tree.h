@@ -13,7 +13,7 @@ struct ica_edge {
     size_t a;
     size_t b;
     double weight; /* finite */
-    bool twins;    /* the rows are the same: goes before other edges of its weight */
+    bool twins;    /* the rows are identical; sorts before other edges of equal weight */
 };
 
 /* Node numbers: rows are 0 to n - 1, the group made by merges[i] is n + i. */
@@ -24,7 +24,7 @@ struct ica_merge {
     size_t size;   /* rows in the new group */
 };
 
-/* Sort by weight, then twins first; otherwise the order stays. ICA_ENOMEM. */
+/* Stable sort by weight, then twins first. Fails with ICA_ENOMEM. */
 enum ica_status ica_edges_sort(struct ica_edge *edges, size_t n_edges,
                                struct ica_error *err) ICA_MUST_CHECK;
 

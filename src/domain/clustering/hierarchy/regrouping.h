@@ -10,10 +10,10 @@
 #include "domain/clustering/partition.h"
 #include "domain/vectors/cosine_distance.h"
 
-/* Cut the dendrogram through `partition` so that there are `n_groups`, 1 to n, in which an image of
- * no cluster counts as a group of its own. Groups of one image are no cluster then, and count as
- * noise. Keeps the dendrogram as the partition's own. Nothing changes where the cut is the
- * partition. The numbers of a new partition are those of rating.h. ICA_ECANCELLED, ICA_ENOMEM. */
+/* Cut the dendrogram of `partition` into `n_groups` (1 to n), counting each noise image as a group.
+ * Singletons become noise. The partition keeps the dendrogram. Nothing changes if the cut equals
+ * the partition; otherwise the scores come from rating.h. Fails with ICA_ECANCELLED or
+ * ICA_ENOMEM. */
 enum ica_status ica_regroup(struct ica_partition *partition, size_t n_groups,
                             const struct ica_cosine_distance *rows, struct ica_work work,
                             struct ica_error *err) ICA_MUST_CHECK;

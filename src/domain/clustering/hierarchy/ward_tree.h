@@ -14,8 +14,8 @@
 
 /* Fill `edges` with the n - 1 merges of the `n` >= 1 `points` of `means`, cheapest first, each
  * after those of its parts. `points` are ascending and are reordered where there are more than
- * ICA_WARD_BLOCK. `monitor` hears that `n_rows` of `n_rows` are done. ICA_ECANCELLED, ICA_ENOMEM.
- */
+ * ICA_WARD_BLOCK. Reports progress as `n_rows` of `n_rows`. Fails with ICA_ECANCELLED or
+ * ICA_ENOMEM. */
 enum ica_status ica_ward_tree(const struct ica_means *means, size_t *points, size_t n,
                               struct ica_work work, size_t n_rows, struct ica_edge *edges,
                               struct ica_error *err) ICA_MUST_CHECK;

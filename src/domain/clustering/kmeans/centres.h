@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Directions that rows are near to: what k-means moves. */
+/* The centroids of spherical k-means, with its assignment and update steps. */
 #ifndef ICA_DOMAIN_CLUSTERING_KMEANS_CENTRES_H
 #define ICA_DOMAIN_CLUSTERING_KMEANS_CENTRES_H
 
@@ -14,17 +14,16 @@ struct ica_centres {
     const struct ica_cosine_distance *rows; /* borrowed */
     size_t n;
     double *vectors; /* owned, n x dim: of unit length, or all zero */
-    float *fast;     /* owned, n x dim: the same, rounded */
+    float *fast;     /* owned, n x dim: `vectors` rounded to float */
 };
 
 /* The centre that is nearest to a row. */
 struct ica_nearest_centre {
     size_t centre;
-    double
-        distance; /* cosine distance, >= 0; all zeros are at distance 0 to each other, 1 to else */
+    double distance; /* cosine distance, >= 0; zero vectors are at 0 from each other, else at 1 */
 };
 
-/* `n` >= 1 centres of all zeros. Borrows `rows` until the clear. ICA_ENOMEM. */
+/* `n` >= 1 centres of all zeros. Borrows `rows` until cleared. Fails with ICA_ENOMEM. */
 enum ica_status ica_centres_init(struct ica_centres *centres,
                                  const struct ica_cosine_distance *rows, size_t n,
                                  struct ica_error *err) ICA_MUST_CHECK;
@@ -41,9 +40,8 @@ void ica_centres_move(struct ica_centres *centres, const struct ica_nearest_cent
  * that is farthest from its own centre, unless all rows are at theirs. Returns whether it did. */
 bool ica_centres_revive(struct ica_centres *centres, const struct ica_nearest_centre *nearest);
 
-/* Find the nearest centre of each row, the first of equal ones. `nearest` has a guess for each row:
- * any centre, better one that is near. `monitor` hears that `n_done` rows are done.
- * ICA_ECANCELLED. */
+/* Find the nearest centre of each row, the first in a tie. `nearest` has a guess for each row: any
+ * centre, ideally a near one. Reports progress as `n_done` rows. Fails with ICA_ECANCELLED. */
 enum ica_status ica_centres_search(const struct ica_centres *centres, struct ica_work work,
                                    size_t n_done, struct ica_nearest_centre *nearest,
                                    struct ica_error *err) ICA_MUST_CHECK;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Where k-means starts: the same in every run for the same seed. */
+/* The initial centres of k-means, deterministic for a given seed. */
 #ifndef ICA_DOMAIN_CLUSTERING_KMEANS_KMEANS_SEEDING_H
 #define ICA_DOMAIN_CLUSTERING_KMEANS_KMEANS_SEEDING_H
 
@@ -15,12 +15,12 @@ struct ica_random {
     uint64_t state; /* any number is a seed */
 };
 
-/* A number of at least 0 and less than 1. */
+/* A random number in [0, 1). */
 double ica_random_real(struct ica_random *random);
 
 /* Choose up to `n_seeds` >= 1 of the n >= 1 `rows` into `seeds`, which are far from each other: no
- * two are equal, so that `*n_found` may be less. `monitor` hears that `n_done` rows are done.
- * ICA_ECANCELLED, ICA_ENOMEM. */
+ * two are equal, so that `*n_found` may be less. Reports progress as `n_done` rows. Fails with
+ * ICA_ECANCELLED or ICA_ENOMEM. */
 enum ica_status ica_kmeans_seeds(const struct ica_distance *rows, size_t n_seeds,
                                  struct ica_random *random, struct ica_work work, size_t n_done,
                                  size_t *seeds, size_t *n_found,

@@ -11,19 +11,19 @@
 #include "domain/clustering/partition.h"
 #include "domain/vectors/cosine_distance.h"
 
-#define ICA_MAX_KMEANS_CLUSTERS 20000 /* 20 bytes for each of their numbers */
+#define ICA_MAX_KMEANS_CLUSTERS 20000 /* each takes 20 bytes per dimension */
 
 struct ica_kmeans_options {
-    size_t n_clusters; /* 0 = as the silhouette says; 1 is allowed, more than rows too */
-    uint64_t seed;     /* of the random numbers that it starts from */
+    size_t n_clusters; /* 0 = choose by silhouette; may be 1, or exceed the number of rows */
+    uint64_t seed;     /* seeds the choice of the initial centres */
 };
 
 /* Group the rows, n >= 1, in canonical order: the result depends on nothing but the rows and the
- * options. Equal rows are never parted, so that there may be fewer groups than asked for; groups of
- * one row are noise. The numbers of the partition are those of rating.h. `*silhouette` is the mean
- * one that decided on the number of groups, 0 if none did. `monitor` hears how many rows are done.
- * ICA_EINVALID (more than ICA_MAX_KMEANS_CLUSTERS, and more images than those), ICA_ECANCELLED,
- * ICA_ENOMEM; `*out` is empty then. */
+ * options. Equal rows are never separated, so there may be fewer groups than asked for; groups of
+ * one row are noise. The partition's scores come from rating.h. `*silhouette` is the mean
+ * silhouette if it chose the number of groups, else 0. Reports progress in rows. Fails with
+ * ICA_EINVALID (both clusters and images exceed ICA_MAX_KMEANS_CLUSTERS), ICA_ECANCELLED or
+ * ICA_ENOMEM; `*out` is then empty. */
 enum ica_status ica_kmeans_run(const struct ica_cosine_distance *rows,
                                const struct ica_kmeans_options *options, struct ica_work work,
                                struct ica_partition *out, double *silhouette,

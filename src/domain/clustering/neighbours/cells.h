@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* An inverted file (IVF), a coarse division of many rows: each row is at home in the few cells
- * whose centres are nearest to it. What is near in space shares a cell, mostly. */
+/* An inverted file (IVF) index. Each row belongs to its homes, the few cells with the nearest
+ * centres, so nearby rows usually share a cell. */
 #ifndef ICA_DOMAIN_CLUSTERING_NEIGHBOURS_CELLS_H
 #define ICA_DOMAIN_CLUSTERING_NEIGHBOURS_CELLS_H
 
@@ -17,7 +17,7 @@
 struct ica_cells {
     size_t n_cells;
     size_t n_homes;                   /* cells that a row is a member of */
-    struct ica_neighbour_lists homes; /* of each row, and its next nearest cells, in this order */
+    struct ica_neighbour_lists homes; /* per row: its homes, then the next nearest cells */
     size_t *starts;    /* owned, n_cells + 1: where the members of a cell begin in `members` */
     uint32_t *members; /* owned: rows, ascending within a cell */
 };

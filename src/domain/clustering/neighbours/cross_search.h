@@ -7,8 +7,8 @@
 #include "domain/clustering/neighbours/neighbour_lists.h"
 #include "domain/vectors/cosine_distance.h"
 
-/* Fill the all-zero `out` with the up to `k` nearest `others` of each row, the nearest first; to be
- * cleared whatever is returned. The monitor hears of `stage`. ICA_ECANCELLED, ICA_ENOMEM. */
+/* Fill the all-zero `out` with the up to `k` nearest `others` of each row, the nearest first. Clear
+ * it even after a failure. Reports progress as `stage`. Fails with ICA_ECANCELLED or ICA_ENOMEM. */
 enum ica_status ica_cross_search(const struct ica_cosine_distance *rows,
                                  const struct ica_cosine_distance *others, size_t k,
                                  struct ica_work work, const char *stage,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* An approximate k-nearest-neighbour graph by cosine distance: nearly all true neighbours, without
- * a look at every pair. */
+ * comparing every pair. */
 #ifndef ICA_DOMAIN_CLUSTERING_NEIGHBOURS_NEIGHBOUR_GRAPH_H
 #define ICA_DOMAIN_CLUSTERING_NEIGHBOURS_NEIGHBOUR_GRAPH_H
 
@@ -16,18 +16,18 @@
 
 struct ica_graph_options {
     size_t k;          /* neighbours per row, 1 <= k < n */
-    size_t n_homes;    /* cells that each row is sought in, >= 1 (cells.h) */
-    size_t n_next;     /* further ones for a row that is in nobody's list */
-    size_t max_rounds; /* of looking among neighbours' neighbours, up to ICA_MAX_GRAPH_ROUNDS */
+    size_t n_homes;    /* IVF cells searched per row, >= 1 (cells.h) */
+    size_t n_next;     /* extra cells for a row that is in no other row's list */
+    size_t max_rounds; /* searches among neighbours' neighbours, up to ICA_MAX_GRAPH_ROUNDS */
     const struct ica_product_kernel *kernel;
-    struct ica_work work; /* its monitor hears of `n_steps` steps */
+    struct ica_work work; /* progress: `n_steps` of `total_steps` */
     size_t n_steps;
     size_t total_steps;
 };
 
 /* Fill the all-zero `*lists` for the n >= 2 rows; they stay unsorted. All distances are exact; a
- * neighbour may be missing, and a list be short. Every kernel and number of threads gives the same.
- * ICA_ECANCELLED, ICA_ENOMEM; `*lists` is empty then. */
+ * neighbour may be missing, and a list be short. Every kernel and number of threads gives the same
+ * result. Fails with ICA_ECANCELLED or ICA_ENOMEM; `*lists` is then empty. */
 enum ica_status ica_neighbour_graph(const struct ica_cosine_distance *rows,
                                     const struct ica_graph_options *options,
                                     struct ica_neighbour_lists *lists,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The nearest other rows of each row that a search has met so far. */
+/* Each row's k nearest neighbours found so far. */
 #ifndef ICA_DOMAIN_CLUSTERING_NEIGHBOURS_NEIGHBOUR_LISTS_H
 #define ICA_DOMAIN_CLUSTERING_NEIGHBOURS_NEIGHBOUR_LISTS_H
 
@@ -13,8 +13,8 @@
 #define ICA_NO_NEIGHBOUR UINT32_MAX
 
 struct ica_neighbour {
-    double distance; /* HUGE_VAL in a place that is still free */
-    uint32_t row;    /* ICA_NO_NEIGHBOUR there */
+    double distance; /* HUGE_VAL in an empty slot */
+    uint32_t row;    /* ICA_NO_NEIGHBOUR in an empty slot */
 };
 
 /* Starts all zero. A list is a heap with the farthest on top until it is sorted. Of neighbours at
@@ -45,15 +45,15 @@ bool ica_neighbour_wanted(const struct ica_neighbour_lists *lists, size_t row, u
 bool ica_neighbour_offer(struct ica_neighbour_lists *lists, size_t row, uint32_t other,
                          double distance);
 
-/* The least product, as a kernel computes it with an error of at most `error`, that a row must have
- * with `row` to have a chance in its unsorted list. */
+/* The smallest dot product with `row` that could enter its unsorted list, given a kernel error of
+ * at most `error`. */
 float ica_neighbour_limit(const struct ica_neighbour_lists *lists, size_t row, double error);
 
 /* Sort the list of `row`, nearest first. */
 void ica_neighbours_sort(struct ica_neighbour_lists *lists, size_t row);
 
-/* Sort it farthest first: it stays a heap, and whatever was put into it before, in whatever order,
- * the same neighbours are at the same places. */
+/* Sort the list of `row` farthest first. It remains a heap, with a layout that does not depend on
+ * the insertion order. */
 void ica_neighbours_sort_heap(struct ica_neighbour_lists *lists, size_t row);
 
 /* Accepts an all-zero struct. */

@@ -33,9 +33,9 @@ struct ica_colour_shares {
 /* The English word, e.g. "grey". Static. */
 const char *ica_colour_term_text(enum ica_colour_term term);
 
-#define ICA_SHOWN_COLOUR_SHARE 0.25 /* of a subject: what one notices */
+#define ICA_SHOWN_COLOUR_SHARE 0.25 /* share of the subject from which a colour is noticeable */
 
-/* A bit, 1 << term, for each colour that one notices. */
+/* A bit, 1 << term, for each noticeable colour. */
 uint32_t ica_colour_shares_shown(const struct ica_colour_shares *shares);
 
 /* Measure `pixels` (RGB, sRGB values, the subject near the centre). Deterministic. */

@@ -11,7 +11,7 @@
 #define ICA_MAX_COLOUR_WORDS 2
 
 struct ica_colour_words {
-    enum ica_colour_term terms[ICA_MAX_COLOUR_WORDS]; /* the greater part first */
+    enum ica_colour_term terms[ICA_MAX_COLOUR_WORDS]; /* largest share first */
     size_t n_terms;                                   /* 0: no colour stands for the cluster */
 };
 
@@ -19,7 +19,7 @@ struct ica_colour_words {
 void ica_colour_words_choose(const struct ica_colour_shares *shares,
                              const struct ica_cluster *cluster, struct ica_colour_words *words);
 
-/* The same with the one colour that most members show at all: for telling clusters apart. */
+/* A looser choice for telling clusters apart: the one colour that most members show at all. */
 void ica_colour_words_choose_weakly(const struct ica_colour_shares *shares,
                                     const struct ica_cluster *cluster,
                                     struct ica_colour_words *words);

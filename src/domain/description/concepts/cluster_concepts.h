@@ -21,12 +21,12 @@ struct ica_concept_candidate {
 };
 
 struct ica_cluster_concepts {
-    /* What to say: none when nothing is certain, several when the cluster is mixed, the commonest
-     * first. No two of them overlap. */
+    /* The concepts for the description: none when nothing is certain, several when the cluster is
+     * mixed, the commonest first. No two of them overlap. */
     uint32_t chosen[ICA_MAX_CHOSEN_CONCEPTS];
     size_t n_chosen;
-    double support; /* of the chosen together */
-    /* What else there is evidence for, the most useful first. */
+    double support; /* total support of the chosen concepts */
+    /* Other supported concepts, the most useful first. */
     struct ica_concept_candidate candidates[ICA_MAX_CONCEPT_CANDIDATES];
     size_t n_candidates;
 };
@@ -36,7 +36,7 @@ struct ica_concept_pool {
     const struct ica_taxonomy *taxonomy;
     double *evidence; /* one per class */
     double *support;  /* one per concept */
-    uint16_t *strong; /* classes of the member at hand */
+    uint16_t *strong; /* the current member's top classes */
     float *shares;    /* their shares of its evidence */
 };
 
@@ -48,8 +48,8 @@ enum ica_status ica_concept_pool_init(struct ica_concept_pool *pool,
 /* Free everything and return to all zero. */
 void ica_concept_pool_clear(struct ica_concept_pool *pool);
 
-/* Weigh the evidence of `cluster` into `*out`. Features may know the first of the taxonomy's
- * classes only: the others are not seen then. */
+/* Weigh the evidence of `cluster` into `*out`. The features may cover only the taxonomy's first
+ * classes; the others then get no evidence. */
 void ica_concept_pool_weigh(struct ica_concept_pool *pool, const struct ica_features *features,
                             const struct ica_cluster *cluster, struct ica_cluster_concepts *out);
 

@@ -12,7 +12,7 @@ struct ica_concept_key {
 
 struct ica_concept_edge {
     size_t parent;
-    size_t next; /* of the same child, or NO_EDGE */
+    size_t next; /* next edge of the same child, or NO_EDGE */
 };
 
 /* Nodes are the WordNet rows, then the name rows (those with a WordNet id only as an alias). */
@@ -34,8 +34,8 @@ struct ica_concept_graph {
     size_t words;
 };
 
-/* Build the otherwise all-zero `*graph` from the rows; its keys borrow their texts. It is to be
- * cleared whatever is returned. ICA_EMODEL (as ica_taxonomy_init()), ICA_ENOMEM. */
+/* Build the otherwise all-zero `*graph` from the rows; its keys borrow their texts. Clear it even
+ * after a failure. Fails like ica_taxonomy_init(), with ICA_EMODEL or ICA_ENOMEM. */
 enum ica_status ica_concept_graph_build(struct ica_concept_graph *graph,
                                         const struct ica_wordnet_row *wordnet, size_t n_wordnet,
                                         const struct ica_name_row *names, size_t n_names,

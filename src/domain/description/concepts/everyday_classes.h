@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Classes of the everyday world (people, rooms, food, documents ...) beside those that a model's
- * own classifier knows. */
+/* Extra classes for everyday subjects (people, rooms, food, documents ...), added to those of a
+ * model's own classifier. */
 #ifndef ICA_DOMAIN_DESCRIPTION_CONCEPTS_EVERYDAY_CLASSES_H
 #define ICA_DOMAIN_DESCRIPTION_CONCEPTS_EVERYDAY_CLASSES_H
 
 #include "domain/weight_rows.h"
 
-/* Write the logits of all rows of `everyday` behind the `n_classes` logits that the model gave with
- * `vector`. Each competes with the model's classes together: its odds against all of them are what
- * the row says, so that the softmax of all logits is one fair distribution. */
+/* Append a logit for each row of `everyday` to the `n_classes` logits that the model gave with
+ * `vector`. A row gives its class's odds against all the model's classes together, so one softmax
+ * over all logits is consistent. */
 void ica_everyday_classes_add(const struct ica_weight_rows *everyday, const float *vector,
                               float *logits, size_t n_classes);
 

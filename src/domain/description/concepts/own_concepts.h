@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Few-shot classification, of concepts that a user teaches by examples: a prototype among the
- * embeddings of one model, and how near an image must be to be one. After nearest class mean
- * classification (Mensink et al., 2013, and "Prototypical networks", Snell et al., 2017), with
- * rejection. */
+/* Own concepts: few-shot classes that a user teaches by example. Each is a prototype in one model's
+ * embedding space and a similarity threshold. Based on nearest class mean classification (Mensink
+ * et al., 2013, and "Prototypical networks", Snell et al., 2017), with rejection. */
 #ifndef ICA_DOMAIN_DESCRIPTION_CONCEPTS_OWN_CONCEPTS_H
 #define ICA_DOMAIN_DESCRIPTION_CONCEPTS_OWN_CONCEPTS_H
 
@@ -22,11 +21,11 @@
 
 struct ica_own_concept {
     char name[ICA_MAX_OWN_NAME]; /* valid UTF-8, without control characters */
-    /* The model that it was learnt with: it says nothing of the vectors of others. */
+    /* The model that it was learnt with; invalid for any other. */
     char model_name[ICA_MAX_MODEL_NAME];
     char weights_sha256[ICA_SHA256_HEX_SIZE];
     size_t n_examples;
-    double threshold; /* least cosine similarity to the prototype, [-1, 1] */
+    double threshold; /* minimum cosine similarity to the prototype, [-1, 1] */
     size_t dim;
     size_t n_classes; /* 0 for a concept of format 1, or of a model without classes */
     float *prototype; /* owned; dim + n_classes numbers, together of length 1 */
@@ -42,10 +41,10 @@ struct ica_own_concepts {
 enum ica_status ica_own_name_check(const char *name, struct ica_error *err) ICA_MUST_CHECK;
 
 /* Learn the all-zero `*concept` from examples, all rows of `features`, which come from `model`. An
- * image is seen as its unit vector and, beside it, the square roots of its class probabilities,
- * which tell apart what the vectors alone do not. The prototype is the mean of both; the threshold
- * follows from how similar each example is to the prototype of the others. ICA_EINVALID (fewer than
- * ICA_MIN_EXAMPLES, a bad name), ICA_ENOMEM. */
+ * image is represented by its unit embedding followed by the square roots of its class
+ * probabilities, which tell apart what the vectors alone do not. The prototype is the mean of both;
+ * the threshold follows from how similar each example is to the prototype of the others. Fails with
+ * ICA_EINVALID (fewer than ICA_MIN_EXAMPLES, a bad name) or ICA_ENOMEM. */
 enum ica_status ica_own_concept_learn(struct ica_own_concept *concept, const char *name,
                                       const struct ica_features *features,
                                       const struct ica_model *model,
@@ -54,18 +53,17 @@ enum ica_status ica_own_concept_learn(struct ica_own_concept *concept, const cha
 /* Whether the concept was learnt with `model`. */
 bool ica_own_concept_fits(const struct ica_own_concept *concept, const struct ica_model *model);
 
-/* Put `*concept`, which is moved out, into the list, in the place of one of the same name and model
- * if there is one; the list stays in the order of the names. ICA_EINVALID (too many), ICA_ENOMEM.
- */
+/* Move `*concept` into the list, replacing any of the same name and model. The list stays sorted by
+ * name. Fails with ICA_EINVALID (too many) or ICA_ENOMEM. */
 enum ica_status ica_own_concepts_put(struct ica_own_concepts *list, struct ica_own_concept *concept,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* Take every concept of that name out; returns how many there were. */
+/* Remove every concept of that name; returns how many there were. */
 size_t ica_own_concepts_remove(struct ica_own_concepts *list, const char *name);
 
-/* The concept that at least half of the members of `cluster` are nearest to and near enough, among
- * those of as many dimensions as the features have; `*share` is the part of the members. Of a large
- * cluster some members are asked. ICA_NO_OWN_CONCEPT if there is none, or memory is short. */
+/* The concept that is nearest, and within its threshold, for at least half of the members of
+ * `cluster`; `*share` gets their fraction. Only concepts of the features' dimension count, and
+ * large clusters are sampled. ICA_NO_OWN_CONCEPT if there is none, or when out of memory. */
 size_t ica_own_concepts_match(const struct ica_own_concepts *list,
                               const struct ica_features *features,
                               const struct ica_cluster *cluster, double *share);

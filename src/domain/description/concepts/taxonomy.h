@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Everyday concepts above the classes of a classifier: "dogs", "kitchenware", "water birds". Built
- * from WordNet's tree and from a table of the words that may be said; pure, immutable once built.
- */
+ * from WordNet's tree and from a table of the words allowed in descriptions; pure, immutable once
+ * built. */
 #ifndef ICA_DOMAIN_DESCRIPTION_CONCEPTS_TAXONOMY_H
 #define ICA_DOMAIN_DESCRIPTION_CONCEPTS_TAXONOMY_H
 
@@ -17,17 +17,17 @@
 #define ICA_NO_CLASS             (-1)
 #define ICA_NO_CONCEPT           UINT32_MAX
 
-/* How readily a concept is said (Rosch, "Principles of categorization", 1978: people name things at
- * a basic level, "dog", rather than "retriever" or "animal"). */
+/* How readily a concept is used as a name (Rosch, "Principles of categorization", 1978: people name
+ * things at a basic level, "dog", rather than "retriever" or "animal"). */
 enum ica_concept_level {
     ICA_CONCEPT_UNSET,
     ICA_CONCEPT_BREED,  /* only to tell groups apart that are all dogs, say */
     ICA_CONCEPT_FINE,   /* only on strong evidence */
-    ICA_CONCEPT_BASIC,  /* what one says first */
-    ICA_CONCEPT_BROAD,  /* what one falls back to */
-    ICA_CONCEPT_VAGUE,  /* the last word before giving up */
-    ICA_CONCEPT_TRAIT,  /* "outdoors": a tag of an image, never said of a group */
-    ICA_CONCEPT_HIDDEN, /* never said */
+    ICA_CONCEPT_BASIC,  /* the preferred level */
+    ICA_CONCEPT_BROAD,  /* a fallback */
+    ICA_CONCEPT_VAGUE,  /* the last resort */
+    ICA_CONCEPT_TRAIT,  /* "outdoors": tags an image, never names a group */
+    ICA_CONCEPT_HIDDEN, /* never shown */
 };
 
 /* One WordNet concept, as in imagenet-concepts.tsv. Texts are borrowed for the call. */
@@ -45,7 +45,7 @@ struct ica_name_row {
     const char *members; /* singulars or ids, separated by ", " */
     enum ica_concept_level level;
     bool colour;
-    const struct ica_noun *translation; /* what is said; NULL: singular and plural */
+    const struct ica_noun *translation; /* the displayed name; NULL: use singular and plural */
     const char *broader;                /* like members; may be NULL */
     bool material;
 };
@@ -60,15 +60,16 @@ struct ica_concept {
 
 struct ica_taxonomy {
     size_t n_classes;
-    size_t n_concepts;            /* that may be said of a group */
-    size_t n_traits;              /* behind them: tags of single images only */
+    size_t n_concepts;            /* concepts that may name a group */
+    size_t n_traits;              /* concepts after those, which only tag single images */
     struct ica_concept *concepts; /* owned */
     uint16_t *classes;            /* owned: backs concepts[].classes */
 };
 
-/* Build the concepts that may be said. Of several with the same classes, which no evidence can tell
- * apart, only one is kept, a basic one if there is. `*taxonomy` must be all zero. ICA_EMODEL (an
- * unknown id or member, a name too long or used twice, a class missing), ICA_ENOMEM. */
+/* Build the concepts that are not hidden. Of several with the same classes, which no evidence can
+ * tell apart, only one is kept, preferably a basic one. `*taxonomy` must be all zero. Fails with
+ * ICA_EMODEL (an unknown id or member, a name too long or used twice, a class missing) or
+ * ICA_ENOMEM. */
 enum ica_status ica_taxonomy_init(struct ica_taxonomy *taxonomy,
                                   const struct ica_wordnet_row *wordnet, size_t n_wordnet,
                                   const struct ica_name_row *names, size_t n_names,

@@ -4,16 +4,16 @@
 #define ICA_DOMAIN_DESCRIPTION_WORDS_LANGUAGE_H
 
 enum ica_language {
-    ICA_LANGUAGE_EN, /* what counts where nothing is said */
+    ICA_LANGUAGE_EN, /* the default */
     ICA_LANGUAGE_PT, /* Brazilian */
     ICA_LANGUAGE_ES,
     ICA_LANGUAGE_COUNT,
 };
 
-/* Its code of ISO 639-1: "pt". Static. */
+/* The ISO 639-1 code: "pt". Static. */
 const char *ica_language_code(enum ica_language language);
 
-/* Its English name: "Portuguese". Static. */
+/* The English name: "Portuguese". Static. */
 const char *ica_language_name(enum ica_language language);
 
 #endif

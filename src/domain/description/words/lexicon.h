@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* All that descriptions in one language are made of. */
+/* The concepts and words for descriptions in one language. */
 #ifndef ICA_DOMAIN_DESCRIPTION_WORDS_LEXICON_H
 #define ICA_DOMAIN_DESCRIPTION_WORDS_LEXICON_H
 
@@ -7,7 +7,7 @@
 #include "domain/description/words/wording.h"
 
 struct ica_lexicon {
-    struct ica_taxonomy taxonomy; /* of the concepts that have a name in the language */
+    struct ica_taxonomy taxonomy; /* only concepts that have a name in the language */
     struct ica_wording wording;
 };
 

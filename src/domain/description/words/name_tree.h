@@ -31,7 +31,7 @@ struct ica_condition {
         ICA_CONDITION_SEASON,
         ICA_CONDITION_PLACE,
     } kind;
-    int first_day; /* of the season, as 100 * month + day; it may wrap around New Year */
+    int first_day; /* start of the season, as 100 * month + day; it may span New Year */
     int last_day;
     struct ica_position position;
     double radius_km;
@@ -41,8 +41,8 @@ struct ica_name {
     struct ica_noun nouns[ICA_LANGUAGE_COUNT];
     /* What follows the noun in a scene, such as "in the snow"; else "". */
     char phrases[ICA_LANGUAGE_COUNT][ICA_MAX_PHRASE];
-    const float *embedding;                  /* NULL if it only stands for the names below it */
-    float bias;                              /* as in struct ica_vocabulary_entry */
+    const float *embedding; /* NULL if it only stands for the names below it */
+    float bias; /* baseline cosine with photos in general; subtracted before comparing names */
     uint16_t broader[ICA_MAX_BROADER_NAMES]; /* all names that it implies, itself included */
     uint16_t n_broader;
     uint16_t size; /* how many names imply it, itself included: a measure of its vagueness */
@@ -50,12 +50,12 @@ struct ica_name {
     uint16_t subject; /* a scene's noun as a name of its own; else ICA_NO_NAME */
     enum ica_concept_level level;
     struct ica_condition condition;
-    bool is_sayable; /* else it only lends its evidence to the broader names */
+    bool is_sayable; /* may name a group; otherwise it only adds evidence to broader names */
     bool is_person;
     bool is_clothing;
     bool is_animal;
     bool is_pet;
-    bool is_obvious;   /* a scene that the whole picture shows, so that estimates can tell it */
+    bool is_obvious;   /* a scene that fills the picture, so estimated embeddings can detect it */
     bool is_variety;   /* a breed, dish or the like, which is easily taken for another */
     bool has_colour;   /* people would name its colour */
     bool has_material; /* people would name its material or pattern */
@@ -66,7 +66,7 @@ struct ica_theme {
     uint16_t broader;                               /* an earlier theme, or ICA_NO_THEME */
     uint16_t synonym; /* the name that says no more than the theme, or ICA_NO_NAME */
     bool is_people;   /* people, and what they do */
-    bool is_things;   /* animals or objects: no place for a photo of a person */
+    bool is_things;   /* animals or objects; excludes photos of people */
 };
 
 /* What images can be grouped by. */
@@ -108,7 +108,7 @@ struct ica_name_tree {
     struct ica_forms *adjectives[ICA_LANGUAGE_COUNT]; /* owned: one per modifier */
 };
 
-/* Whether whatever `name` is true of, `broader` is true of too. */
+/* Whether `broader` applies to everything that `name` applies to. */
 bool ica_name_implies(const struct ica_name *name, uint16_t broader);
 
 /* The name with this English singular and phrase, or ICA_NO_NAME. Takes linear time. */

@@ -18,13 +18,13 @@ struct ica_phrases {
     char **texts; /* owned, as each text is; valid UTF-8 */
 };
 
-/* Append a copy of `size` bytes. ICA_EINVALID (empty, too long, or no UTF-8), ICA_ETOOLARGE (too
- * many), ICA_ENOMEM. */
+/* Append a copy of `size` bytes. Fails with ICA_EINVALID (empty, too long, or not UTF-8),
+ * ICA_ETOOLARGE (too many) or ICA_ENOMEM. */
 enum ica_status ica_phrases_add(struct ica_phrases *phrases, const char *text, size_t size,
                                 struct ica_error *err) ICA_MUST_CHECK;
 
-/* Append the lines of `text`, which is written to: what they mean as base/text_file.h reads them.
- * Messages name the line. As add, and ICA_EINVALID if there is none. */
+/* Append the lines of `text`, which is parsed in place by the rules of base/text_file.h. Fails like
+ * ica_phrases_add(), naming the line, or with ICA_EINVALID if there is no phrase. */
 enum ica_status ica_phrases_parse(struct ica_phrases *phrases, char *text,
                                   struct ica_error *err) ICA_MUST_CHECK;
 

@@ -26,24 +26,24 @@ enum ica_entry_kind {
 };
 
 struct ica_vocabulary_entry {
-    char english[ICA_MAX_CONCEPT_NAME]; /* of a name, the singular */
+    char english[ICA_MAX_CONCEPT_NAME]; /* for a name, the singular */
     enum ica_entry_kind kind;
-    /* Of length 1, in the vocabulary's `embeddings`. NULL for a name that only stands for its
-     * members, such as "lake or river". */
+    /* Unit length; points into the vocabulary's `embeddings`. NULL for a name that only stands for
+     * its members, such as "lake or river". */
     const float *embedding;
     /* How well the entry matches photos in general. Subtract it from a cosine before comparing
-     * entries, or generic phrases win everywhere. That of a modifier is the cosine that nine photos
-     * of ten stay below. */
+     * entries, or generic phrases win everywhere. A modifier's bias is the 90th percentile of its
+     * cosines with photos. */
     float bias;
     bool describes; /* descriptions use it, not only text search */
 };
 
 /* Starts all zero. */
 struct ica_vocabulary {
-    char weights_sha256[ICA_SHA256_HEX_SIZE]; /* of ICA_SIGLIP_MODEL */
+    char weights_sha256[ICA_SHA256_HEX_SIZE]; /* hash of ICA_SIGLIP_MODEL's weights */
     size_t dim;
     size_t n;
-    size_t n_names;                       /* they come first, in the order of their table */
+    size_t n_names;                       /* names come first, in the order of their table */
     struct ica_vocabulary_entry *entries; /* owned */
     float *embeddings;                    /* owned; n x dim */
     /* `dim` rows. The result's product with a text embedding estimates SigLIP's cosine; do not

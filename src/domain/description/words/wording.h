@@ -24,7 +24,7 @@ struct ica_noun {
     enum ica_gender gender;
 };
 
-/* An adjective. */
+/* The inflected forms of an adjective. */
 struct ica_forms {
     char masculine[ICA_MAX_WORD];
     char feminine[ICA_MAX_WORD];
@@ -33,9 +33,9 @@ struct ica_forms {
 };
 
 struct ica_wording {
-    bool adjectives_before; /* the noun */
+    bool adjectives_before; /* adjectives precede the noun */
     char and_[ICA_MAX_WORD];
-    char and_before_i[ICA_MAX_WORD]; /* "" = as everywhere */
+    char and_before_i[ICA_MAX_WORD]; /* "and" before an i sound; "" = same as `and_` */
     char more[ICA_MAX_WORD];
     char other[ICA_MAX_WORD]; /* "other photos" */
     struct ica_forms blank;
@@ -43,10 +43,10 @@ struct ica_wording {
     struct ica_noun picture;
 };
 
-/* The noun for one thing or for several. */
+/* The noun's singular or plural. */
 const char *ica_noun_text(const struct ica_noun *noun, bool single);
 
-/* The form of an adjective that goes with the noun for one thing or for several. */
+/* The form of an adjective that agrees with the noun in gender and number. */
 const char *ica_forms_text(const struct ica_forms *forms, const struct ica_noun *noun, bool single);
 
 /* The "and" before the word `next`. */

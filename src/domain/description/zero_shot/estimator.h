@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Estimates the SigLIP embeddings of a set's images from those of a faster model, and from the few
- * images that SigLIP has seen. The estimates do not depend on the order of the rows. */
+ * images that SigLIP has embedded. The estimates do not depend on the order of the rows. */
 #ifndef ICA_DOMAIN_DESCRIPTION_ZERO_SHOT_ESTIMATOR_H
 #define ICA_DOMAIN_DESCRIPTION_ZERO_SHOT_ESTIMATOR_H
 
@@ -14,7 +14,7 @@
 struct ica_estimator;
 
 /* siglip[row] has `dim` numbers, or is NULL. `projection` may be NULL. The arguments are borrowed
- * until `*out` is freed, which it must be whatever is returned. ICA_ENOMEM. */
+ * until `*out` is freed; free it even after a failure. Fails with ICA_ENOMEM. */
 enum ica_status ica_estimator_fit(struct ica_estimator **out, const struct ica_features *features,
                                   const struct ica_weight_rows *projection,
                                   const float *const siglip[], size_t dim,

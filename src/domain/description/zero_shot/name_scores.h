@@ -15,12 +15,13 @@
 
 struct ica_name_scores {
     uint16_t names[ICA_MAX_SCORED_NAMES];
-    float shares[ICA_MAX_SCORED_NAMES]; /* of the evidence; they sum to at most 1 */
-    float clothing;     /* the share that spoke for garments, before a person ruled them out */
+    /* each name's share of the evidence; they sum to at most 1 */
+    float shares[ICA_MAX_SCORED_NAMES];
+    float clothing;     /* the share of garments, before a person ruled them out */
     uint16_t n;         /* 0 for a blank image, or if nothing is known */
     uint16_t adjective; /* the modifier of its material or pattern, if clear */
-    bool is_estimate;   /* SigLIP has not seen the image */
-    bool shows_person;  /* as its subject; it then has no names of things */
+    bool is_estimate;   /* based on an estimated SigLIP embedding */
+    bool shows_person;  /* a person is the subject, so names of things are excluded */
 };
 
 /* Everything is borrowed, and has one entry per row of `features`. */
@@ -41,7 +42,7 @@ enum ica_status ica_name_scores_compute(const struct ica_scoring *scoring, struc
 /* A sparse vector: for each name, the shares of all names that imply it. */
 struct ica_support {
     float *of;       /* per name of the tree */
-    uint16_t *names; /* those for which it is not 0 */
+    uint16_t *names; /* the names with a non-zero value */
     size_t n;
 };
 

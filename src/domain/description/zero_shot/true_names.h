@@ -15,23 +15,24 @@ struct ica_tested_members {
     size_t n;
 };
 
-/* A spread of the cluster's members: of those that SigLIP has seen, if there are enough. */
+/* An even sample of the cluster's members, restricted to those with a real SigLIP embedding if
+ * there are enough. */
 struct ica_tested_members ica_tested_members(const struct ica_name_scores scores[],
                                              const struct ica_cluster *cluster);
 
 struct ica_true_name {
     uint16_t name;
-    float support; /* the members' mean */
+    float support; /* mean over the members */
 };
 
 struct ica_true_names {
     struct ica_true_name items[ICA_MAX_TRUE_NAMES]; /* the most useful first */
     size_t n;
-    /* Of a group of two kinds that have no telling name in common; else the first is ICA_NO_NAME.
-     */
+    /* The two names of a mixed group that has no specific name in common; otherwise the first is
+     * ICA_NO_NAME. */
     struct ica_true_name halves[2];
-    uint16_t adjective; /* that nearly all members have, or ICA_NO_ADJECTIVE */
-    bool shows_people;  /* a good part of the members do */
+    uint16_t adjective; /* shared by nearly all members, or ICA_NO_ADJECTIVE */
+    bool shows_people;  /* many of the members show people */
 };
 
 /* Working memory for one thread. */
