@@ -12,7 +12,7 @@ int icai_engine_open(struct icai_engine **out, const char *const options[], stru
         engine ? ica_capi_settings_read(&engine->settings, ICA_CAPI_ENGINE, options, &reason)
                : ica_error_nomem(&reason, "the engine");
     if (!status) {
-        ica_log_set_level((enum ica_log_level)engine->settings.base.log_level); /* of all engines */
+        ica_log_set_level((enum ica_log_level)engine->settings.base.log_level); /* process-wide */
         status = ica_program_open_engine(&engine->program.base, &engine->settings.base,
                                          &engine->ports, &reason);
     }

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Features on their way out of a run, and back into one. */
+/* Exports images' features from a run, and adds stored features to one. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "capi/capi.h"
 #include "capi/stored_features.h"
 
-#define MAX_STORED_BYTES ((size_t)64 << 20) /* of one image's details or miniature */
+#define MAX_STORED_BYTES ((size_t)64 << 20) /* limit for one image's details or miniature */
 
 _Static_assert(ICAI_N_QUALITY_SCORES == ICA_FAULT_FOREIGN, "all that depend on the image alone");
 

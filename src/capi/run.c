@@ -10,7 +10,7 @@
 
 #define THUMBNAIL_SIDE 160
 
-/* The file source, for a second look. */
+/* File source callback, for stages that need an image's file again. */
 static enum ica_status read_again(struct ica_file_source *self, size_t file, struct ica_buffer *out,
                                   struct ica_error *err)
 {
@@ -20,7 +20,7 @@ static enum ica_status read_again(struct ica_file_source *self, size_t file, str
                : ica_error_set(err, ICA_ENOTFOUND, "Images passed as bytes are not stored.");
 }
 
-/* Let the model of the settings look at the images, if they name one. */
+/* Use the model named in the run's settings, if any. */
 static enum ica_status choose_model(struct icai_run *run, struct icai_engine *engine,
                                     struct ica_error *err)
 {
@@ -131,7 +131,7 @@ size_t icai_run_dimensions(const struct icai_run *run)
     return run->engine.embedder->model.dim;
 }
 
-/* Where the vectors go. */
+/* The caller's matrix of embeddings. */
 struct rows {
     float *numbers;
     size_t dim;
@@ -167,7 +167,7 @@ int icai_run_embed(struct icai_run *run, float vectors[], size_t *n_failed, stru
     return ica_capi_finish(status, status ? &reason : &rows.first_failure, err);
 }
 
-/* Without `groups` they are to be found. */
+/* Clusters the images if `groups` is NULL; otherwise describes the given groups. */
 static int finish(struct icai_run *run, const int32_t groups[], size_t n_groups,
                   struct icai_result **out, struct icai_error *err)
 {

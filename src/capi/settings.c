@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Options of the library are arguments of the command line, so that both know the same ones, with
- * the same defaults and messages. */
+/* The library parses its options as command-line arguments, so that both have the same options,
+ * defaults and messages. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,17 +8,17 @@
 #include "capi/capi.h"
 #include "cli/option.h"
 
-/* What stands around the options: the program, the command and --quiet before them; after them a
- * path, without which the command would have nothing to do. */
+/* Fixed arguments: the program, the command and --quiet before the options; "--" and a dummy path
+ * after them, since the command requires one. */
 #define N_FIRST 3
 #define N_LAST  2
 
-/* Besides the options of grouping. */
+/* Options that runs accept in addition to the grouping options. */
 static const char *const of_runs[] = {"recursive",     "exclude", "max-images",
                                       "max-file-size", "pixels",  NULL};
 static const char *const of_engines_and_runs[] = {"model", NULL};
 static const char *const of_engines_and_vectors[] = {"threads", NULL};
-/* They say what the command line does with what it has done. */
+/* Options that only make sense on the command line. */
 static const char *const of_nobody[] = {"format", "gallery", "copy-to", "link-to", "quiet",
                                         "config", "version", "help",    NULL};
 
@@ -50,7 +50,7 @@ static bool is_for(enum ica_capi_reader reader, const struct ica_option *option)
     }
 }
 
-/* An option that the command line does not know is left for it to refuse. */
+/* Unknown options pass, and are rejected by the parser. */
 static enum ica_status check(enum ica_capi_reader reader, const char *text, struct ica_error *err)
 {
     static const char *const readers[] = {
@@ -68,8 +68,7 @@ static enum ica_status check(enum ica_capi_reader reader, const char *text, stru
                                readers[reader]);
 }
 
-/* Fill the settings' lists with what the command line would get. The arguments change places while
- * they are read, which is why their texts are held apart. */
+/* Build the argument vector. Parsing permutes it, so the strings are owned by a separate block. */
 static enum ica_status write_arguments(struct ica_capi_settings *settings, const char *command,
                                        const char *const options[], size_t n, struct ica_error *err)
 {
@@ -87,7 +86,7 @@ static enum ica_status write_arguments(struct ica_capi_settings *settings, const
     char **argument = settings->arguments;
     char *text = settings->texts;
     for (size_t i = 0; i < N_FIRST; i++) {
-        *argument++ = (char *)(uintptr_t)first[i]; /* nobody writes to them */
+        *argument++ = (char *)(uintptr_t)first[i]; /* never written to */
     }
     for (size_t i = 0; i < n; i++) {
         *argument++ = text;

@@ -103,7 +103,7 @@ static enum ica_status split(struct icai_bytes stored, void *header, size_t head
     return ICA_OK;
 }
 
-/* Between two fields of `size` bytes. `to` starts all zero, so it ends with a 0. */
+/* Copy between two fields of `size` bytes. `to` starts all zero, so it ends with a 0. */
 static void copy_text(char *to, const char *from, size_t size)
 {
     memcpy(to, from, strnlen(from, size - 1));

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Vectors that need no engine to be looked at. */
+/* Clustering and neighbour search on the caller's embeddings, without an engine. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -9,7 +9,7 @@
 #include "capi/capi.h"
 #include "domain/clustering/neighbours/neighbour_lists.h"
 
-/* Let each row stand in the result as an image that is called by its number. */
+/* Add each row to the result as an image whose id is the row number. */
 static enum ica_status name_rows(struct ica_result *result, size_t n, struct ica_error *err)
 {
     result->images = ica_array_new(n, sizeof *result->images);

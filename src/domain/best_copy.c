@@ -18,17 +18,17 @@ const char *const ica_merit_names[ICA_N_MERITS] = {
     [ICA_MERIT_COMPANIONS] = "companions",
 };
 
-#define SMALLER 0.97 /* of another's pixels */
-#define LIGHTER 0.8  /* of another's bytes */
-#define PALER   0.5  /* of another's chroma */
-#define TIGHTER 0.4  /* of a JPEG's bytes: what a better format needs for as much */
+#define SMALLER 0.97 /* a copy is worse below this ratio of pixels */
+#define LIGHTER 0.8  /* a copy is worse below this ratio of bytes */
+#define PALER   0.5  /* a copy is worse below this ratio of chroma */
+#define TIGHTER 0.4  /* share of a JPEG's bytes that a better format needs for equal quality */
 
 static double pixels_of(const struct ica_result_image *image)
 {
     return (double)image->info.width * image->info.height;
 }
 
-/* The higher, the less a format loses. */
+/* Higher ranks are less lossy. */
 static size_t format_rank(const struct ica_result_image *image)
 {
     static const struct {
@@ -78,8 +78,7 @@ static bool is_better(enum ica_merit merit, const struct ica_result_image *a,
     }
 }
 
-/* The first merit in which one is better than the other, `*better` says whether `a` is.
- * ICA_N_MERITS if there is none. */
+/* The first merit in which the copies differ, or ICA_N_MERITS. `*better` says whether `a` wins. */
 static enum ica_merit compare(const struct ica_result_image *a, const struct ica_result_image *b,
                               bool *better)
 {
@@ -131,13 +130,13 @@ bool ica_has_simpler_name(const char *a, const char *b)
 
 /* ---- The best copy ---- */
 
-/* Whether others may go in its favour. */
+/* Whether other copies may be removed in favour of this one. */
 static bool is_reliable(const struct ica_result_image *image)
 {
     return !image->copy.is_changed && !image->copy.is_link;
 }
 
-/* Whether `a` is kept rather than `b`, of the same array. */
+/* Whether to keep `a` rather than `b`. Both point into the same array. */
 static bool is_preferred(const struct ica_result_image *a, const struct ica_result_image *b)
 {
     bool better = false;
@@ -200,7 +199,7 @@ static struct ica_copy_fate spare_for(size_t row)
 static void follow_choice(const struct judging *set)
 {
     struct ica_copy_fate others = {.verdict = ICA_COPY_UNCONFIRMED};
-    bool is_whole = true; /* each chosen copy may be the one that made another needless */
+    bool is_whole = true; /* all chosen copies are intact; any may be another's replacement */
     for (size_t m = set->n; m-- > 0;) {
         const struct ica_result_image *image = member(set, m);
         is_whole &= !(image->copy.is_chosen && image->copy.is_changed);
@@ -213,7 +212,8 @@ static void follow_choice(const struct judging *set)
     }
 }
 
-/* Make member `m` spare if the best, or else a preferred one that stays so far, replaces it. */
+/* Mark member `m` as spare if the best copy replaces it, or else a preferred copy that is still
+ * kept. */
 static void find_replacement(const struct judging *set, size_t m, size_t best)
 {
     const struct ica_result_image *image = member(set, m);
@@ -243,7 +243,7 @@ static void suggest(const struct judging *set, size_t best)
         if (set->rows[m] != best) {
             find_replacement(set, m, best);
         }
-        /* What replaces this one replaces those that were to go in its favour. */
+        /* Copies that this one was to replace now go to its own replacement. */
         for (size_t i = 0; i < m && set->fates[m].verdict == ICA_COPY_SPARE; i++) {
             if (set->fates[i].verdict == ICA_COPY_SPARE && set->fates[i].instead == set->rows[m]) {
                 set->fates[i] = set->fates[m];
@@ -252,7 +252,7 @@ static void suggest(const struct judging *set, size_t best)
     }
 }
 
-/* Whether member `m` is a link, or the file of a member that is one or that stays. */
+/* Whether member `m` is a link, or the same file as a member that is a link or is kept. */
 static bool is_linked(const struct judging *set, size_t m)
 {
     const struct ica_copy_facts *copy = &member(set, m)->copy;

@@ -7,9 +7,9 @@
 #include "domain/image/photo_notes.h"
 #include "domain/image/same_picture.h"
 
-#define MAX_LOOKS     16    /* of a set that further images are compared with */
-#define ENLARGED      0.6   /* of a smaller copy's sharpness: enlarged, not only saved again */
-#define BLURRED       0.4   /* of that of another copy */
+#define MAX_LOOKS     16  /* visibly different versions tracked per set */
+#define ENLARGED      0.6 /* below this share of a smaller copy's sharpness, a copy was upscaled */
+#define BLURRED       0.4 /* below this share of another copy's sharpness, a copy is blurred */
 #define SAME_PLACE_KM 0.005 /* formats round coordinates differently */
 
 static bool are_identical(const struct ica_result_image *a, const struct ica_result_image *b)
@@ -111,7 +111,7 @@ static bool has_notes(const char *a, const char *b)
     return has_all;
 }
 
-/* A date of a better kind stands for one that is only a guess. */
+/* A date from a better source supersedes one that is only a guess. */
 static bool has_date(const struct ica_image_info *a, const struct ica_image_info *b)
 {
     return (has_text(a->taken_at, b->taken_at) &&
@@ -154,8 +154,9 @@ bool ica_copy_is_sharper(const struct ica_result_image *a, const struct ica_resu
     return is_comparable && b->sharpness < BLURRED * a->sharpness;
 }
 
-/* Only a JPEG gives way to another format: the others may be lossless, or hold transparency, more
- * bits or further frames. Layers, drawings and animations give way only to identical files. */
+/* Only a JPEG can be replaced by another format: the others may be lossless, or hold transparency,
+ * more bits or further frames. Layers, drawings and animations are replaced only by identical
+ * files. */
 static bool has_format_for(const struct ica_result_image *a, const struct ica_result_image *b)
 {
     if (is_format(b, "jpeg")) {
@@ -165,8 +166,8 @@ static bool has_format_for(const struct ica_result_image *a, const struct ica_re
            !is_format(b, "svg") && !is_format(b, "gif");
 }
 
-/* A larger file may be less compressed, or hold what is not read, such as a depth map. Embedded
- * videos are not compared, so they give way only to identical files. */
+/* A larger file may be less compressed, or hold data that we ignore, such as a depth map. Embedded
+ * videos are not compared, so they are replaced only by identical files. */
 static bool has_picture_of(const struct ica_result_image *a, const struct ica_result_image *b)
 {
     return !ica_copies_are_versions(a, b) && !a->info.incomplete && pixels_of(a) >= pixels_of(b) &&

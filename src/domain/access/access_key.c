@@ -84,7 +84,7 @@ bool ica_secret_is(const char *a, const char *b, size_t size)
     return difference == 0;
 }
 
-/* No key is left out once the right one was found. */
+/* Compares all keys even after a match, so that the timing does not reveal which one matched. */
 const struct ica_access_key *ica_access_keys_find(const struct ica_access_keys *keys,
                                                   const char *secret)
 {

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Sorted by group and then by label, images that share both are a run; runs say all. */
+/* Sorting by group and label turns each cell of the contingency table into a run of images. All
+ * measures follow from the run lengths. */
 #include "domain/agreement/agreement.h"
 
 #include <stdlib.h>
@@ -9,7 +10,7 @@
 
 struct columns {
     const int64_t *first;
-    const int64_t *second; /* decides between equal ones; may be NULL */
+    const int64_t *second; /* breaks ties; may be NULL */
 };
 
 static int compare(int64_t a, int64_t b)
@@ -29,8 +30,8 @@ static double pairs(size_t n)
     return (double)n * ((double)n - 1) / 2;
 }
 
-/* Sort the images; returns the pairs that are alike in both columns, where negative ones never are.
- * Less than 0 when memory is short. */
+/* Sort the images and return the number of pairs that agree in both columns. Negative values never
+ * agree. Returns -1 when out of memory. */
 static double count_pairs(const struct columns *columns, size_t *order, size_t n)
 {
     double sum = 0;
@@ -59,7 +60,7 @@ static void set_indices(struct ica_agreement *agreement, double both, double in_
     agreement->recall = in_labels > 0 ? both / in_labels : 1;
 }
 
-/* One more run of images that share group and label. */
+/* Count a run of images that share group and label. */
 static void add_run(struct ica_group_purity *group, int64_t label, size_t size)
 {
     group->n_images += size;
@@ -72,7 +73,7 @@ static void add_run(struct ica_group_purity *group, int64_t label, size_t size)
     }
 }
 
-/* From images sorted by group, then by label. */
+/* Compute the purities. `order` is sorted by group, then by label. */
 static enum ica_status describe_groups(struct ica_agreement *agreement,
                                        const struct columns *columns, const size_t *order, size_t n,
                                        struct ica_error *err)

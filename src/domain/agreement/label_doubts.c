@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The graph of neighbours tells which other labels are near. It tells the same of an image's own
- * label, unless that is farther away than the list reaches: then all images with the label are
- * searched. So distances to an image's own kind are exact, and those to another kind are at most a
- * little too small where few of it are in the list. */
+/* Finds label errors with a k-nearest-neighbour graph. If an image's list has too few neighbours
+ * with its own label, all images with that label are searched. So distances to its own label are
+ * exact, and those to another label are slightly underestimated if the list has few of it. */
 #include "domain/agreement/label_doubts.h"
 
 #include <math.h>
@@ -16,19 +15,20 @@
 #include "domain/clustering/neighbours/list_search.h"
 #include "domain/clustering/neighbours/neighbour_graph.h"
 
-#define NEIGHBOURS 15 /* that may name another label */
-#define NEAREST    5  /* of a label, that count */
+#define NEIGHBOURS 15 /* neighbours that may suggest another label */
+#define NEAREST    5  /* neighbours per label whose distances are averaged */
 
-/* Rows are images in an order of their own, so that theirs does not matter. */
+/* Rows are the images sorted by content, so that the input order does not matter. */
 struct search {
     size_t n;
     size_t *images;  /* per row: which image it is */
     int64_t *labels; /* per row */
     struct ica_cosine_distance rows;
-    struct ica_neighbour_lists near; /* of any label, nearest first */
-    struct ica_neighbour_lists own;  /* of the row's own label; empty where `near` has enough */
-    uint32_t *order;                 /* rows by label; those of one label are a run */
-    size_t *n_alike;                 /* per row: others that have its label */
+    struct ica_neighbour_lists near; /* neighbours with any label, nearest first */
+    /* neighbours with the row's label; empty if `near` has enough */
+    struct ica_neighbour_lists own;
+    uint32_t *order; /* rows sorted by label */
+    size_t *n_alike; /* per row: others that have its label */
 };
 
 static int compare_labels(const void *context, size_t a, size_t b)
@@ -37,7 +37,7 @@ static int compare_labels(const void *context, size_t a, size_t b)
     return (labels[a] > labels[b]) - (labels[a] < labels[b]);
 }
 
-/* Distances to the first `most` neighbours with a label; returns how many there are. */
+/* Sum the distances to the first `most` neighbours with `label`; returns how many there are. */
 static size_t sum_distances(const struct search *search, const struct ica_neighbour_lists *lists,
                             size_t row, int64_t label, size_t most, double *sum)
 {
@@ -53,7 +53,8 @@ static size_t sum_distances(const struct search *search, const struct ica_neighb
     return n;
 }
 
-/* Those of a run of rows with one label of which `near` does not tell enough. Returns how many. */
+/* List the rows of `run`, which share a label, that have too few such neighbours in `near`. Returns
+ * how many. */
 static size_t list_far(const struct search *search, const uint32_t *run, size_t n, uint32_t *far)
 {
     size_t wanted = ica_size_min(NEAREST, n - 1);
@@ -68,7 +69,7 @@ static size_t list_far(const struct search *search, const uint32_t *run, size_t 
     return n_far;
 }
 
-/* Compare these with all of the run. */
+/* Compare the `far` rows with all rows of `run`. */
 static enum ica_status search_run(struct search *search, const uint32_t *run, size_t n,
                                   const uint32_t *far, size_t n_far, struct ica_parallel *parallel,
                                   struct ica_error *err)
@@ -98,7 +99,7 @@ static enum ica_status search_run(struct search *search, const uint32_t *run, si
     return status;
 }
 
-/* Label by label. */
+/* Fill `own` and `n_alike`, one label at a time. */
 static enum ica_status search_own(struct search *search, struct ica_parallel *parallel,
                                   struct ica_error *err)
 {
@@ -134,8 +135,8 @@ static double own_distance(const struct search *search, size_t row, size_t wante
     return sum / (double)wanted;
 }
 
-/* Which other label's images are the most nearer than those of its own, and by how much. As many
- * count of either: a label that has few images shall not gain by it. */
+/* Find the label whose images are nearer than those of the row's own by the largest margin. Both
+ * use equally many neighbours, so that the size of a class gives no advantage. */
 static struct ica_label_doubt judge(const struct search *search, size_t row)
 {
     const struct ica_neighbour *list = ica_neighbours_of(&search->near, row);
@@ -193,7 +194,7 @@ static enum ica_status sort_doubts(struct ica_label_doubts *doubts, struct ica_e
     return ICA_OK;
 }
 
-/* disagrees[i] = whether image i is in a group most of whose images have another label. */
+/* disagrees[i] = whether image i is in a group whose most frequent label differs from its own. */
 static enum ica_status find_disagreement(const int64_t *labels, const int64_t *groups, size_t n,
                                          bool *disagrees, struct ica_error *err)
 {
@@ -213,7 +214,7 @@ static enum ica_status find_disagreement(const int64_t *labels, const int64_t *g
     return status;
 }
 
-/* Rows by label: of `n` < 2^32. */
+/* Sort the rows by label. Requires n < 2^32. */
 static enum ica_status sort_labels(struct search *search, struct ica_error *err)
 {
     size_t *order = ica_array_new(search->n, sizeof *order);

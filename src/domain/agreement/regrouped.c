@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Groups are counted through from 0, as clusters are whose ids shall stay; an old id that a new
- * group receives is the number of the group that it continues. */
+/* The groups of both groupings are renumbered from 0 and matched by ica_cluster_ids_carry_over(). A
+ * new group that receives an old id continues that group. */
 #include "domain/agreement/regrouped.h"
 
 #include <stdbool.h>
@@ -22,7 +22,7 @@ static int compare_groups(const void *context, size_t a, size_t b)
     return (groups[a] > groups[b]) - (groups[a] < groups[b]);
 }
 
-/* False when memory is short. */
+/* False when out of memory. */
 static bool number_groups(struct numbered *numbered, const int64_t *groups, size_t n)
 {
     size_t *order = ica_array_new(n, sizeof *order);
@@ -73,7 +73,7 @@ struct fate {
     bool is_continued;
     size_t n_images;
     int64_t target; /* the group that has most of them, if one has more than half */
-    size_t lead;    /* of `target` in the vote */
+    size_t lead;    /* lead of `target` in the majority vote */
     size_t n_in_target;
 };
 
@@ -147,7 +147,8 @@ static void list_moved(struct ica_regrouped *regrouped, const struct numbered *b
     }
 }
 
-/* Which of the groups of similar size continues in a merge is chance, so all count as merged. */
+/* When groups of similar size merge, it is arbitrary which one continues, so all count as
+ * merged. */
 static void mark_even_merges(struct ica_regrouped *regrouped, const struct numbered *before,
                              const struct numbered *after, const int64_t *ids,
                              const struct fate *fates)

@@ -7,9 +7,9 @@
 #define MID_GREY        118
 #define USUAL_EXPOSURE  0.15 /* log ratio of brightness that costs nothing */
 #define EXPOSURE_WEIGHT 2    /* a shot half as bright has to be three times as sharp */
-#define SHARPER         1.05 /* times as sharp as another: worth saying */
+#define SHARPER         1.05 /* smallest ratio of sharpness that is reported as a merit */
 
-/* As ica_sharpness(), of one level of a miniature. */
+/* Like ica_sharpness(), for one pyramid level of a miniature (thumbnail). */
 static double detail_of(const struct ica_miniature *miniature, unsigned index)
 {
     const struct ica_miniature_level level = ica_miniature_level(miniature, index);
@@ -24,9 +24,9 @@ static double detail_of(const struct ica_miniature *miniature, unsigned index)
     return (sum + 1) / (16.0 * level.width * level.height);
 }
 
-/* Two ratios, so that the exposure cancels out. The model's view against the contrast notices the
- * slightest blur, but takes sensor noise for detail; the miniature's finest level against the next
- * one has the noise averaged away. */
+/* Two ratios, so that the exposure cancels out. The sharpness of the model input relative to its
+ * contrast notices the slightest blur, but takes sensor noise for detail; the miniature's finest
+ * level against the next one has the noise averaged away. */
 struct ica_shot_measures ica_shot_measure(const struct ica_miniature *miniature, double sharpness,
                                           int rating)
 {

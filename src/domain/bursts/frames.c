@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Blur moves an embedding far but leaves the coarse picture as it is; a subject that moves does the
- * opposite. So either one may be the evidence, if the other does not speak against it. The limits
- * come from the half `tune` of bench/bench_bursts.py. */
+ * opposite. So either one may be the evidence, if the other does not contradict it. The limits come
+ * from the `tune` half of bench/bench_bursts.py. */
 #include "domain/bursts/frames.h"
 
 #include <math.h>
@@ -15,9 +15,9 @@
 #include "domain/image/same_picture.h"
 #include "domain/vectors/dot.h"
 
-#define COPY_DISTANCE 0.2 /* cosine distance */
-#define MIN_OVERLAP   0.7 /* correlation */
-#define MAX_DISTANCE  0.7
+#define COPY_DISTANCE 0.2 /* largest cosine distance between copies of one shot */
+#define MIN_OVERLAP   0.7 /* smallest correlation of overlapping views */
+#define MAX_DISTANCE  0.7 /* largest cosine distance within one scene */
 
 /* The least that a series changes from one frame to the next. */
 #define BRACKET_STEP 1.15 /* ratio of brightness: half a stop */
@@ -44,7 +44,7 @@ static const struct rule {
     {INT64_MAX, MAX_DISTANCE, 0.88, 0.17, 0.65, 0}, /* only the camera has moved */
     {3, MAX_DISTANCE, 0.85, 0.4, 0.65, 2},          /* blur has wiped out the finest detail */
     {2, 0.55, 0.84, 0.35, 0.4, 0},                  /* a part of the scene has moved */
-    {2, 0.15, 0.65, 2, 0.3, 0}, /* most of it has, but the model sees the same */
+    {2, 0.15, 0.65, 2, 0.3, 0}, /* most has moved, but the embeddings are close */
 };
 
 bool ica_frame_clock(const struct ica_image_info *info, int64_t *clock_s)
@@ -73,7 +73,7 @@ bool ica_frames_are_one_shot(const struct ica_frame *a, const struct ica_frame *
            ica_same_look(&a->miniature, &b->miniature);
 }
 
-/* What the camera developed is comparable from shot to shot, and every browser shows it. */
+/* Prefer the camera's own JPEG: it is comparable from shot to shot, and every browser shows it. */
 static int plainness(const struct ica_frame *frame)
 {
     bool is_raw = frame->info->format && strcmp(frame->info->format, "raw") == 0;

@@ -1,22 +1,23 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Block matching by normalised cross-correlation, which is blind to exposure. One shift for the
- * whole picture is found on a coarse level; then each tile of a finer level looks for its own best
- * place near by, which takes care of rotation, zoom and parallax without modelling them. */
+/* Block matching of miniatures (thumbnail pyramids) by normalised cross-correlation, which is blind
+ * to exposure. One shift for the whole picture is found on a coarse level; then each tile of a
+ * finer level looks for its own best shift nearby, which takes care of rotation, zoom and parallax
+ * without modelling them. */
 #include "domain/bursts/same_scene.h"
 
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define MAX_SHIFT   5 /* 1 / this of a side */
-#define TILES       5 /* a side */
+#define MAX_SHIFT   5 /* the largest shift is a side divided by this */
+#define TILES       5 /* tiles per side */
 #define N_TILES     25
-#define TILE_REACH  3    /* pixels */
+#define TILE_REACH  3    /* search radius of a tile, in pixels */
 #define NOISE       2    /* variance that is not detail */
 #define EDGE_NOISE  20   /* edge energy that is not detail */
 #define ALIKE       0.9  /* correlation of a tile in which nothing has moved */
-#define WORST_SHARE 0.17 /* of the detail */
-#define MAX_STRETCH 1.15 /* of one's side against the other's */
+#define WORST_SHARE 0.17 /* share of the detail that `local_change` examines */
+#define MAX_STRETCH 1.15 /* largest ratio between the two pictures' sides */
 #define BLOWN       240  /* mean brightness of a tile whose detail is clipped */
 #define PAPER       128  /* least brightness of a page, with its text averaged in */
 #define GREY        6    /* chroma of a cell that has no colour to speak of */
@@ -37,7 +38,7 @@ struct fit {
     int dx;
     int dy;
     double correlation;
-    double detail;  /* the standard deviations of both */
+    double detail;  /* sum of both standard deviations */
     double light_a; /* mean brightness */
     double light_b;
 };
@@ -64,7 +65,7 @@ static int area_of(struct box box)
     return larger(box.right - box.left, 0) * larger(box.bottom - box.top, 0);
 }
 
-/* `box` is not empty, and lies within both. */
+/* `box` is not empty, and lies within both pictures. */
 static struct fit correlate(const struct pair *pair, struct box box, int dx, int dy)
 {
     const struct ica_miniature_level *a = &pair->a;
@@ -100,8 +101,7 @@ static struct fit correlate(const struct pair *pair, struct box box, int dx, int
                         (double)sum_b / (double)n};
 }
 
-/* The best shift within `reach` of that of `around`, of those that keep half of the box in sight.
- */
+/* The best shift within reach of `around` that keeps over half of the box inside the picture. */
 static struct fit search(const struct pair *pair, struct box box, struct fit around, int reach_x,
                          int reach_y)
 {
@@ -127,7 +127,7 @@ static int compare_fits(const void *a, const void *b)
                : (x->detail > y->detail) - (x->detail < y->detail);
 }
 
-/* The mean correlation of the first tiles, as far as they have that share of the detail. */
+/* The detail-weighted mean correlation of the first tiles, up to `share` of the total detail. */
 static double mean_correlation(const struct fit tiles[N_TILES], double share)
 {
     double detail = 0;
@@ -144,7 +144,7 @@ static double mean_correlation(const struct fit tiles[N_TILES], double share)
     return detail > 0 ? sum / detail : 0;
 }
 
-/* Of the four cells in the middle together, where the subject is and a shift matters least. */
+/* Compares the mean of the four central cells, where the subject is and a shift matters least. */
 static double colour_gap(const struct ica_miniature *a, const struct ica_miniature *b)
 {
     double of_a[2] = {0};
@@ -212,7 +212,7 @@ static double edge_energy(const struct ica_miniature_level *level, struct box bo
     return (double)sum / (area_of(box) + 1);
 }
 
-/* How many times the detail of `a` the same place of `b` has. */
+/* The detail of `b` divided by that of `a`, in the same area. */
 static double detail_ratio(const struct pair *pair, struct box box, struct fit fit)
 {
     const struct box shared = overlap(box, &pair->b, fit.dx, fit.dy);
@@ -283,7 +283,7 @@ struct ica_scene_match ica_scene_match(const struct ica_miniature *a, const stru
 #define OFFSET_WEIGHT   0.125 /* a plain spot may be about 13 levels lighter or darker */
 /* Share of a spot's variance. Chosen by eye on 68 real pairs of frames: no changed pose passes. */
 #define MAX_SPOT_CHANGE 0.2
-#define MIN_SPOT_DETAIL 0.5 /* the keeper's, as a share of the frame's */
+#define MIN_SPOT_DETAIL 0.5 /* the keeper's detail, as a share of the frame's */
 
 /* One pass of the filter 1 2 1 in both directions. */
 static void blur(uint8_t *samples, int width, int height)
@@ -302,8 +302,8 @@ static void blur(uint8_t *samples, int width, int height)
     }
 }
 
-/* Both pictures in `room`, blurred a little, so that whole pixels align them well enough. `b` is
- * blurred further until it is as soft as `a`. */
+/* Copy both pictures to `room`, blurred a little, so that whole pixels align them well enough. `b`
+ * is blurred further until it is as soft as `a`. */
 static struct pair soften(struct pair pair, struct fit shift, uint8_t *room)
 {
     size_t size_a = (size_t)area_of(all_of(&pair.a));

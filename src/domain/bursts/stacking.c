@@ -17,9 +17,9 @@
 #include "domain/image/photo_name.h"
 
 #define NONE              SIZE_MAX
-#define ANCHORS           3   /* first shots of a stack that others are compared with */
-#define OPEN_STACKS       3   /* so that a stray shot or two do not end a burst */
-#define SAME_SECOND       64  /* files that are searched for the others of a shot */
+#define ANCHORS           3 /* first shots of a stack that others are compared with */
+#define OPEN_STACKS       3 /* stacks that can still grow, so that stray shots do not end a burst */
+#define SAME_SECOND       64  /* files searched for other files of the same shot */
 #define MAX_FILES_PER_S   250 /* the fastest cameras take 120 shots, as raw files and JPEGs */
 #define MIN_LAPSE_SHOTS   8
 #define MAX_RAPID_PAUSE_S 3
@@ -28,8 +28,8 @@
 
 /* Per frame. Links are indices of frames; a shot is known by its first file. */
 struct links {
-    size_t next_file; /* of the shot, or NONE */
-    size_t next_shot; /* of the stack, or NONE */
+    size_t next_file; /* next file of the shot, or NONE */
+    size_t next_shot; /* next shot of the stack, or NONE */
     bool begins_shot;
     bool begins_stack;
 };
@@ -37,7 +37,7 @@ struct links {
 struct finder {
     const struct ica_frame *frames;
     struct links *links;
-    const size_t *runs; /* where each begins, and the last one ends */
+    const size_t *runs; /* where each run begins, and the last one ends */
     /* For one stack at a time: */
     size_t *shots;
     const struct ica_frame **faces;
@@ -85,7 +85,7 @@ static bool join_shot(const struct finder *f, size_t first, size_t i)
     return false;
 }
 
-/* The file that stands for a shot. */
+/* A shot's face: the file that represents it. */
 static const struct ica_frame *face_of(const struct finder *f, size_t shot)
 {
     const struct ica_frame *face = &f->frames[shot];
@@ -115,7 +115,7 @@ static bool fits(const struct finder *f, struct stack stack, size_t shot)
            ica_frames_overlap(face_of(f, stack.first), face);
 }
 
-/* `open` has `*n` stacks, the one that grew last first. */
+/* `open` has `*n` stacks, the most recently extended first. */
 static void join_stack(const struct finder *f, struct stack open[OPEN_STACKS], size_t *n,
                        size_t shot)
 {
@@ -136,7 +136,7 @@ static void join_stack(const struct finder *f, struct stack open[OPEN_STACKS], s
     open[0] = stack;
 }
 
-/* Scans and frames of a video can have one date by the thousand. */
+/* Thousands of scans or video frames can share one timestamp. */
 static bool is_too_fast(const struct ica_frame frames[], size_t n)
 {
     return (int64_t)n > MAX_FILES_PER_S * (frames[n - 1].clock_s - frames[0].clock_s + 1);
@@ -222,7 +222,7 @@ static size_t burst_length(const struct finder *f, const size_t shots[], size_t 
     return n;
 }
 
-/* Stars on any of its files count. */
+/* A rating on any of the shot's files counts. */
 static bool measure(const struct finder *f, size_t shot, struct ica_shot_measures *out)
 {
     const struct ica_frame *face = face_of(f, shot);

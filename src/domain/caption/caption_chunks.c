@@ -81,7 +81,7 @@ static bool continues_noun(const struct parser *parser, size_t start, size_t i)
     return i == start || !(is_verb(parser, i) || is_filler_verb(parser, i));
 }
 
-/* The chunk at word `i`, which has at least that word. */
+/* Parse the chunk that begins at word `i`; it has at least one word. */
 static struct ica_chunk read_chunk(const struct parser *parser, size_t i)
 {
     struct ica_chunk chunk = {.link = i, .is_verb = i > 0 && is_verb(parser, i)};

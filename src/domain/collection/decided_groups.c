@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Decisions are applied one after the other, each to what those before it have left. Groups have a
- * slot each, by ascending id: those of the assignments, and those that were founded by a decision.
- */
+/* Replays users' decisions in order, as a fold over the clustering result. Every group, whether
+ * clustered or created by a decision, has a slot; slots ascend by id. A decision finds its group by
+ * its witnesses, a sample of the members at the time. */
 #include "domain/collection/decided_groups.h"
 
 #include <stdlib.h>
@@ -13,30 +13,30 @@
 #define NOWHERE SIZE_MAX
 
 struct fold {
-    const int64_t *numbers; /* of the images */
+    const int64_t *numbers; /* image numbers, ascending */
     size_t n;
     size_t *slots;       /* per image, or NOWHERE */
     uint32_t *positions; /* per image, within the group that it was placed in */
     int64_t *ids;        /* per slot */
     size_t n_slots;
-    size_t *sizes;                   /* per slot: of the images that came first, `n_counted` */
-    size_t n_counted;                /* those that the decision at hand could know */
+    size_t *sizes;                   /* per slot: its members among the first `n_counted` images */
+    size_t n_counted;                /* images that existed at the time of the current decision */
     struct ica_decided_group *items; /* per slot; `cover` is NOWHERE unless decided */
     int64_t last_target;
     bool has_followers;
     bool has_themes;
 };
 
-/* ---- Finding things -------------------------------------------------------------------------- */
+/* ---- Majorities ------------------------------------------------------------------------------ */
 
-/* Where most of some images are. */
+/* The group that holds most of the given images. */
 struct majority {
     size_t slot;      /* NOWHERE if none of them is in a group */
-    size_t n_there;   /* of them */
-    size_t n_present; /* of them in the collection */
+    size_t n_there;   /* how many are in that slot */
+    size_t n_present; /* how many are still in the collection */
 };
 
-/* Of equal shares that of the slot `preferred` counts, then the lowest. */
+/* In a tie the slot `preferred` wins, then the lowest. */
 static struct majority find_majority(const struct fold *fold, const int64_t images[], size_t n,
                                      size_t preferred)
 {
@@ -64,9 +64,9 @@ static struct majority find_majority(const struct fold *fold, const int64_t imag
     return best;
 }
 
-/* ---- Beginning ------------------------------------------------------------------------------- */
+/* ---- Initial state --------------------------------------------------------------------------- */
 
-/* The ids of all groups that there may be. */
+/* Collect the group ids of all assignments and decisions. */
 static void collect_ids(struct fold *fold, const struct ica_assignment assignments[],
                         size_t n_assignments, const struct ica_decision decisions[],
                         size_t n_decisions)
@@ -152,7 +152,7 @@ static void fold_clear(struct fold *fold)
 
 /* ---- Applying decisions ---------------------------------------------------------------------- */
 
-/* Count the images that came up to the one of that number. */
+/* Extend the slots' sizes to cover the images up to number `last_image`. */
 static void count_up_to(struct fold *fold, int64_t last_image)
 {
     while (fold->n_counted < fold->n && fold->numbers[fold->n_counted] <= last_image) {
@@ -176,7 +176,7 @@ static void move(struct fold *fold, size_t image, size_t slot)
     fold->slots[image] = slot;
 }
 
-/* Give a group that is being founded the theme of most of its images, judged by a sample. */
+/* Give a new group the theme of most of its images, judged by a sample. */
 static void inherit_theme(struct fold *fold, const struct ica_decision *decision, size_t slot)
 {
     int64_t founders[ICA_MAX_WITNESSES];
@@ -202,7 +202,7 @@ static void inherit_theme(struct fold *fold, const struct ica_decision *decision
     }
 }
 
-/* Whether any image is in that theme. */
+/* Returns whether any image is in the theme. */
 static bool rename_theme(struct fold *fold, const struct ica_decision *decision)
 {
     bool holds = false;
@@ -218,7 +218,7 @@ static bool rename_theme(struct fold *fold, const struct ica_decision *decision)
     return holds;
 }
 
-/* Whether any of the images is there. */
+/* Apply a merge, split or move. Returns whether any of its images still exists. */
 static bool gather(struct fold *fold, const struct ica_decision *decision)
 {
     size_t slot = decision->group == ICA_NO_CLUSTER
@@ -243,7 +243,7 @@ static bool gather(struct fold *fold, const struct ica_decision *decision)
     return holds;
 }
 
-/* The group that the decision speaks of; NULL if there is none of the kind here. */
+/* The group that the decision refers to; NULL if this grouping has no match. */
 static struct ica_decided_group *find_meant(struct fold *fold, const struct ica_decision *decision)
 {
     size_t slot = ica_number_find(fold->ids, fold->n_slots, decision->group);
@@ -316,7 +316,7 @@ static bool apply(struct fold *fold, const struct ica_decision *decision)
                                                    : say(fold, decision);
 }
 
-/* Images that came to a group before its founding was undone go where its founders are now. */
+/* When a group's creation is undone, images that joined it later follow its original members. */
 static void follow_founders(struct fold *fold, const struct ica_decision *decision)
 {
     size_t slot = ica_number_find(fold->ids, fold->n_slots, decision->group);
@@ -334,7 +334,7 @@ static void follow_founders(struct fold *fold, const struct ica_decision *decisi
     }
 }
 
-/* ---- What comes of it ------------------------------------------------------------------------ */
+/* ---- The result ------------------------------------------------------------------------------ */
 
 static int compare_members(const void *context, size_t a, size_t b)
 {
@@ -358,7 +358,7 @@ static int compare_groups(const void *a, const void *b)
     return ica_number_compare(&left->id, &right->id);
 }
 
-/* Images without a group come last among the members, and are of no group. */
+/* Ungrouped images come last in `members`. */
 static enum ica_status list_groups(struct fold *fold, struct ica_decided_groups *out,
                                    struct ica_error *err)
 {

@@ -115,7 +115,7 @@ bool ica_decisions_for_grouping(const struct ica_decision decisions[], size_t n,
     int64_t scope = ica_grouping_scope(grouping);
     bool is_by_category = ica_grouping_is_by_category(grouping->settings);
     int64_t *founded = ica_array_new(n, sizeof *founded);
-    bool *is_hidden = ica_array_new(n, sizeof *is_hidden); /* per founded group */
+    bool *is_hidden = ica_array_new(n, sizeof *is_hidden); /* per group that a user created */
     bool has_memory = founded && is_hidden;
     size_t n_founded = 0;
     for (size_t i = 0; i < n && has_memory; i++) {

@@ -9,7 +9,7 @@
 #include "domain/description/colours/colour_shares.h"
 #include "domain/places/photo_place.h"
 
-#define NEAR_DEGREES   (ICA_NEAR_KM / 111.0) /* of latitude; rules out most places cheaply */
+#define NEAR_DEGREES   (ICA_NEAR_KM / 111.0) /* in latitude; rules out most places cheaply */
 #define FIRST_CAPACITY 64                    /* a power of two */
 
 /* The slot that has the text, or the free one where it belongs. The hash is FNV-1a. */

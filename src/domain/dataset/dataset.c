@@ -17,7 +17,7 @@ static bool is_word(const char *text, size_t length, const char *word)
     return length == strlen(word) && strncasecmp(text, word, length) == 0;
 }
 
-/* What the first folder of `path` is by its name: "train", "val2017", "test_set". */
+/* The split that the first folder of `path` names: "train", "val2017", "test_set". */
 static enum split_kind split_kind_of(const char *path)
 {
     static const struct ica_choice words[] = {
@@ -59,7 +59,7 @@ static size_t root_length(const struct ica_collection_image images[], size_t n)
     return 0;
 }
 
-/* It takes two kinds of split: beside "bus" and "car", "train" is a class. */
+/* Requires two kinds of split: beside "bus" and "car", "train" is a class. */
 static bool has_splits(const struct ica_collection_image images[], size_t n, size_t root)
 {
     unsigned kinds = 0;

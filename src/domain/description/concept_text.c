@@ -17,8 +17,10 @@
 
 #define MONITOR_STEP        64
 #define MIN_SUBJECT_SUPPORT 0.25
-#define MAX_SUBJECT_NAMES   200 /* below its name: "dogs" are a subject, "people" are not */
-#define NARROWER_SHARE      0.6 /* of a concept's support, for a narrower one to be true as well */
+#define MAX_SUBJECT_NAMES                                                                          \
+    200                    /* limit on narrower names: "dogs" are a subject, "people" are not      \
+                            */
+#define NARROWER_SHARE 0.6 /* share of a concept's support that a narrower alternative needs */
 
 /* Working memory for one cluster after another. */
 struct namer {
@@ -54,7 +56,7 @@ static struct ica_term term_of_name(const struct ica_naming_input *input,
                              (double)found.support, name->has_colour};
 }
 
-/* A breed is said only to tell clusters apart. */
+/* A breed is named only to tell clusters apart. */
 static void draft_one_name(const struct ica_naming_input *input, const struct ica_true_names *found,
                            struct ica_draft *draft)
 {
@@ -81,7 +83,7 @@ static void draft_one_name(const struct ica_naming_input *input, const struct ic
     }
 }
 
-/* Returns whether a colour may be said of the cluster. */
+/* Returns whether the description may mention a colour. */
 static bool draft_from_scores(struct namer *namer, const struct ica_cluster *cluster,
                               struct ica_draft *draft, struct ica_description *out)
 {
@@ -110,7 +112,8 @@ static struct ica_term term_of_concept(const struct ica_concept *concept, double
     return (struct ica_term){&concept->name, "", support, concept->colour};
 }
 
-/* Returns whether a colour may be said of the cluster: classes do not reliably tell people. */
+/* Returns whether the description may mention a colour. Classes do not detect people reliably, so
+ * every chosen concept must allow it. */
 static bool draft_from_classes(struct namer *namer, const struct ica_cluster *cluster,
                                struct ica_draft *draft, struct ica_description *out)
 {
@@ -177,7 +180,7 @@ static void make_draft(struct namer *namer, const struct ica_cluster *cluster,
     }
 }
 
-/* `*namer` is to be cleared whatever is returned. */
+/* Clear `*namer` even after a failure. */
 static enum ica_status make_drafts(struct namer *namer, const struct ica_monitor *monitor,
                                    struct ica_description *out, struct ica_error *err)
 {
@@ -230,7 +233,8 @@ static void describe_events(const struct namer *namer, struct ica_description *o
     }
 }
 
-/* The members of a shelf were chosen for its name. Its score is the part that fit it. */
+/* A shelf is a theme and name that images were sorted under, so its text is given. The score is the
+ * fraction of members that fit it. */
 static void describe_shelves(struct namer *namer, struct ica_description *out)
 {
     const struct ica_naming_input *input = namer->input;

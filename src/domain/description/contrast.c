@@ -10,7 +10,7 @@
 #include "domain/events/period.h"
 #include "domain/places/gazetteer.h"
 
-#define SHARED_FACT     0.8 /* of the members: they must have the town or the dates that are named */
+#define SHARED_FACT     0.8 /* share of the members that must have the named town or dates */
 #define MAX_LOCATED     16  /* members whose town is looked up */
 #define MAX_PERIOD_DAYS 366
 
@@ -25,7 +25,8 @@ struct contrast {
     char (*taken)[ICA_MAX_DESCRIPTION]; /* the texts when the step began, sorted */
 };
 
-/* Write a more telling text for one of the namesakes, or leave `text` as it is. */
+/* Write a more specific text for a cluster whose name others share (its namesakes), or leave `text`
+ * unchanged. */
 typedef void propose_fn(struct contrast *contrast, size_t cluster, char text[ICA_MAX_DESCRIPTION]);
 
 static int compare_descriptions(const void *context, size_t a, size_t b)
@@ -44,7 +45,7 @@ static bool is_taken(const struct contrast *contrast, const char *text)
     return bsearch(text, contrast->taken, contrast->n, ICA_MAX_DESCRIPTION, compare_texts) != NULL;
 }
 
-/* A proposal that all namesakes share tells nothing, and is dropped. */
+/* A proposal that all namesakes share distinguishes nothing, and is dropped. */
 static void tell_apart(struct contrast *contrast, const size_t same[], size_t n,
                        propose_fn *propose)
 {

@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* From what is to be said to the text. In English adjectives stand before their noun, "black
- * leather boots"; in Portuguese and Spanish behind it and agree with it, "botas pretas de couro".
- */
+/* Renders a draft as text. In English adjectives precede their noun, "black leather boots"; in
+ * Portuguese and Spanish they follow and agree with it, "botas pretas de couro". */
 #include "domain/description/draft.h"
 
 #include <stdio.h>
 #include <string.h>
 
-/* Append words, after a blank where something stands before them. Names are so short
- * (ICA_MAX_CONCEPT_NAME) that nothing is cut off. */
+/* Append words, with a space if needed. Names are so short (ICA_MAX_CONCEPT_NAME) that nothing is
+ * cut off. */
 static void put(char text[ICA_MAX_DESCRIPTION], const char *words)
 {
     size_t used = strlen(text);

@@ -9,7 +9,7 @@
 #define MAX_ALBUM_DAYS 100 /* a folder that spans more is about a topic, or about nothing */
 
 struct file {
-    const char *path;   /* below the shared folders */
+    const char *path;   /* relative to the folders that all paths share */
     size_t folder_size; /* the bytes of the path that lead to its titled folder; 0 without one */
     struct ica_date date;
     struct ica_capture *capture;
@@ -70,8 +70,8 @@ static int compare_files(const void *left, const void *right)
     return order ? order : ica_capture_compare(a->capture, b->capture);
 }
 
-/* A quarter may lie outside, since albums often hold a few older photos or ones from a wrong clock.
- */
+/* A quarter of the files may lie outside the period, since albums often hold a few older photos or
+ * ones from a wrong clock. */
 static bool is_one_period(const struct file files[], size_t n)
 {
     size_t most = n - n / 4;

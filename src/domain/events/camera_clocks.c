@@ -11,18 +11,18 @@
 
 #define MAX_VOTES      256
 #define MIN_VOTES      3
-#define MAX_DISTANCE   0.45 /* of a match, as a share of the typical distance */
+#define MAX_DISTANCE   0.45 /* limit for a match, as a share of the typical distance */
 #define SEARCH_EFFORT  8192
-#define MAX_CANDIDATES 512                 /* for a photo of an outing */
+#define MAX_CANDIDATES 512 /* trusted photos compared with each photo of an outing */
 #define SCENE_GAP_S    (10 * ICA_MINUTE_S) /* a scene has one vote */
 #define OUTING_GAP_S   (60 * ICA_HOUR_S)
 #define MAX_ZONE_S     (15 * ICA_HOUR_S)
 
-/* When votes are taken for clear evidence. */
+/* The conditions under which votes are clear evidence. */
 struct rule {
     size_t max_samples;
     int64_t agreement_s; /* votes this close agree */
-    int64_t min_span_s;  /* between the first and the last photo that agree */
+    int64_t min_span_s;  /* minimum time between the first and last agreeing photo */
     int64_t min_error_s; /* smaller errors are left alone */
 };
 
@@ -32,19 +32,19 @@ static const struct rule one_outing = {24, 10 * ICA_MINUTE_S, 0, 45 * ICA_MINUTE
 struct vote {
     int64_t offset_s; /* from the camera's clock to UTC */
     int64_t clock_s;
-    int64_t error_s; /* of the time that the shot has now */
+    int64_t error_s; /* error of the shot's current time */
 };
 
 struct correction {
     struct ica_roll *roll;
     const struct ica_lookalikes *lookalikes;
     size_t n_trusted;
-    size_t *trusted_rows; /* by time */
+    size_t *trusted_rows; /* sorted by time */
     bool *is_trusted;     /* per row */
     size_t *shot_of_row;
     size_t n_suspects;
-    size_t *suspects; /* shots, by clock and then by its time */
-    size_t *scenes;   /* the first shot of each scene of the shots at hand */
+    size_t *suspects; /* shots to check, sorted by clock and then by its time */
+    size_t *scenes;   /* the first shot of each scene among those being judged */
     bool *is_moved;   /* per shot */
 };
 
@@ -233,7 +233,7 @@ static void choose_trusted(const struct ica_roll *roll, struct camera cameras[])
     cameras[most_used].is_trusted |= !has_gps;
 }
 
-/* Shots with the date of a reset are suspects too; their clock counts as another one. */
+/* Shots from a reset clock are suspects too, and count as a separate clock. */
 static void divide_shots(struct correction *job, const struct camera cameras[])
 {
     for (size_t i = 0; i < job->roll->n; i++) {

@@ -59,7 +59,7 @@ int32_t ica_capture_solar_offset_s(const struct ica_capture *capture)
 
 bool ica_capture_has_default_date(const struct ica_capture *capture)
 {
-    static const int first_days[] = {0, 3652, 10957}; /* of 1970, 1980 and 2000 */
+    static const int first_days[] = {0, 3652, 10957}; /* 1 January 1970, 1980 and 2000 */
     bool is_default = false;
     for (size_t i = 0; i < sizeof first_days / sizeof *first_days; i++) {
         int64_t days = ica_day_of_time(capture->clock_s) - first_days[i];

@@ -57,7 +57,7 @@ static double weigh_within(const struct ica_roll *roll, const struct ica_shot *a
     return weight_of(gap_s >= MOMENT_GAP_S ? MOMENT : SHOT, gap_s);
 }
 
-/* Between the events that begin with these shots. */
+/* The weight of the link between the events that begin with these shots. */
 static double weigh_between(const struct ica_shot *a, const struct ica_shot *b)
 {
     if (!b->is_dated) {
@@ -72,8 +72,8 @@ static double weigh_between(const struct ica_shot *a, const struct ica_shot *b)
 static void link_shots(struct ica_partition *partition, const struct ica_roll *roll,
                        const size_t chain[])
 {
-    const struct ica_shot *first = &roll->shots[chain[0]]; /* of the event at hand */
-    const struct ica_shot *last = first;                   /* that the next shot is compared with */
+    const struct ica_shot *first = &roll->shots[chain[0]]; /* first shot of the current event */
+    const struct ica_shot *last = first;                   /* the previous shot */
     for (size_t i = 1; i < roll->n; i++) {
         const struct ica_shot *shot = &roll->shots[chain[i]];
         struct ica_edge *edge = &partition->edges[i - 1];

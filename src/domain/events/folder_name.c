@@ -11,8 +11,8 @@
 #define MAX_SPLIT_NAME 512
 #define MIN_HASH       8 /* hexadecimal digits */
 
-/* Folded words. One of the first list makes a folder storage; the others count only where the name
- * has nothing else. */
+/* Case-folded words. Any word of the first list marks a storage folder; the others count only if
+ * the name has nothing else. */
 #define DEVICE_WORDS                                                                               \
     "android|backup|bin|camara|camera|capturas|celular|descargas|desktop|download|downloads|"      \
     "dropbox|facebook|icloud|import|imports|instagram|ipad|iphone|messenger|misc|movil|onedrive|"  \

@@ -14,11 +14,11 @@
 #define MAX_PLACES      256 /* the most visited ones; a home is among them */
 #define PLACE_RADIUS_KM 25.0
 #define WEEK_DAYS       7
-#define MIN_WEEK_SHARE  0.4 /* of the weeks in a window that have any position */
+#define MIN_WEEK_SHARE  0.4 /* share of a window's geotagged weeks that a home must have */
 #define MIN_STAYS       3
 #define LONG_STAY_DAYS  45 /* longer than a holiday */
 #define SHORT_STAY_DAYS 21 /* enough in a roll of a few weeks */
-#define MOVE_DAYS       30 /* in which the old home and the new one both count */
+#define MOVE_DAYS       30 /* overlap in which the old home and the new one both count */
 
 static const int64_t window_days[] = {90, 365}; /* the long one is for those who rarely shoot */
 
@@ -31,7 +31,7 @@ struct visit {
 };
 
 struct cell {
-    size_t first; /* visit */
+    size_t first; /* index of the cell's first visit */
     size_t n_days;
 };
 
@@ -40,12 +40,12 @@ struct search {
     size_t n_visits;
     struct ica_position places[MAX_PLACES];
     size_t n_places;
-    int64_t *weeks; /* with any position, ascending */
+    int64_t *weeks; /* weeks with any geotagged photo, ascending */
     size_t n_weeks;
-    int64_t min_days;  /* that a home is lived in */
-    int64_t *days;     /* of the place at hand, ascending */
+    int64_t min_days;  /* shortest stay that makes a home */
+    int64_t *days;     /* days at the current place, ascending */
     size_t *home_ends; /* per such day: one past the last day of a home period that begins there */
-    size_t capacity;   /* of the result */
+    size_t capacity;   /* capacity of the result's array */
 };
 
 static int order_of(int64_t a, int64_t b)

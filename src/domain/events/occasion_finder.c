@@ -4,8 +4,8 @@
 #include <assert.h>
 #include <math.h>
 
-/* A photo shows an occasion for sure if its signs have this share of the evidence; with less it
- * counts in proportion. */
+/* A photo shows an occasion for sure if the occasion's signs (names that indicate it) have this
+ * share of the evidence; with less it counts in proportion. */
 #define SURE          0.35
 #define SURE_ESTIMATE 0.2 /* an estimate spreads its evidence over more names */
 #define CEREMONY_GAIN 1.5 /* a wedding is a party too */

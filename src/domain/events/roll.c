@@ -8,12 +8,12 @@
 #include "domain/events/calendar.h"
 
 #define DAY_START_S       (4 * ICA_HOUR_S)
-#define MAX_ZONE_ERROR_S  (4 * ICA_HOUR_S) /* of solar time; the west of China is at 3 hours */
+#define MAX_ZONE_ERROR_S  (4 * ICA_HOUR_S) /* largest gap to solar time; western China has 3 h */
 #define SAME_ZONE_DEGREES 7.5
 #define SAME_ZONE_S       (48 * ICA_HOUR_S)
 #define RESET_RUN_S                                                                                \
-    ((int64_t)ICA_RESET_DAYS * ICA_DAY_S)            /* longest pause and length of such dates */
-#define RESET_ISOLATION_S (INT64_C(400) * ICA_DAY_S) /* from such a run to real dates */
+    ((int64_t)ICA_RESET_DAYS * ICA_DAY_S) /* longest pause and length of a run of reset dates */
+#define RESET_ISOLATION_S (INT64_C(400) * ICA_DAY_S) /* gap from such a run to real dates */
 #define N_DISTANCE_PAIRS  501
 
 static int order_of(int64_t a, int64_t b)
@@ -172,7 +172,7 @@ static void estimate_zones(struct ica_roll *roll, bool with_position)
     }
 }
 
-/* ---- All of it ------------------------------------------------------------------------------- */
+/* ---- The roll -------------------------------------------------------------------------------- */
 
 static int compare_distances(const void *a, const void *b)
 {
@@ -214,7 +214,7 @@ enum ica_status ica_roll_init(struct ica_roll *roll, const struct ica_capture ca
                                            .event = ICA_NO_EVENT};
     }
     number_cameras(roll);
-    ica_roll_sort(roll); /* by the cameras' clocks, as yet */
+    ica_roll_sort(roll); /* still by the cameras' clocks */
     for (size_t i = 0; i < roll->n_dated; i++) {
         if (roll->shots[i].capture->has_offset) {
             apply_offset(&roll->shots[i]);

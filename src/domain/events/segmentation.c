@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Only a camera's own shots decide where events begin and end. Screenshots and received pictures
- * then join the event that they fall into, or make one of their own if there are many. Albums
- * overrule all that. An event is
- * known by the index of one of its shots. */
+/* Only a camera's own (firsthand) shots decide where events begin and end. Screenshots and received
+ * pictures then join the event that they fall into, or make one of their own if there are many.
+ * Albums overrule all that. An event is known by the index of one of its shots. */
 #include "domain/events/segmentation.h"
 
 #include <stdlib.h>
@@ -12,8 +11,8 @@
 #include "domain/events/calendar.h"
 #include "domain/events/trips.h"
 
-#define MARGIN_S            (30 * ICA_MINUTE_S) /* of an event, for a screenshot */
-#define MIN_RECEIVED_SHOTS  8                   /* that make a session of an event */
+#define MARGIN_S            (30 * ICA_MINUTE_S) /* a screenshot this close to an event joins it */
+#define MIN_RECEIVED_SHOTS  8 /* received pictures needed to form their own event */
 #define MAX_MONTH_SNAPSHOTS 31
 #define WEEK_DAYS           7
 #define MONTH_WEEKS         4 /* the last one takes the remaining days */

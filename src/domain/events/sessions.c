@@ -6,21 +6,22 @@
 
 #include "base/memory.h"
 
-/* Which pause ends a session. Real albums say nothing about hours, since they hold whole days; a
- * limit that followed the photographer's pace and the content did no better on the simulated rolls.
- */
+/* The pause that ends a session (a run of shots in one area). Real albums cannot calibrate it,
+ * since they hold whole days. A limit that adapted to pace and content did no better on the
+ * simulated camera rolls. */
 #define MAX_PAUSE_S  (5 * ICA_HOUR_S) /* shorter than a night's sleep */
 #define SAME_AREA_KM 50.0             /* a large city with its suburbs */
 
-/* Which session is busy, in a library with everyday photos. Chosen on the simulated rolls. */
-#define REPEAT_S      60
-#define REPEAT_WEIGHT 0.4
-#define HABIT_DAYS    60 /* everyday sessions are taken from so many days on either side */
-#define BUSY_FACTOR   3.0
-#define MAX_BUSY      8.0
-#define SPELL_DAYS    3  /* a lazy holiday shows within so many days on either side */
-#define OFTEN_DAYS    10 /* fewer days with photos are no habit at all */
-#define DAILY_DAYS    45 /* so many are a daily habit */
+/* A session is busy if it has clearly more shots than the library's everyday ones. These values
+ * were chosen on the simulated rolls. */
+#define REPEAT_S      60  /* a shot this soon after the previous one is a repeat */
+#define REPEAT_WEIGHT 0.4 /* weight of a repeat; other shots weigh 1 */
+#define HABIT_DAYS    60  /* everyday sessions are taken from this many days on either side */
+#define BUSY_FACTOR   3.0 /* threshold, as a multiple of an everyday session's weight */
+#define MAX_BUSY      8.0 /* cap on that threshold, unless photos are a daily habit */
+#define SPELL_DAYS    3   /* a lazy holiday shows within this many days on either side */
+#define OFTEN_DAYS    10  /* fewer days with photos are no habit at all */
+#define DAILY_DAYS    45  /* this many days with photos are a daily habit */
 
 /* These only bound the work. */
 #define MAX_OPEN        4  /* sessions that can be continued at a time */
@@ -39,7 +40,8 @@ struct division {
     size_t n_open;
 };
 
-/* The mean distance of each image to the closest one on the other side, by the typical one. */
+/* The mean distance of each image to the closest one on the other side, divided by the typical
+ * distance. */
 static double change_between(const struct ica_roll *roll, const size_t a[], size_t n_a,
                              const size_t b[], size_t n_b)
 {
@@ -146,7 +148,7 @@ static void add_shot(struct division *division, size_t i)
     mark_most_recent(division, s);
 }
 
-/* ---- What sessions are like ------------------------------------------------------------------ */
+/* ---- Classifying sessions -------------------------------------------------------------------- */
 
 static void list_shots(const struct division *division, struct ica_shot **room)
 {

@@ -8,7 +8,7 @@
 #include "domain/clustering/cancellation.h"
 #include "domain/weight_rows.h"
 
-#define IMAGES_PER_LOOK 4096 /* at the monitor */
+#define IMAGES_PER_LOOK 4096 /* images between cancellation checks */
 
 struct mapping {
     const struct ica_features *features;
@@ -74,7 +74,7 @@ static enum ica_status compare_classes(struct ica_pair_evidence *evidence,
                                     features->n_classes, order, err);
 }
 
-/* From the roots, for the probabilities may have made room for them. */
+/* Uses the square roots, because they may have overwritten the probabilities. */
 static enum ica_status find_confidences(struct ica_pair_evidence *evidence,
                                         const struct ica_features *features, struct ica_error *err)
 {

@@ -118,8 +118,8 @@ static const struct ica_pair_looks coarse = {
                .constant = -1.9712},
 };
 
-/* The same photos with SigLIP alone. In image-text models even unrelated images have a cosine of
- * about 1/2. */
+/* Fitted on the same photos with SigLIP alone. In image-text models even unrelated images have a
+ * cosine of about 1/2. */
 static const struct ica_pair_looks image_text = {
     .first = {.cosine = 6.3332,
               .centred = 4.3827,
@@ -137,7 +137,7 @@ static const struct ica_pair_looks image_text = {
                .constant = -11.8434},
 };
 
-/* The same, in the metric of SigLIP. */
+/* Fitted on the same photos, with SigLIP's learnt metric. */
 static const struct ica_pair_looks metric_small = {
     .first = {.cosine = 6.8894,
               .centred = 0.9507,

@@ -12,14 +12,14 @@
 #include "domain/clustering/duplicates/new_rows.h"
 #include "domain/clustering/index_sort.h"
 
-#define FULL_SHARE 4 /* above one new row in so many, the pruned search of all pairs is faster */
+#define FULL_SHARE 4 /* if over 1 / this of the rows are new, a full search is faster */
 
 enum row_state { ROW_NEW, ROW_SETTLED, ROW_IN_BROKEN_SET, ROW_EXCLUDED };
 
 struct update {
     const struct ica_duplicate_search *search;
     struct ica_disjoint_sets sets;
-    struct ica_miniature *miniatures; /* per row, loaded on demand */
+    struct ica_miniature *miniatures; /* per row: thumbnail for confirmation, loaded on demand */
     enum row_state *states;           /* per row */
     size_t *rows;                     /* room for all rows */
     size_t *row_of;                   /* per known image: its row, if it is unchanged */

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Rows go in batches. Their nearest neighbours are the candidates; the miniatures decide. */
+/* Rows are processed in batches. Their nearest neighbours are the candidates, and miniatures (small
+ * thumbnails) confirm them. */
 #include "domain/clustering/duplicates/new_rows.h"
 
 #include "base/memory.h"
@@ -10,8 +11,8 @@
 #include "domain/clustering/neighbours/cross_search.h"
 
 #define BATCH      256
-#define ALL_CHECKS 1500 /* rows; as in close_pairs.c */
-#define MAX_CHECKS 32   /* per new row, among more than that */
+#define ALL_CHECKS 1500 /* up to this many rows, check all candidates, as in close_pairs.c */
+#define MAX_CHECKS 32   /* candidates per new row above that size */
 
 struct candidate {
     size_t row;
@@ -26,11 +27,11 @@ struct batch {
     const size_t *rows;
     size_t n_rows;
     struct ica_cosine_distance others; /* the rows that are not excluded */
-    size_t *other_rows;                /* of these */
+    size_t *other_rows;                /* matrix row of each of `others` */
     struct candidate *candidates;      /* BATCH x max_checks */
     size_t n_candidates[BATCH];
     size_t max_checks;
-    size_t *needed; /* room for all rows: whose miniatures are to be loaded */
+    size_t *needed; /* rows whose miniatures must be loaded; has room for all */
     bool *is_needed;
 };
 

@@ -5,9 +5,9 @@
 #include "domain/clustering/neighbours/cross_search.h"
 #include "domain/stages.h"
 
-#define NEIGHBOURS    8  /* of each new image */
-#define NEAR_CLUSTERS 3  /* the first neighbours, whose clusters count */
-#define MEMBERS       16 /* of each such cluster */
+#define NEIGHBOURS    8  /* known neighbours selected per new image */
+#define NEAR_CLUSTERS 3  /* the clusters of this many nearest neighbours are sampled */
+#define MEMBERS       16 /* sample size per such cluster */
 
 bool ica_growth_context_pays(size_t n_known, size_t n_new)
 {

@@ -6,7 +6,7 @@
 #include "base/memory.h"
 #include "domain/clustering/neighbours/list_search.h"
 
-#define BATCH     16 /* tasks between two calls of the monitor */
+#define BATCH     16 /* tasks between progress reports */
 #define TASK_ROWS 64 /* each task packs all others, which costs as much as comparing 50 rows */
 
 /* Compare each row with all others, some rows at a time. */

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Captioning models like to add what usually is there: a table below the bowl. A classifier spreads
- * what it is unsure of over many classes, so the hundredth part is support enough. Of 57 kinds of
- * labelled photos, three at a time, that denies 2 of 100 right names and 95 of 100 wrong ones.
+/* Captioning models tend to hallucinate likely objects, such as a table below a bowl. An unsure
+ * classifier spreads its probability over many classes, so 1 % is enough support. On 57 kinds of
+ * labelled photos, three at a time, that rejects 2 % of right names and 95 % of wrong ones.
  *
- * A name is looked at where it ends its part of the caption. Elsewhere it may say something else:
- * "an orange cat", "on top of". */
+ * A name is checked only at the end of a phrase. Elsewhere it may mean something else: "an orange
+ * cat", "on top of". */
 #include "domain/description/concepts/caption_check.h"
 
 #include <string.h>
@@ -50,7 +50,7 @@ static bool begins_with(const char *text, const char *name)
            (text[length] == 0 || strchr(BLANKS, text[length]));
 }
 
-/* The concept with the longest name at `word`, which then is that name; else NULL. */
+/* The concept with the longest name that starts at `word`, or NULL. Extends `word` to that name. */
 static const struct ica_concept *find_concept(const struct ica_taxonomy *taxonomy,
                                               struct piece *word)
 {
@@ -80,7 +80,7 @@ static bool shows(const struct ica_features *features, size_t row,
     return sum >= MIN_SUPPORT;
 }
 
-/* A concept with classes that the features lack is not denied. */
+/* A concept with classes that the features lack is not rejected. */
 static bool is_supported(const struct ica_features *features, const struct ica_cluster *cluster,
                          const struct ica_concept *concept)
 {
@@ -99,7 +99,7 @@ static bool is_supported(const struct ica_features *features, const struct ica_c
 void ica_caption_check(const struct ica_taxonomy *taxonomy, const struct ica_features *features,
                        const struct ica_cluster *cluster, char *caption)
 {
-    size_t part = 0; /* where the part at hand begins */
+    size_t part = 0; /* start of the current phrase */
     for (struct piece word = next_word(caption); word.length > 0;) {
         const struct ica_concept *concept = find_concept(taxonomy, &word);
         const char *end = word.start + word.length;

@@ -3,7 +3,7 @@
 
 #include <math.h>
 
-/* The logarithm of what softmax divides by. */
+/* Log-sum-exp. */
 static float log_sum(const float *logits, size_t n)
 {
     float max = logits[0];

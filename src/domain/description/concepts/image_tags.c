@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The probabilities of all classes below a concept add up to its certainty. A concept that merely
- * contains another one ("landscape" with "forest") is left out where it is hardly more certain.
- * Of the few that an image is always asked for, a trait or "document", the place in the taxonomy is
- * looked up once for all images. */
+ * contains another one ("landscape" with "forest") is left out where it is hardly more certain. The
+ * few concepts that every image is tested for, such as "document", are looked up once for all
+ * images. */
 #include "domain/description/concepts/image_tags.h"
 
 #include <string.h>
 
 #define MIN_CERTAINTY  0.35F
-#define MIN_OVERLAP    0.8F /* of the certainty: then a wider concept says nothing new */
+#define MIN_OVERLAP    0.8F /* a concept is redundant if a narrower one has this share of it */
 #define MAX_CANDIDATES 24
-#define MAX_CONCEPTS   4 /* the other places are for traits */
+#define MAX_CONCEPTS   4 /* the remaining tags are for traits */
 
 /* Concepts that the image shows, the most certain first. */
 struct shown {
@@ -81,7 +81,7 @@ static void add_concepts(struct ica_image_tags *tags, const struct ica_taxonomy 
     }
 }
 
-/* Asked of every image, though a narrower tag implies some of them. */
+/* Tested for every image, even if a narrower tag implies them. */
 enum always { PERSON, DOCUMENT, SCREENSHOT, DRAWING, OUTDOORS, INDOORS, DAY, NIGHT, N_ALWAYS };
 
 static const char *const always_names[] = {
@@ -90,7 +90,7 @@ static const char *const always_names[] = {
     [DAY] = "day",         [NIGHT] = "night",
 };
 
-/* NULL for what the taxonomy lacks. */
+/* Concepts that the taxonomy lacks stay NULL. */
 static void look_up(const struct ica_taxonomy *taxonomy, const struct ica_concept *always[N_ALWAYS])
 {
     for (size_t i = 0; i < taxonomy->n_concepts + taxonomy->n_traits; i++) {
@@ -102,7 +102,7 @@ static void look_up(const struct ica_taxonomy *taxonomy, const struct ica_concep
     }
 }
 
-/* Of two traits that exclude each other the likelier one, if the image says anything of them. */
+/* Add the likelier of two mutually exclusive traits, if together they are certain enough. */
 static void add_either(struct ica_image_tags *tags, const float certainties[N_ALWAYS],
                        enum always a, enum always b)
 {

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* An estimate is a prior plus a correction.
+/* An estimated SigLIP embedding is a prior plus a correction.
  *
  * The prior is the shipped projection, averaged over the image and its nearest neighbours, which
  * cancels much of its noise. The correction is a kernel ridge regression of the prior's errors on
- * the images that SigLIP has seen. Both use samples of bounded size, so time is linear in the set.
+ * the images that SigLIP has embedded ("seen"). Both use samples of bounded size, so time is linear
+ * in the set.
  *
  * SigLIP's own embeddings get a lighter average of the same kind, so that photos of one scene do
  * not scatter over names that score nearly the same.
@@ -26,10 +27,11 @@
 #define MAX_EXAMPLES     1024
 #define N_NEIGHBOURS     6
 #define UNRELATED_COSINE 0.25 /* a neighbour's weight is the excess of its cosine over this */
-#define PRIOR_GAIN       1.5  /* multiplies that weight */
-#define SEEN_GAIN        0.3
-#define MIN_PEERS        100 /* among fewer images, even the nearest are unrelated */
-/* The centre shrinks as if so many more images were zero: that of a few is their subject. */
+#define PRIOR_GAIN       1.5  /* multiplies that weight when smoothing a prior */
+#define SEEN_GAIN        0.3  /* multiplies it when smoothing a real embedding */
+#define MIN_PEERS        100  /* among fewer images, even the nearest are unrelated */
+/* Shrinks the centre as if this many zero vectors were added: the mean of a few images is their
+ * subject. */
 #define CENTRE_PRIOR     50
 #define KERNEL_SHARPNESS 1.5
 #define RIDGE            0.3
@@ -53,10 +55,10 @@ struct ica_estimator {
     const struct ica_weight_rows *projection;
     size_t dim;
     struct ica_scratch scratch;
-    struct space first; /* the model that has seen every image */
+    struct space first; /* the fast model, which has embedded every image */
     struct space siglip;
-    struct sample peers;      /* seen by SigLIP and compared by it; values: its embeddings */
-    struct sample references; /* values: their projections */
+    struct sample peers;      /* neighbours in SigLIP's space; values: their SigLIP embeddings */
+    struct sample references; /* neighbours in the fast model's space; values: their projections */
     struct sample examples;   /* seen by SigLIP; values: the weights of the regression */
     double *mean_error;
     bool *has_failed; /* per block of the examples */
@@ -362,7 +364,7 @@ static bool fit_regression(struct ica_estimator *self, struct ica_parallel *para
     return true;
 }
 
-/* `order` has the `n` rows by content. */
+/* `order` has the `n` rows sorted by content. */
 static bool fit(struct ica_estimator *self, const size_t order[], size_t n,
                 struct ica_parallel *parallel)
 {

@@ -22,27 +22,27 @@
 #include "domain/stages.h"
 #include "domain/vectors/dot.h"
 
-#define LOGIT_SCALE           100.0 /* of cosines, about SigLIP's own */
+#define LOGIT_SCALE           100.0 /* from cosines to logits; about SigLIP's own scale */
 #define SHARPNESS             0.8   /* below 1, because several names can be true at once */
-#define N_BEST                32    /* the other places of the list are for the classifier */
-#define UNKNOWN_LOGIT         6     /* of "none of these", which takes the shares of poor matches */
+#define N_BEST                32    /* the rest of the list is for the classifier's names */
+#define UNKNOWN_LOGIT         6     /* logit of "none of these", which absorbs poor matches */
 #define UNSAID_PENALTY        2.0
 #define UNCONFIRMED_PENALTY   4.0
 #define CONTRADICTED_PENALTY  10.0
-#define ANIMAL_PROBABILITY    0.6 /* animals are penalised below this */
-#define BREED_LEAD            1.0 /* the most by which a breed's logit exceeds all others */
-#define PEOPLE_WEIGHT         1.5
-#define PERSON_SHARE          0.15
-#define PERSON_ODDS           0.5
+#define ANIMAL_PROBABILITY    0.6  /* animals are penalised below this */
+#define BREED_LEAD            1.0  /* the most by which a breed's logit exceeds all others */
+#define PEOPLE_WEIGHT         1.5  /* scales the people classifier's log-odds */
+#define PERSON_SHARE          0.15 /* share of the evidence that makes a person the subject */
+#define PERSON_ODDS           0.5  /* so do these log-odds, unless pets have PET_SHARE */
 #define PET_SHARE             0.5
 #define CLOTHING_SHARE        0.6 /* with more, the person is a model and the garment the subject */
-#define CLASS_WEIGHT          0.1
+#define CLASS_WEIGHT          0.1 /* the classifier's share of the evidence */
 #define ESTIMATE_CLASS_WEIGHT 0.2
 #define MIN_CLASS_PROBABILITY 0.05F
 #define ADJECTIVE_LOGIT       2.5
-#define ESTIMATE_DOUBT        1.5 /* taken off the logit of an adjective */
-#define BLOCK_NAMES           4   /* stay in the first-level cache while all images are scored */
-#define BLOCKS_PER_ROUND      64  /* between two calls of the monitor */
+#define ESTIMATE_DOUBT        1.5 /* subtracted from an estimate's adjective logits */
+#define BLOCK_NAMES           4   /* names kept in L1 cache while all images are scored */
+#define BLOCKS_PER_ROUND      64  /* blocks between progress reports */
 
 struct candidate {
     uint16_t name;
@@ -78,7 +78,7 @@ static double penalty(const struct ica_name *name, const struct ica_capture *cap
 {
     const struct ica_condition *condition = &name->condition;
     if (condition->kind == ICA_CONDITION_NONE) {
-        /* "Couple" or "tourist" would take the evidence of names that may be said. */
+        /* "Couple" or "tourist" would take the evidence of names that descriptions may use. */
         bool is_unsaid = name->is_person && !name->is_sayable && name->subject == ICA_NO_NAME;
         return is_unsaid ? UNSAID_PENALTY : 0;
     }
@@ -188,7 +188,7 @@ struct subjects {
     double pets;
 };
 
-/* The parts of an image's listed evidence that speak for each. */
+/* The fractions of an image's listed evidence for people, clothing and pets. */
 static struct subjects weigh_subjects(const struct ica_name_tree *tree,
                                       const struct ica_name_scores *scores)
 {
@@ -205,10 +205,10 @@ static struct subjects weigh_subjects(const struct ica_name_tree *tree,
     return (struct subjects){sums.people / total, sums.clothing / total, sums.pets / total};
 }
 
-/* Texts are poor at telling whether anybody is there: an empty slope matches "people on a snowy
- * mountain", and a boy with a snake "pythons". So a trained classifier adds its log-odds to the
- * logits, and decides alone where it is sure. It is not trusted that far with pets, whose play it
- * takes for sport. */
+/* Text prompts are poor at telling whether anybody is there: an empty slope matches "people on a
+ * snowy mountain", and a boy with a snake "pythons". So a trained classifier adds its log-odds to
+ * the logits, and decides alone where it is sure. It is not trusted that far with pets, whose play
+ * it takes for sport. */
 static void look_for_people(const struct ica_scoring *scoring, size_t row, const float *embedding,
                             double logits[], struct ica_name_scores *out)
 {

@@ -13,21 +13,21 @@
 #include "base/memory.h"
 #include "base/top_k.h"
 
-#define MIN_SEEN         3
+#define MIN_SEEN         3   /* real SigLIP embeddings needed to ignore the estimated ones */
 #define MIN_FIT          0.1 /* a member's support, relative to that of its best name */
 #define MIN_ESTIMATE_FIT 0.03
 #define SHARPENING       1.0
-/* Of a whole group, people would rather name the activity than its setting. */
+/* For a whole group, people would rather name the activity than its setting. */
 #define SCENE_WEIGHT         0.4
 #define MIN_VARIETY_FIT      0.5
-#define MIN_AGREEING         0.7 /* of the members */
+#define MIN_AGREEING         0.7 /* share of the members that a name must fit */
 #define MIN_VARIETY_AGREEING 0.85
 #define MIN_SUPPORT          0.12
 #define ESTIMATE_DOUBT       0.03 /* added to MIN_SUPPORT for one estimate; less for several */
-#define SIZE_PENALTY         0.45
-#define MAX_TELLING_SIZE     160 /* "pets" or "sports" can stand for two names, "people" cannot */
-#define MIN_HALF             0.3 /* of the members, for each of two names */
-#define MIN_HALVES           0.85
+#define SIZE_PENALTY         0.45 /* exponent by which the reward falls */
+#define MAX_TELLING_SIZE     160  /* "pets" or "sports" can stand for two names, "people" cannot */
+#define MIN_HALF             0.3  /* share of the members that each of two names must fit */
+#define MIN_HALVES           0.85 /* share that the two must fit together */
 #define ADJECTIVE_AGREEING   0.8
 #define PEOPLE_AGREEING      0.3
 
