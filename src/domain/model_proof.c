@@ -3,8 +3,8 @@
 
 #include <math.h>
 
-#define STEP         37  /* of neighbouring samples: edges in every direction */
-#define MAX_DISTANCE 0.5 /* of proofs; that of opposite vectors is 2 */
+#define STEP         37  /* difference of adjacent samples; gives edges in every direction */
+#define MAX_DISTANCE 0.5 /* tolerance between fingerprints; opposite vectors are 2 apart */
 
 enum ica_status ica_proof_picture(uint32_t side, struct ica_pixels *out, struct ica_error *err)
 {
@@ -16,7 +16,8 @@ enum ica_status ica_proof_picture(uint32_t side, struct ica_pixels *out, struct 
     return status;
 }
 
-/* A sign for each number of the proof, one in a bit: the finalizer of MurmurHash3. */
+/* Pseudo-random signs for dimension `i`, one bit per number of the fingerprint (MurmurHash3's
+ * finalizer). */
 static uint32_t signs_of(size_t i)
 {
     uint32_t x = (uint32_t)i + 1;

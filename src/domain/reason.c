@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What was asked and what was found become values, such as "6 groups"; sentences are phrases with
- * the {names} of values in them. All languages of a phrase stand side by side, so that none is
- * forgotten and each can put the values where it needs them. */
+/* Explanations are templates whose {placeholders} are filled with values such as "6 groups". All
+ * translations of a template stand together, so that none is forgotten and each can order the
+ * values as it needs. */
 #include "domain/reason.h"
 
 #include <assert.h>
@@ -12,13 +12,13 @@
 
 #define MAX_VALUES     16
 #define MAX_VALUE      96  /* bytes with the final 0 */
-#define TRUSTED_RECALL 0.9 /* below, neighbours are missing that hold groups together */
+#define TRUSTED_RECALL 0.9 /* below this, missed neighbours can split groups */
 
 enum phrase {
     DECIMAL_POINT,
     PERCENT,
     AND,
-    /* Of one, and next to it of any other number */
+    /* Pairs of singular and plural */
     ONE_IMAGE,
     MANY_IMAGES,
     ONE_GROUP,
@@ -42,7 +42,7 @@ enum phrase {
     ALL_DIVIDED,
     SOME_DIVIDED,
     BY_NAMES,
-    /* What the others were asked, and found */
+    /* Parameters and results of the other strategies */
     HDBSCAN,
     MOST_NEIGHBOURS,
     FEW_NEIGHBOURS,
@@ -207,7 +207,7 @@ struct writer {
     struct value values[MAX_VALUES];
 };
 
-/* Where the value of that name is; a new one is empty. */
+/* The buffer of the named value, created empty if it is new. */
 static char *value(struct writer *writer, const char *name)
 {
     size_t v = 0;
@@ -221,7 +221,7 @@ static char *value(struct writer *writer, const char *name)
     return writer->values[v].text;
 }
 
-/* The value whose name is before the next brace; every phrase is given those that it names. */
+/* Look up the placeholder `name`, which ends at a closing brace. Its value must have been set. */
 static const char *named(const struct writer *writer, const char *name)
 {
     size_t length = strcspn(name, "}");
@@ -269,7 +269,7 @@ static void set_count(struct writer *writer, const char *name, enum phrase one, 
     set_phrase(writer, name, n == 1 ? one : one + 1);
 }
 
-/* {n}, from a number as C writes it. */
+/* Set {n} to `number`, with the language's decimal separator. */
 static void set_decimal(struct writer *writer, const char *number)
 {
     char *text = value(writer, "n");
@@ -323,7 +323,7 @@ static enum phrase explain_hdbscan(struct writer *writer)
     return HDBSCAN;
 }
 
-/* Why there are so many groups: {because}. */
+/* Set {because} to the reason for the number of groups. */
 static void set_cause(struct writer *writer, enum phrase best, enum phrase none)
 {
     char number[32];
@@ -380,7 +380,7 @@ static enum phrase explain(struct writer *writer)
     }
 }
 
-/* Write what a search was worth that did not look at everything; returns the length. */
+/* Write a caveat if the search was approximate or incomplete; returns the length. */
 static size_t write_limits(struct writer *writer, char *out, size_t size)
 {
     const struct ica_neighbour_quality *neighbours = &writer->clustering->neighbours;
@@ -405,7 +405,7 @@ static size_t write_count(struct writer *writer, enum phrase one, size_t n, char
     return n > 0 ? write_phrase(writer, n == 1 ? one : one + 1, out, size) : 0;
 }
 
-/* What every sentence may say: how many images there are, and where they went. */
+/* Set the values that any sentence may use: the counts of images and groups. */
 static void set_found(struct writer *writer)
 {
     const struct ica_tally *found = &writer->clustering->findings.found;

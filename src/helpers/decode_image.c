@@ -14,9 +14,9 @@
 #include "program/codecs/codecs.h"
 
 #define SOCKET      STDIN_FILENO
-#define ROOM        STDOUT_FILENO
-#define OTHERS      3            /* the first file that nobody meant for this process */
-#define OWN_BYTES   (512u << 20) /* of addresses: libraries, and pictures that are done */
+#define ROOM        STDOUT_FILENO /* memory shared with the main program */
+#define OTHERS      3             /* descriptors from here on were inherited by accident */
+#define OWN_BYTES   (512u << 20)  /* address space for libraries and decoded pictures */
 #define CHUNK_BYTES 65536
 
 static void receive(void *bytes, size_t size)
@@ -33,8 +33,8 @@ static void say(const struct ica_worker_message *message)
     }
 }
 
-/* In the place of the function in base/helper.c: the program starts the helper, and gives it the
- * file that this process has from it. */
+/* Replaces the function in base/helper.c: asks the main program, which already has the input file,
+ * to run the helper. */
 enum ica_status ica_helper_run(const char *name, const uint8_t *input, size_t size,
                                struct ica_buffer *output, struct ica_error *err)
 {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Helper: a JPEG XL becomes the JPEG that it was made of, which takes a fifth of the time and can
- * be decoded at a smaller size, or else a TIFF of its pixels. */
+/* Helper: converts a JPEG XL to a TIFF, or reconstructs its original JPEG if it has one. That takes
+ * a fifth of the time, and a JPEG can be decoded at a reduced size. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -14,25 +14,24 @@
 #include "helpers/tiff_out.h"
 
 #define MAX_SECONDS          60
-#define MAX_EXIF_BYTES       ((size_t)1 << 16) /* what we look for stands at the beginning */
+#define MAX_EXIF_BYTES       ((size_t)1 << 16) /* the tags that we need are near the start */
 #define MAX_XMP_BYTES        ((size_t)1 << 18)
 #define EXIF_OFFSET_BYTES    4 /* precede the EXIF block */
 #define MAX_ANIMATION_PIXELS ((size_t)1 << 25)
 #define RGBA_BYTES           4
-#define JPEG_BYTES           ((size_t)1 << 20) /* at first */
+#define JPEG_BYTES           ((size_t)1 << 20) /* initial buffer size */
 
-/* The colours in which a JPEG XL picture is decoded.
- * Pictures with losses are encoded in colours of the format's own, from which the library can make
- * any others. It would make linear ones of many, which are too coarse in 8 bits. High dynamic range
- * is left as it is, for our own way to an ordinary screen. */
+/* The output colour space. Lossy pictures are stored in XYB, which libjxl can convert to any space.
+ * It would often choose a linear one, which is too coarse in 8 bits. HDR is left unchanged for our
+ * own tone mapping. */
 
-/* An ICC profile; never freed, for a helper has one picture. */
+/* An ICC profile; never freed, since the process decodes one picture. */
 struct jxl_profile {
     uint8_t *icc;
     size_t size;
 };
 
-/* The functions lost an argument. */
+/* libjxl 0.9 removed an argument from the profile functions. */
 #if JPEGXL_NUMERIC_VERSION < JPEGXL_COMPUTE_NUMERIC_VERSION(0, 9, 0)
 #define OF_FILE   NULL, JXL_COLOR_PROFILE_TARGET_ORIGINAL
 #define OF_PIXELS NULL, JXL_COLOR_PROFILE_TARGET_DATA
@@ -60,8 +59,8 @@ static void read_profile(const JxlDecoder *decoder, struct jxl_profile *profile)
     }
 }
 
-/* To be called when the decoder tells of the colour encoding: ask for sRGB where the library has
- * the choice, and fill the empty `profile` with that of what will come, if there is one. */
+/* Call on JXL_DEC_COLOR_ENCODING. Requests sRGB where the library can convert, and fills the empty
+ * `profile` with the output's profile, if any. */
 static void jxl_choose_colours(JxlDecoder *decoder, const JxlBasicInfo *basics,
                                struct jxl_profile *profile)
 {
@@ -82,7 +81,7 @@ static void jxl_choose_colours(JxlDecoder *decoder, const JxlBasicInfo *basics,
         .transfer_function = JXL_TRANSFER_FUNCTION_SRGB,
         .rendering_intent = JXL_RENDERING_INTENT_PERCEPTUAL,
     };
-    (void)JxlDecoderSetPreferredColorProfile(decoder, &colours); /* lossless ones are as they are */
+    (void)JxlDecoderSetPreferredColorProfile(decoder, &colours); /* no effect if lossless */
     read_profile(decoder, profile);
 }
 
@@ -100,7 +99,7 @@ static void *get_memory(size_t count, size_t size)
     return memory;
 }
 
-/* A decoder that tells of `events`. */
+/* A decoder subscribed to `events`. */
 static JxlDecoder *open_decoder(const struct ica_helper_input *input, int events)
 {
     JxlDecoder *decoder = JxlDecoderCreate(NULL);
@@ -111,7 +110,7 @@ static JxlDecoder *open_decoder(const struct ica_helper_input *input, int events
     return decoder;
 }
 
-/* ---- The JPEG that it was made of ---- */
+/* ---- JPEG reconstruction --------------------------------------------------------------------- */
 
 static void give_jpeg(const struct ica_helper_input *input)
 {
@@ -151,8 +150,8 @@ struct box {
     size_t size;
 };
 
-/* The content of the first box of that type, as far as `max` bytes. It may come after the pixels,
- * and packed. */
+/* The content of the first box of that type, up to `max` bytes. It may come after the pixels, and
+ * may be compressed. */
 static struct box read_box(const struct ica_helper_input *input, const char *wanted, size_t max)
 {
     JxlBoxType type = "";
@@ -195,7 +194,7 @@ static size_t count_pixels(const struct picture *picture)
     return (size_t)picture->basics.xsize * picture->basics.ysize;
 }
 
-/* The channel with the ink black, which makes the colours inks too. */
+/* Find the black channel, whose presence means CMYK. */
 static bool find_black(const struct picture *picture, uint32_t *index)
 {
     JxlExtraChannelInfo channel;
@@ -209,7 +208,7 @@ static bool find_black(const struct picture *picture, uint32_t *index)
     return false;
 }
 
-/* Up to the first frame: sizes and colours, then room for the pixels. */
+/* Read the size and colour encoding, then allocate the pixels. */
 static void begin(struct picture *picture, struct jxl_profile *profile)
 {
     JxlBasicInfo *basics = &picture->basics;
@@ -265,7 +264,7 @@ static void multiply(uint8_t *rgba, size_t n)
     }
 }
 
-/* Go on from the first frame to the one that shows something. */
+/* Advance from the first frame to one that is not blank. */
 static void choose_frame(struct picture *picture)
 {
     struct ica_frame_choice choice = {0};
@@ -287,8 +286,8 @@ static void choose_frame(struct picture *picture)
     picture->incomplete = false;
 }
 
-/* How many rows to give. Of a picture whose end is missing, what never came is black; the last row
- * is held back even if all came, less sharp: that is how a TIFF says that there should be more. */
+/* How many rows to output. In a truncated picture, missing rows are black and are dropped. The last
+ * row is dropped even if all arrived at lower quality, so that the TIFF appears truncated too. */
 static uint32_t count_rows(const struct picture *picture)
 {
     uint32_t rows = picture->basics.ysize - picture->incomplete;

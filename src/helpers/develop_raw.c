@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Helper: a raw photo of a camera becomes its own JPEG, if that suffices, or else a TIFF, developed
- * with the camera's white balance. */
+/* Helper: extracts a raw photo's embedded JPEG if it is large enough, or else develops a TIFF with
+ * the camera's white balance. */
 #include <libraw/libraw.h>
 
 #include "domain/image/image.h"
@@ -37,8 +37,8 @@ static _Noreturn void give(const libraw_processed_image_t *preview)
     ica_helper_end();
 }
 
-/* Develop in sRGB; at half the size, which takes no guessing of colours, unless that is too small.
- * The photo is opened anew, because a damaged preview has closed it. */
+/* Develop to sRGB at half size, which needs no demosaicing, unless that is too small. The photo is
+ * reopened, because a damaged preview closes it. */
 static int develop(libraw_data_t *photo, const struct ica_helper_input *input)
 {
     photo->params.use_camera_wb = 1;

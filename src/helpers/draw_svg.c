@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Helper: an SVG drawing becomes a PNG. The drawing has no address, so that librsvg follows no
- * reference to other files or to the network. */
+/* Helper: renders an SVG to a PNG. No base URL is set, so librsvg follows no reference to other
+ * files or to the network. */
 #include <math.h>
 #include <stdbool.h>
 
@@ -9,10 +9,10 @@
 #include "helpers/limits.h"
 
 #define MAX_SECONDS 10
-#define SHORT_SIDE  640 /* twice what most models look at */
+#define SHORT_SIDE  640 /* twice the input size of most models */
 #define MAX_SIDE    4096
 
-/* How wide and high the drawing is, in any unit: what it says, or what it covers. */
+/* The drawing's size in any unit: as declared, or else its bounding box. */
 static bool measure(RsvgHandle *drawing, double *width, double *height, GError **error)
 {
     gboolean has_box;

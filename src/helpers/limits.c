@@ -20,7 +20,7 @@
 #endif
 #endif
 
-/* What whoever started the program allows stays, where that is less. */
+/* A lower inherited limit is kept. */
 static void limit(__rlimit_resource_t resource, rlim_t most)
 {
     struct rlimit value;
@@ -28,7 +28,7 @@ static void limit(__rlimit_resource_t resource, rlim_t most)
         most = value.rlim_cur;
     }
     value = (struct rlimit){.rlim_cur = most, .rlim_max = most};
-    (void)setrlimit(resource, &value); /* where that is forbidden, the system sets its own */
+    (void)setrlimit(resource, &value); /* if this is forbidden, the system's own limits apply */
 }
 
 void ica_helper_limit_memory(uint64_t bytes)
@@ -56,7 +56,7 @@ struct ica_helper_input ica_helper_begin(unsigned seconds, enum ica_sandbox_file
     }
     input.bytes = bytes;
     input.size = (size_t)facts.st_size;
-    (void)ica_sandbox_enter(files); /* where the kernel has none, the limits remain */
+    (void)ica_sandbox_enter(files); /* without kernel support, the limits still apply */
     return input;
 }
 
@@ -70,7 +70,7 @@ void ica_helper_fail(enum ica_status status, const char *format, ...)
     _exit((int)status);
 }
 
-/* Without the libraries' clearing up. */
+/* Skips the libraries' exit handlers. */
 void ica_helper_end(void)
 {
     _exit(fflush(stdout) == 0 ? ICA_OK : ICA_EIO);

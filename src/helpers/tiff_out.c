@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* One directory, whose longer values stand behind it, then one strip (TIFF 6.0). */
+/* Writes one directory, its out-of-line values, then one strip (TIFF 6.0). */
 #include "helpers/tiff_out.h"
 
 #include <stdio.h>
@@ -16,13 +16,13 @@ struct entry {
     uint16_t tag;
     uint16_t type;
     uint32_t count;
-    uint32_t value; /* or where it is */
+    uint32_t value; /* the value, or its offset */
 };
 
 struct directory {
     struct entry entries[MAX_ENTRIES]; /* in the order of their tags */
     uint16_t n;
-    uint32_t end; /* of the values behind the directory */
+    uint32_t end; /* offset after the last out-of-line value */
 };
 
 static void add(struct directory *directory, uint16_t tag, enum type type, uint32_t count,
@@ -31,7 +31,7 @@ static void add(struct directory *directory, uint16_t tag, enum type type, uint3
     directory->entries[directory->n++] = (struct entry){tag, (uint16_t)type, count, value};
 }
 
-/* A value that stands behind the directory; such have to be written in the same order. */
+/* Add an entry with an out-of-line value. These values must be written in the same order. */
 static void add_far(struct directory *directory, uint16_t tag, enum type type, size_t count,
                     size_t bytes)
 {
@@ -56,7 +56,7 @@ void ica_tiff_out_begin(const struct ica_tiff_out *tiff)
     add(&directory, 256, LONG, 1, tiff->width);
     add(&directory, 257, LONG, 1, tiff->height);
     add_far(&directory, 258, SHORT, tiff->samples, tiff->samples * sizeof *bits);
-    add(&directory, 259, SHORT, 1, 1); /* not packed */
+    add(&directory, 259, SHORT, 1, 1); /* uncompressed */
     add(&directory, 262, SHORT, 1, tiff->inks ? SEPARATED : RGB);
     add(&directory, 273, LONG, 1, 0);
     struct entry *strip = &directory.entries[directory.n - 1];

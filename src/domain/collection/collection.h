@@ -26,7 +26,7 @@ struct ica_collection {
     char name[ICA_MAX_COLLECTION_NAME];
     char folder[ICA_MAX_COLLECTION_PATH]; /* absolute; "" = its images were uploaded */
     char owner[ICA_RANDOM_ID_SIZE];       /* id of the access key that owns it; "" = no owner */
-    /* that key's name; "" unless a remote store supplies it */
+    /* the owner's name; "" unless a remote store supplies it */
     char owner_name[ICA_MAX_ACCESS_KEY_NAME];
     struct ica_grants grants;
     int64_t created_s; /* since the epoch */

@@ -17,10 +17,8 @@
 
 #define MONITOR_STEP        64
 #define MIN_SUBJECT_SUPPORT 0.25
-#define MAX_SUBJECT_NAMES                                                                          \
-    200                    /* limit on narrower names: "dogs" are a subject, "people" are not      \
-                            */
-#define NARROWER_SHARE 0.6 /* share of a concept's support that a narrower alternative needs */
+#define MAX_SUBJECT_NAMES   200 /* narrower names: "dogs" are a subject, "people" are not */
+#define NARROWER_SHARE      0.6 /* share of a concept's support that a narrower alternative needs */
 
 /* Working memory for one cluster after another. */
 struct namer {

@@ -11,8 +11,8 @@
 #define MAX_ZONE_ERROR_S  (4 * ICA_HOUR_S) /* largest gap to solar time; western China has 3 h */
 #define SAME_ZONE_DEGREES 7.5
 #define SAME_ZONE_S       (48 * ICA_HOUR_S)
-#define RESET_RUN_S                                                                                \
-    ((int64_t)ICA_RESET_DAYS * ICA_DAY_S) /* longest pause and length of a run of reset dates */
+/* The longest pause within, and length of, a run of dates from a reset clock. */
+#define RESET_RUN_S       ((int64_t)ICA_RESET_DAYS * ICA_DAY_S)
 #define RESET_ISOLATION_S (INT64_C(400) * ICA_DAY_S) /* gap from such a run to real dates */
 #define N_DISTANCE_PAIRS  501
 

@@ -15,10 +15,10 @@
 #include "domain/events/calendar.h"
 #include "domain/events/venue.h"
 
-#define MAX_HOLIDAY_DAYS   6 /* "Christmas 2025" stands for no more */
+#define MAX_HOLIDAY_DAYS   6 /* longest event that is titled just "Christmas 2025" */
 #define MAX_OCCASION_DAYS  2 /* a longer event is named only after what most of it shows */
 #define MAX_SUBJECT_DAYS   45
-#define MIN_DATE_SHARE     0.4 /* of the photos, taken during a holiday */
+#define MIN_DATE_SHARE     0.4 /* share of the photos that must be from a holiday's dates */
 #define MIN_CEREMONY_SHARE 0.22
 #define MIN_ACTIVITY_SHARE 0.28
 #define MIN_LONG_SHARE     0.5

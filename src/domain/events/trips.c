@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A trip goes on until the photographer is back home, or has taken no photo for longer than is
- * plausible that far from home. Where there are no positions, a run of busy days is a trip; in a
- * sparse library, any run of days is. */
+/* Joins sessions (runs of shots without a long pause) into trips. A trip goes on until the
+ * photographer is back home, or has taken no photo for longer than is plausible that far from home.
+ * Where there are no positions, a run of busy days is a trip; in a sparse library, any run of days
+ * is. */
 #include "domain/events/trips.h"
 
 #include <math.h>
@@ -13,33 +14,35 @@
 #define FAR_KM         300.0 /* one does not go home and come back in a day */
 #define OVERSEAS_KM    1500.0
 #define SAME_REGION_KM 100.0
-#define NEARBY_DAYS    2 /* from one day with photos to the next */
+#define NEARBY_DAYS    2 /* longest step between days with photos, by distance from home */
 #define ABROAD_DAYS    4
 #define OVERSEAS_DAYS  7
-#define LONG_DAYS_S    (8 * ICA_HOUR_S) /* of two sessions together: sightseeing, not a party */
-#define ALIKE          0.7              /* changes of content */
+#define LONG_DAYS_S    (8 * ICA_HOUR_S) /* total of two sessions: sightseeing, not a party */
+#define ALIKE          0.7              /* this and RELATED are limits on ica_sessions_change() */
 #define RELATED        0.8
 #define MIN_TRIP_SHOTS 3
 #define MAX_LOOK_AHEAD 16 /* sessions */
 #define MAX_FEAST_DAYS 3
-#define MIN_TURNS      3 /* two may be one traveller who used another camera at one stop */
+/* camera alternations that imply two travellers; two may be one who switched cameras at a stop */
+#define MIN_TURNS 3
 
 /* For sparse libraries; chosen on the real ones of bench/quality.md. */
-#define SILENCE_FACTOR 7 /* a gap is a pause if the silence around its event is so much longer */
+/* a gap is only a pause if the silence around its event is this many times longer */
+#define SILENCE_FACTOR 7
 #define ISOLATED_DAYS  14
-#define MISSED_SHOTS   4 /* a gap in which more were to be expected is a boundary */
+#define MISSED_SHOTS   4 /* a gap that would normally hold more shots ends the event */
 
-/* The trip at hand, as indices of sessions. */
+/* The current trip, as indices of sessions. */
 struct trip {
     struct ica_sessions *sessions;
     bool is_open;
     size_t first;
     size_t last;
     size_t n_shots;
-    const struct ica_session *away; /* the last one that is known to be; NULL if none is */
-    bool saw_home;                  /* since the last session, by any camera */
-    bool is_back;                   /* likewise, by a camera that was on the trip */
-    size_t *trip_of_camera;         /* one more than the `first` of its last trip */
+    const struct ica_session *away; /* the last session known to be away from home, or NULL */
+    bool saw_home;                  /* any camera took a photo at home since the last session */
+    bool is_back;                   /* one of the trip's cameras did */
+    size_t *trip_of_camera;         /* per camera: 1 + `first` of its last trip */
 };
 
 static int64_t days_between(const struct ica_session *a, const struct ica_session *b)
@@ -72,7 +75,7 @@ static bool continues_by_place(const struct trip *trip, const struct ica_session
     if (trip->is_back || passes_home) {
         return false;
     }
-    if (!isfinite(nearer_km)) { /* there is no home, so this may be it */
+    if (!isfinite(nearer_km)) { /* no home is known, so this place may be home */
         return days <= (km < SAME_REGION_KM ? NEARBY_DAYS : 1) * (lasts_days(trip) ? 2 : 1);
     }
     if (nearer_km > OVERSEAS_KM && !trip->saw_home) {
@@ -99,7 +102,8 @@ static bool has_sequel(const struct ica_sessions *sessions, const struct ica_ses
     return false;
 }
 
-/* Whether the trip and `next` lie within a short period with that silence on either side. */
+/* Whether the trip and `next` lie within a short period with `silent_days` without photos on either
+ * side. */
 static bool is_isolated(const struct trip *trip, const struct ica_session *next,
                         int64_t silent_days)
 {
@@ -131,7 +135,7 @@ static bool continues_sparsely(const struct trip *trip, const struct ica_session
                                is_isolated(trip, next, (int64_t)(SILENCE_FACTOR * gap_days))));
 }
 
-/* One side has no position. */
+/* Used when the trip or `next` has no position. */
 static bool continues_by_pace(const struct trip *trip, const struct ica_session *next)
 {
     const struct ica_session *last = &trip->sessions->items[trip->last];
@@ -149,7 +153,7 @@ static bool continues_by_pace(const struct trip *trip, const struct ica_session 
                ica_sessions_change(trip->sessions, last, next) <
                    (next->n >= MIN_TRIP_SHOTS ? RELATED : ALIKE);
     }
-    /* Each day from one session to the next takes one more sign of a trip. */
+    /* Each day from one session to the next requires one more sign of a trip. */
     int evidence = is_under_way + are_long + has_sequel(trip->sessions, next);
     return evidence >= days || ica_sessions_change(trip->sessions, last, next) < ALIKE;
 }

@@ -3,8 +3,8 @@
 
 #include "base/scratch.h"
 
-#define MAX_DISTANCE 0.35 /* as a share of the typical distance */
-#define MAX_RATIO    0.7 /* to the distance of the best match in another event (Lowe's ratio test) */
+#define MAX_DISTANCE 0.35    /* limit for a match, as a share of the typical distance */
+#define MAX_RATIO    0.7     /* Lowe's ratio test against the best match in another event */
 #define TOTAL_EFFORT 4000000 /* signatures that are compared for all undated images together */
 #define MIN_EFFORT   256
 

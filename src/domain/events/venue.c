@@ -22,7 +22,7 @@
 /* A photo's stop is its town, or the island or park if that is better known. */
 enum level { STOP, DESTINATION, REGION, COUNTRY, N_LEVELS };
 
-/* The first rule that holds names the venue: so many places have this share of the photos. */
+/* The first rule that holds names the venue: this many places have this share of the photos. */
 static const struct {
     enum level level;
     size_t n_places;
@@ -34,7 +34,7 @@ static const struct {
 
 struct tally {
     size_t n;
-    struct ica_place places[SAMPLE_SIZE]; /* the most frequent first; equals by id */
+    struct ica_place places[SAMPLE_SIZE]; /* the most frequent first; ties by id */
     size_t counts[SAMPLE_SIZE];
 };
 

@@ -7,9 +7,9 @@
 #include "domain/events/calendar.h"
 
 #define MAX_GAP_S       (6 * ICA_HOUR_S)
-#define MAX_PAUSE_S     (7 * ICA_DAY_S)     /* within an event; longer in one that a user merged */
+#define MAX_PAUSE_S     (7 * ICA_DAY_S) /* longest pause within an event, unless a user merged it */
 #define UTC_BONUS_S     (30 * ICA_MINUTE_S) /* Most videos are from phones, which do write UTC. */
-#define ZONE_NEIGHBOURS 256 /* photos on each side that are asked for their time zone */
+#define ZONE_NEIGHBOURS 256 /* photos on each side that are searched for a time zone */
 
 struct ica_dated_photo {
     int64_t clock_s;
@@ -132,7 +132,7 @@ size_t ica_video_event(const struct ica_video_matcher *matcher, struct ica_video
     if (!photo) {
         return local ? local->event : ICA_NO_EVENT;
     }
-    /* A guess must not bring a video of a hidden event to light. */
+    /* A guess must not reveal a video of a hidden event. */
     bool is_local =
         local && photo->event != ICA_NO_EVENT &&
         llabs(local->clock_s - video.time_s) + UTC_BONUS_S < llabs(photo->clock_s - clock_s);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Names that every system takes. Rules of Windows: "Naming Files, Paths, and Namespaces" in its
- * documentation; FAT and exFAT refuse the same characters. */
+/* Follows the rules of Windows ("Naming Files, Paths, and Namespaces" in its documentation). FAT
+ * and exFAT reject the same characters. */
 #include "domain/file_names/portable_name.h"
 
 #include <string.h>
@@ -9,7 +9,7 @@
 
 #include "base/text.h"
 
-/* The character at `text`, in UTF-8, and how many bytes it was. */
+/* Write the portable UTF-8 form of the character at `text`; returns the bytes consumed. */
 static size_t convert(const char *text, size_t size, char out[5])
 {
     unsigned char byte = (unsigned char)*text;
@@ -63,7 +63,7 @@ bool ica_is_device_name(const char *name)
     }
     bool is_port = strncasecmp(name, "com", 3) == 0 || strncasecmp(name, "lpt", 3) == 0;
     static const char *const numbers[] = {"\xC2\xB9", "\xC2\xB2",
-                                          "\xC2\xB3"}; /* small and raised */
+                                          "\xC2\xB3"}; /* superscripts 1 to 3 */
     for (size_t i = 0; is_port && i < sizeof numbers / sizeof *numbers; i++) {
         if (length == 5 && strncmp(name + 3, numbers[i], 2) == 0) {
             return true;

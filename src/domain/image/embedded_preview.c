@@ -6,21 +6,21 @@
 
 #include "domain/image/orientation.h"
 
-#define MIN_SHRINK 2    /* of a side */
-#define MAX_SKEW   0.01 /* of the aspect ratio: encoders round the sides */
+#define MIN_SHRINK 2    /* a preview's side must be this many times shorter */
+#define MAX_SKEW   0.01 /* tolerance of the aspect ratio: encoders round the sides */
 
 /* Blocks of the preview are compared by their mean colour, which depends little on how the preview
  * was scaled and compressed. */
 #define MIN_BLOCK_SIDE 6
-#define BLOCKS_ACROSS  80 /* a large preview's longer side */
+#define BLOCKS_ACROSS  80 /* blocks along a large preview's longer side */
 #define MIN_BLOCKS     4
-#define MAX_MEAN_GAP   4.0 /* of 255 */
+#define MAX_MEAN_GAP   4.0 /* mean colour difference, in 8-bit levels */
 #define BLOCK_NOISE    8.0 /* allowed on top for one block; it averages out over many */
 
 /* The thumbnails of iPhones lie up to a pixel off, so 3 x 3 positions are tried. */
 #define SHIFTS ((size_t)3)
 
-#define FIRST_TRANSPOSED 5 /* of EXIF's orientations */
+#define FIRST_TRANSPOSED 5 /* EXIF orientations from here on swap the axes */
 
 bool ica_is_slow_to_decode(const struct ica_image_info *image)
 {
@@ -43,7 +43,7 @@ struct axis {
     uint64_t part_begin;
     uint64_t part_length;
     uint64_t block;   /* in pixels of the preview */
-    bool is_reversed; /* in the preview */
+    bool is_reversed; /* the axis runs backwards in the preview */
 };
 
 struct span {
@@ -51,7 +51,7 @@ struct span {
     size_t end;
 };
 
-/* Where block `i` of those within the part lies in both; false if there is no such block. */
+/* Locate the part's block `i` in the preview and in the part; false if there is no such block. */
 static bool find_block(const struct axis *axis, uint64_t i, struct span *in_preview,
                        struct span *in_part)
 {

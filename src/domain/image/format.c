@@ -4,7 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-/* Formats whose libraries may have been missing. */
+/* Formats whose libraries are optional at build time. */
 #ifdef ICA_WITH_JXL
 #define WITH_JXL ICA_FORMAT_READ
 #else
@@ -33,7 +33,7 @@ const struct ica_format ica_formats[] = {
      ICA_FORMAT_READ, true},
     {"jxl", "JPEG XL", "jxl", WITH_JXL, true},
     {"svg", "SVG", "svg svgz", WITH_SVG, true},
-    /* Pictures */
+    /* Image formats that are only recognised. */
     {"ico", "ICO", "ico cur", ICA_FORMAT_UNREAD, false},
     {"pnm", "PNM", "pnm pbm pgm ppm pam pfm", ICA_FORMAT_UNREAD, true},
     {"tga", "TGA", "tga", ICA_FORMAT_UNREAD, true},
@@ -68,13 +68,13 @@ const struct ica_format ica_formats[] = {
 
 _Static_assert(sizeof ica_formats / sizeof *ica_formats <= ICA_MAX_FORMATS, "rows of the table");
 
-/* What the files begin with; the first that fits counts. */
+/* Magic bytes; the first match wins. */
 #define MARK(name, offset, bytes)                                                                  \
     {                                                                                              \
         name, offset, sizeof(bytes) - 1, bytes                                                     \
     }
 static const struct mark {
-    const char *name; /* NULL: no picture, no film */
+    const char *name; /* NULL: neither image nor video */
     size_t offset;
     size_t size;
     const char *bytes;
@@ -103,7 +103,7 @@ static const struct mark {
     MARK("mov", 4, "mdat"),
     MARK("mov", 4, "wide"),
     MARK("3gp", 4, "ftyp3g"),
-    MARK(NULL, 4, "ftypM4A"), /* sound alone, as the next two */
+    MARK(NULL, 4, "ftypM4A"), /* audio only, like the next two */
     MARK(NULL, 4, "ftypM4B"),
     MARK(NULL, 4, "ftypM4P"),
     MARK("mp4", 4, "ftyp"),

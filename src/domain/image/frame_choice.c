@@ -5,11 +5,11 @@
 
 #include <math.h>
 
-#define NOTHING    3.0  /* levels of 255: less than that is no picture */
-#define GROWTH     1.05 /* from one frame to the next, while a picture comes in */
+#define NOTHING    3.0  /* a frame with less contrast, in 8-bit levels, is blank */
+#define GROWTH     1.05 /* smallest growth of contrast per frame during a fade-in */
 #define MAX_FRAMES 256u
 
-/* Bare pixels count as grey, so that both black and white art differ from them. */
+/* Transparent pixels count as grey, so that both black and white art differ from them. */
 static double contrast_of(const uint8_t *rgba, size_t n)
 {
     uint64_t sum = 0;

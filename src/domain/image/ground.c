@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The ground under a transparent picture. */
+/* Chooses and applies the background ("ground") of a transparent picture. */
 #include "domain/image/ground.h"
 
 #include <stdbool.h>
 
 #define DARK        96 /* not black, so that black outlines of white art are seen too */
 #define FAINT       32 /* levels from white that are hard to see */
-#define SEEN_ONE_IN 32 /* of the painted area, to be a picture on white */
+#define SEEN_ONE_IN 32 /* white is used if 1 / this of the painted area shows on it */
 
 static uint8_t darkest(const uint8_t *rgb)
 {

@@ -5,13 +5,13 @@
 #define FIRST_FRAME       0xc0 /* baseline; extended and progressive follow */
 #define LAST_LOSSY_FRAME  0xc2
 #define LAST_FRAME        0xcf
-#define HUFFMAN_TABLES    0xc4 /* among the frames' numbers, as the next two */
+#define HUFFMAN_TABLES    0xc4 /* in the range of frame markers, like the next two */
 #define EXTENSION         0xc8
 #define ARITHMETIC_TABLES 0xcc
 #define START_OF_SCAN     0xda
 
 #define MARKER_BYTES 2
-#define SIZE_END     7 /* of a frame's segment: length, precision, height, width */
+#define SIZE_END     7 /* bytes of a frame segment's length, precision, height and width */
 
 static uint32_t read_be16(const uint8_t *bytes)
 {
@@ -32,7 +32,7 @@ bool ica_jpeg_size(const uint8_t *bytes, size_t size, uint32_t *width, uint32_t 
     size_t at = MARKER_BYTES;
     while (size - at >= MARKER_BYTES + SIZE_END && bytes[at] == 0xff) {
         uint8_t marker = bytes[at + 1];
-        if (marker == 0xff) { /* fills up */
+        if (marker == 0xff) { /* fill byte */
             at++;
             continue;
         }

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#define MAX_THUMBNAIL_FACTOR 5 /* by which that of a long picture is longer than others */
+#define MAX_THUMBNAIL_FACTOR 5 /* a long picture's thumbnail is at most this many times longer */
 
 uint32_t ica_picture_squares(struct ica_crop crop, uint32_t width, uint32_t height)
 {
@@ -35,7 +35,7 @@ uint32_t ica_cut_thumbnail_side(uint32_t side, uint32_t width, uint32_t height)
 {
     uint64_t longer = width > height ? width : height;
     uint64_t shorter = width > height ? height : width;
-    uint64_t wanted = side * longer / (2 * shorter); /* with a shorter side of half of `side` */
+    uint64_t wanted = side * longer / (2 * shorter); /* makes the shorter side `side` / 2 */
     uint64_t most = (uint64_t)side * MAX_THUMBNAIL_FACTOR;
     return (uint32_t)(wanted < side ? side : wanted > most ? most : wanted);
 }

@@ -40,7 +40,7 @@ static void measure_colours(struct ica_miniature *miniature, const struct ica_pi
     for (uint32_t y = 0; y < pixels->height; y++) {
         const uint8_t *rgb = ica_pixels_row(pixels, y);
         uint32_t row = y * COLOURS / pixels->height;
-        uint32_t column = 0; /* x * COLOURS / width, as a division for each pixel takes long */
+        uint32_t column = 0; /* x * COLOURS / width, without a slow division per pixel */
         for (uint32_t x = 0; x < pixels->width; x++, rgb += 3) {
             while (x * COLOURS >= (column + 1) * pixels->width) {
                 column++;
@@ -57,8 +57,8 @@ static void measure_colours(struct ica_miniature *miniature, const struct ica_pi
     }
 }
 
-/* Four by four become one, weighted 1 3 3 1 both ways: a plain mean of two by two lets lines of
- * text through as broad stripes. */
+/* Halve a pyramid level with the separable filter 1 3 3 1. A plain 2 x 2 mean would alias lines of
+ * text into broad stripes. */
 static void shrink(const struct ica_miniature_level *from, uint8_t *to)
 {
     static const int weights[] = {1, 3, 3, 1};

@@ -37,7 +37,7 @@ static bool take_digits(const char **at, size_t n, unsigned *out)
     return true;
 }
 
-/* Two numbers of two digits, each behind the same one of `separators`, or behind none. */
+/* Two two-digit numbers, each preceded by the same one of `separators`, or by none. */
 static bool take_pair(const char **at, const char *separators, unsigned *a, unsigned *b)
 {
     char separator = **at;
@@ -50,7 +50,7 @@ static bool take_pair(const char **at, const char *separators, unsigned *a, unsi
     return take_digits(at, 2, b);
 }
 
-/* What stands between a date and its time: "_", "T", " at ", " um ", " a las ". */
+/* Skip the text between a date and its time: "_", "T", " at ", " um ", " a las ". */
 static const char *skip_joint(const char *at)
 {
     static const size_t max_words_bytes = 10;
@@ -61,7 +61,7 @@ static const char *skip_joint(const char *at)
     return length <= max_words_bytes && at[length - 1] == ' ' ? at + length : at;
 }
 
-/* " PM", also behind the narrow space that macOS writes. */
+/* " PM", also after the narrow space that macOS writes. */
 static void apply_half_day(const char *at, struct date *date)
 {
     at += strspn(at, " \xe2\x80\xaf");
@@ -86,7 +86,7 @@ static bool take_time(const char *at, struct date *date)
     return true;
 }
 
-/* Eight digits may be a serial number or part of a hash, so more is demanded of them. */
+/* Eight digits may be a serial number or part of a hash, so they are checked more strictly. */
 static bool take_date(const char *at, bool follows_letter, struct date *date)
 {
     if (!take_digits(&at, 4, &date->year)) {

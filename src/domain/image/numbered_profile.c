@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The smallest ICC profile that says all: three colorants and one curve (ICC.1, 8.3.3). Light is
- * measured in white paper, which ITU-R BT.2408 puts at 203 cd/m2. */
+/* Builds a minimal ICC profile from CICP code points: three colorants and one curve (ICC.1, 8.3.3).
+ * Light is measured relative to diffuse ("paper") white, which ITU-R BT.2408 puts at 203 cd/m2. */
 #include "domain/image/numbered_profile.h"
 
 #include <math.h>
@@ -16,8 +16,8 @@
 #define CURVE_BYTES  (CURVE_HEADER + 2 * ICA_NUMBERED_PROFILE_STEPS)
 
 #define PAPER 203.0  /* cd/m2 */
-#define PEAK  1000.0 /* the brightest light that is told apart */
-#define KNEE  0.3    /* below it light is left alone */
+#define PEAK  1000.0 /* cd/m2; brighter light is clipped */
+#define KNEE  0.3    /* tone mapping starts at this fraction of PAPER */
 
 _Static_assert(CURVE_OFFSET + CURVE_BYTES == ICA_NUMBERED_PROFILE_BYTES, "size of the profile");
 

@@ -9,13 +9,13 @@
 #define FIRST_YEAR 1800
 #define LAST_YEAR  2199
 
-/* A text while it is read. */
+/* The unparsed rest of a string. */
 struct cursor {
     const char *at;
     const char *end;
 };
 
-/* Numbers of a date, in the order in which they stand. */
+/* The fields of a date, in order. */
 enum part { YEAR, MONTH, DAY, HOUR, MINUTE, SECOND, N_PARTS };
 
 static bool skip(struct cursor *cursor, const char *any_of)
@@ -68,7 +68,7 @@ static bool is_epoch(const unsigned parts[N_PARTS], enum ica_date_kind kind)
                                     : is_day && parts[HOUR] + parts[MINUTE] + parts[SECOND] == 0;
 }
 
-/* The time behind a date; false if what stands there is none. Blanks say that it is not known. */
+/* Parse the time after a date; false if it is malformed. Blanks mean an unknown time. */
 static bool take_time(struct cursor *cursor, unsigned parts[N_PARTS])
 {
     struct cursor rest = *cursor;

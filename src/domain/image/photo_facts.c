@@ -13,7 +13,7 @@
 
 #define EARTH_KM 6371 /* radius */
 
-/* Begin what follows the maker's name proper: "NIKON CORPORATION", "CASIO COMPUTER CO.,LTD." */
+/* Words that begin a company suffix: "NIKON CORPORATION", "CASIO COMPUTER CO.,LTD." */
 static const char *const legal_words[] = {
     "AG",       "Camera", "Co",      "Company", "Computer", "Corp", "Corporation", "Electronics",
     "Electric", "GmbH",   "Imaging", "Inc",     "Limited",  "Ltd",  "Optical",     "Techwin",
@@ -75,7 +75,7 @@ static bool names_maker(const char *model, const char *word, size_t length)
     return length > 1 && strncasecmp(model, word, length) == 0 && !is_letter(model[length]);
 }
 
-/* Cut off the legal form, or all of it where the model names the maker. */
+/* Drop the company suffix, or the whole make if the model already names the maker. */
 static void shorten_make(char *make, const char *model)
 {
     char *end = make;
@@ -145,7 +145,7 @@ double ica_photo_distance_km(const struct ica_photo_facts *facts, double latitud
     double east = sin((facts->longitude - longitude) * degree / 2);
     double chord =
         north * north + east * east * cos(latitude * degree) * cos(facts->latitude * degree);
-    return 2 * EARTH_KM * asin(fmin(1, sqrt(chord))); /* haversines */
+    return 2 * EARTH_KM * asin(fmin(1, sqrt(chord))); /* haversine formula */
 }
 
 bool ica_photo_caption_is_personal(const char *caption)

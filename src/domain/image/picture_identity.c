@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* An edit is found by fitting a window of one picture to the whole of the other: a coarse search
- * over positions and sizes, then hill climbing, which may also tilt the window. */
+/* Works on miniatures (small grey thumbnails). An edit is found by fitting a window of one picture
+ * to the whole of the other: a coarse search over positions and sizes, then hill climbing, which
+ * may also tilt the window. */
 #include "domain/image/picture_identity.h"
 
 #include <math.h>
@@ -10,31 +11,32 @@
 #define SWAPS   4
 
 #define MAX_TONE_GAP   1.5
-#define MAX_MEAN_GAP   1.5 /* brightness, after encoding again */
+#define MAX_MEAN_GAP   1.5 /* mean brightness difference that re-encoding may cause */
 #define MAX_SAMPLE_GAP 12
 #define MAX_COLOUR_GAP 1.5
 #define MIN_DEVIATION  4  /* below it a picture is plain */
-#define MAX_PLAIN_GAP  16 /* colour, between edits of a plain picture */
+#define MAX_PLAIN_GAP  16 /* largest colour difference between edits of a plain picture */
 #define MIN_CAST       12 /* mean colour of a picture that clearly has one */
 
 #define COARSE       12 /* samples a side */
 #define FINE         32
-#define N_SIZES      12 /* down to a third */
+#define N_SIZES      12 /* window sizes tried, down to a third */
 #define SIZE_STEP    0.91
-#define PLACE_STEP   0.06 /* of the window */
+#define PLACE_STEP   0.06 /* search step, as a share of the window */
 #define MIN_COARSE   0.5  /* correlation that is worth climbing from */
 #define N_HALVINGS   5
 #define MAX_CLIMBS   12
-#define MAX_OVERHANG 0.006 /* of the picture */
+#define MAX_OVERHANG 0.006 /* share of the picture by which a window may leave it */
 #define MIN_TILT     0.01  /* radians */
 #define GOOD_SCORE   0.9
 
 enum parameter { X, Y, SIZE, TILT, N_PARAMETERS };
 
-/* Centre from that of the picture, in its widths and heights; SIZE 1 is the largest that fits. */
+/* X and Y are offsets from the picture's centre, as fractions of its sides. SIZE 1 is the largest
+ * window that fits. */
 struct window {
     double at[N_PARAMETERS];
-    double span[2]; /* at SIZE 1 */
+    double span[2]; /* width and height at SIZE 1 */
 };
 
 struct grid {
@@ -206,7 +208,7 @@ static double fit(const struct ica_miniature *picture, const struct window *wind
     return correlate(&seen, wanted);
 }
 
-/* Move `window`, which has its span, to where it fits best. */
+/* Move `window`, whose span is set, to where it fits best. */
 static double search(const struct ica_miniature *picture, const struct grid *wanted,
                      struct window *window)
 {

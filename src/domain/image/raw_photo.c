@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The directories of a TIFF in turn: each may have a picture, link to the next directory and to
- * some below it. Tags: TIFF 6.0, Adobe DNG 1.7, TIFF/EP. */
+/* Walks the directories (IFDs) of a TIFF. Each may hold an image, and link to the next directory
+ * and to subdirectories. Tags: TIFF 6.0, Adobe DNG 1.7, TIFF/EP. */
 #include "domain/image/raw_photo.h"
 
 #include <string.h>
@@ -10,7 +10,7 @@
 
 #define PREVIEW_SHORT_SIDE 600
 
-#define TAG_JPEG_FROM_RAW 0x002e /* Panasonic's; its bytes stand in the entry */
+#define TAG_JPEG_FROM_RAW 0x002e /* Panasonic: the entry's value is the JPEG */
 #define TAG_WIDTH         0x0100
 #define TAG_HEIGHT        0x0101
 #define TAG_COMPRESSION   0x0103
@@ -18,13 +18,13 @@
 #define TAG_STRIP_OFFSETS 0x0111
 #define TAG_STRIP_BYTES   0x0117
 #define TAG_DIRECTORIES   0x014a
-#define TAG_JPEG_TABLES   0x015b /* such a strip is no JPEG without them */
+#define TAG_JPEG_TABLES   0x015b /* with this tag, a strip is not a complete JPEG */
 #define TAG_JPEG_OFFSET   0x0201
 #define TAG_JPEG_BYTES    0x0202
 #define TAG_DNG_VERSION   0xc612
 
-#define PHOTOMETRIC_SENSOR 32803 /* one colour a pixel */
-#define PHOTOMETRIC_LINEAR 34892 /* not yet a picture either */
+#define PHOTOMETRIC_SENSOR 32803 /* colour filter array */
+#define PHOTOMETRIC_LINEAR 34892 /* linear raw, also undeveloped */
 #define OLD_JPEG           6
 #define JPEG               7
 
@@ -62,7 +62,7 @@ static bool has_mark(const uint8_t *bytes, size_t size, size_t offset, const cha
     return size >= offset + length && memcmp(bytes + offset, mark, length) == 0;
 }
 
-/* Built in other ways than a TIFF. */
+/* Recognises raw formats that are not based on TIFF. */
 static bool has_other_mark(const uint8_t *bytes, size_t size)
 {
     return has_mark(bytes, size, 0, fuji_mark) || has_mark(bytes, size, 4, "ftypcrx ") || /* CR3 */
@@ -83,7 +83,7 @@ static void add_directory(struct walk *walk, uint32_t offset)
     }
 }
 
-/* Keep the JPEG at `offset` if it is larger than the one that is known. Its end may be missing. */
+/* Keep the JPEG at `offset` if it is the largest so far. It may be truncated. */
 static void consider_preview(struct ica_raw_photo *photo, const struct ica_tiff_block *block,
                              size_t offset, size_t length)
 {
@@ -154,7 +154,7 @@ static void read_entry(struct walk *walk, const struct ica_tiff_entry *entry,
     }
 }
 
-/* What the sensor saw is never a preview; everything else may be one. */
+/* Sensor data is never a preview; everything else may be one. */
 static void judge(struct walk *walk, const struct directory *directory, bool first)
 {
     struct ica_raw_photo *photo = walk->photo;
@@ -168,7 +168,8 @@ static void judge(struct walk *walk, const struct directory *directory, bool fir
         }
         return;
     }
-    /* No TIFF can be read of which the first picture has no size; Sony's photos begin so. */
+    /* A first image without a size is invalid in a plain TIFF, but Sony's raw files begin that
+     * way. */
     walk->raw |= first && directory->jpeg && directory->width == 0;
     consider_preview(photo, &walk->block, directory->jpeg, directory->jpeg_bytes);
     if (directory->n_strips == 1 && !directory->needs_tables &&
@@ -218,7 +219,7 @@ bool ica_raw_photo_read(const uint8_t *bytes, size_t size, struct ica_raw_photo 
         return has_other_mark(bytes, size);
     }
     photo->has_exif = true;
-    /* Olympus and Panasonic have their own number in the place of TIFF's. */
+    /* Olympus and Panasonic replace TIFF's magic number with their own. */
     walk.raw = memchr(bytes, 42, 4) == NULL || has_mark(bytes, size, CANON_MARK_OFFSET, "CR\2");
     add_directory(&walk, first);
     for (size_t i = 0; i < walk.n_directories; i++) {

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* One miniature is laid over the other, then compared place by place:
+/* Aligns two miniatures (small grey thumbnails) and tests their residual, called "rest" below:
  *
- *   1. from the coarsest level to the finest, Gauss-Newton steps find how one has to be scaled,
- *      moved and brightened to leave the least difference (Lucas, Kanade 1981), once as it is and
- *      once mirrored; what is still too different on any level is another picture
- *   2. then no tile of 8 x 8 pixels may differ by more than half of what is in it
+ *   1. From the coarsest level to the finest, Gauss-Newton steps fit scale, shift and brightness
+ *      (Lucas, Kanade 1981), once as is and once mirrored. A large residual on any level means a
+ *      different picture.
+ *   2. No tile of 8 x 8 pixels may have a residual above half of its variance.
  *
  * The second step tells documents apart: two receipts of one shop are 95 % the same, but where one
- * says 12.50 and the other 3.99 nothing fits. bench/bench_duplicates.py measures both. What is
- * missed are mostly scans so bright that their ground became white. */
+ * says 12.50 and the other 3.99 nothing fits. bench/bench_duplicates.py measures both. Most misses
+ * are scans so bright that their background is clipped to white. */
 #include "domain/image/same_picture.h"
 
 #include <math.h>
@@ -17,38 +17,38 @@
 #define N_UNKNOWNS  6
 #define FIRST_STEPS 5
 #define STEPS       2
-#define HOPELESS    2 /* times what is allowed after the last step */
-#define LEAST_SPAN  4 /* of a level that says anything */
+#define HOPELESS    2 /* give up early at this multiple of the allowed residual */
+#define LEAST_SPAN  4 /* levels with a shorter side are skipped */
 #define TILE        8
-#define WHITE       252 /* from here on a brighter copy has no detail any more */
-#define NOISE       36  /* variance that saving again may add */
+#define WHITE       252 /* brightness from which a copy's detail is clipped */
+#define NOISE       36  /* variance that re-encoding may add */
 #define COARSEST    (ICA_MINIATURE_LEVELS - 1)
 
 #define COLOURS        ICA_MINIATURE_COLOURS
-#define MAX_TILE_REST  0.5 /* of a tile, as a share of its own */
-#define TILE_NOISE     200 /* variance that saving and shifting add to a tile */
-#define MAX_COLOUR_GAP 12  /* mean, in halves of a sample's steps */
+#define MAX_TILE_REST  0.5 /* a tile's residual, as a share of its variance */
+#define TILE_NOISE     200 /* variance that re-encoding and shifting add to a tile */
+#define MAX_COLOUR_GAP 12  /* mean difference of the chroma cells, which are at half scale */
 #define MAX_SCALE      1.2
 #define MAX_SHIFT      0.08
 #define MIDDLE         128 /* brightness */
 #define MAX_LIGHT      80
 #define MAX_GAIN       2
 
-/* What resizing and saving again may change; more is an edit. */
+/* What resizing and re-encoding may change; more is an edit. */
 #define LOOK_COLOUR_GAP 2
-#define LOOK_CHROMA     0.7 /* of the other's */
+#define LOOK_CHROMA     0.7 /* smallest ratio of the two pictures' chroma */
 #define LOOK_SCALE      0.01
 #define LOOK_SHIFT      0.006
 #define LOOK_LIGHT      3
 #define LOOK_SPOT       3  /* side of the spots that are compared */
-#define LOOK_SPOT_REST  14 /* mean, in one of them */
+#define LOOK_SPOT_REST  14 /* largest mean residual in a spot */
 #define LOOK_GAIN       0.06
 
-/* Of a whole picture, as a share of its contrast, by level. */
+/* The largest residual of a whole picture, as a share of its variance, per level. */
 static const double max_rests[ICA_MINIATURE_LEVELS] = {0.15, 0.1, 0.1, 0.25};
 
-/* Which place of `b` shows a place of `a`, both counted from the middle in widths and heights of
- * the picture, and how its brightness becomes that of `a`. */
+/* Maps positions in `a` to `b`, measured from the centre as fractions of the sides, and the
+ * brightness of `b` to that of `a`. */
 struct warp {
     double scale[2];
     double shift[2];
@@ -56,20 +56,20 @@ struct warp {
     double offset;
 };
 
-/* Brightness of `b` in a place, and its slopes. */
+/* Brightness and gradient of `b` at a point. */
 struct sample {
     double value;
     double dx;
     double dy;
 };
 
-/* A place of both. */
+/* A pixel of `a` and its counterpart in `b`. */
 struct place {
-    double from[2]; /* from the middle of `a` */
+    double from[2]; /* position relative to the centre of `a` */
     struct sample b;
     double a;
-    double expected; /* of `a`, from `b` */
-    double rest;     /* of `a`; 0 where one of them is too bright to tell */
+    double expected; /* brightness of `a` as predicted from `b` */
+    double rest;     /* a - expected; 0 if clipping explains it */
 };
 
 #define INLINE static inline __attribute__((always_inline))
@@ -97,7 +97,7 @@ INLINE bool take_sample(const struct ica_miniature_level *b, double x, double y,
     return true;
 }
 
-/* False if `b` does not show it. */
+/* False if the pixel falls outside `b`. */
 INLINE bool find_place(const struct ica_miniature_level *a, const struct ica_miniature_level *b,
                        const struct warp *warp, int x, int y, struct place *out)
 {
@@ -117,8 +117,8 @@ INLINE bool find_place(const struct ica_miniature_level *a, const struct ica_min
     return true;
 }
 
-/* v = the x with m x = v, by Cholesky; only the lower half of `m` is read. False if there is none.
- */
+/* Solve m x = v by Cholesky, leaving x in `v`. Reads only the lower triangle of `m`. False if there
+ * is no solution. */
 static bool solve(double m[N_UNKNOWNS][N_UNKNOWNS], double v[N_UNKNOWNS])
 {
     for (int i = 0; i < N_UNKNOWNS; i++) {
@@ -152,9 +152,9 @@ static bool solve(double m[N_UNKNOWNS][N_UNKNOWNS], double v[N_UNKNOWNS])
 
 typedef float lanes __attribute__((vector_size(LANES * sizeof(float))));
 
-/* What a step adds up, for several places at once. */
+/* The normal equations of one step, accumulated in SIMD lanes. */
 struct sums {
-    lanes m[N_UNKNOWNS][N_UNKNOWNS]; /* the lower half */
+    lanes m[N_UNKNOWNS][N_UNKNOWNS]; /* the lower triangle */
     lanes v[N_UNKNOWNS];
     lanes rests;
     double n;
@@ -162,7 +162,7 @@ struct sums {
     double squares;
 };
 
-/* Add the places from `x` on, as far as there are any. Those that tell nothing stay zero. */
+/* Add up to LANES pixels from `x` on. Uninformative ones contribute zero. */
 static void add_places(struct sums *sums, const struct ica_miniature_level *a,
                        const struct ica_miniature_level *b, const struct warp *warp, int x, int y,
                        int stride)
@@ -207,8 +207,8 @@ static double total(const lanes *values)
     return sum;
 }
 
-/* One step of Gauss and Newton towards the least rest, from each `stride`th pixel. Returns what
- * share of the contrast of `a` was left before it; 1 if nothing can be improved. */
+/* One Gauss-Newton step on every `stride`th pixel. Returns the residual before the step, as a share
+ * of the variance of `a`; 1 if no step is possible. */
 static double improve(const struct ica_miniature_level *a, const struct ica_miniature_level *b,
                       int stride, struct warp *warp)
 {
@@ -237,7 +237,7 @@ static double improve(const struct ica_miniature_level *a, const struct ica_mini
     return total(&sums.rests) / (sums.squares - sums.light * sums.light / sums.n + NOISE * sums.n);
 }
 
-/* The level of `b` that is about as wide. */
+/* The level of `b` that is about `span` pixels wide. */
 static struct ica_miniature_level find_like(const struct ica_miniature *b, double span)
 {
     unsigned level = COARSEST;
@@ -247,7 +247,7 @@ static struct ica_miniature_level find_like(const struct ica_miniature *b, doubl
     return ica_miniature_level(b, level);
 }
 
-/* Variance of the rest as a share of that of both. */
+/* The variance of a tile's residual, relative to the sum of its variances in both pictures. */
 static double tile_rest(const struct ica_miniature_level *a, const struct ica_miniature_level *b,
                         const struct warp *warp, int left, int top)
 {
@@ -286,11 +286,11 @@ static bool is_plausible(const struct warp *warp)
            fabs(warp->gain * MIDDLE + warp->offset - MIDDLE) < MAX_LIGHT;
 }
 
-/* Lay `b` over `a`, coarse levels first. False as soon as they are too different. */
+/* Align `b` with `a`, coarse levels first. False as soon as they are too different. */
 static bool lay_over(const struct ica_miniature *a, const struct ica_miniature *b,
                      struct warp *warp)
 {
-    bool is_bright = false; /* whether the first step has made up for another brightness */
+    bool is_bright = false; /* whether the first step has matched the brightness */
     for (unsigned level = COARSEST + 1; level-- > 0;) {
         struct ica_miniature_level of_a = ica_miniature_level(a, level);
         if (level > 0 && fmin(of_a.span_x, of_a.span_y) < LEAST_SPAN) {
@@ -327,7 +327,7 @@ static bool are_colours_alike(const struct ica_miniature *a, const struct ica_mi
     return gap <= max_gap * 2 * COLOURS * COLOURS;
 }
 
-/* The miniatures have their samples at hand. */
+/* The samples of both miniatures must be in memory. */
 static bool is_same(const struct ica_miniature *a, const struct ica_miniature *b, bool mirrored)
 {
     struct warp warp = {.scale = {mirrored ? -1 : 1, 1}, .gain = 1};
@@ -412,7 +412,7 @@ static bool has_other_spot(const struct ica_miniature *a, const struct ica_minia
     return false;
 }
 
-/* The miniatures have their samples at hand. */
+/* The samples of both miniatures must be in memory. */
 static bool is_unedited(const struct ica_miniature *a, const struct ica_miniature *b)
 {
     struct warp warp = {.scale = {1, 1}, .gain = 1};

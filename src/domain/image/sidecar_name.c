@@ -27,7 +27,7 @@ char *ica_sidecar_path(const char *path, enum ica_sidecar_naming naming)
 
 enum ica_sidecar_naming ica_sidecar_naming_of(const char *sidecar)
 {
-    char end[32]; /* of the name without its own suffix */
+    char end[32]; /* the end of the name, without the sidecar's extension */
     const char *dot = strrchr(sidecar, '.');
     size_t length = dot ? (size_t)(dot - sidecar) : 0;
     size_t from = length < sizeof end ? 0 : length - sizeof end + 1;

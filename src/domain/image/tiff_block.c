@@ -3,7 +3,7 @@
 #include "domain/image/tiff_block.h"
 
 #define ENTRY_BYTES        12
-#define INLINE_BYTES       4   /* values that need no more stand in the entry itself */
+#define INLINE_BYTES       4   /* values up to this size are stored in the entry itself */
 #define MAX_DIRECTORY_SIZE 512 /* entries; cameras write fewer than 100 */
 
 bool ica_tiff_block_uint(const struct ica_tiff_block *block, size_t offset, size_t count,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Weights fall with the square of the distance between unit vectors, which is twice the cosine
- * distance, as a normal distribution does. Its width is sought by halving: that for which the
- * weights have the entropy of as many equal ones as shall count (van der Maaten, Hinton 2008). */
+/* Affinities are a Gaussian of the distance between unit vectors, whose square is twice the cosine
+ * distance. Bisection finds the width that gives the target perplexity (van der Maaten, Hinton
+ * 2008). */
 #include "domain/map/attraction.h"
 
 #include <math.h>
@@ -10,7 +10,7 @@
 
 #include "base/memory.h"
 
-#define COUNTING 13 /* neighbours, where there are enough */
+#define COUNTING 13 /* the perplexity, given enough images */
 #define HALVINGS 40
 #define BLOCK    256
 
@@ -70,11 +70,11 @@ static void weigh_block(void *context, size_t block)
     }
 }
 
-/* Each neighbour twice: as what pulls a row, and as what that row pulls. */
+/* Symmetrise: store each edge for both of its rows. */
 static void connect(struct ica_attraction *attraction, const struct weighing *weighing)
 {
     const struct ica_neighbour_lists *lists = weighing->lists;
-    size_t *ends = attraction->starts + 1; /* of each row's part; first where it starts */
+    size_t *ends = attraction->starts + 1; /* each row's write offset, which finishes at its end */
     for (size_t i = 0; i < lists->n * lists->k; i++) {
         if (weighing->weights[i] > 0) {
             ends[i / lists->k + 1]++;

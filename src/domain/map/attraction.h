@@ -13,7 +13,7 @@
 #define ICA_MAP_NEIGHBOURS 15 /* maximum per image */
 
 /* Set weights[j] to the affinity of neighbour j of the `k` > 0 in `list`, nearest first. The
- * perplexity is about ten, or a third of the map's `n` images if there are few. The weights sum to
+ * perplexity is 13, or about a third of the map's `n` images if there are few. The weights sum to
  * 1; empty slots get 0. */
 void ica_attraction_weigh(const struct ica_neighbour *list, size_t k, size_t n, double *weights);
 

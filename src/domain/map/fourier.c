@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Columns are copied into rows and transformed there, twice, so that each transform runs along
  * memory. Forward by decimation in frequency (Gentleman, Sande 1966), backward by decimation in
- * time (Cooley, Tukey 1965): the one leaves bit-reversed order, and the other wants it. */
+ * time (Cooley, Tukey 1965): the first produces bit-reversed order, and the second consumes it. */
 #include "domain/map/fourier.h"
 
 #include <math.h>
@@ -9,7 +9,7 @@
 
 #include "base/memory.h"
 
-#define BAND ICA_FOURIER_BAND /* columns that are read together: a line of the cache */
+#define BAND ICA_FOURIER_BAND /* columns read together: one cache line */
 #define PI   3.14159265358979323846
 
 /* Columns of `from` become transformed rows of `to`. */
@@ -17,7 +17,7 @@ struct pass {
     const struct ica_fourier *fourier;
     const struct ica_grid *from;
     struct ica_grid *to;
-    size_t n_rows; /* of `from`; the others are zero */
+    size_t n_rows; /* rows of `from` in use; the others are zero */
     void (*transform)(const struct ica_fourier *fourier, double *real, double *imaginary);
 };
 

@@ -16,15 +16,15 @@
 
 #define EARLY_ROUNDS 100
 #define ROUNDS       350
-#define EXAGGERATION 12.0 /* in the early rounds */
+#define EXAGGERATION 12.0 /* factor on attraction in the early rounds */
 #define MOMENTUM     0.8
 #define GAIN_STEP    0.2
 #define GAIN_DECAY   0.8
 #define LEAST_GAIN   0.01
 #define MOST_MOVE    5.0
 #define BLOCK        512
-#define FEW_POINTS   4096 /* fewer cost less than to call threads, thousands of times */
-#define LOOK         10   /* rounds between two looks at the monitor */
+#define FEW_POINTS   4096 /* below this, dispatching to threads costs more than it saves */
+#define LOOK         10   /* rounds between progress reports */
 
 /* One coordinate of a point on the move. */
 struct motion {
@@ -41,7 +41,7 @@ struct arrangement {
     const struct ica_attraction *attraction;
     const struct ica_point *points;
     struct ica_point *next;
-    struct ica_point *forces; /* of repulsion */
+    struct ica_point *forces; /* repulsive forces */
     struct motions *motions;
     double closeness;
     double exaggeration;
@@ -79,7 +79,7 @@ static void move_block(void *context, size_t block)
     size_t end = ica_size_min(a->attraction->n, (block + 1) * BLOCK);
     for (size_t i = block * BLOCK; i < end; i++) {
         if (a->attraction->starts[i] == a->attraction->starts[i + 1]) {
-            a->next[i] = a->points[i]; /* nothing would ever stop it */
+            a->next[i] = a->points[i]; /* without neighbours it would drift away */
             continue;
         }
         struct ica_point force = pull(a, i);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* t-SNE on the graph of neighbours. Images are taken in an order of their own, and equal ones as
- * one, which otherwise would be one another's only neighbours. */
+/* t-SNE on the nearest-neighbour graph. Images are sorted by content, and identical ones are
+ * merged, since they would otherwise be each other's only neighbours. */
 #include "domain/map/map.h"
 
 #include <math.h>
@@ -16,19 +16,19 @@
 #include "domain/stages.h"
 
 #define STEPS       100
-#define GRAPH_STEPS 50 /* of these */
+#define GRAPH_STEPS 50 /* progress steps spent on the neighbour graph */
 #define FIRST_SIZE  1e-2
 
-/* The different ones of some images. */
+/* The images, and their distinct embeddings ("kinds"). */
 struct images {
-    size_t *order; /* owned, n: canonical */
+    size_t *order; /* owned, n: sorted by content */
     size_t n;
-    size_t *kinds; /* owned, n different images, in that order: the first of equal ones */
+    size_t *kinds; /* owned: the first image of each kind, in that order */
     size_t n_kinds;
-    struct ica_cosine_distance rows; /* of the kinds */
+    struct ica_cosine_distance rows; /* one row per kind */
 };
 
-/* Who watches a map, while a search for neighbours reports to them. */
+/* Forwards the neighbour search's progress as that of the mapping stage. */
 struct relay {
     const struct ica_monitor *monitor;
 };
@@ -105,7 +105,7 @@ static enum ica_status find_attraction(const struct ica_cosine_distance *rows, s
                : status;
 }
 
-/* Move and scale the points so that they fill the square from -size to size one way. */
+/* Centre and scale the points so that their longer extent runs from -size to size. */
 static void resize(struct ica_point *points, size_t n, double size)
 {
     struct ica_point low = points[0];
@@ -124,7 +124,7 @@ static void resize(struct ica_point *points, size_t n, double size)
     }
 }
 
-/* The places of different images. */
+/* Compute the positions of distinct embeddings. */
 static enum ica_status lay_out(const struct ica_cosine_distance *rows, struct ica_work work,
                                struct ica_point *points, struct ica_error *err)
 {

@@ -13,17 +13,18 @@
 #include "domain/map/spacing.h"
 #include "domain/stages.h"
 
-#define REACH         3.0 /* of the pull, in sides of the square that is an image's share of the map */
+#define REACH         3.0 /* range of the pull, in spacings of an evenly filled map */
 #define PLACING_STEPS 20
 
 struct placing {
     const struct ica_point *known_points;
     size_t n_known;
-    struct ica_neighbour_lists near; /* of the new images, among the known ones */
+    struct ica_neighbour_lists near; /* each new image's nearest known images */
     struct ica_point *places;
 };
 
-/* How much the neighbours pull at a place, and where to. */
+/* One mean-shift step: returns the neighbours' total weight at `at`; `*to` gets their weighted
+ * mean. */
 static double feel(const struct placing *placing, const struct ica_neighbour *list,
                    const double *weights, struct ica_point at, struct ica_point *to)
 {
@@ -46,7 +47,7 @@ static double feel(const struct placing *placing, const struct ica_neighbour *li
     return strength;
 }
 
-/* From the neighbour that has most of the others around it to the middle of these. */
+/* Run mean shift, starting from the neighbour in the densest spot. */
 static void place_one(void *context, size_t i)
 {
     const struct placing *placing = context;

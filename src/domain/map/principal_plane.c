@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Orthogonal iteration (Bauer 1957) of two axes, with the second moments of a sample. The axes need
- * not be exact: a map only begins there. */
+ * not be exact: they only initialise t-SNE. */
 #include "domain/map/principal_plane.h"
 
 #include <math.h>
@@ -18,9 +18,9 @@
 struct plane {
     const struct ica_cosine_distance *rows;
     size_t n_sample;
-    double *mean;       /* owned, dim: of the sample's rows at unit length */
+    double *mean;       /* owned, dim: mean of the sample's unit vectors */
     double *axes[AXES]; /* owned, dim */
-    double *next[AXES]; /* owned, dim: of the next round */
+    double *next[AXES]; /* owned, dim: the axes of the next round */
     struct ica_point *points;
 };
 
@@ -86,7 +86,7 @@ static void turn_axis(void *context, size_t a)
     add(plane->next[a], plane->mean, -sum, dim);
 }
 
-/* Unit length, and the second at right angles to the first; zeros where nothing is left. */
+/* Gram-Schmidt orthonormalisation; a degenerate axis becomes zero. */
 static void straighten(double *const *axes, size_t dim)
 {
     for (size_t a = 0; a < AXES; a++) {

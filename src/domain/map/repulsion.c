@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A point is spread over the 4 x 4 nodes around it by a cubic B-spline, and forces are read off the
  * nodes in the same way, as in the particle mesh Ewald method (Essmann et al. 1995). Half of the
- * grid's side stays empty: a convolution by Fourier transforms is periodic, and nobody must be
- * pushed from behind.
+ * grid's side stays empty: a convolution by Fourier transforms is periodic, and forces must not
+ * wrap around.
  *
- * The sum of closeness needs no way back: it is a sum over the spectrum (Parseval's theorem). */
+ * The sum of closeness, 1 / (1 + d^2), needs no inverse transform: it is a sum over the spectrum
+ * (Parseval's theorem). */
 #include "domain/map/repulsion.h"
 
 #include <math.h>
@@ -14,30 +15,30 @@
 
 #include "base/memory.h"
 
-#define COARSE     0.75 /* spacing of nodes, unless the map is too large: forces change within 1 */
-#define FINE       0.25 /* the finest that is of use */
-#define STEP       1.25 /* from one spacing to the next */
+#define COARSE     0.75 /* node spacing, unless the map is too large; forces vary on a scale of 1 */
+#define FINE       0.25 /* the finest useful spacing */
+#define STEP       1.25 /* ratio of successive spacings */
 #define LEAST_SIDE 64
 #define MOST_SIDE  2048
-#define NODES      4   /* that a point touches, each way */
+#define NODES      4   /* nodes that a point touches along each axis */
 #define MARGIN     1.5 /* nodes before the first point */
 #define BLOCK      1024
-#define FEW_POINTS 1024 /* whose pairs take less time than a grid */
+#define FEW_POINTS 1024 /* up to this many, exact pairs are faster than the grid */
 #define PAIR_BLOCK 64
 
-/* What few points do to one another, pair by pair. */
+/* The exact pairwise computation, for few points. */
 struct pairs {
     const struct ica_point *points;
     size_t n;
     struct ica_point *forces;
-    double *closeness; /* of each point to all others */
+    double *closeness; /* per point: summed over all others */
 };
 
 enum kernel { KERNEL_BLUR, KERNEL_CLOSENESS, KERNEL_FORCE };
 
 /* Where points lie on the grid. */
 struct place {
-    size_t first; /* node */
+    size_t first; /* index of the first node */
     double weights[NODES];
 };
 
@@ -68,7 +69,7 @@ static double offset(size_t i, size_t side, double spacing)
     return (i < side / 2 ? (double)i : (double)i - (double)side) * spacing;
 }
 
-/* What is around a single point, which is at node 0. */
+/* Fill the grid with a kernel centred on node 0. */
 static void draw(struct ica_grid *grid, enum kernel kernel, double spacing)
 {
     size_t side = grid->side;
@@ -87,7 +88,7 @@ static void draw(struct ica_grid *grid, enum kernel kernel, double spacing)
 }
 
 /* The spectra of closeness and of forces. Points are blurred when they are spread and once more
- * when forces are read; both is taken off here. */
+ * when forces are read; both blurs are divided out here. */
 static void make_kernels(struct ica_repulsion *repulsion, struct ica_parallel *parallel)
 {
     struct ica_grid *blur = &repulsion->field;
@@ -113,8 +114,8 @@ static bool fits(double size, double spacing, size_t side)
     return size / spacing + NODES + 1 <= (double)side / 2;
 }
 
-/* A grid that holds a map of this size: the smallest, and as fine as it can be. One that is nearly
- * as good stays. */
+/* Choose the smallest grid that holds a map of this size, with the finest spacing that fits. Keeps
+ * the current grid if it is nearly as good. */
 static enum ica_status fit(struct ica_repulsion *repulsion, double size,
                            struct ica_parallel *parallel, struct ica_error *err)
 {
@@ -151,7 +152,8 @@ static enum ica_status fit(struct ica_repulsion *repulsion, double size,
     return status;
 }
 
-/* Points in one thread: they touch the same nodes, and their order decides how sums are rounded. */
+/* Single-threaded, because points touch the same nodes, and their order decides how sums are
+ * rounded. */
 static void spread(const struct reading *reading, struct ica_grid *field)
 {
     size_t side = field->side;
@@ -225,7 +227,7 @@ static void push_block(void *context, size_t block)
     size_t end = ica_size_min(pairs->n, (block + 1) * PAIR_BLOCK);
     for (size_t i = block * PAIR_BLOCK; i < end; i++) {
         struct ica_point force = {0};
-        double sum = -1; /* to itself */
+        double sum = -1; /* cancels the point's closeness to itself */
         for (size_t j = 0; j < pairs->n; j++) {
             double x = pairs->points[i].x - pairs->points[j].x;
             double y = pairs->points[i].y - pairs->points[j].y;

@@ -16,7 +16,7 @@
 
 struct taken {
     double gap;
-    struct ica_point *points; /* in the order in which they were put down */
+    struct ica_point *points; /* in insertion order */
     size_t n_points;
     size_t *heads; /* per slot of the table: the last point in it, or NOBODY */
     size_t *next;  /* per point: the one before it in its slot */
@@ -103,7 +103,7 @@ enum ica_status ica_spacing_make(const struct ica_point *fixed, size_t n_fixed, 
     }
     for (size_t i = 0; !status && i < n; i++) {
         struct ica_point *point = wanted + order[i];
-        /* Many that want the same place go on where the one before them found one. */
+        /* Points with the same position continue along the spiral from the previous one. */
         step = i > 0 && point->x == last.x && point->y == last.y ? step + 1 : 0;
         last = *point;
         *point = find_free(&taken, last, &step);

@@ -14,7 +14,7 @@
 #define MAX_WEIGHT    5.0
 #define BORDER_KM     1.5 /* up to this far from its centre, a town overrules the map */
 #define FIRST_LOOK_KM 6.0
-#define REGION_KM     600.0 /* from the nearest town; beyond, there is only the country */
+#define REGION_KM     600.0 /* farther than this from any town, only the country is given */
 
 struct search {
     double latitude;

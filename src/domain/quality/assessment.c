@@ -7,14 +7,14 @@
 #include "domain/image/resize.h"
 #include "domain/quality/fault_classifier.h"
 
-#define TINY_SIDE 132.0 /* the longer one */
+#define TINY_SIDE 132.0 /* limit for the longer side, in pixels */
 
 /* Panoramas and long screenshots are long but not narrow, so larger images may be longer. */
 #define ODD_RATIO     4.0
 #define NARROW_SIDE   250.0
 #define MAX_ODD_RATIO 40.0
 
-/* In steps of brightness. */
+/* Thresholds in 8-bit brightness levels. */
 #define BLANK_CONTRAST 6.0
 #define BLANK_COLOUR   12.0
 #define POCKET_GLOW    60.0

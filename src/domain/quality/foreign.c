@@ -22,9 +22,9 @@
 #define MIN_IMAGES   30
 #define SAMPLE_SIZE  ((size_t)1000)
 #define N_NEIGHBOURS 8
-#define SAME_PICTURE 0.98 /* from this cosine on it is the image itself or a copy: no neighbour */
+#define SAME_PICTURE 0.98 /* from this cosine on, an image is a copy and not a neighbour */
 #define BLOCK        32   /* references between two checks for an early end */
-#define BATCH        4096 /* images between two calls of the monitor */
+#define BATCH        4096 /* images between cancellation checks */
 
 /* The limit of familiarity is SLOPE * (lower quartile) - OFFSET; tuned on sets of objects and
  * clothes. */
@@ -35,7 +35,7 @@
 #define MARGIN    0.1 /* the score is 0 this far above the limit, and 1 this far below */
 
 struct reference {
-    uint64_t hash; /* of the content */
+    uint64_t hash; /* hash of the embedding */
     size_t row;
 };
 
@@ -45,7 +45,7 @@ struct search {
     struct reference *references;
     size_t n_references;
     double *lengths;      /* per row */
-    const size_t *rows;   /* that the workers rate */
+    const size_t *rows;   /* the rows that the workers score */
     double enough;        /* similarity at which a search ends */
     double *similarities; /* per row */
 };
@@ -168,7 +168,7 @@ static double unrelated_similarity(const struct search *search, double values[])
     return values[SAMPLE_SIZE / 2];
 }
 
-/* Both as similarities. */
+/* The threshold for being foreign; both members are similarities. */
 struct limit {
     double value;
     double margin; /* 0: nothing is foreign */
@@ -213,7 +213,7 @@ static enum ica_status rate(struct search *search, struct limit limit, size_t ro
     }
     uint64_t last_sampled = search->references[SAMPLE_SIZE - 1].hash;
     size_t n_suspects = 0;
-    size_t n_sampled = 0; /* they go to the front: they are references already */
+    size_t n_sampled = 0; /* suspects that are already references; they go to the front */
     for (size_t row = 0; row < n; row++) {
         if (search->similarities[row] <= limit.value) {
             rows[n_suspects++] = row;

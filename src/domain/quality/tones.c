@@ -29,7 +29,7 @@ struct cell {
 
 struct tally {
     struct histogram luma;
-    struct histogram peak;    /* of the brightest channel */
+    struct histogram peak;    /* the brightest channel of each pixel */
     struct histogram subject; /* luma of what is not white */
     size_t n_partly_clipped;  /* light, with a clipped channel, but not white */
     size_t n_pale;            /* not white, but light */

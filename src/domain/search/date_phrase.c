@@ -14,7 +14,7 @@ struct reader {
     int64_t today;
 };
 
-/* With the article before it. */
+/* Read a date, with an optional article before it. */
 static struct ica_single_date read_date(const struct reader *reader, size_t at)
 {
     struct ica_single_date date = ica_single_date_read(reader->words, at, reader->today);
@@ -102,7 +102,7 @@ static void complete_ends(struct ica_single_date *from, struct ica_single_date *
     }
 }
 
-/* False if the ends make no range. */
+/* False if the ends do not form a range. */
 static bool join_ends(const struct ica_single_date *from, const struct ica_single_date *to,
                       int64_t today, struct ica_date_span *out)
 {
@@ -110,7 +110,7 @@ static bool join_ends(const struct ica_single_date *from, const struct ica_singl
     if (!ica_single_date_is_valid(from) || !ica_single_date_is_valid(to)) {
         return false;
     }
-    if (recurs(from)) { /* so does the other */
+    if (recurs(from)) { /* then `to` recurs too */
         struct ica_yearly first = ica_single_date_yearly(from);
         struct ica_yearly last = ica_single_date_yearly(to);
         bool runs_backwards = first.from / 100 == last.to / 100 && first.from > last.to;

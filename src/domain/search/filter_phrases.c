@@ -22,12 +22,12 @@
     "trip|trips|travel|holiday|holidays|vacation|visit|weekend|viagem|viagens|ferias|visita|"      \
     "viaje|viajes|vacaciones"
 
-/* What the vocabulary makes of a word. */
+/* A word's role in the parsed query. */
 struct word_use {
     const struct ica_query_term *term; /* NULL: it is a stop word */
     size_t first;                      /* the words of that term */
     size_t end;
-    bool is_taken; /* by a filter */
+    bool is_taken; /* already part of a filter */
 };
 
 struct finder {
@@ -105,7 +105,8 @@ static bool is_free(const struct finder *finder, const struct ica_filter_phrase 
     return ica_query_words_stand_alone(finder->words, phrase->first, phrase->end);
 }
 
-/* Whether one photo is covered by both, as with "Lisbon, Portugal" but not "Lisbon, Porto". */
+/* Whether one photo is covered by both rules, as with "Lisbon, Portugal" but not "Lisbon,
+ * Porto". */
 static bool overlap(const struct finder *finder, const struct ica_filter_rule *a,
                     const struct ica_filter_rule *b)
 {
@@ -218,7 +219,7 @@ static bool is_visited(const struct finder *finder, uint32_t place)
     return covers_a_photo(finder, &rule);
 }
 
-/* Give the rule those of the places where photos were taken. "Lisbon" is the city and not its
+/* Add to the rule only the places where photos were taken. "Lisbon" is the city and not its
  * district, but "New York" may be the state if the city has no photos. */
 static void keep_visited(const struct finder *finder, const struct ica_place places[], size_t n,
                          struct ica_filter_rule *rule)
@@ -278,7 +279,7 @@ static bool means_place(const struct finder *finder, const struct candidate *can
     bool is_proper = is_proper_noun(finder, phrase->end - 1);
     bool is_stop_word = !is_name && !finder->uses[phrase->name].term;
     if (phrase->rule.n_places > 0) {
-        /* To someone who searches in English, "porto" is no harbour. */
+        /* To someone who searches in English, "porto" does not mean a harbour. */
         enum ica_language language = finder->parsed.language;
         bool is_foreign = language != ICA_LANGUAGE_EN && language != finder->context->language;
         return is_name || has_cue || is_proper ||
@@ -321,8 +322,8 @@ static bool take_place(const struct finder *finder, struct candidate *candidate)
 
 /* ---- The text ---- */
 
-/* The longer reading wins, and of equal ones the date. But "Natal" is the city after "em", if it
- * has photos, and otherwise only where Christmas has none. */
+/* The longer reading wins, and the date wins a tie. But "Natal" is the city after "em", if it has
+ * photos, and otherwise only where Christmas has none. */
 static bool take_either(const struct finder *finder, struct candidate *candidate)
 {
     struct candidate place = *candidate;
@@ -348,7 +349,7 @@ static bool take_phrase(const struct finder *finder, size_t first, struct candid
 {
     const struct ica_query_words *words = finder->words;
     bool is_excluded = ica_query_words_match(words, first, NEGATIONS) > 0;
-    size_t start = first + is_excluded; /* one word, also of "no en" */
+    size_t start = first + is_excluded; /* skip one word, even for "no en" */
     is_excluded |= words->items[first].is_negated;
     size_t n_cue = ica_query_words_match(words, start, CUES);
     size_t after = start + (n_cue ? n_cue : ica_query_words_match(words, start, PREPOSITIONS));
@@ -396,8 +397,8 @@ static bool is_wider_place(const struct ica_filter_rule *first,
            ica_gazetteer_place(second->places[0], ICA_LANGUAGE_EN, &b) && is_wider(b.kind, a.kind);
 }
 
-/* Two of a kind are alternatives if "or" or "and" joins them, or if each has photos and they share
- * none. An exclusion goes on: "not in Lisbon or Porto". */
+/* Two dates or two places are alternatives if "or" or "and" joins them, or if each has photos and
+ * they share none. An exclusion carries over: "not in Lisbon or Porto". */
 static void link_neighbours(const struct finder *finder, const struct ica_filter_phrase *before,
                             struct ica_filter_phrase *phrase)
 {

@@ -39,7 +39,7 @@ static size_t append_trimmed(char *out, size_t used, const char *start, const ch
     return used + (size_t)(end - start);
 }
 
-/* The text without the phrases that have a bit in `dropped`; NULL when memory is short. */
+/* The text without the phrases that have a bit in `dropped`; NULL when out of memory. */
 static char *copy_without(const char *text, const struct ica_filter_phrases *phrases,
                           unsigned dropped)
 {

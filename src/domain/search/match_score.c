@@ -101,7 +101,7 @@ static bool has_number(const struct ica_parsed_query *query, uint32_t mask)
     return false;
 }
 
-/* What `labels` say of the words that only they can match. */
+/* The log-odds that `labels` add for the words that only labels can match. */
 static double label_odds(const struct ica_parsed_query *query, uint32_t wanted, uint32_t unseen,
                          uint32_t labels)
 {

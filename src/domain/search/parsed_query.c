@@ -23,7 +23,7 @@ struct match {
     size_t n_words; /* 0: nothing */
     uint32_t name;
     uint32_t modifier;
-    enum ica_term_role function; /* ICA_TERM_NAME if it is no function word */
+    enum ica_term_role function; /* ICA_TERM_NAME if it is not a function word */
 };
 
 /* ---- Phrases --------------------------------------------------------------------------------- */
@@ -163,7 +163,7 @@ static struct match match_foreign(const struct words *words, size_t first)
     return match;
 }
 
-/* A capital suggests a name: "Maria" is no typo of "marina". */
+/* A capital suggests a name: "Maria" is not a typo of "marina". */
 static struct match match_typo(const struct words *words, size_t first, enum ica_language language)
 {
     const struct ica_text_word *word = &words->items[first];
@@ -222,7 +222,7 @@ static void split(struct ica_parsed_query *out, const struct words *words, uint3
             term.is_foreign = is_foreign && !is_unknown;
             term.is_corrected = is_unknown;
         }
-        /* So does a setting, which brings its own preposition. */
+        /* A setting also ends an exclusion, since it brings its own preposition. */
         excludes &= !(is_adjacent && term.is_modifier && n > 1);
         term.is_excluded = excludes || ica_text_word_is_negated(words->text, &words->items[i]);
         term.is_alternative = offers_choice && !term.is_excluded && out->n_terms > 0;

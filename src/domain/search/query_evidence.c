@@ -9,7 +9,7 @@
 #define MAX_SHORT_QUERY 3      /* terms; the embedding of a longer text needs no help from them */
 
 /* Flag the entries that an image may show if it matches: those of `entry` and of the wanted terms,
- * and everything narrower or broader. They are no rivals. NULL when memory is short. */
+ * and everything narrower or broader. They must not count as rivals. NULL when out of memory. */
 static const bool *find_related(struct ica_query_evidence *evidence, uint32_t entry)
 {
     struct ica_evidence_source *source = &evidence->source;

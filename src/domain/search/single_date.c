@@ -230,7 +230,7 @@ static bool last_units(const struct match *match, struct ica_single_date *out)
 
 /* ---- Matching ---- */
 
-/* Of two that match as many words, the first wins. */
+/* If two rules match equally many words, the first wins. */
 static const struct rule {
     const char *patterns; /* separated by spaces */
     interpret *meaning;

@@ -8,7 +8,7 @@
 #include "domain/vectors/dot.h"
 #include "domain/vectors/unit_length.h"
 
-#define SHARPNESS              100.0 /* of the soft maximum over the rivals' cosines */
+#define SHARPNESS              100.0 /* inverse temperature of the soft maximum over the rivals' cosines */
 #define LEAST_CLASS_EVIDENCE   (-10.0)
 #define NEUTRAL_CLASS_EVIDENCE (-3.4) /* counts as much as having no class */
 
@@ -76,7 +76,7 @@ void ica_evidence_source_init(struct ica_evidence_source *source)
 
 /* ---- Choosing the probes --------------------------------------------------------------------- */
 
-/* Of many narrower names, take some from all over the table. */
+/* If there are many narrower names, sample them evenly. */
 static void choose_narrower(struct ica_term_evidence *evidence, uint32_t entry,
                             const bool is_narrower[])
 {
@@ -116,7 +116,7 @@ static void choose_classes(struct ica_term_evidence *evidence, struct ica_eviden
                            const bool is_narrower[])
 {
     const struct ica_term_links *links = &source->index->classes;
-    size_t last = SIZE_MAX; /* a class's links are beside each other */
+    size_t last = SIZE_MAX; /* a class's links are adjacent */
     evidence->classes = ica_scratch_array(&source->memory, links->n, sizeof *evidence->classes);
     for (size_t i = 0; i < links->n && evidence->classes && source->imagenet; i++) {
         size_t number = links->items[i].narrower;
@@ -296,7 +296,7 @@ double ica_term_evidence_odds(const struct ica_term_evidence *evidence,
     for (size_t i = FIRST_NARROWER; i < first_rival; i++) {
         narrower = fmax(narrower, cosines[i]);
     }
-    double rivals = exp(SHARPNESS * cosines[MEAN]); /* in case there is none */
+    double rivals = exp(SHARPNESS * cosines[MEAN]); /* in case there is no rival */
     for (size_t i = 0; i < evidence->n_rivals; i++) {
         rivals += exp(SHARPNESS * cosines[first_rival + i]);
     }

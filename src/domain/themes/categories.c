@@ -19,7 +19,7 @@ static enum ica_colour_term colour_called(const char *english)
     return term;
 }
 
-/* Make room for a category's prompts. NULL when memory is short. */
+/* Make room for a category's prompts. NULL when out of memory. */
 static struct ica_category *reserve(struct ica_categories *self, size_t index, size_t n_prompts)
 {
     struct ica_category *category = &self->items[index];

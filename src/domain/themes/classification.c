@@ -24,7 +24,8 @@
 #define TYPICAL_LOGIT  (-4.0) /* an image's logit for the mean of all names */
 #define MEAN_REMOVED   0.75
 #define CENTRE_PRIOR   50 /* the centre of a small set is its subject, so it is shrunk to zero */
-/* A category's bar is BAR_SLOPE times the mean of its N_BEST highest logits, less BAR_SLACK. */
+/* A category's bar (the logit that an image needs to fit it) is BAR_SLOPE times the mean of its
+ * N_BEST highest logits, less BAR_SLACK. */
 #define N_BEST          3
 #define BAR_SLOPE       0.5
 #define BAR_SLACK       0.5
@@ -38,28 +39,28 @@
 /* The weight of a colour's pixels. Estimated embeddings hardly know colours. */
 #define PIXEL_WEIGHT          4.0
 #define ESTIMATE_PIXEL_WEIGHT 12.0
-#define NEUTRAL_SHARE         0.15 /* a colour with so many pixels neither gains nor loses */
-#define GARMENT_SHARE         0.3F /* few ordinary photos of people have so much evidence of clothing */
+#define NEUTRAL_SHARE         0.15 /* a colour with this share of the pixels neither gains nor loses */
+#define GARMENT_SHARE         0.3F /* few ordinary photos of people have this much evidence of clothing */
 #define EXAMPLE_MARGIN        2.0 /* the lead that an example gives its category in a copy of itself */
 #define MAX_EXAMPLES          256 /* further ones only count as members */
 #define BLOCK                 ICA_ESTIMATE_BLOCK
-#define BLOCKS_PER_STEP       64 /* the monitor is called after so many */
+#define BLOCKS_PER_STEP       64 /* blocks between progress reports */
 
 /* `pull` is the weight of the cosine to the members. Images are close if their subjects are, which
  * says little about colour or light. */
 static const struct rule {
     double pull;
     enum { ANY_PHOTOS, ONLY_PEOPLE, NO_PEOPLE } applies_to;
-    double least_confidence; /* a value whose images have less on average does not occur */
+    double least_confidence; /* a category with a lower mean confidence is dropped */
 } rules[] = {
     [ICA_ASPECT_SUBJECT] = {4, ANY_PHOTOS, 0},    [ICA_ASPECT_COLOUR] = {0, NO_PEOPLE, 0},
     [ICA_ASPECT_SETTING] = {2, ANY_PHOTOS, 0.53}, [ICA_ASPECT_ACTIVITY] = {4, ONLY_PEOPLE, 0},
     [ICA_ASPECT_STYLE] = {0, ANY_PHOTOS, 0},      [ICA_ASPECT_TIME_OF_DAY] = {0, ANY_PHOTOS, 0},
 };
 
-/* What the set says about a category. */
+/* A category's statistics over the set. */
 struct tally {
-    double handicap; /* taken off its logits */
+    double handicap; /* subtracted from its logits */
     double bar;      /* the logit below which an image does not fit */
     double square;   /* the squared length of the sum of its members' vectors */
 };
@@ -73,8 +74,8 @@ struct job {
     bool has_own_names;
     bool is_catalogue;
     size_t n, n_categories, dim;
-    struct ica_estimator *estimator; /* NULL if SigLIP has seen every image */
-    size_t *order;                   /* the rows by content, in which all sums are taken */
+    struct ica_estimator *estimator; /* NULL if every image has a real SigLIP embedding */
+    size_t *order;                   /* rows sorted by content; all sums use this order */
     float **vectors;                 /* per row its embedding; later centred and of length 1 */
     double *mean_name;               /* the mean embedding of the vocabulary's names */
     float *logits;                   /* n x n_categories */
@@ -130,7 +131,7 @@ static enum ica_status visit_all(struct job *job, block_fn *visit, struct ica_wo
     return ICA_OK;
 }
 
-/* The products of `n` rows' vectors with the columns, row by row. NULL when memory is short. */
+/* The products of `n` rows' vectors with the columns, row by row. NULL when out of memory. */
 static double *multiply(const struct job *job, size_t first, size_t n, const float *const columns[],
                         size_t n_columns, struct ica_scratch *scratch)
 {
@@ -223,7 +224,7 @@ static struct tally calibrate(const struct job *job, size_t category)
                           .bar = fmax(bar, LOWEST_BAR)};
 }
 
-/* ---- Comparing them with each other ---- */
+/* ---- Comparing images with each other -------------------------------------------------------- */
 
 /* `centre` is working memory, all zero. */
 static void centre_vectors(const struct job *job, double centre[])
@@ -241,7 +242,7 @@ static void centre_vectors(const struct job *job, double centre[])
 }
 
 /* Where nearly everything fits, a weak match is likelier a poor photo than a foreign one. The bars
- * stand unchanged if a third fits nothing, which a tiny set is taken to be near. */
+ * are unchanged if a third of the images fit nothing, which is also the prior for tiny sets. */
 static void shift_bars(struct job *job, double n_others)
 {
     double share = (n_others + 1) / ((double)job->n + 3);
@@ -314,7 +315,7 @@ static void weigh(const struct job *job, size_t row, double values[])
     }
 }
 
-/* Find what each example's category lacks to win there. */
+/* Find the boost that each example needs for its own category to win. */
 static void weigh_examples(struct job *job)
 {
     double values[1 + ICA_MAX_CATEGORIES] = {0};

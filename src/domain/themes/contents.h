@@ -29,7 +29,7 @@ const char *ica_other_theme(enum ica_language language);
 /* Whether `name` is that theme's, in any language. */
 bool ica_theme_is_other(const char *name);
 
-/* ICA_ENOMEM. `*out` is to be cleared whatever is returned. */
+/* Fails with ICA_ENOMEM; clear `*out` even then. */
 enum ica_status ica_contents_list(const struct ica_result *result, struct ica_contents *out,
                                   struct ica_error *err) ICA_MUST_CHECK;
 

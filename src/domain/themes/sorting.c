@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Names are elected, as by a single transferable vote. Each image ranks the names that are true of
- * it, narrow ones first, and goes to the first that is still open. Names with too few votes
- * are closed one by one, so "dogs in a pool" gives way to "dogs in the water". The themes
- * are then chosen to list these groups and the images that remain.
+ * it, narrow ones first, and goes to the first that is still open. Names with too few votes are
+ * closed one by one, so "dogs in a pool" gives way to "dogs in the water". The themes are then
+ * chosen to list these groups and the images that remain. An image's theme and name are its shelf.
  *
  * The constants were chosen on half of Flickr8k and on three blogs (bench/quality.md). */
 #include "domain/themes/sorting.h"
@@ -45,7 +45,7 @@ struct ballot {
 
 struct candidate {
     bool is_closed;
-    const struct ica_shelf *given; /* where the library has the name already, or NULL */
+    const struct ica_shelf *given; /* the library's existing shelf with this name, or NULL */
     size_t votes;
 };
 
@@ -70,9 +70,9 @@ static bool may_name_group(const struct ica_name_tree *tree, uint16_t index)
            (name->level == ICA_CONCEPT_FINE || name->level == ICA_CONCEPT_BASIC);
 }
 
-/* A very particular name ("salt flats") attracts its lookalikes. Estimates tell settings well,
- * subjects less well, and actions or small things poorly. A broad name collects stray evidence from
- * all the names below it, and so needs more. */
+/* A very particular name ("salt flats") attracts its lookalikes. Estimated embeddings recognise
+ * settings well, subjects less well, and actions or small things poorly. A broad name collects
+ * stray evidence from all the names below it, and so needs more. */
 static double least_support(const struct ica_name *name, bool is_estimate)
 {
     double least = MIN_SUPPORT;

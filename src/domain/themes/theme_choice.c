@@ -6,10 +6,11 @@
 #include <math.h>
 
 #define MIN_GROUP_SIZE 3
-/* Times the root of the library's size, on top of that: 6 images of 400, 16 of 8,000. */
+/* The minimum grows by this times the square root of the library's size: 6 images of 400, 16 of
+ * 8,000. */
 #define GROUP_SIZE_SCALE 0.14
 #define MIN_LIMIT        8
-#define MAX_LIMIT        29  /* and "Other photos" */
+#define MAX_LIMIT        29  /* themes, not counting "Other photos" */
 #define LIMIT_SCALE      0.8 /* times the root of the library's size: 16 themes for 400 images */
 #define NARROW_BONUS     0.5 /* nats per image and level: a concrete heading says more */
 #define MIN_THEME_SHARE  0.45

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* AVX2 multiplies unsigned bytes with signed ones and adds two neighbouring products in 16 bits. So
- * the numbers of one side get 64 more, which is taken off in the end; with at most 127 * 63 a
- * product, four of them still fit. */
+ * one side is offset by 64, which is subtracted at the end. A product is at most 127 * 63, so a sum
+ * of four still fits. */
 #include <immintrin.h>
 #include <math.h>
 #include <stdbool.h>
@@ -18,18 +18,18 @@
 #define TILE_ROWS    4
 #define TILE_VECTORS 2
 #define LANES        8
-/* What rounding in float adds to a length, as a share and at least. */
+/* Relative and absolute allowance for float rounding in an error norm. */
 #define ROUNDING_SHARE 1.01F
 #define ROUNDING       1e-5F
-/* Largest elements whose squares and reciprocals are far from the ends of float. */
+/* Range of a row's largest element in which squares and reciprocals are safe in float. */
 #define LEAST 1e-15F
 #define MOST  1e15F
 
 #define INLINE static inline __attribute__((always_inline))
-/* Nobody writes to rows and packs meanwhile; the thread sanitizer would look at each access. */
+/* No other thread writes to the rows and packs, so ThreadSanitizer need not check each access. */
 #define PLAIN_READS __attribute__((no_sanitize("thread")))
 
-/* A row while it is made whole numbers: `step` is one of them in the row's own unit. */
+/* A row being quantized; `step` is the value of one integer unit. */
 struct row {
     const float *elements;
     size_t dim;
@@ -40,7 +40,7 @@ struct row {
     int8_t *numbers; /* its first group */
 };
 
-/* ---- From rows to numbers -------------------------------------------------------------------- */
+/* ---- Quantizing ------------------------------------------------------------------------------ */
 
 static void measure_rest(struct row *row, size_t begin)
 {
@@ -108,8 +108,8 @@ PLAIN_READS static void make_numbers(struct row *row)
     round_rest(row, k);
 }
 
-/* Zeros, which have a place of their own behind the elements (row_packs.h); or what can be all
- * error as well. */
+/* A row that cannot be quantized. A zero row sets the extra last element (row_packs.h); one with
+ * extreme values is stored as pure error. */
 static void fill_odd_row(struct ica_byte_pack *pack, size_t r, const struct row *row,
                          bool has_length)
 {
@@ -142,7 +142,7 @@ static void fill_row(struct ica_byte_pack *pack, size_t r, const float *elements
 
 /* ---- Bounds ---------------------------------------------------------------------------------- */
 
-/* Numbers of one row in all lanes, OFFSET more than they are. */
+/* Broadcast one group of a row to all lanes, and add OFFSET. */
 INLINE __m256i load_row(const int8_t *numbers)
 {
     int32_t group;
@@ -150,7 +150,7 @@ INLINE __m256i load_row(const int8_t *numbers)
     return _mm256_add_epi8(_mm256_set1_epi32(group), _mm256_set1_epi8(OFFSET));
 }
 
-/* The sums of TILE_ROWS rows at `a` with TILE_VECTORS * LANES rows at `b`. */
+/* The integer dot products of TILE_ROWS rows at `a` with TILE_VECTORS * LANES rows at `b`. */
 INLINE void sum_tile(const int8_t *a, const int8_t *b, size_t depth,
                      __m256i sums[TILE_ROWS][TILE_VECTORS])
 {

@@ -24,7 +24,7 @@ void ica_byte_packs_fill(const struct ica_byte_packs *packs, size_t i,
                          const struct ica_cosine_distance *rows, const uint32_t *which, size_t n)
 {
     struct ica_byte_pack *pack = ica_byte_packs_at(packs, i);
-    size_t free_bytes = ICA_BYTE_STEP * ICA_PACK_ROWS; /* some of it no row writes to */
+    size_t free_bytes = ICA_BYTE_STEP * ICA_PACK_ROWS; /* covers the padding that no row writes */
     memset(pack->numbers + packs->depth * ICA_PACK_ROWS - free_bytes, 0, free_bytes);
     if (n < ICA_PACK_ROWS) {
         memset(pack, 0, packs->pack_bytes);

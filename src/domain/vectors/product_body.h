@@ -72,9 +72,8 @@ __attribute__((no_sanitize("thread"))) void KERNEL_NAME(const float *a, const fl
     }
 }
 
-#define RUN                                                                                        \
-    16 /* elements of a row that are packed at once, so that what is written stays cached          \
-        */
+/* Elements of a row that are packed at once, so that the output stays in cache. */
+#define RUN 16
 
 static inline __attribute__((always_inline)) void pack_run(const float *const *rows,
                                                            const double *scales, size_t n_rows,

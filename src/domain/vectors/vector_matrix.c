@@ -13,7 +13,7 @@
 /* Spare rows are never touched, so they take address space but no memory. */
 struct ica_vector_block {
     atomic_size_t n_users;
-    size_t n_used; /* rows that a matrix shows, which must not be written again */
+    size_t n_used; /* rows in use by a matrix, which must not be overwritten */
     size_t capacity;
     float *values;
 };
