@@ -37,7 +37,7 @@ ica_layer(codecs program/codecs ica_ports ${ICA_ADAPTERS})
 
 ica_adapter(system/folder ica_support_files)
 ica_adapter(stores/blob_folder)
-ica_adapter(stores/s3 ica_support_curl ica_pkg_curl ica_pkg_expat Threads::Threads)
+ica_adapter(stores/s3 ica_support_curl ica_pkg_curl ica_pkg_expat ica_pkg_jansson Threads::Threads)
 ica_adapter(decoding/lcms ica_pkg_lcms)
 ica_adapter(decoding/local_decoder ica_support_xmp)
 ica_adapter(decoding/sandboxed_decoder Threads::Threads)

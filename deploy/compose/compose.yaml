@@ -87,6 +87,8 @@ services:
   postgres:
     <<: *service
     image: pgvector/pgvector:0.8.1-pg17
+    # Each server may open 49 connections, and each worker 16.
+    command: [postgres, -c, max_connections=200]
     environment:
       POSTGRES_DB: photos
       POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?set it in .env}

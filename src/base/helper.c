@@ -58,12 +58,12 @@ static int make_file(const uint8_t *bytes, size_t size)
 
 /* Start the program in a process group of its own, so that Ctrl+C reaches the main program alone.
  * Returns an errno. */
-static int spawn(const char *path, int input, int output, pid_t *pid)
+static int spawn(char *const arguments[], char *const variables[], int input, int output,
+                 pid_t *pid)
 {
     posix_spawn_file_actions_t files;
     posix_spawnattr_t attributes;
     sigset_t signals;
-    char *const arguments[] = {(char *)(uintptr_t)path, NULL};
     int failed = posix_spawn_file_actions_init(&files);
     if (failed) {
         return failed;
@@ -82,7 +82,7 @@ static int spawn(const char *path, int input, int output, pid_t *pid)
         !(failed = posix_spawn_file_actions_adddup2(&files, output, STDOUT_FILENO)) &&
         !(failed =
               posix_spawn_file_actions_addopen(&files, STDERR_FILENO, "/dev/null", O_WRONLY, 0))) {
-        failed = posix_spawn(pid, path, &files, &attributes, arguments, environment);
+        failed = posix_spawn(pid, arguments[0], &files, &attributes, arguments, variables);
     }
     (void)posix_spawnattr_destroy(&attributes);
     (void)posix_spawn_file_actions_destroy(&files);
@@ -97,16 +97,17 @@ enum ica_status ica_helper_start(const char *name, int input, int output, pid_t 
         return ica_error_set(err, ICA_EUNAVAILABLE,
                              "The helper program %s is missing from this installation.", name);
     }
-    int failed = spawn(path, input, output, pid);
+    int failed = spawn((char *const[]){path, NULL}, environment, input, output, pid);
     return failed ? ica_error_set_errno(err, failed) : ICA_OK;
 }
 
-static enum ica_status read_all(int from, struct ica_buffer *output, struct ica_error *err)
+static enum ica_status read_all(int from, int timeout_s, struct ica_buffer *output,
+                                struct ica_error *err)
 {
     uint8_t chunk[CHUNK_BYTES];
     struct pollfd end = {.fd = from, .events = POLLIN};
     for (;;) {
-        int ready = poll(&end, 1, MAX_SILENCE * MILLISECONDS);
+        int ready = poll(&end, 1, timeout_s * MILLISECONDS);
         if (ready == 0) {
             return ica_error_set(err, ICA_ETOOLARGE, "Reading the file took too long.");
         }
@@ -163,7 +164,7 @@ enum ica_status ica_helper_run(const char *name, const uint8_t *input, size_t si
     if (ends[1] >= 0) {
         (void)close(ends[1]);
     }
-    enum ica_status status = started ? started : read_all(ends[0], output, err);
+    enum ica_status status = started ? started : read_all(ends[0], MAX_SILENCE, output, err);
     if (!started) {
         if (status) {
             (void)kill(pid, SIGKILL);
@@ -176,4 +177,33 @@ enum ica_status ica_helper_run(const char *name, const uint8_t *input, size_t si
         (void)close(ends[0]);
     }
     return status;
+}
+
+enum ica_status ica_helper_run_shell(const char *command, int timeout_s, struct ica_buffer *output,
+                                     struct ica_error *err)
+{
+    char *const arguments[] = {(char[]){"/bin/sh"}, (char[]){"-c"}, (char *)(uintptr_t)command,
+                               NULL};
+    int ends[2];
+    int end = 0;
+    pid_t pid = 0;
+    if (pipe2(ends, O_CLOEXEC)) {
+        return ica_error_set_errno(err, errno);
+    }
+    int input = open("/dev/null", O_RDONLY | O_CLOEXEC);
+    bool is_started = input >= 0 && !spawn(arguments, environ, input, ends[1], &pid);
+    if (input >= 0) {
+        (void)close(input);
+    }
+    (void)close(ends[1]);
+    if (is_started && read_all(ends[0], timeout_s, output, NULL)) {
+        (void)kill(-pid, SIGKILL);
+    }
+    (void)close(ends[0]);
+    while (is_started && waitpid(pid, &end, 0) < 0 && errno == EINTR) {
+    }
+    return is_started && end == 0
+               ? ICA_OK
+               : ica_error_set(err, ICA_EIO, "The command failed or did not finish within %d s.",
+                               timeout_s);
 }

@@ -28,6 +28,11 @@ enum ica_status ica_helper_start(const char *name, int input, int output, pid_t 
  */
 enum ica_status ica_helper_explain_signal(int end, struct ica_error *err);
 
+/* Run a shell command that the user configured, with our environment, and append what it prints.
+ * ICA_EIO if it fails, or is silent for `timeout_s`. */
+enum ica_status ica_helper_run_shell(const char *command, int timeout_s, struct ica_buffer *output,
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
 /* Whether this installation has the helper. */
 bool ica_helper_exists(const char *name);
 

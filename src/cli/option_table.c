@@ -204,6 +204,10 @@ const struct ica_option ica_options[] = {
      .commands = SERVE | WORKER, .group = "Collections",
      .help = "do not embed collections and the library with SigLIP while idle; text search is then "
              "less accurate"},
+    {.name = "database-connections", .type = ICA_OPTION_NUMBER, INTO(database_connections),
+     .commands = SERVE | WORKER, .group = "Collections", .argument = "N",
+     .fallback = "16", .min = 4, .max = 256,
+     .help = "size of each PostgreSQL connection pool; a worker has one, a server three"},
     {.name = "job-lease", .type = ICA_OPTION_NUMBER, INTO(job_lease_s),
      .commands = SERVE | WORKER, .group = "Collections", .argument = "SECONDS",
      .fallback = "15", .min = 2, .max = 3600,

@@ -116,6 +116,7 @@ struct ica_settings {
     bool no_background_embedding;
     const char *embeddings; /* the model that a grouping uses; "": the default */
     uint64_t job_lease_s;
+    uint64_t database_connections;
     const char *grouping_name; /* or its number; "": the first */
 
     /* Model and description */

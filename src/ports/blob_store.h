@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Port: blob store. Keeps files by their content, each once, however often and by whatever names
  * they come. What a call that returned has put outlives the process. Thread-safe.
- * A store on another machine also fails with ICA_EBUSY while it cannot be reached. */
+ * A store on another machine also fails with ICA_EBUSY while it is unreachable or refuses us. */
 #ifndef ICA_PORTS_BLOB_STORE_H
 #define ICA_PORTS_BLOB_STORE_H
 
@@ -56,6 +56,9 @@ struct ica_blob_store_ops {
     /* The room that is left for more files; UINT64_MAX if it is not known. */
     uint64_t (*free_bytes)(struct ica_blob_store *self);
 
+    /* Whether the latest request found the whole store unusable. Does not wait. Optional. */
+    bool (*is_down)(struct ica_blob_store *self);
+
     /* Releases everything, `self` included. */
     void (*destroy)(struct ica_blob_store *self);
 };
@@ -63,6 +66,11 @@ struct ica_blob_store_ops {
 struct ica_blob_store {
     const struct ica_blob_store_ops *ops;
 };
+
+static inline bool ica_blob_store_is_down(struct ica_blob_store *self)
+{
+    return self && self->ops->is_down && self->ops->is_down(self);
+}
 
 static inline void ica_blob_store_destroy(struct ica_blob_store *self)
 {

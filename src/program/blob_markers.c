@@ -171,6 +171,11 @@ static uint64_t free_bytes(struct ica_blob_store *self)
     return files_of(self)->ops->free_bytes(files_of(self));
 }
 
+static bool is_down(struct ica_blob_store *self)
+{
+    return ica_blob_store_is_down(files_of(self));
+}
+
 static void destroy(struct ica_blob_store *self)
 {
     struct guard *guard = (struct guard *)self;
@@ -196,6 +201,7 @@ enum ica_status ica_blob_markers_guard(struct ica_blob_store **files,
                                              .list = list,
                                              .remove = remove_blob,
                                              .free_bytes = free_bytes,
+                                             .is_down = is_down,
                                              .destroy = destroy};
     guard->base.ops = &guard->ops;
     guard->files = *files;

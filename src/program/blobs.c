@@ -71,6 +71,9 @@ static enum ica_status open_place(const struct ica_blobs_request *request, const
     enum ica_status status = open_part(request->place, id, MARKER, &markers, err);
     status = status ? status : join_place(request, id, markers, err);
     status = status ? status : open_part(request->place, id, FILES, out, err);
+    if (!status && ica_blobs_are_in_s3(request->place)) {
+        ica_s3_blob_store_report_outages(*out);
+    }
     if (!status && request->pool) {
         status = write_path(request->place, id, MARKER, path, err);
         status = status ? status : ica_blob_markers_guard(out, markers, path, request->pool, err);

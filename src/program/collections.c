@@ -66,7 +66,9 @@ static enum ica_status open_in_database(struct program *program,
                                         const struct ica_settings *settings, struct ica_error *err)
 {
     enum ica_status status = ica_check_database_url(settings->collections, err);
-    status = status ? status : ica_open_database(&program->database, settings->collections, err);
+    status = status ? status
+                    : ica_open_sized_database(&program->database, settings->collections,
+                                              settings->database_connections, err);
     if (!status) {
         status = ica_open_database_collections(&program->collection_store, program->database, err);
     }

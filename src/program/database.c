@@ -47,14 +47,25 @@ enum ica_status ica_check_database_url(const char *url, struct ica_error *err)
 #endif
 }
 
-enum ica_status ica_open_database(struct ica_sql_pool **out, const char *url, struct ica_error *err)
+enum ica_status ica_open_sized_database(struct ica_sql_pool **out, const char *url,
+                                        size_t n_connections, struct ica_error *err)
 {
     *out = NULL;
     enum ica_status status = ica_check_database_url(url, err);
 #ifdef ICA_WITH_POSTGRES
     status = status ? status : ica_postgres_pool_open(out, url, err);
+    if (!status && n_connections) {
+        ica_postgres_pool_set_size(*out, n_connections);
+    }
+#else
+    (void)n_connections;
 #endif
     return status;
+}
+
+enum ica_status ica_open_database(struct ica_sql_pool **out, const char *url, struct ica_error *err)
+{
+    return ica_open_sized_database(out, url, 0, err);
 }
 
 #ifdef ICA_WITH_POSTGRES

@@ -19,6 +19,10 @@ enum ica_status ica_check_database_url(const char *url, struct ica_error *err) I
 enum ica_status ica_open_database(struct ica_sql_pool **out, const char *url,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
+/* The same with a pool of `n_connections`; 0 means the default. */
+enum ica_status ica_open_sized_database(struct ica_sql_pool **out, const char *url,
+                                        size_t n_connections, struct ica_error *err) ICA_MUST_CHECK;
+
 /* The same without writing anything. ICA_ENOTFOUND (it has no tables), ICA_EUNAVAILABLE (they need
  * an upgrade). */
 enum ica_status ica_open_existing_database(struct ica_sql_pool **out, const char *url,

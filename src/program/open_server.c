@@ -67,11 +67,13 @@ static enum ica_status open_keys(struct program *program, const struct ica_setti
 }
 
 /* With a pool of its own: a port's thread must not queue for a connection behind uploads. */
-static enum ica_status open_state_in_database(struct program *program, const char *url,
+static enum ica_status open_state_in_database(struct program *program,
+                                              const struct ica_settings *settings,
                                               struct ica_error *err)
 {
     struct ica_sql_pool *pool;
-    enum ica_status status = ica_open_database(&pool, url, err);
+    enum ica_status status =
+        ica_open_sized_database(&pool, settings->collections, settings->database_connections, err);
     status = status ? status : ica_open_database_events(&program->events, pool, err);
     status = status ? status : ica_sql_server_state_open(&program->server_state, pool, NULL, err);
     ica_pool_release(pool);
@@ -84,7 +86,7 @@ static enum ica_status open_shared_state(struct program *program,
 {
     const struct program *parts = &program->backend->parts;
     if (parts->database) {
-        return open_state_in_database(program, settings->collections, err);
+        return open_state_in_database(program, settings, err);
     }
     const struct ica_store_folder *folder = parts->jobs ? &parts->store_folder : NULL;
     enum ica_status status =

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Fuzz target: the listings and errors that an S3 server answers with. */
+/* Fuzz target: the responses of S3 and STS, and AWS profiles. */
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "adapters/stores/s3/s3_profile.h"
 #include "adapters/stores/s3/s3_xml.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
@@ -27,6 +28,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (!ica_buffer_append(&xml, data, size, NULL)) {
         (void)!ica_s3_parse_page(&xml, check_object, NULL, next, NULL);
         (void)ica_s3_parse_failure(&xml);
+        ica_s3_parse_key(&xml, &(struct ica_s3_key){0});
+    }
+    if (xml.size) {
+        ica_s3_profile_parse(&(struct ica_s3_profile){0}, (char *)xml.data, "default");
     }
     ica_buffer_clear(&xml);
     return 0;

@@ -127,15 +127,30 @@ class Postgres:
             self.process.send_signal(how)
             self.process.wait(PATIENCE_S)
 
-    def kill(self):
-        """SIGKILL to the server and all its processes."""
+    def signal_all(self, how):
+        """Pause the server and signal its other processes. Returns their ids."""
         pid = self.process.pid
         self.process.send_signal(signal.SIGSTOP)  # so that it starts no more
         os.waitid(os.P_PID, pid, os.WSTOPPED)
         children = [int(child) for child in pathlib.Path(f"/proc/{pid}/task/{pid}/children").read_text().split()]
         for child in children:
             with contextlib.suppress(ProcessLookupError):
-                os.kill(child, signal.SIGKILL)
+                os.kill(child, how)
+        return children
+
+    @contextlib.contextmanager
+    def stalled(self):
+        """Connections stay open, but nothing responds."""
+        children = self.signal_all(signal.SIGSTOP)
+        try:
+            yield
+        finally:
+            for pid in (*children, self.process.pid):
+                os.kill(pid, signal.SIGCONT)
+
+    def kill(self):
+        """SIGKILL to the server and all its processes."""
+        children = self.signal_all(signal.SIGKILL)
         self.process.kill()
         self.process.wait()
         while not all(has_ended(child) for child in children):

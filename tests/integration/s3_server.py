@@ -99,9 +99,10 @@ class S3Server:
 
     def request(self, method, path="", body=None):
         """(status, body) of a signed request to the bucket; the status is 0 without an answer."""
+        secret = self.environment["AWS_SECRET_ACCESS_KEY"]
         done = subprocess.run(
             ["curl", "--silent", "--noproxy", "*", "--max-time", "60", "--request", method,
-             "--aws-sigv4", "aws:amz:us-east-1:s3", "--user", f"{ACCESS_KEY}:{SECRET_KEY}",
+             "--aws-sigv4", "aws:amz:us-east-1:s3", "--user", f"{ACCESS_KEY}:{secret}",
              "--header", f"x-amz-content-sha256: {'UNSIGNED-PAYLOAD' if body else EMPTY_SHA256}",
              *(("--header", "Content-Type: application/octet-stream", "--data-binary", "@-") if body else ()),
              "--write-out", "%{http_code}", f"{self.endpoint}/{BUCKET}/{path}"],

@@ -1,13 +1,17 @@
 # SPDX-License-Identifier: Apache-2.0
 """Two servers and three workers on PostgreSQL and S3 lose nothing when processes die or are replaced."""
 import collections
+import concurrent.futures
+import os
+import pathlib
 import signal
+import tempfile
 import time
 import unittest
 
 import remote_store
 import server as support
-from collection_server import PATIENCE_S, Keeper, Worker
+from collection_server import PATIENCE_S, Keeper, Worker, photos
 from traffic import Traffic
 
 SHORT_LEASE = ("--job-lease", "2")
@@ -18,6 +22,16 @@ SEVERAL_BATCHES = 130  # images
 MAX_ATTEMPTS = 50
 
 
+def metric(server, name):
+    lines = server.request("GET", "/metrics").body.decode().splitlines()
+    return next(float(line.split()[-1]) for line in lines if line.startswith(f"image_cluster_ai_{name} "))
+
+
+def write_credentials(path):
+    path.write_text("[default]\n" + "".join(f"{name.lower()} = {remote_store.s3().environment[name]}\n"
+                                            for name in ("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")))
+
+
 class Failover(unittest.TestCase):
     def setUp(self):
         self.store = remote_store.create(self)
@@ -25,8 +39,8 @@ class Failover(unittest.TestCase):
     def sql(self, statement):
         return remote_store.database().sql(statement, self.store)
 
-    def start_server(self):
-        server = Keeper("--collections", self.store, *support.SMALL_MODEL, "--no-jobs")
+    def start_server(self, *flags):
+        server = Keeper("--collections", self.store, *support.SMALL_MODEL, "--no-jobs", *flags)
         self.addCleanup(server.__exit__)
         return server
 
@@ -115,6 +129,73 @@ class Failover(unittest.TestCase):
                     self.assertEqual(worker.stop(), 0)
             traffic.wait_for_progress()
         self.assert_exactly_once(traffic)
+
+    def expire_the_key(self, traffic, worker, credentials):
+        server, s3 = traffic.servers[0], remote_store.s3()
+        self.pause_a_busy_worker(traffic, [worker], RUNNING_BATCHES)
+        s3.kill()
+        s3.environment["AWS_SECRET_ACCESS_KEY"] += "2"
+        s3.start()
+        worker.process.send_signal(signal.SIGCONT)
+        self.assertTrue(any("SignatureDoesNotMatch" in line for line in worker.process.stdout))
+        traffic.wait_until(lambda: "SignatureDoesNotMatch" in server.read_log())
+        traffic.wait_until(lambda: metric(server, "blob_store_up") == 0)
+        self.assertEqual(server.get("/readyz")["degraded"], ["blobs"])
+        write_credentials(credentials)
+        traffic.wait_until(lambda: server.get("/readyz") == {"status": "ok"})
+
+    def stall_s3(self, traffic):
+        server, s3 = traffic.servers[0], remote_store.s3().process
+        path = f"{traffic.collection}/images/{min(traffic.images)}/original"
+        with concurrent.futures.ThreadPoolExecutor(12) as threads:
+            s3.send_signal(signal.SIGSTOP)
+            try:
+                os.waitid(os.P_PID, s3.pid, os.WSTOPPED)
+                downloads = [threads.submit(server.request, "GET", path) for _ in range(12)]
+                traffic.wait_until(lambda: metric(server, 'requests_waiting{queue="files"}') > 0)
+                self.assertEqual(len(server.get("/v1/collections")["collections"]), 1)
+                self.assertFalse(any(download.done() for download in downloads))
+            finally:
+                s3.send_signal(signal.SIGCONT)
+
+    def test_an_expired_key_and_stalled_stores_need_no_restart(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        credentials = pathlib.Path(folder.name, "credentials")
+        write_credentials(credentials)
+        os.environ.update({name: "" for name in os.environ if name.startswith("AWS_") and name != "AWS_ENDPOINT_URL"},
+                          AWS_SHARED_CREDENTIALS_FILE=str(credentials), AWS_CONFIG_FILE=os.devnull)
+        server, worker = self.start_server(), self.start_worker()
+        with Traffic([server], server.create("Shop")) as traffic:
+            self.expire_the_key(traffic, worker, credentials)
+            traffic.wait_for_progress()
+            self.stall_s3(traffic)
+            traffic.wait_for_progress()
+            with remote_store.database().stalled():
+                self.assertEqual(server.request("GET", traffic.collection + "/groups").status, 503)
+                traffic.wait_until(lambda: server.request("GET", "/readyz").status == 503)
+            traffic.wait_for_progress()
+        self.assert_exactly_once(traffic)
+
+    def upload_with_limit(self, n_connections, *flags):
+        """Many clients upload at once, as a role with that connection limit. Returns the server's log."""
+        role = f"limited{n_connections}"
+        self.sql(f"CREATE ROLE {role} LOGIN PASSWORD '{remote_store.database().password}'"
+                 f" CONNECTION LIMIT {n_connections}; GRANT ALL ON SCHEMA public TO {role}")
+        self.store = self.store.replace("//ica:", f"//{role}:")
+        server = self.start_server(*flags)
+        shop = server.create("Shop")
+        with concurrent.futures.ThreadPoolExecutor(24) as threads:
+            answers = list(threads.map(lambda file: server.send(shop, [file]), photos(("red", 48))))
+        self.assertEqual([answer.body for answer in answers if answer.status != 202], [])
+        self.assertEqual(server.stop(), 0)
+        return server.read_log()
+
+    def test_requests_queue_at_the_connection_limit(self):
+        self.assertNotIn("unreachable", self.upload_with_limit(6))
+
+    def test_small_pools_stay_within_the_connection_limit(self):
+        self.assertNotIn("too many connections", self.upload_with_limit(13, "--database-connections", "4"))
 
     def test_a_rolling_restart_loses_no_job(self):
         """Each process gets SIGTERM, the workers in the middle of a job."""

@@ -353,6 +353,7 @@ static bool do_next(struct ica_jobs *jobs, const atomic_bool *stop)
         jobs->has_failed = true;
         return false;
     }
+    bool had_failed = jobs->has_failed;
     jobs->has_failed = false;
     if (!*job.id) {
         return false;
@@ -365,7 +366,7 @@ static bool do_next(struct ica_jobs *jobs, const atomic_bool *stop)
                                .job = job};
     (void)pthread_mutex_unlock(&jobs->mutex);
     enum ica_status status = run(&jobs->work, &summary, &error);
-    if (status) {
+    if (status && (status != ICA_EBUSY || !had_failed)) {
         ica_log(status == ICA_EFULL || status == ICA_EBUSY ? ICA_LOG_WARNING : ICA_LOG_INFO, AREA,
                 "collection %s: %s", job.collection, error.text);
     }

@@ -27,6 +27,7 @@ static void write_requests(struct ica_metrics_text *text, const struct ica_http_
         {"images", ica_http_thread_pool_waiting(service->upload_threads)},
         {"json", ica_http_thread_pool_waiting(service->json_threads)},
         {"long", ica_http_thread_pool_waiting(service->long_threads)},
+        {"files", ica_http_thread_pool_waiting(service->file_threads)},
         {"others", ica_http_thread_pool_waiting(service->request_threads)},
         {"grouping", ica_http_semaphore_waiting(service->semaphore)},
     };
@@ -106,6 +107,8 @@ void ica_metrics_write_state(struct ica_metrics_text *text, const struct ica_htt
     gauge(text, PREFIX "ready", "1 if GET /readyz succeeds.",
           !atomic_load(&service->model_fails) && !atomic_load(&service->shared->is_leaving) &&
               !store.is_down);
+    gauge(text, PREFIX "blob_store_up", "0 if the latest request to S3 found it unusable.",
+          !store.are_blobs_down);
     write_requests(text, service);
     if (store.has_queue) { /* an autoscaler must not take an outage for an empty queue */
         write_queue(text, &store.queue);

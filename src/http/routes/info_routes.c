@@ -149,9 +149,15 @@ enum MHD_Result ica_http_ready_reply(struct ica_http_request *request)
         ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0, "The server is shutting down.");
         return ica_http_reply_problem(request);
     }
-    if (ica_http_store_state(request->service).is_down) {
+    const struct ica_http_store_state store = ica_http_store_state(request->service);
+    if (store.is_down) {
         ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0, "The database is unavailable.");
         return ica_http_reply_problem(request);
+    }
+    /* All servers share the bucket, so failing here would also end the reads that still work. */
+    if (store.are_blobs_down && !atomic_load(&request->service->model_fails)) {
+        return ica_http_reply_value(request,
+                                    json_pack("{s:s, s:[s]}", "status", "ok", "degraded", "blobs"));
     }
     return ica_http_health_reply(request);
 }

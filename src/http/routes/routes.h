@@ -28,6 +28,9 @@ struct ica_http_route {
      */
     bool is_long;
 
+    /* Such routes have their own pool, so that a stalled bucket holds up no other request. */
+    bool reads_blobs;
+
     bool is_private; /* it is not for pages of other origins: see access/same_origin.h */
 
     /* What a key must be for; unless it is said, reading needs ICA_RIGHTS_READ and all else

@@ -137,9 +137,11 @@ static bool assign(struct ica_http_request *request)
 {
     struct ica_http_service *service = request->service;
     bool brings_images = request->upload || request->images;
+    bool reads_blobs = request->route && request->route->reads_blobs;
     struct ica_http_thread_pool *pool = brings_images          ? service->upload_threads
                                         : request->brings_json ? service->json_threads
                                         : is_long(request)     ? service->long_threads
+                                        : reads_blobs          ? service->file_threads
                                                                : service->request_threads;
     request->is_assigned = true;
     if (ica_http_routes_may_wait(request) && (!brings_images || let_in(request))) {

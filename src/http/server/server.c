@@ -242,6 +242,7 @@ void ica_http_server_close(struct ica_http_server *server)
     ica_http_thread_pool_stop(server->service.upload_threads);
     ica_http_thread_pool_stop(server->service.json_threads);
     ica_http_thread_pool_stop(server->service.long_threads);
+    ica_http_thread_pool_stop(server->service.file_threads);
     ica_http_thread_pool_stop(server->service.request_threads);
     for (int ms = 0; !ica_http_server_is_done(server) && ms < REPLY_TIMEOUT_MS;
          ms += CLOSE_POLL_MS) {

@@ -96,6 +96,10 @@ static enum ica_status open_parts(struct ica_http_service *service, struct ica_e
                                            MAX_WAITING_LONG, err);
     }
     if (!status) {
+        status = ica_http_thread_pool_open(&service->file_threads, MAX_REQUEST_THREADS,
+                                           MAX_WAITING_REQUESTS, err);
+    }
+    if (!status) {
         status = ica_http_thread_pool_open(&service->request_threads, MAX_REQUEST_THREADS,
                                            MAX_WAITING_REQUESTS, err);
     }
@@ -290,6 +294,7 @@ void ica_http_service_close(struct ica_http_service *service)
     ica_http_semaphore_close(service->semaphore);
     ica_http_admission_close(service->admission);
     ica_http_thread_pool_close(service->request_threads);
+    ica_http_thread_pool_close(service->file_threads);
     ica_http_thread_pool_close(service->long_threads);
     ica_http_thread_pool_close(service->json_threads);
     ica_http_thread_pool_close(service->upload_threads);

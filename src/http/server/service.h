@@ -46,6 +46,7 @@ struct ica_http_service {
     struct ica_http_thread_pool *upload_threads;  /* for requests that bring images */
     struct ica_http_thread_pool *json_threads;    /* for those that bring JSON */
     struct ica_http_thread_pool *long_threads;    /* for routes that may compute for long */
+    struct ica_http_thread_pool *file_threads;    /* for routes that read the blob store */
     struct ica_http_thread_pool *request_threads; /* for all others that take time */
     struct ica_http_admission *admission;         /* those of requests that bring images */
     struct ica_http_semaphore *semaphore;         /* of requests that group */

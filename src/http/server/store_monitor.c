@@ -27,6 +27,9 @@ static unsigned measure(void *context, const atomic_bool *stop)
     struct ica_http_service *service = ica_http_service_acquire(monitor->shared);
     struct ica_jobs *jobs = service->config.jobs;
     enum ica_status status = jobs ? ica_jobs_queue_length(jobs, &state.queue, &error) : ICA_OK;
+    struct ica_collections *collections = service->config.collections;
+    state.are_blobs_down =
+        collections && ica_blob_store_is_down(ica_collections_config(collections)->blobs);
     ica_http_service_release(service);
     state.has_queue = jobs && !status;
     state.is_down = status == ICA_EBUSY; /* a damaged store still serves what it can */

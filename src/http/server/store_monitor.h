@@ -7,7 +7,8 @@
 #include "http/server/service.h"
 
 struct ica_http_store_state {
-    bool is_down;   /* the database cannot be reached, or does not answer */
+    bool is_down; /* the database cannot be reached, or does not answer */
+    bool are_blobs_down;
     bool has_queue; /* the last measurement succeeded */
     struct ica_queue_length queue;
 };

@@ -5,15 +5,20 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/socket.h>
 
 #include "adapters/stores/postgres/driver.h"
 #include "adapters/stores/postgres/errors.h"
 #include "adapters/stores/sql/jobs/job_lease.h"
+#include "base/deadline.h"
 #include "base/log.h"
 
 #define OLDEST_SERVER 140000
 #define MAX_PIPELINED 1024
 #define STOP_POLL_MS  100
+#define FIRST_PING_S  2
+#define LATER_PING_S  10
+#define MAX_OPTIONS   128
 
 /* The server ends a write transaction whose client has been silent for this long, so a stopped
  * process loses its locks before those who wait for them give up. */
@@ -91,6 +96,84 @@ bool ica_postgres_is_alive(struct ica_postgres_connection *connection)
     return PQconsumeInput(connection->libpq) && PQstatus(connection->libpq) == CONNECTION_OK;
 }
 
+/* libpq gives no SQLSTATE for a failed connection. The last text is PgBouncer's. */
+bool ica_postgres_is_full(const struct ica_postgres_connection *connection)
+{
+    const char *reason = PQerrorMessage(connection->libpq);
+    return strstr(reason, "too many connections") || strstr(reason, "too many clients") ||
+           strstr(reason, "remaining connection slots") || strstr(reason, "max_client_conn");
+}
+
+/* ---- Waiting ---- */
+
+static void cancel(PGconn *libpq)
+{
+    char reason[256];
+    PGcancel *request = PQgetCancel(libpq);
+    if (request) {
+        (void)PQcancel(request, reason, sizeof reason);
+        PQfreeCancel(request);
+    }
+}
+
+/* Whether this connection's host ignores a new connection too. A refusal counts as a response. */
+static bool is_stalled(PGconn *libpq)
+{
+    const char *keys[MAX_OPTIONS + 1] = {"host", "hostaddr", "port"};
+    const char *values[MAX_OPTIONS + 1] = {PQhost(libpq), PQhostaddr(libpq), PQport(libpq)};
+    size_t n = 3;
+    PQconninfoOption *options = PQconninfo(libpq);
+    for (const PQconninfoOption *at = options; at && at->keyword && n < MAX_OPTIONS; at++) {
+        if (strncmp(at->keyword, "host", strlen("host")) != 0 && strcmp(at->keyword, "port") != 0) {
+            keys[n] = at->keyword;
+            values[n++] = at->val;
+        }
+    }
+    bool is_silent = options && PQpingParams(keys, values, 0) == PQPING_NO_RESPONSE;
+    PQconninfoFree(options);
+    return is_silent;
+}
+
+/* The next result, or NULL after the last. No fixed timeout suits both a page and an index build,
+ * so the wait lasts while the server responds to pings. A cancellation can be missed, so it is
+ * repeated. `stop` may be NULL. */
+static PGresult *await_result(PGconn *libpq, const atomic_bool *stop)
+{
+    double ping_s = ica_now_s() + FIRST_PING_S;
+    while (PQisBusy(libpq)) {
+        struct pollfd input = {.fd = PQsocket(libpq), .events = POLLIN};
+        bool is_silent = poll(&input, 1, STOP_POLL_MS) == 0;
+        if (is_silent && ica_now_s() > ping_s) {
+            if (is_stalled(libpq) && poll(&input, 1, 0) == 0) {
+                (void)shutdown(input.fd, SHUT_RDWR); /* libpq now reports a lost connection. */
+            }
+            ping_s = ica_now_s() + LATER_PING_S;
+        } else if (is_silent && stop && atomic_load(stop)) {
+            cancel(libpq);
+        }
+        if (!PQconsumeInput(libpq)) {
+            break;
+        }
+    }
+    return PQgetResult(libpq);
+}
+
+/* The last result of what was sent, as PQexec() returns it. */
+static PGresult *await_outcome(PGconn *libpq)
+{
+    PGresult *last = NULL;
+    for (PGresult *next; PQstatus(libpq) == CONNECTION_OK && (next = await_result(libpq, NULL));) {
+        PQclear(last);
+        last = next;
+    }
+    return last;
+}
+
+static PGresult *execute(PGconn *libpq, const char *sql)
+{
+    return PQsendQuery(libpq, sql) ? await_outcome(libpq) : NULL;
+}
+
 /* ---- Statements ---- */
 
 static enum ica_status check(struct ica_postgres_connection *connection, const PGresult *result,
@@ -107,7 +190,7 @@ static enum ica_status drain(struct ica_postgres_connection *connection, struct 
 {
     enum ica_status status = ICA_OK;
     while (connection->n_pipelined > 0 && PQstatus(connection->libpq) == CONNECTION_OK) {
-        PGresult *result = PQgetResult(connection->libpq);
+        PGresult *result = await_result(connection->libpq, NULL);
         if (result && PQresultStatus(result) == PGRES_PIPELINE_SYNC) {
             connection->n_pipelined--;
         } else if (result && !status) {
@@ -179,8 +262,9 @@ enum ica_status ica_postgres_query(struct ica_postgres_connection *connection,
     if (status) {
         return status;
     }
-    PGresult *result = PQexecParams(connection->libpq, query->sql, query->n_parameters,
-                                    query->types, query->values, query->sizes, query->formats, 1);
+    bool is_sent = PQsendQueryParams(connection->libpq, query->sql, query->n_parameters,
+                                     query->types, query->values, query->sizes, query->formats, 1);
+    PGresult *result = is_sent ? await_outcome(connection->libpq) : NULL;
     return finish(connection, result, is_uncommitted, out, err);
 }
 
@@ -189,35 +273,13 @@ static enum ica_status run(struct ica_postgres_connection *connection, const cha
 {
     enum ica_status status = drain(connection, err);
     return status ? status
-                  : finish(connection, PQexec(connection->libpq, sql), is_uncommitted, NULL, err);
+                  : finish(connection, execute(connection->libpq, sql), is_uncommitted, NULL, err);
 }
 
 enum ica_status ica_postgres_run(const struct ica_database *database, const char *sql,
                                  struct ica_error *err)
 {
     return run(database->handle, sql, ica_postgres_in_transaction(database), err);
-}
-
-static void cancel(PGconn *libpq)
-{
-    char reason[256];
-    PGcancel *request = PQgetCancel(libpq);
-    if (request) {
-        (void)PQcancel(request, reason, sizeof reason);
-        PQfreeCancel(request);
-    }
-}
-
-/* The next result, or NULL after the last. A cancellation can be missed, so it is repeated. */
-static PGresult *await_result(PGconn *libpq, const atomic_bool *stop)
-{
-    while (PQconsumeInput(libpq) && PQisBusy(libpq)) {
-        struct pollfd input = {.fd = PQsocket(libpq), .events = POLLIN};
-        if (poll(&input, 1, STOP_POLL_MS) == 0 && atomic_load(stop)) {
-            cancel(libpq);
-        }
-    }
-    return PQgetResult(libpq);
 }
 
 enum ica_status ica_postgres_run_until(const struct ica_database *database, const char *sql,
@@ -272,7 +334,7 @@ void ica_postgres_roll_back(struct ica_postgres_connection *connection)
     enum ica_sql_failure failure = connection->failure;
     (void)drain(connection, NULL);
     if (ica_postgres_in_transaction(&connection->database)) {
-        PQclear(PQexec(connection->libpq, "ROLLBACK"));
+        PQclear(execute(connection->libpq, "ROLLBACK"));
     }
     connection->failure = failure;
     connection->n_transactions++;

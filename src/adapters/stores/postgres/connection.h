@@ -37,6 +37,9 @@ enum ica_status ica_postgres_connect(struct ica_postgres_connection *connection,
                                      char *name, struct ica_error *err) ICA_MUST_CHECK;
 void ica_postgres_disconnect(struct ica_postgres_connection *connection);
 
+/* Whether connecting failed because of a limit on the number of connections. */
+bool ica_postgres_is_full(const struct ica_postgres_connection *connection);
+
 /* False if the server has closed it. Does not wait. */
 bool ica_postgres_is_alive(struct ica_postgres_connection *connection);
 

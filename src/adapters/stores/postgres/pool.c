@@ -14,6 +14,8 @@
 #include "base/text.h"
 
 #define AREA           "postgres"
+#define DEFAULT_SIZE   16
+#define FULL_S         5     /* until the pool tries to grow again after a refusal */
 #define MAX_WAIT_MS    10000 /* for a free connection */
 #define MAX_IDLE_S     60    /* until an unused connection is closed */
 #define RESTART_S      5     /* of an outage, during which callers wait for its end */
@@ -36,6 +38,10 @@ struct pool {
     pthread_cond_t released;
     struct slot *slots;
     size_t n_taken;
+    size_t size;
+    size_t n_granted; /* replaces the size until `full_until_s` */
+    double full_until_s;
+    atomic_long told_full;
     struct ica_error outage; /* why the last attempt to connect failed; ICA_OK if it did not */
     double outage_start_s;
 };
@@ -53,24 +59,36 @@ static bool caller_holds_one(const struct pool *pool)
     return false;
 }
 
-static bool wait_for_turn(struct pool *pool)
+static size_t current_size(const struct pool *pool)
 {
-    const struct timespec deadline = ica_deadline_after(MAX_WAIT_MS);
-    while (pool->n_taken >= ICA_POSTGRES_MAX_CONNECTIONS && !caller_holds_one(pool)) {
-        if (pthread_cond_timedwait(&pool->released, &pool->mutex, &deadline)) {
+    return ica_now_s() < pool->full_until_s && pool->n_granted < pool->size ? pool->n_granted
+                                                                            : pool->size;
+}
+
+static bool wait_for_turn(struct pool *pool, const struct timespec *deadline)
+{
+    while (pool->n_taken >= current_size(pool) && !caller_holds_one(pool)) {
+        if (pthread_cond_timedwait(&pool->released, &pool->mutex, deadline)) {
             return false;
         }
     }
     return true;
 }
 
+static struct slot **find_free(struct pool *pool, bool must_be_open)
+{
+    struct slot **link = &pool->slots;
+    while (*link && ((*link)->is_taken || (must_be_open && !(*link)->connection.libpq))) {
+        link = &(*link)->next;
+    }
+    return link;
+}
+
 /* The first free one, so that few connections do most of the work. NULL when memory is short. */
 static struct slot *claim(struct pool *pool)
 {
-    struct slot **link = &pool->slots;
-    while (*link && (*link)->is_taken) {
-        link = &(*link)->next;
-    }
+    struct slot **link = find_free(pool, true);
+    link = *link ? link : find_free(pool, false);
     if (!*link) {
         *link = calloc(1, sizeof **link);
     }
@@ -96,11 +114,11 @@ static void close_idle(struct pool *pool, double now_s)
 
 /* Log each new cause of an outage, and its end; `cause` is NULL after a success. Returns whether it
  * is recent enough to be a restart. */
-static bool note_attempt(struct pool *pool, const struct ica_error *cause)
+static bool note_attempt(struct pool *pool, const struct ica_error *cause, double start_s)
 {
     (void)pthread_mutex_lock(&pool->mutex);
     if (!pool->outage.status) {
-        pool->outage_start_s = ica_now_s();
+        pool->outage_start_s = start_s;
     }
     if (cause && strcmp(cause->text, pool->outage.text) != 0) {
         ica_log(ICA_LOG_WARNING, AREA, "%s", cause->text);
@@ -113,18 +131,27 @@ static bool note_attempt(struct pool *pool, const struct ica_error *cause)
     return is_recent;
 }
 
-/* The cause goes to the log only: it names hosts and users, and clients see this message. */
+/* The cause goes to the log only: it names hosts and users, and clients see this message.
+ * ICA_EQUOTA if the server accepts no more connections. */
 static enum ica_status reconnect(struct pool *pool, struct ica_postgres_connection *connection,
                                  struct ica_error *err)
 {
     struct ica_error cause = {0};
+    double start_s = ica_now_s();
     for (long pause_ms = FIRST_PAUSE_MS;; pause_ms *= pause_ms < MAX_PAUSE_MS ? 2 : 1) {
         ica_postgres_disconnect(connection);
         if (!ica_postgres_connect(connection, pool->url, pool->name, &cause)) {
-            (void)note_attempt(pool, NULL);
+            (void)note_attempt(pool, NULL, start_s);
             return ICA_OK;
         }
-        if (!note_attempt(pool, &cause)) {
+        if (ica_postgres_is_full(connection)) {
+            if (ica_log_is_due(&pool->told_full)) {
+                ica_log(ICA_LOG_WARNING, AREA, "%s Lower --database-connections.", cause.text);
+            }
+            ica_postgres_disconnect(connection);
+            return ICA_EQUOTA;
+        }
+        if (!note_attempt(pool, &cause, start_s)) {
             ica_postgres_disconnect(connection);
             return ica_error_set(
                 err, ICA_EBUSY, "The database %.200s is unreachable: try again later.", pool->name);
@@ -164,29 +191,53 @@ static void release(struct pool *pool, struct slot *slot)
     (void)pthread_mutex_unlock(&pool->mutex);
 }
 
+/* Make do with the connections that the pool has, for a while. */
+static void stop_growing(struct pool *pool)
+{
+    size_t n = 0;
+    (void)pthread_mutex_lock(&pool->mutex);
+    for (const struct slot *slot = pool->slots; slot; slot = slot->next) {
+        n += slot->is_taken || slot->connection.libpq;
+    }
+    pool->n_granted = n > 1 ? n - 1 : 1; /* The caller's slot has no connection. */
+    pool->full_until_s = ica_now_s() + FULL_S;
+    (void)pthread_mutex_unlock(&pool->mutex);
+}
+
 static enum ica_status take(struct ica_sql_pool *self, enum ica_connection_use use,
                             const struct ica_database **out, struct ica_error *err)
 {
     struct pool *pool = (struct pool *)self;
+    const struct timespec deadline = ica_deadline_after(MAX_WAIT_MS);
+    double end_s = ica_now_s() + MAX_WAIT_MS / 1000.0;
     *out = NULL;
-    (void)pthread_mutex_lock(&pool->mutex);
-    bool has_turn = wait_for_turn(pool);
-    struct slot *slot = has_turn ? claim(pool) : NULL;
-    (void)pthread_mutex_unlock(&pool->mutex);
-    if (!slot) {
-        return has_turn ? ica_error_nomem(err, "a database connection")
-                        : ica_error_set(err, ICA_EBUSY,
-                                        "All %d connections to the database %.200s are in use: try "
-                                        "again later.",
-                                        ICA_POSTGRES_MAX_CONNECTIONS, pool->name);
-    }
-    enum ica_status status = make_ready(pool, &slot->connection, use, err);
-    if (status) {
+    do {
+        (void)pthread_mutex_lock(&pool->mutex);
+        bool has_turn = wait_for_turn(pool, &deadline);
+        struct slot *slot = has_turn ? claim(pool) : NULL;
+        (void)pthread_mutex_unlock(&pool->mutex);
+        if (!has_turn) {
+            break;
+        }
+        if (!slot) {
+            return ica_error_nomem(err, "a database connection");
+        }
+        enum ica_status status = make_ready(pool, &slot->connection, use, err);
+        if (!status) {
+            *out = &slot->connection.database;
+            return ICA_OK;
+        }
+        if (status != ICA_EQUOTA) {
+            release(pool, slot);
+            return status;
+        }
+        stop_growing(pool);
         release(pool, slot);
-        return status;
-    }
-    *out = &slot->connection.database;
-    return ICA_OK;
+        (void)nanosleep(&(struct timespec){.tv_nsec = MAX_PAUSE_MS * 1000000L}, NULL);
+    } while (ica_now_s() < end_s);
+    return ica_error_set(err, ICA_EBUSY,
+                         "All connections to the database %.200s are in use: try again later.",
+                         pool->name);
 }
 
 static void give_back(struct ica_sql_pool *self, const struct ica_database *database)
@@ -237,6 +288,7 @@ enum ica_status ica_postgres_pool_open(struct ica_sql_pool **out, const char *ur
     }
     pool->base =
         (struct ica_sql_pool){.ops = &ops, .dialect = ICA_SQL_POSTGRES, .path = pool->name};
+    pool->size = DEFAULT_SIZE;
     (void)pthread_mutex_init(&pool->mutex, NULL);
     enum ica_status status = connect_first(pool, url, err);
     if (status) {
@@ -245,6 +297,11 @@ enum ica_status ica_postgres_pool_open(struct ica_sql_pool **out, const char *ur
     }
     *out = &pool->base;
     return ICA_OK;
+}
+
+void ica_postgres_pool_set_size(struct ica_sql_pool *pool, size_t size)
+{
+    ((struct pool *)pool)->size = size;
 }
 
 const char *ica_postgres_pool_url(const struct ica_sql_pool *pool)

@@ -6,17 +6,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "adapters/stores/s3/s3_profile.h"
 #include "base/text.h"
 
 #define SCHEME     "s3://"
 #define NAME_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_"
-
-/* An empty variable counts as unset. */
-static const char *variable(const char *name, const char *fallback)
-{
-    const char *value = getenv(name);
-    return value && *value ? value : fallback;
-}
 
 static bool starts_with(const char *text, const char *start)
 {
@@ -73,8 +67,17 @@ static enum ica_status parse_url(struct ica_s3_address *out, const char *url, st
  * name with a dot, which Amazon's certificate does not cover. */
 static enum ica_status find_endpoint(struct ica_s3_address *out, struct ica_error *err)
 {
-    const char *custom = variable("AWS_ENDPOINT_URL_S3", variable("AWS_ENDPOINT_URL", NULL));
+    const char *custom =
+        ica_s3_variable("AWS_ENDPOINT_URL_S3", ica_s3_variable("AWS_ENDPOINT_URL", NULL));
     const char *domain = starts_with(out->region, "cn-") ? "amazonaws.com.cn" : "amazonaws.com";
+    const char *sts =
+        ica_s3_variable("AWS_ENDPOINT_URL_STS", ica_s3_variable("AWS_ENDPOINT_URL", NULL));
+    if (sts) {
+        (void)snprintf(out->sts_endpoint, sizeof out->sts_endpoint, "%s", sts);
+    } else {
+        (void)snprintf(out->sts_endpoint, sizeof out->sts_endpoint, "https://sts.%s.%s",
+                       out->region, domain);
+    }
     if (!custom && strchr(out->bucket, '.')) {
         (void)snprintf(out->endpoint, sizeof out->endpoint, "https://s3.%s.%s/%s", out->region,
                        domain, out->bucket);
@@ -94,36 +97,28 @@ static enum ica_status find_endpoint(struct ica_s3_address *out, struct ica_erro
     return ICA_OK;
 }
 
-static enum ica_status find_credentials(struct ica_s3_address *out, struct ica_error *err)
+static enum ica_status find_region(struct ica_s3_address *out, struct ica_error *err)
 {
-    out->access_key = variable("AWS_ACCESS_KEY_ID", NULL);
-    out->secret_key = variable("AWS_SECRET_ACCESS_KEY", NULL);
-    out->session_token = variable("AWS_SESSION_TOKEN", NULL);
-    out->ca_bundle = variable("AWS_CA_BUNDLE", NULL);
-    if (!out->access_key || !out->secret_key) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "S3 needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; profiles and "
-                             "instance roles are not read.");
+    struct ica_s3_profile profile;
+    enum ica_status status = ICA_OK;
+    ica_s3_profile_read(&profile);
+    const char *region =
+        ica_s3_variable("AWS_REGION", ica_s3_variable("AWS_DEFAULT_REGION", profile.region));
+    region = region ? region : "us-east-1";
+    if (region[strspn(region, NAME_CHARS)] || strlen(region) >= sizeof out->region) {
+        status = ica_error_set(err, ICA_EINVALID, "Invalid AWS_REGION: %.100s", region);
+    } else {
+        memcpy(out->region, region, strlen(region));
     }
-    if (strpbrk(out->access_key, "\r\n") || strpbrk(out->secret_key, "\r\n") ||
-        (out->session_token && strpbrk(out->session_token, "\r\n"))) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY or AWS_SESSION_TOKEN "
-                             "contains a line break.");
-    }
-    return ICA_OK;
+    ica_s3_profile_clear(&profile);
+    return status;
 }
 
 enum ica_status ica_s3_address_parse(struct ica_s3_address *out, const char *url,
                                      struct ica_error *err)
 {
-    const char *region = variable("AWS_REGION", variable("AWS_DEFAULT_REGION", "us-east-1"));
-    *out = (struct ica_s3_address){0};
-    if (region[strspn(region, NAME_CHARS)] || strlen(region) >= sizeof out->region) {
-        return ica_error_set(err, ICA_EINVALID, "Invalid AWS_REGION: %.100s", region);
-    }
-    memcpy(out->region, region, strlen(region));
+    *out = (struct ica_s3_address){.ca_bundle = ica_s3_variable("AWS_CA_BUNDLE", NULL)};
     enum ica_status status = parse_url(out, url, err);
-    status = status ? status : find_endpoint(out, err);
-    return status ? status : find_credentials(out, err);
+    status = status ? status : find_region(out, err);
+    return status ? status : find_endpoint(out, err);
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Where a bucket is and how to log in: from s3://BUCKET/PREFIX and the AWS_* variables. */
+/* Where a bucket is: from s3://BUCKET/PREFIX and the AWS_* variables. */
 #ifndef ICA_ADAPTERS_STORES_S3_S3_ADDRESS_H
 #define ICA_ADAPTERS_STORES_S3_S3_ADDRESS_H
 
@@ -12,11 +12,8 @@ struct ica_s3_address {
     char prefix[ICA_S3_MAX_PREFIX + 2]; /* "" or ending in a slash */
     char endpoint[512];                 /* the bucket's URL, without a final slash */
     char region[64];
-    /* Borrowed from the environment. */
-    const char *access_key;
-    const char *secret_key;
-    const char *session_token; /* NULL: none */
-    const char *ca_bundle;     /* NULL: the default */
+    char sts_endpoint[512];
+    const char *ca_bundle; /* borrowed from the environment; NULL: the default */
 };
 
 /* Makes no request. ICA_EINVALID; messages never quote a credential. */

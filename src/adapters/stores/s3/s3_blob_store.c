@@ -238,6 +238,11 @@ static uint64_t free_bytes(struct ica_blob_store *self)
     return UINT64_MAX;
 }
 
+static bool is_down(struct ica_blob_store *self)
+{
+    return ica_s3_client_is_down(client_of(self));
+}
+
 static void destroy(struct ica_blob_store *self)
 {
     ica_s3_client_close(client_of(self));
@@ -251,6 +256,7 @@ static const struct ica_blob_store_ops ops = {.put = put,
                                               .list = list,
                                               .remove = remove_blob,
                                               .free_bytes = free_bytes,
+                                              .is_down = is_down,
                                               .destroy = destroy};
 
 enum ica_status ica_s3_blob_store_open(struct ica_blob_store **out, const char *url,
@@ -269,4 +275,9 @@ enum ica_status ica_s3_blob_store_open(struct ica_blob_store **out, const char *
     store->base.ops = &ops;
     *out = &store->base;
     return ICA_OK;
+}
+
+void ica_s3_blob_store_report_outages(struct ica_blob_store *store)
+{
+    ica_s3_client_report_outages(client_of(store));
 }

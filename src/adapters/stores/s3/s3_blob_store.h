@@ -10,4 +10,8 @@
 enum ica_status ica_s3_blob_store_open(struct ica_blob_store **out, const char *url,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
+/* Make such a store fail with ICA_EBUSY whenever the bucket is unusable, and log the cause. Without
+ * this it returns the cause, as start-up and `doctor` need. */
+void ica_s3_blob_store_report_outages(struct ica_blob_store *store);
+
 #endif

@@ -9,8 +9,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "adapters/stores/s3/s3_address.h"
+#include "adapters/stores/s3/s3_credentials.h"
 #include "base/base64.h"
+#include "base/log.h"
 #include "support/curl/defaults.h"
 #include "support/curl/near.h"
 #include "support/curl/retry.h"
@@ -34,11 +35,17 @@
 struct ica_s3_client {
     struct ica_s3_address address;
     char signature[96]; /* for CURLOPT_AWS_SIGV4 */
+    struct ica_s3_credentials credentials;
     bool is_direct;
+    bool reports_outages;
+    atomic_bool is_stalled; /* The last request timed out. */
+    atomic_size_t n_active;
     atomic_size_t n_requests; /* varies the back-off */
     atomic_bool is_down;   /* retries have not helped: do without until the server answers again */
-    pthread_mutex_t mutex; /* guards the idle handles, each of which keeps its connection */
-    CURL *idle[MAX_IDLE_HANDLES];
+    pthread_mutex_t mutex; /* guards what follows */
+    enum ica_status outage;
+    const char *denied; /* If the outage is a missing right, only this operation can end it. */
+    CURL *idle[MAX_IDLE_HANDLES]; /* Each keeps its connection. */
     size_t n_idle;
 };
 
@@ -146,13 +153,12 @@ static bool add_md5(struct curl_slist **headers, const struct request *request)
     return is_added;
 }
 
-static bool write_headers(struct curl_slist **headers, const struct ica_s3_address *address,
+static bool write_headers(struct curl_slist **headers, const char *token,
                           const struct request *request)
 {
-    const char *token = address->session_token;
     return add_header(headers, "x-amz-content-sha256",
                       request->bytes ? request->sha256 : EMPTY_SHA256) &&
-           (!token || add_header(headers, "x-amz-security-token", token)) &&
+           (!*token || add_header(headers, "x-amz-security-token", token)) &&
            (!request->bytes || (add_header(headers, "Content-Type", "application/octet-stream") &&
                                 add_md5(headers, request)));
 }
@@ -169,7 +175,7 @@ static size_t receive(char *bytes, size_t size, size_t n, void *context)
     return ica_buffer_append(&attempt->failure, bytes, size * n, NULL) ? 0 : size * n;
 }
 
-static CURLcode set_up(CURL *curl, const struct ica_s3_client *client,
+static CURLcode set_up(CURL *curl, const struct ica_s3_client *client, const struct ica_s3_key *key,
                        const struct request *request, const char *url, struct curl_slist *headers)
 {
     CURLcode code = ica_curl_set_defaults(curl, client->is_direct);
@@ -177,8 +183,8 @@ static CURLcode set_up(CURL *curl, const struct ica_s3_client *client,
     SET(CURLOPT_CUSTOMREQUEST, request->method);
     SET(CURLOPT_HTTPHEADER, headers);
     SET(CURLOPT_AWS_SIGV4, client->signature);
-    SET(CURLOPT_USERNAME, client->address.access_key);
-    SET(CURLOPT_PASSWORD, client->address.secret_key);
+    SET(CURLOPT_USERNAME, key->id);
+    SET(CURLOPT_PASSWORD, key->secret);
     SET(CURLOPT_CONNECTTIMEOUT, CONNECT_TIMEOUT_S);
     SET(CURLOPT_LOW_SPEED_LIMIT, 1L);
     SET(CURLOPT_LOW_SPEED_TIME, STALL_TIMEOUT_S);
@@ -204,6 +210,8 @@ static bool is_transient(CURLcode code)
            code == CURLE_HTTP2_STREAM;
 }
 
+/* ICA_EBUSY is temporary. ICA_EDENIED and ICA_EIO are faults of the configuration, as is every
+ * unknown error: a job that waits loses nothing. Other statuses are about one object. */
 static enum ica_status status_of(long http_status, const char *code)
 {
     if (ica_retry_status(http_status) || strcmp(code, "RequestTimeout") == 0 ||
@@ -212,6 +220,12 @@ static enum ica_status status_of(long http_status, const char *code)
     }
     if (strcmp(code, "NoSuchKey") == 0) { /* a bare 404 may be a proxy's, or about the bucket */
         return ICA_ENOTFOUND;
+    }
+    if (strcmp(code, "InvalidObjectState") == 0) { /* The object is archived. */
+        return ICA_EUNAVAILABLE;
+    }
+    if (strcmp(code, "EntityTooLarge") == 0 || http_status == 413) {
+        return ICA_ETOOLARGE;
     }
     if (http_status == 507 || strcmp(code, "QuotaExceeded") == 0) {
         return ICA_EFULL;
@@ -269,6 +283,7 @@ static enum ica_status try_with_retries(struct ica_s3_client *client, CURL *curl
         if (status != ICA_EBUSY || n == MAX_ATTEMPTS || n_timeouts == MAX_TIMEOUTS ||
             (double)attempt.retry_after_s > ICA_MAX_BACKOFF_S || atomic_load(&client->is_down)) {
             atomic_store(&client->is_down, status == ICA_EBUSY);
+            atomic_store(&client->is_stalled, attempt.code == CURLE_OPERATION_TIMEDOUT);
             return status;
         }
         double delay_s = ica_retry_delay_s(FIRST_DELAY_S, n, who, (double)attempt.retry_after_s);
@@ -276,16 +291,16 @@ static enum ica_status try_with_retries(struct ica_s3_client *client, CURL *curl
     }
 }
 
-static enum ica_status send_request(struct ica_s3_client *client, const struct request *request,
-                                    struct ica_error *err)
+static enum ica_status send_signed(struct ica_s3_client *client, const struct ica_s3_key *key,
+                                   const struct request *request, struct ica_error *err)
 {
     struct ica_buffer url;
     struct curl_slist *headers = NULL;
     CURL *curl = take_handle(client);
     ica_buffer_init(&url, MAX_URL_BYTES);
     bool is_ready = write_url(&url, &client->address, request) &&
-                    write_headers(&headers, &client->address, request) &&
-                    !set_up(curl, client, request, ica_buffer_text(&url), headers);
+                    write_headers(&headers, key->token, request) &&
+                    !set_up(curl, client, key, request, ica_buffer_text(&url), headers);
     enum ica_status status = is_ready ? try_with_retries(client, curl, request->out, err)
                                       : ica_error_nomem(err, "an S3 request");
     if (curl) {
@@ -293,10 +308,89 @@ static enum ica_status send_request(struct ica_s3_client *client, const struct r
     }
     curl_slist_free_all(headers);
     ica_buffer_clear(&url);
-    return status ? ica_error_prefix(err, status, "S3 %s at %.150s failed: ",
-                                     request->key ? request->method : "listing",
-                                     client->address.endpoint)
-                  : ICA_OK;
+    return status;
+}
+
+/* Servers differ in how they reject a key, so any refusal is a reason to look for a newer one. */
+static enum ica_status send_with_current_key(struct ica_s3_client *client,
+                                             const struct request *request, struct ica_error *err)
+{
+    struct ica_s3_key key;
+    struct ica_s3_key next;
+    enum ica_status status = ica_s3_credentials_get(&client->credentials, false, &key, err);
+    status = status ? status : send_signed(client, &key, request, err);
+    bool has_next = (status == ICA_EDENIED || status == ICA_EIO) &&
+                    !ica_s3_credentials_get(&client->credentials, true, &next, NULL) &&
+                    (strcmp(key.id, next.id) != 0 || strcmp(key.secret, next.secret) != 0 ||
+                     strcmp(key.token, next.token) != 0);
+    return has_next ? send_signed(client, &next, request, err) : status;
+}
+
+/* Log the start of an outage, a change of its kind, and its end. `cause` is NULL if S3 worked. */
+static void note_outcome(struct ica_s3_client *client, const char *operation,
+                         const struct ica_error *cause)
+{
+    (void)pthread_mutex_lock(&client->mutex);
+    if (cause && cause->status != client->outage) {
+        ica_log(ICA_LOG_WARNING, "s3", "S3 %s at %s failed: %s", operation,
+                client->address.endpoint, cause->text);
+        client->outage = cause->status;
+        client->denied = strstr(cause->text, "AccessDenied") ? operation : NULL;
+    } else if (!cause && client->outage &&
+               (!client->denied || strcmp(client->denied, operation) == 0)) {
+        ica_log(ICA_LOG_WARNING, "s3", "S3 is available again");
+        client->outage = ICA_OK;
+    }
+    (void)pthread_mutex_unlock(&client->mutex);
+}
+
+static enum ica_status report(struct ica_s3_client *client, const char *operation,
+                              enum ica_status status, const struct ica_error *cause,
+                              struct ica_error *err)
+{
+    bool is_outage =
+        status == ICA_EBUSY || status == ICA_EDENIED || status == ICA_EIO || status == ICA_EINVALID;
+    if (!client->reports_outages) {
+        return status ? ica_error_set(err, status, "S3 %s at %.150s failed: %s", operation,
+                                      client->address.endpoint, cause->text)
+                      : ICA_OK;
+    }
+    note_outcome(client, operation, is_outage ? cause : NULL);
+    if (is_outage) {
+        return ica_error_set(err, ICA_EBUSY, "The file store is unavailable: try again later.");
+    }
+    return status ? ica_error_set(err, status, "S3 %s failed: %s", operation, cause->text) : ICA_OK;
+}
+
+/* While the server is stalled, one request at a time waits for it, and the others fail at once. */
+static enum ica_status send_request(struct ica_s3_client *client, const struct request *request,
+                                    struct ica_error *err)
+{
+    struct ica_error cause = {0};
+    bool is_turned_away =
+        atomic_fetch_add(&client->n_active, 1) > 0 && atomic_load(&client->is_stalled);
+    enum ica_status status = is_turned_away
+                                 ? ica_error_set(&cause, ICA_EBUSY, "The server does not respond.")
+                                 : send_with_current_key(client, request, &cause);
+    atomic_fetch_sub(&client->n_active, 1);
+    if (!status && !request->key) { /* A proxy's maintenance page may come with status 200. */
+        char next[ICA_S3_TOKEN_SIZE];
+        status = ica_s3_parse_page(request->out, NULL, NULL, next, &cause);
+    }
+    return report(client, request->key ? request->method : "listing", status, &cause, err);
+}
+
+void ica_s3_client_report_outages(struct ica_s3_client *client)
+{
+    client->reports_outages = true;
+}
+
+bool ica_s3_client_is_down(struct ica_s3_client *client)
+{
+    (void)pthread_mutex_lock(&client->mutex);
+    bool is_down = client->outage != ICA_OK;
+    (void)pthread_mutex_unlock(&client->mutex);
+    return is_down;
 }
 
 /* ---- The requests ---- */
@@ -382,6 +476,7 @@ enum ica_status ica_s3_client_open(struct ica_s3_client **out, const char *url,
         return ica_error_nomem(err, "the S3 client");
     }
     client->address = address;
+    ica_s3_credentials_init(&client->credentials, &client->address);
     client->is_direct = ica_curl_is_near(address.endpoint);
     (void)snprintf(client->signature, sizeof client->signature, "aws:amz:%s:s3", address.region);
     (void)pthread_mutex_init(&client->mutex, NULL);
@@ -397,6 +492,7 @@ void ica_s3_client_close(struct ica_s3_client *client)
     for (size_t i = 0; i < client->n_idle; i++) {
         curl_easy_cleanup(client->idle[i]);
     }
+    ica_s3_credentials_clear(&client->credentials);
     (void)pthread_mutex_destroy(&client->mutex);
     free(client);
     curl_global_cleanup();

@@ -16,6 +16,13 @@ struct ica_s3_client;
 enum ica_status ica_s3_client_open(struct ica_s3_client **out, const char *url,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
+/* From now on, a failure that is not about one object is an outage: its cause is logged once, and
+ * callers get ICA_EBUSY without the endpoint or the bucket. Call before the client is shared. */
+void ica_s3_client_report_outages(struct ica_s3_client *client);
+
+/* Whether there is such an outage. */
+bool ica_s3_client_is_down(struct ica_s3_client *client);
+
 /* Sent with its SHA-256 and MD5, for the server to verify. ICA_EFULL. */
 enum ica_status ica_s3_put(struct ica_s3_client *client, const char *key, const void *bytes,
                            size_t size, const char *sha256, struct ica_error *err) ICA_MUST_CHECK;

@@ -14,7 +14,7 @@
 struct reader {
     void (*end)(void *context, const char *name, const char *text);
     void *context;
-    char text[ICA_S3_TOKEN_SIZE];
+    char text[ICA_S3_SESSION_SIZE];
     size_t length;
 };
 
@@ -81,7 +81,7 @@ static void end_page_element(void *context, const char *name, const char *text)
         (void)ica_text_parse_uint(text, 0, UINT64_MAX, &page->object.size_bytes);
     } else if (strcmp(name, "LastModified") == 0 && strptime(text, "%Y-%m-%dT%H:%M:%S", &date)) {
         page->object.modified_s = timegm(&date);
-    } else if (strcmp(name, "Contents") == 0 && !page->status) {
+    } else if (strcmp(name, "Contents") == 0 && page->visit && !page->status) {
         page->status = page->visit(page->context, &page->object, page->err);
         page->object = no_object;
     } else if (strcmp(name, "IsTruncated") == 0) {
@@ -123,4 +123,49 @@ struct ica_s3_failure ica_s3_parse_failure(const struct ica_buffer *xml)
     struct ica_s3_failure failure = {0};
     struct reader reader = {.end = end_failure_element, .context = &failure};
     return read_xml(&reader, xml) ? failure : (struct ica_s3_failure){0};
+}
+
+static void set_text(struct ica_s3_key *key, char *to, size_t size, const char *text)
+{
+    if ((size_t)snprintf(to, size, "%s", text) >= size - 1 || strpbrk(text, "\r\n")) {
+        key->is_malformed = true;
+    }
+}
+
+/* An RFC 3339 time in seconds since the epoch, or 0. */
+static int64_t parse_time(const char *text)
+{
+    struct tm date = {0};
+    struct tm zone = {0};
+    const char *rest = strptime(text, "%Y-%m-%dT%H:%M:%S", &date);
+    return rest && strptime(rest + strspn(rest, ".0123456789"), "%z", &zone)
+               ? timegm(&date) - zone.tm_gmtoff
+               : 0;
+}
+
+void ica_s3_key_set(struct ica_s3_key *key, const char *name, const char *text)
+{
+    text = text ? text : "";
+    if (strcmp(name, "AccessKeyId") == 0) {
+        set_text(key, key->id, sizeof key->id, text);
+    } else if (strcmp(name, "SecretAccessKey") == 0) {
+        set_text(key, key->secret, sizeof key->secret, text);
+    } else if (strcmp(name, "SessionToken") == 0 || strcmp(name, "Token") == 0) {
+        set_text(key, key->token, sizeof key->token, text);
+    } else if (strcmp(name, "Expiration") == 0) {
+        key->expires_s = parse_time(text);
+    }
+}
+
+static void end_key_element(void *key, const char *name, const char *text)
+{
+    ica_s3_key_set(key, name, text);
+}
+
+void ica_s3_parse_key(const struct ica_buffer *xml, struct ica_s3_key *out)
+{
+    struct reader reader = {.end = end_key_element, .context = out};
+    if (!read_xml(&reader, xml)) {
+        *out = (struct ica_s3_key){0};
+    }
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "application/collections/update/quality_update.h"
 
+#include <stdatomic.h>
 #include <stdlib.h>
 
 #include "application/collections/derived/derived_result.h"
@@ -18,6 +19,7 @@
 
 /* Some images, which the workers assess side by side. */
 struct chunk {
+    atomic_bool has_outage;
     const struct ica_original_files *files;
     const struct ica_collection_image *images;
     struct ica_image_quality found[ICA_IMAGE_CHUNK];
@@ -31,7 +33,10 @@ static void assess(void *context, size_t i)
     struct ica_buffer file;
     ica_buffer_init(&file, config->max_file_bytes);
     chunk->found[i] = (struct ica_image_quality){.image = chunk->images[i].number};
-    if (!ica_original_files_read(chunk->files, &chunk->images[i], &file, NULL)) {
+    enum ica_status status = ica_original_files_read(chunk->files, &chunk->images[i], &file, NULL);
+    if (status == ICA_EBUSY) {
+        atomic_store(&chunk->has_outage, true);
+    } else if (!status) {
         /* With the model's crop, the image is shrunk as it is for new images. */
         const struct ica_decode_request request = {.bytes = file.data,
                                                    .size_bytes = file.size,
@@ -69,6 +74,9 @@ static enum ica_status assess_all(const struct ica_original_files *files,
         if (change.n_qualities > 0) {
             status = store->ops->change(store, snapshot->collection.id, 0, &change, NULL, err);
             end.ends_quiet = true;
+        }
+        if (!status && atomic_load(&chunk.has_outage)) {
+            status = ica_error_set(err, ICA_EBUSY, "The file store is unavailable.");
         }
     }
     return status || !end.ends_quiet
