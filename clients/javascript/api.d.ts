@@ -1517,6 +1517,8 @@ export interface components {
              * @constant
              */
             status: "ok";
+            /** @description Only from `/readyz`: has `blobs` while S3 is unusable. Requests that need no file still work. */
+            degraded?: string[];
         };
         /** @description One of the server-sent events: its `event:` line, one `data:` line of JSON, and an empty line. `progress` is sent at most about ten times a second, and at the end of each stage; `result` or `error` is the last event. After ten seconds without an event, the comment `: keep-alive` is sent. */
         Event: {
