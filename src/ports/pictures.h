@@ -4,6 +4,7 @@
 #ifndef ICA_PORTS_PICTURES_H
 #define ICA_PORTS_PICTURES_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -31,6 +32,13 @@ static inline enum ica_status ica_pictures_get(struct ica_pictures *self, size_t
                                                struct ica_pixels *out, struct ica_error *err)
 {
     return self->get(self, row, size, out, err);
+}
+
+/* Whether a failure ends the whole job, because it is not the fault of one picture. ICA_EBUSY is an
+ * outage of the file store, after which the job runs again. */
+static inline bool ica_pictures_must_stop(enum ica_status status)
+{
+    return status == ICA_ENOMEM || status == ICA_ECANCELLED || status == ICA_EBUSY;
 }
 
 #endif

@@ -241,6 +241,13 @@ static void test_pictures_that_are_gone(void **state)
     assert_string_equal(err.text, "Picture 11 is gone.");
 }
 
+static void test_an_outage_is_not_a_missing_picture(void **state)
+{
+    struct answer *answer = *state;
+    answer->album.failures[2] = ICA_EBUSY;
+    assert_int_equal(describe(answer, NULL, NULL), ICA_EBUSY);
+}
+
 static void test_no_picture_at_all(void **state)
 {
     struct answer *answer = *state;
@@ -356,6 +363,7 @@ int main(void)
         TEST(test_shared_phrase_of_central_members),
         TEST(test_joined_as_the_proof_of_concept),
         TEST(test_pictures_that_are_gone),
+        TEST(test_an_outage_is_not_a_missing_picture),
         TEST(test_no_picture_at_all),
         TEST(test_no_words),
         TEST(test_failing_captioner),

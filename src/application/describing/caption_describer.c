@@ -193,7 +193,7 @@ static enum ica_status fetch(const struct work *work, struct look *look, struct 
     const struct ica_picture_size size = {.crop = work->describer->captioner->crop};
     struct ica_error failure = {0};
     failure.status = ica_pictures_get(work->request->pictures, look->row, &size, out, &failure);
-    if (failure.status == ICA_ECANCELLED || failure.status == ICA_ENOMEM) {
+    if (ica_pictures_must_stop(failure.status)) {
         return ica_error_set(err, failure.status, "%s", failure.text);
     }
     if (failure.status) {

@@ -80,7 +80,7 @@ static enum ica_status look_at(struct ica_representative_scores *scores,
         size_t row = cluster->representatives[i];
         enum ica_status status = classify(classifier, request->pictures, row, vector,
                                           scores->probabilities + scores->n * n_classes, err);
-        if (status == ICA_ENOMEM || status == ICA_EMODEL) {
+        if (ica_pictures_must_stop(status) || status == ICA_EMODEL) {
             return status;
         }
         if (!status) {

@@ -112,7 +112,7 @@ static enum ica_status compute(struct ica_embedder *embedder, struct ica_picture
         status = ica_embed_picture(embedder, &pixels, out, NULL, err);
     }
     ica_pixels_clear(&pixels);
-    return *is_readable || status == ICA_ENOMEM ? status : ICA_OK;
+    return *is_readable || ica_pictures_must_stop(status) ? status : ICA_OK;
 }
 
 enum ica_status ica_second_embedder_embed(struct ica_second_embedder *self,

@@ -94,7 +94,9 @@ static enum ica_status embed_rows(struct ica_run_scores *self, const size_t rows
             self->can_embed = !self->failure.status;
         }
     }
-    return self->failure.status == ICA_ENOMEM ? ica_error_nomem(err, "an embedding") : ICA_OK;
+    return ica_pictures_must_stop(self->failure.status)
+               ? ica_error_set(err, self->failure.status, "%s", self->failure.text)
+               : ICA_OK;
 }
 
 enum ica_status ica_run_scores_embed_all(struct ica_run_scores *self, struct ica_error *err)

@@ -171,7 +171,7 @@ static enum ica_status add_picture(struct run *run, struct pictures *pictures, s
     }
     ica_buffer_clear(file);
     pictures->failure = failure;
-    return status == ICA_ENOMEM ? ica_error_set(err, status, "%s", failure.text) : ICA_OK;
+    return ica_pictures_must_stop(status) ? ica_error_set(err, status, "%s", failure.text) : ICA_OK;
 }
 
 static bool is_representative(const struct ica_cluster *cluster, size_t row)
