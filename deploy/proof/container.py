@@ -11,7 +11,7 @@ import time
 from proof import compose, roots
 from proof.report import ROOT, groups_of, use_server, wait_until
 
-# The image has 373 MB without SigLIP. The margin allows for Debian's updates, but not for a leaked
+# The image has 376 MB without SigLIP. The margin allows for Debian's updates, but not for a leaked
 # compiler or another dependency like the SVG renderer (79 MB).
 MAX_ROOT_MB = 400
 WITHOUT_SIGLIP = "--exclude=siglip-base-patch16-224"
