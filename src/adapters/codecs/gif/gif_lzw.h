@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* GIF's compression. */
+/* LZW decompression for GIF. */
 #ifndef ICA_ADAPTERS_CODECS_GIF_GIF_LZW_H
 #define ICA_ADAPTERS_CODECS_GIF_GIF_LZW_H
 
@@ -7,9 +7,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Unpack a frame's data, which begins with the smallest size of its codes, into at most `n` palette
- * indexes. Returns how many there were: fewer than `n` if the data ends early. `*damaged` says
- * whether a code made no sense. */
+/* Decompress a frame's data, which begins with the minimum code size, into at most `n` palette
+ * indexes. Returns their count: fewer than `n` if the data ends early. `*damaged` says whether a
+ * code was invalid. */
 size_t ica_gif_unpack(const uint8_t *data, size_t size, uint8_t *indexes, size_t n, bool *damaged);
 
 #endif

@@ -12,7 +12,7 @@
 
 struct de265_image;
 
-/* Its first members. */
+/* Only the leading members of the library's struct. */
 struct de265_security_limits {
     uint8_t version;
     uint32_t max_image_size_pixels;

@@ -9,7 +9,7 @@
 
 struct ica_heif_file {
     struct heif_context *context;
-    struct heif_image_handle *image; /* the primary one */
+    struct heif_image_handle *image; /* the primary image */
 };
 
 /* Borrows `bytes`. Close the file whatever is returned. ICA_ECORRUPT, ICA_EUNAVAILABLE,
@@ -37,16 +37,16 @@ enum ica_status ica_heif_decode(const struct ica_heif_file *file,
                                 const struct heif_image_handle *image, struct ica_raster_sink *sink,
                                 struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same for the primary image as a draft (heif_draft.h). False, with the sink cleared, if the
- * sink keeps too much detail for that, or the file is unusual or damaged. */
+/* Decode the primary image as a draft: at half size and without HEVC's loop filters. False, with
+ * the sink cleared, if the sink needs more detail, or the file is unusual or damaged. */
 bool ica_heif_decode_draft(const uint8_t *bytes, size_t size, struct ica_raster_sink *sink);
 
 struct ica_heif_tile {
     uint32_t column;
     uint32_t row;
-    uint32_t left; /* where it goes, in pixels */
+    uint32_t left; /* x offset in the strip, in pixels */
     uint32_t width;
-    bool is_draft; /* at half its size: heif_draft.h */
+    bool is_draft; /* decode at half size: see heif_draft.h */
 };
 
 /* Decode one tile as it is stored into the RGB `strip`, as far as there is room. The strip is as

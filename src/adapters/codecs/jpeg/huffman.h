@@ -14,8 +14,8 @@
 #define ICA_SIXTEEN_ZEROS       0xf0 /* the only AC symbol of size 0 that does not end the block */
 
 struct ica_huffman_code {
-    _Alignas(4) uint8_t n_bits; /* of the code and the value after it */
-    uint8_t length;             /* of the code; 0, as the others: there is none */
+    _Alignas(4) uint8_t n_bits; /* bits of the code plus the value after it */
+    uint8_t length;             /* code length; all members are 0 if there is no such code */
     uint8_t symbol; /* the run of zeros in the upper four bits, the value's size in the lower */
 };
 

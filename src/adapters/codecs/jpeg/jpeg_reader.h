@@ -9,8 +9,9 @@
 
 /* How much of the image to decode. */
 struct ica_jpeg_extent {
-    uint32_t short_side; /* selects the smallest of the scales 1/8, 1/4, 1/2 and 1 that keeps it */
-    uint32_t n_rows;     /* from the top, at that scale, and no more than there are; 0: all */
+    /* use the smallest scale (1/8, 1/4, 1/2 or 1) that leaves this many pixels */
+    uint32_t short_side;
+    uint32_t n_rows; /* scaled rows from the top, at most the image's height; 0: all */
 };
 
 enum ica_status ica_jpeg_read_header(const uint8_t *bytes, size_t size, struct ica_image_info *info,

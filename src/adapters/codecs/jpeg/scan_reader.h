@@ -17,13 +17,13 @@
 
 struct ica_bits {
     uint64_t word;       /* the next bits, from the top */
-    unsigned count;      /* how many of them are valid */
-    const uint8_t *next; /* in the window */
+    unsigned count;      /* number of valid bits in `word` */
+    const uint8_t *next; /* next byte in the window */
 };
 
 struct ica_scan_reader {
     struct ica_bits bits;
-    const uint8_t *input; /* what is not in the window yet */
+    const uint8_t *input; /* input not yet copied to the window */
     const uint8_t *input_end;
     size_t n_filled;
     uint8_t window[ICA_SCAN_WINDOW_BYTES + ICA_SCAN_MCU_BYTES];

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A JPEG 2000 file in memory, opened for the library, and what stands in its boxes. */
+/* Opens an in-memory JPEG 2000 file with OpenJPEG, and finds metadata in its boxes. */
 #ifndef ICA_ADAPTERS_CODECS_JPEG2000_JPEG2000_MEMORY_H
 #define ICA_ADAPTERS_CODECS_JPEG2000_JPEG2000_MEMORY_H
 
@@ -14,10 +14,10 @@
 struct ica_jpeg2000_file {
     const uint8_t *bytes; /* borrowed */
     size_t size;
-    size_t position; /* of the library */
+    size_t position; /* OpenJPEG's read offset */
     opj_stream_t *stream;
     opj_codec_t *codec;
-    opj_image_t *image; /* its header is read */
+    opj_image_t *image; /* set when the header has been read */
 };
 
 /* Whether a file begins as JP2 or JPX, or as a bare codestream. */
@@ -36,7 +36,7 @@ const uint8_t *ica_jpeg2000_exif(const uint8_t *bytes, size_t size, size_t *leng
 /* The XMP packet; NULL without one. */
 const uint8_t *ica_jpeg2000_xmp(const uint8_t *bytes, size_t size, size_t *length);
 
-/* Whether the picture's end mark is there. */
+/* Whether the codestream has its end marker. */
 bool ica_jpeg2000_is_complete(const uint8_t *bytes, size_t size);
 
 #endif

@@ -29,10 +29,10 @@ struct ica_psd_part {
 };
 
 struct ica_psd {
-    bool large; /* PSB: longer lengths */
+    bool large; /* PSB, which has wider length fields */
     uint32_t width;
     uint32_t height;
-    uint32_t channels; /* of the merged picture */
+    uint32_t channels; /* channel count of the merged picture */
     uint32_t depth;    /* bits of a sample: 1, 8, 16, 32 */
     enum ica_psd_mode mode;
     bool unmerged;               /* the merged picture was left out and is blank */
@@ -45,18 +45,18 @@ struct ica_psd {
     struct ica_psd_part pixels;
 };
 
-/* Whether a file begins as one. */
+/* Whether a file begins with Photoshop's signature. */
 bool ica_psd_sniff(const uint8_t *bytes, size_t size);
 
-/* Find the parts of a file; they are borrowed from `bytes`. ICA_ECORRUPT, and then nothing in `psd`
- * counts. */
+/* Find the parts of a file; they point into `bytes`. Fails with ICA_ECORRUPT, which leaves `psd`
+ * undefined. */
 enum ica_status ica_psd_open(struct ica_psd *psd, const uint8_t *bytes, size_t size,
                              struct ica_error *err);
 
-/* How many channels the colours have. */
+/* The number of colour channels. */
 uint32_t ica_psd_colours(const struct ica_psd *psd);
 
-/* A number with its highest byte first. */
+/* Read a big-endian integer of `count` bytes. */
 uint64_t ica_psd_number(const uint8_t *bytes, size_t count);
 
 #endif

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Kinds of TIFF that libtiff's RGBA reader has no answer for: inks, and numbers that are no 8 or 16
- * bits of light (32-bit and signed integers, floating point). */
+/* Decodes the TIFFs that libtiff's RGBA reader cannot handle: CMYK ("inks"), and samples that are
+ * 32-bit, signed or floating point ("numbers"). */
 #ifndef ICA_ADAPTERS_CODECS_TIFF_TIFF_SAMPLES_H
 #define ICA_ADAPTERS_CODECS_TIFF_TIFF_SAMPLES_H
 
@@ -12,14 +12,14 @@
 #include "domain/image/raster_sink.h"
 
 enum ica_tiff_kind {
-    ICA_TIFF_LIGHT,   /* none of these: for the RGBA reader */
+    ICA_TIFF_LIGHT,   /* ordinary samples, left to the RGBA reader */
     ICA_TIFF_INKS,    /* cyan, magenta, yellow and black, 8 or 16 bits */
-    ICA_TIFF_NUMBERS, /* grey or RGB, shown from the smallest to the largest number */
+    ICA_TIFF_NUMBERS, /* grey or RGB, displayed with min-max scaling */
 };
 
 enum ica_tiff_kind ica_tiff_kind(TIFF *tiff);
 
-/* Memory that ica_tiff_samples_decode() takes, for these two kinds. */
+/* Memory that ica_tiff_samples_decode() needs for ICA_TIFF_INKS or ICA_TIFF_NUMBERS. */
 uint64_t ica_tiff_samples_bytes(TIFF *tiff);
 
 /* Decode a picture of `kind` into `sink`, from begin to end. ICA_ECORRUPT, ICA_ENOMEM. */

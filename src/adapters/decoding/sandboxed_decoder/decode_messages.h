@@ -14,9 +14,9 @@
 
 #include "ports/decoder.h"
 
-#define ICA_DECODE_WORKER "decode-image" /* the program that a worker runs, a helper */
+#define ICA_DECODE_WORKER "decode-image" /* the helper program that a worker runs */
 
-/* The room holds any answer. Memory that nobody writes to costs nothing. */
+/* Shared memory large enough for any result. Untouched pages cost nothing. */
 #define ICA_MAX_DECODED_BYTES (UINT64_C(1) << 29)
 
 struct ica_decode_room {
@@ -29,8 +29,9 @@ struct ica_side_lengths {
     uint32_t height;
 };
 
-/* struct ica_decoded, as numbers whose every value can be looked at. The pixels are in the room,
- * one behind the other: model, thumbnail, miniature, and then the notes. */
+/* struct ica_decoded in types for which any bit pattern is safe to read. Shared memory holds, in
+ * order: the model's input, the thumbnail, the miniature (a tiny copy for comparing
+ * near-duplicates) and the notes. */
 struct ica_flat_decoded {
     char format[16];
     uint32_t foreign;
@@ -56,37 +57,38 @@ struct ica_flat_decoded {
 };
 
 enum ica_worker_event {
-    ICA_WORKER_READY,        /* the status is ICA_OK if it is in its sandbox */
-    ICA_WORKER_DONE,         /* with the request */
-    ICA_WORKER_NEEDS_HELPER, /* `text` names the one that is to read the request's file; the answer
-                                is struct ica_helper_result and what the helper made */
+    ICA_WORKER_READY, /* the status is ICA_OK if the worker is sandboxed */
+    ICA_WORKER_DONE,  /* the request is finished */
+    /* `text` names the helper program that must read the file; the reply is struct
+     * ica_helper_result, then the helper's output */
+    ICA_WORKER_NEEDS_HELPER,
 };
 
 struct ica_worker_message {
     uint32_t event;
     uint32_t status;
-    char text[ICA_MAX_ERROR_TEXT]; /* of a failure */
+    char text[ICA_MAX_ERROR_TEXT]; /* error message */
     struct ica_flat_decoded decoded;
 };
 
 struct ica_helper_result {
     enum ica_status status;
-    char text[ICA_MAX_ERROR_TEXT]; /* of a failure */
-    size_t size;                   /* of the file that follows */
+    char text[ICA_MAX_ERROR_TEXT]; /* error message */
+    size_t size;                   /* bytes of output that follow */
 };
 
-/* Send or receive all the bytes. False, and errno says why, if the other end is gone (0) or says
- * nothing for longer than the socket allows (EAGAIN). */
+/* Send or receive all the bytes. False if the peer has closed the socket (errno is 0) or the socket
+ * times out (EAGAIN). */
 bool ica_message_send(int socket, const void *bytes, size_t size);
 bool ica_message_receive(int socket, void *bytes, size_t size);
 
-/* Put a result into the room and the message. ICA_ETOOLARGE. */
+/* Serialise a result into shared memory and `flat`. Fails with ICA_ETOOLARGE. */
 enum ica_status ica_decoded_flatten(const struct ica_decoded *decoded, struct ica_decode_room room,
                                     struct ica_flat_decoded *flat, struct ica_error *err);
 
-/* Make a result of a worker's message and of the room; only what was found out of the file's header
- * if the message tells of a failure, whose status is returned. ICA_ECORRUPT if the message cannot
- * be the answer to the request, ICA_ENOMEM. */
+/* Build a result from a worker's message and the shared memory. If the message reports a failure,
+ * return its status and fill in only the header information. Fails with ICA_ECORRUPT if the message
+ * does not match the request, or ICA_ENOMEM. */
 enum ica_status ica_decoded_take(const struct ica_worker_message *message,
                                  const struct ica_decode_request *request,
                                  struct ica_decode_room room, struct ica_decoded *out,

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* One process that decodes image after image for this one. Not thread-safe. */
+/* A child process that decodes images one at a time, through shared memory (`room`). Not
+ * thread-safe. */
 #ifndef ICA_ADAPTERS_DECODING_SANDBOXED_DECODER_DECODE_WORKER_H
 #define ICA_ADAPTERS_DECODING_SANDBOXED_DECODER_DECODE_WORKER_H
 
@@ -20,17 +21,18 @@ enum ica_status ica_decode_worker_start(struct ica_decode_worker *worker,
                                         const struct ica_sandbox_config *config,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* Wait until the process is ready, once; `*closed` says whether it is in its sandbox. */
+/* Wait until the process is ready; call once. `*closed` says whether it is sandboxed. */
 enum ica_status ica_decode_worker_greet(struct ica_decode_worker *worker, bool *closed,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* As the decoder port says. What ends the process costs this image alone: there is none then. */
+/* The decoder port's `decode`. If the process dies, only this image fails, and the worker is left
+ * without a process. */
 enum ica_status ica_decode_worker_decode(struct ica_decode_worker *worker,
                                          const struct ica_sandbox_config *config,
                                          const struct ica_decode_request *request,
                                          struct ica_decoded *out, struct ica_error *err);
 
-/* Whether there is a process, as far as anybody knows. */
+/* Whether the process was started and is not known to have died. */
 bool ica_decode_worker_is_alive(struct ica_decode_worker *worker);
 
 /* End the process, if there is one, and return to all zero. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Decoder port in processes of their own, which can reach neither files nor the network. A file
- * that crashes its decoder, or keeps it busy, costs that image alone. */
+/* The decoder port in worker processes without file or network access. If a file crashes or hangs
+ * its decoder, only that image fails. */
 #ifndef ICA_ADAPTERS_DECODING_SANDBOXED_DECODER_SANDBOXED_DECODER_H
 #define ICA_ADAPTERS_DECODING_SANDBOXED_DECODER_SANDBOXED_DECODER_H
 
@@ -13,12 +13,12 @@ struct ica_sandbox_config {
     struct ica_decode_limits limits;
     size_t max_file_bytes; /* larger files are refused */
     size_t n_workers;      /* images that are decoded at once; others wait */
-    unsigned max_seconds;  /* of processor time, for an image */
+    unsigned max_seconds;  /* processor time limit per image */
 };
 
-/* Start the processes. On success `*out` must be released with ica_decoder_destroy(), and `*closed`
- * says whether the kernel lets them give up files and network; if not, a crash is still theirs
- * alone. ICA_EUNAVAILABLE if the program for them is missing, ICA_ENOMEM. */
+/* Start the workers. On success, release `*out` with ica_decoder_destroy(). `*closed` says whether
+ * the kernel supports the sandbox; without it, crashes are still isolated. Fails with
+ * ICA_EUNAVAILABLE (the worker program is missing) or ICA_ENOMEM. */
 enum ica_status ica_sandboxed_decoder_open(struct ica_decoder **out, bool *closed,
                                            const struct ica_sandbox_config *config,
                                            struct ica_error *err) ICA_MUST_CHECK;

@@ -14,35 +14,35 @@
 
 #define ICA_MAX_BLIP_CROSS (2 * ICA_MAX_CAPTION_LAYERS) /* keys and values of each layer */
 
-struct ica_blip_look; /* a picture that is computed */
+struct ica_blip_look; /* one run of the vision encoder */
 
 struct ica_blip_graphs {
     const struct ica_captioner_config *config; /* borrowed */
-    const struct ica_caption_decoder *shape;   /* of its model */
+    const struct ica_caption_decoder *shape;   /* the decoder's dimensions */
     struct ica_network *vision;
     struct ica_network *decoder;
-    struct ica_blip_look *looks; /* owned: one per picture that is computed at once */
+    struct ica_blip_look *looks; /* owned: one per concurrent run */
     size_t n_looks;
-    char cross_names[ICA_MAX_BLIP_CROSS][32]; /* of vision's outputs and decoder's inputs */
+    char cross_names[ICA_MAX_BLIP_CROSS][32]; /* vision outputs and decoder inputs */
 };
 
-/* What a batch of pictures looks like to the decoder. */
+/* The vision encoder's output for a batch: cross-attention keys and values. */
 struct ica_blip_sight {
     float *cross;     /* owned: for each layer keys, then values; each n x heads x patches x size */
     size_t n;         /* pictures */
-    size_t n_numbers; /* of one picture in one of them */
+    size_t n_numbers; /* floats per picture in each key or value tensor */
 };
 
-/* Let the engine compile both graphs into the all-zero `*graphs`, which borrows `config`. As
- * ica_inference_open fails; `*graphs` is empty then. */
+/* Compile both graphs into the all-zero `*graphs`, which borrows `config`. Fails like
+ * ica_inference_open(), leaving `*graphs` empty. */
 enum ica_status ica_blip_graphs_open(struct ica_blip_graphs *graphs,
                                      const struct ica_captioner_config *config,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
 void ica_blip_graphs_close(struct ica_blip_graphs *graphs);
 
-/* Look at `n` pictures of the model's size. The monitor hears of each. `*sight` comes in all zero.
- * ICA_ECANCELLED, ICA_EMODEL, ICA_ENOMEM; `*sight` is empty then. */
+/* Encode `n` pictures of the model's input size into the all-zero `*sight`, reporting progress
+ * after each. Fails with ICA_ECANCELLED, ICA_EMODEL or ICA_ENOMEM, leaving `*sight` empty. */
 enum ica_status ica_blip_graphs_look(struct ica_blip_graphs *graphs, size_t n,
                                      const struct ica_pixels pictures[],
                                      const struct ica_monitor *monitor,
@@ -51,8 +51,9 @@ enum ica_status ica_blip_graphs_look(struct ica_blip_graphs *graphs, size_t n,
 
 void ica_blip_sight_clear(struct ica_blip_sight *sight);
 
-/* What picture `begin` (`n` = 1), or all (0 and `sight->n`), are to cross-attention, as tensors of
- * both graphs: for each layer keys, then values. `cross` borrows from `graphs` and `sight`. */
+/* List the cross-attention tensors (per layer: keys, then values) of picture `begin` (`n` = 1) or
+ * of all pictures (0 and `sight->n`), for either graph. `cross` borrows from `graphs` and
+ * `sight`. */
 void ica_blip_graphs_list_cross(const struct ica_blip_graphs *graphs,
                                 const struct ica_blip_sight *sight, size_t begin, size_t n,
                                 struct ica_tensor cross[ICA_MAX_BLIP_CROSS]);

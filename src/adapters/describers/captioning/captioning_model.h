@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What each architecture of captioning models has of its own. One caller at a time. */
+/* The interface that each captioning architecture implements. One caller at a time. */
 #ifndef ICA_ADAPTERS_DESCRIBERS_CAPTIONING_CAPTIONING_MODEL_H
 #define ICA_ADAPTERS_DESCRIBERS_CAPTIONING_CAPTIONING_MODEL_H
 
@@ -9,26 +9,26 @@
 struct ica_captioning_model;
 
 struct ica_captioning_ops {
-    const char *architecture; /* as manifests and users name it */
-    bool takes_floats;        /* numbers as the manifest's normalisation makes them; else pixels */
+    const char *architecture; /* its name in manifests and options */
+    bool takes_floats;        /* input is normalised as the manifest says; otherwise raw pixels */
 
-    /* Read what the model keeps between calls; it borrows `config`. ICA_ENOTFOUND, ICA_EMODEL,
-     * ICA_EINVALID (a damaged vocabulary), ICA_ENOMEM. */
+    /* Load the model's long-lived state, which borrows `config`. Fails with ICA_ENOTFOUND,
+     * ICA_EMODEL, ICA_EINVALID (a damaged vocabulary) or ICA_ENOMEM. */
     enum ica_status (*open)(struct ica_captioning_model **out,
                             const struct ica_captioner_config *config, struct ica_error *err);
 
-    /* Look at `n` pictures, of which the monitor hears one by one, and prepare their captions of
-     * `n_beams` each: `*out` lives until the next call or the end of the model, and borrows
-     * `monitor`. ICA_ECANCELLED, ICA_ENOTFOUND, ICA_EMODEL, ICA_ENOMEM. */
+    /* Encode `n` pictures, reporting progress after each, and set up decoding with `n_beams` beams
+     * per picture. `*out` borrows `monitor` and is valid until the next call or `close`. Fails with
+     * ICA_ECANCELLED, ICA_ENOTFOUND, ICA_EMODEL or ICA_ENOMEM. */
     enum ica_status (*look)(struct ica_captioning_model *self, size_t n,
                             const struct ica_pixels pictures[], size_t n_beams,
                             const struct ica_monitor *monitor, struct ica_token_model **out,
                             struct ica_error *err);
 
-    /* Free what the last call of look holds. */
+    /* Free the state of the last `look`. */
     void (*forget)(struct ica_captioning_model *self);
 
-    /* Write the text of a caption. ICA_ENOMEM. */
+    /* Convert a caption's tokens to text. Fails with ICA_ENOMEM. */
     enum ica_status (*read)(struct ica_captioning_model *self, const struct ica_token_row *tokens,
                             char text[ICA_MAX_CAPTION], struct ica_error *err);
 
@@ -41,8 +41,8 @@ struct ica_captioning_model {
     const struct ica_caption_decoder *shape; /* lengths and tokens to generate captions with */
 };
 
-/* Let the engine compile the graph `name` of the model. `how` says what `config` does not. As
- * ica_inference_open fails. */
+/* Compile the model's graph `name`. `how` supplies the settings that `config` lacks. Fails like
+ * ica_inference_open(). */
 enum ica_status ica_captioning_open_network(const struct ica_captioner_config *config,
                                             const char *name, struct ica_network_config how,
                                             struct ica_network **out,

@@ -23,7 +23,7 @@ enum ica_kv_layout {
 struct ica_kv_cache {
     const struct ica_caption_decoder *shape; /* borrowed */
     size_t n_rows;
-    size_t n_slots;   /* in the current layout */
+    size_t n_slots;   /* slots per head in the current layout */
     size_t part_size; /* floats from one part to the next */
     float *data;      /* owned */
     float *next;      /* owned; ICA_KV_GROWING only */

@@ -8,11 +8,11 @@
 #define ICA_MAX_CAPTIONER_PICTURES     64
 #define ICA_DEFAULT_CAPTIONER_PICTURES 8 /* more are hardly faster */
 
-/* Open a captioner for up to ICA_MAX_CAPTIONER_PICTURES a call. BLIP-base takes 43 MB for each
- * picture of a call, and as much again for each one that is computed at once: one per thread;
- * Florence-2-base takes 45 MB for each one, SmolVLM-256M 6 MB. The model's files are read at the
- * first call of caption, which then takes some seconds more: where nobody asks for captions it
- * costs nothing. ICA_EINVALID (another architecture, or numbers out of range), ICA_ENOMEM. */
+/* Open a captioner for up to ICA_MAX_CAPTIONER_PICTURES per call. Memory per picture of a call: 45
+ * MB for Florence-2-base, 6 MB for SmolVLM-256M, and 43 MB for BLIP-base, which needs as much again
+ * per encoding thread. The model is loaded lazily by the first call of `caption`, which takes a few
+ * seconds longer. Fails with ICA_EINVALID (unknown architecture, or numbers out of range) or
+ * ICA_ENOMEM. */
 enum ica_status ica_network_captioner_open(struct ica_captioner **out,
                                            const struct ica_captioner_config *config,
                                            struct ica_error *err) ICA_MUST_CHECK;

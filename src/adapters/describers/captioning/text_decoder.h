@@ -34,14 +34,14 @@ struct ica_text_decoder {
     struct ica_kv_cache cache;
     /* Inputs of forward */
     int64_t *tokens;  /* one per row */
-    int64_t position; /* of these tokens, the prompt included */
+    int64_t position; /* sequence position of `tokens`, counting the prompt */
     float *mask;      /* fixed layout: one per slot, then 0 for the new token */
     /* Outputs of forward */
     float *fresh;  /* fixed layout: parts x rows x heads x head size */
     float *logits; /* rows x vocabulary */
 };
 
-/* ICA_ENOMEM; `*decoder` is empty then. */
+/* Fails with ICA_ENOMEM, leaving `*decoder` empty. */
 enum ica_status ica_text_decoder_init(struct ica_text_decoder *decoder,
                                       const struct ica_text_decoder_config *config,
                                       struct ica_error *err) ICA_MUST_CHECK;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the classes of the concept tables are called. */
+/* The names of the classes in the concept tables. */
 #ifndef ICA_ADAPTERS_DESCRIBERS_CONCEPTS_CLASS_NAMES_H
 #define ICA_ADAPTERS_DESCRIBERS_CONCEPTS_CLASS_NAMES_H
 

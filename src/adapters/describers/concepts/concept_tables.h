@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The lexicon of one language as files. */
+/* Reads one language's lexicon (the concepts that descriptions use, and their names) from TSV
+ * files. */
 #ifndef ICA_ADAPTERS_DESCRIBERS_CONCEPTS_CONCEPT_TABLES_H
 #define ICA_ADAPTERS_DESCRIBERS_CONCEPTS_CONCEPT_TABLES_H
 
@@ -15,7 +16,7 @@
 #define ICA_NAMES_TABLE     "everyday-names.tsv"
 #define ICA_MODIFIERS_TABLE "modifiers.tsv"
 
-/* The columns of ICA_NAMES_TABLE, which describes them. */
+/* The columns of ICA_NAMES_TABLE, documented in that file. */
 enum ica_name_column {
     ICA_NAME_ID,
     ICA_NAME_LEVEL,
@@ -44,12 +45,12 @@ typedef enum ica_status ica_visit_concepts(void *context, const struct ica_conce
                                            const struct ica_name_row rows[], size_t n,
                                            struct ica_error *err);
 
-/* Show `visit` the graph of the same tables. Fails in the same ways, or like `visit`. */
+/* Call `visit` with the tables' concept graph. Fails like ica_concept_tables_read() or `visit`. */
 enum ica_status ica_concept_tables_visit(const char *data_dir, bool has_phrases,
                                          ica_visit_concepts *visit, void *context,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* Give `index` the taxonomy's links. Fails in the same ways. */
+/* Add the taxonomy's links to `index`. Fails like ica_concept_tables_read(). */
 enum ica_status ica_concept_tables_link(struct ica_term_index *index, const char *data_dir,
                                         struct ica_error *err) ICA_MUST_CHECK;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Tab-separated tables, read whole and cut up in place. */
+/* Tab-separated tables, read into memory and split in place. */
 #ifndef ICA_ADAPTERS_DESCRIBERS_CONCEPTS_TABLE_H
 #define ICA_ADAPTERS_DESCRIBERS_CONCEPTS_TABLE_H
 
@@ -13,17 +13,17 @@
 #define ICA_MAX_TABLE_ROWS 65536
 #define ICA_MAX_TABLE_PATH 4096
 
-/* One line after another of a file; lines that are empty or begin with '#' are left out. */
+/* Iterates over a file's lines, skipping those that are empty or begin with '#'. */
 struct ica_table {
     char path[ICA_MAX_TABLE_PATH];
     struct ica_buffer text;
     char *rest;
     size_t line_number;
-    char *fields[ICA_TABLE_COLUMNS]; /* of the present line; "" where it has fewer */
+    char *fields[ICA_TABLE_COLUMNS]; /* the current line's fields; "" for missing ones */
 };
 
-/* Read `file` in the folder `data_dir`. The table is to be cleared whatever is returned; what rows
- * point to lives until then. ICA_EMODEL (missing, empty, too large, no text), ICA_ENOMEM. */
+/* Read `file` in the folder `data_dir`. Clear the table even on failure; pointers into its text are
+ * valid until then. Fails with ICA_EMODEL (missing, empty, too large, not text) or ICA_ENOMEM. */
 enum ica_status ica_table_open(struct ica_table *table, const char *data_dir, const char *file,
                                struct ica_error *err) ICA_MUST_CHECK;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* words.LANGUAGE.tsv: the small words of a language, and its names of concepts. */
+/* Reads words.LANGUAGE.tsv: a language's function words and its names for concepts. */
 #ifndef ICA_ADAPTERS_DESCRIBERS_CONCEPTS_WORDING_TABLE_H
 #define ICA_ADAPTERS_DESCRIBERS_CONCEPTS_WORDING_TABLE_H
 
@@ -14,14 +14,14 @@ struct ica_translation {
 
 /* Starts all zero. */
 struct ica_translations {
-    struct ica_translation *items; /* owned; by English name */
+    struct ica_translation *items; /* owned; sorted by English name */
     size_t n;
     size_t capacity;
 };
 
-/* Read `file` in the folder `data_dir`. Both are to be all zero; the translations are to be cleared
- * whatever is returned. ICA_EMODEL (as in concept_tables.h; also when a small word is missing or a
- * name is there twice), ICA_ENOMEM. */
+/* Read `file` in `data_dir` into the all-zero `wording` and `translations`. Clear `translations`
+ * even on failure. Fails with ICA_EMODEL (the file is missing, too large or invalid, lacks a
+ * function word or repeats a name) or ICA_ENOMEM. */
 enum ica_status ica_wording_table_read(struct ica_wording *wording,
                                        struct ica_translations *translations, const char *data_dir,
                                        const char *file, struct ica_error *err) ICA_MUST_CHECK;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The JSON of POST /v1/chat/completions: what is asked, and what comes back. */
+/* The JSON request and response of POST /v1/chat/completions. */
 #ifndef ICA_ADAPTERS_DESCRIBERS_OPENAI_CHAT_REQUEST_H
 #define ICA_ADAPTERS_DESCRIBERS_OPENAI_CHAT_REQUEST_H
 
@@ -13,37 +13,37 @@
 
 #define ICA_CHAT_MAX_TOLD 120
 
-/* How a request is put. A server is asked in the first way; the others are for models that think
- * before they answer, and are tried in this order. */
+/* Variants of a request. The first is the default; the others are for reasoning models, and are
+ * tried in this order. */
 enum ica_chat_dialect {
-    ICA_CHAT_PLAIN,       /* room for a short answer */
-    ICA_CHAT_NO_THOUGHTS, /* asks the model not to think */
-    ICA_CHAT_THOUGHTS,    /* room for long thoughts */
-    ICA_CHAT_HOSTED,      /* some refuse `max_tokens` and a temperature */
+    ICA_CHAT_PLAIN,       /* token limit for a short answer */
+    ICA_CHAT_NO_THOUGHTS, /* turns reasoning off */
+    ICA_CHAT_THOUGHTS,    /* token limit for long reasoning */
+    ICA_CHAT_HOSTED,      /* for servers that reject `max_tokens` and a temperature */
     ICA_CHAT_HOSTED_THOUGHTS,
 };
 
 struct ica_chat_request {
     const char *model;  /* "": leave it to the server */
-    const char *prompt; /* what to ask, as ica_chat_prompt() makes it */
+    const char *prompt; /* from ica_chat_prompt() */
     enum ica_chat_dialect dialect;
     const struct ica_buffer *pictures; /* JPEG files */
     size_t n_pictures;
 };
 
-/* What an answer says. */
+/* A parsed response. */
 struct ica_chat_answer {
     bool is_json;
-    bool is_refusal;                /* the model does not want to */
-    bool is_thought;                /* the model had no room for words, or only thought */
-    bool is_error;                  /* also where it came with status 200 */
-    bool is_unpaid;                 /* an error that lasts until somebody pays */
+    bool is_refusal;                /* the model declined to answer */
+    bool is_thought;                /* the model ran out of tokens, or returned only reasoning */
+    bool is_error;                  /* the body is an error, even if the status was 200 */
+    bool is_unpaid;                 /* a billing error, which retries cannot fix */
     long error_status;              /* HTTP status that the error names; 0 if it names none */
     char text[ICA_MAX_DESCRIPTION]; /* cleaned; "" if there is none */
     char told[ICA_CHAT_MAX_TOLD];   /* an error's message, as one clean line; "" if there is none */
 };
 
-/* The question where no other template is given. */
+/* The default prompt template. */
 extern const char ica_chat_default_prompt[];
 
 /* Append the template with {language} and {images} replaced. ICA_ETOOLARGE, ICA_ENOMEM. */
@@ -55,11 +55,11 @@ enum ica_status ica_chat_request_write(const struct ica_chat_request *request,
                                        struct ica_buffer *out,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
-/* Read the body of an answer, whatever it is. */
+/* Parse a response body; accepts any bytes. */
 void ica_chat_answer_read(const struct ica_buffer *body, struct ica_chat_answer *answer);
 
-/* The way to ask once more after this answer, which came with `status` to a request in `dialect`;
- * the same one if no other would do better. */
+/* The dialect for a retry, after a request in `dialect` got `status` and `answer`. Returns
+ * `dialect` if no other would help. */
 enum ica_chat_dialect ica_chat_next_dialect(enum ica_chat_dialect dialect, long status,
                                             const struct ica_chat_answer *answer);
 

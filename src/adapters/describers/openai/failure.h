@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Why a captioning server has not described a cluster, and how to say it. */
+/* Classifies the failures of a captioning server and words their messages. */
 #ifndef ICA_ADAPTERS_DESCRIBERS_OPENAI_FAILURE_H
 #define ICA_ADAPTERS_DESCRIBERS_OPENAI_FAILURE_H
 
@@ -11,15 +11,15 @@
 
 enum ica_caption_trouble {
     ICA_CAPTION_FINE,
-    /* Of the server: others will fare no better */
-    ICA_CAPTION_STATUS,  /* another than 200 */
-    ICA_CAPTION_LOADING, /* it does not have its model in memory yet */
+    /* Server failures, which affect other requests too */
+    ICA_CAPTION_STATUS,  /* an HTTP status other than 200 */
+    ICA_CAPTION_LOADING, /* the model is still loading */
     ICA_CAPTION_REFUSED,
     ICA_CAPTION_TIMED_OUT,
     ICA_CAPTION_BROKEN,
     ICA_CAPTION_UNREACHABLE,
-    ICA_CAPTION_WAIT, /* it asks for a longer wait than anybody has patience for */
-    /* Of the one answer */
+    ICA_CAPTION_WAIT, /* Retry-After is too long */
+    /* Failures of a single response */
     ICA_CAPTION_TOO_LARGE,
     ICA_CAPTION_NOT_JSON,
     ICA_CAPTION_NO_TEXT,
@@ -30,27 +30,27 @@ enum ica_caption_trouble {
 struct ica_caption_failure {
     enum ica_caption_trouble trouble;
     long status;
-    bool may_heal; /* asking once more may help */
-    bool lasts;    /* no other request of the run will fare better */
+    bool may_heal; /* a retry may help */
+    bool lasts;    /* all other requests of the run will fail too */
 };
 
-/* What has become of a call that has ended, ICA_HTTP_NO_MEMORY excepted. `answer` is what its body
- * says. */
+/* Classify a finished call, whose outcome must not be ICA_HTTP_NO_MEMORY. `answer` is its parsed
+ * body. */
 struct ica_caption_failure ica_caption_failure_of(const struct ica_http_call *call,
                                                   const struct ica_chat_answer *answer);
 
-/* Whether it is the server's trouble rather than that of one answer. */
+/* Whether the failure concerns the server rather than a single response. */
 bool ica_caption_failure_is_general(const struct ica_caption_failure *failure);
 
 struct ica_caption_circumstances {
     const char *host;
-    const char *key; /* never to be said; "" for none */
+    const char *key; /* API key, which must never appear in a message; "" for none */
     size_t n_attempts;
-    unsigned timeout_s; /* how long it was waited for */
+    unsigned timeout_s; /* the timeout that applied */
 };
 
-/* Write a full sentence for people. What the server has told is part of it, unless it may be about
- * the key. */
+/* Write a full sentence for the user. It quotes the server's message unless that may concern the
+ * API key. */
 void ica_caption_failure_say(const struct ica_caption_failure *failure,
                              const struct ica_caption_circumstances *circumstances,
                              const struct ica_http_call *call, const struct ica_chat_answer *answer,

@@ -15,43 +15,44 @@
 
 /* How a call has ended. */
 enum ica_http_outcome {
-    ICA_HTTP_UNSET,     /* not yet */
-    ICA_HTTP_ANSWERED,  /* wholly, with any status */
-    ICA_HTTP_REFUSED,   /* nobody listens there */
-    ICA_HTTP_TIMED_OUT, /* the connection was there, the answer not in time */
+    ICA_HTTP_UNSET,     /* still in progress */
+    ICA_HTTP_ANSWERED,  /* a complete response, with any status */
+    ICA_HTTP_REFUSED,   /* connection refused */
+    ICA_HTTP_TIMED_OUT, /* connected, but the response was too slow */
     ICA_HTTP_BROKEN,    /* the connection ended before the answer did */
     ICA_HTTP_TOO_LARGE, /* the answer's body is over the limit */
     ICA_HTTP_NO_MEMORY,
-    ICA_HTTP_UNREACHABLE, /* all else: no such host, silence, no trust in its certificate ... */
+    ICA_HTTP_UNREACHABLE, /* anything else: unknown host, connect timeout, bad certificate ... */
 };
 
 /* One request and its answer, in the caller's memory. */
 struct ica_http_call {
-    struct ica_buffer body;   /* to send; unchanged until the call has ended */
-    struct ica_buffer answer; /* init it with the limit; cleared at each start */
-    uint32_t timeout_ms;      /* for all of it */
+    struct ica_buffer body;   /* request body; must not change until the call has ended */
+    struct ica_buffer answer; /* initialise with the size limit; cleared at each start */
+    uint32_t timeout_ms;      /* limit for the whole call */
     enum ica_http_outcome outcome;
-    long status; /* 0 where none came */
+    long status; /* HTTP status; 0 if none was received */
     char content_type[ICA_MAX_CONTENT_TYPE];
-    double retry_after_s;       /* what the server has asked for; 0 if nothing */
-    const char *reason;         /* static; what kind of trouble it was, in the library's words */
-    struct ica_http_task *task; /* while it is under way */
+    double retry_after_s;       /* Retry-After; 0 if absent */
+    const char *reason;         /* libcurl's static error message */
+    struct ica_http_task *task; /* set while the call is in progress */
 };
 
 struct ica_http_config {
-    const char *url; /* as ica_http_endpoint() gives it; all are borrowed */
+    const char *url; /* from ica_http_endpoint(); both strings are borrowed */
     const char *key; /* sent as a bearer token, and never to another host; "" for none */
 };
 
 struct ica_http_client;
 
-/* Make the address of a method: `base`, "/v1" if that has no path, then `path`, unless `base` ends
- * in that. `host` becomes what people call the server: "localhost:8080". ICA_EINVALID (no http or
- * https address, or one with a name, password, query or fragment), ICA_ENOMEM. */
+/* Build an endpoint's URL: `base`, "/v1" if `base` has no path, then `path` unless `base` already
+ * ends with it. `host` gets the server's name for messages: "localhost:8080". Fails with
+ * ICA_EINVALID (not an http or https URL, or it has a user, password, query or fragment) or
+ * ICA_ENOMEM. */
 enum ica_status ica_http_endpoint(const char *base, const char *path, struct ica_buffer *url,
                                   char host[ICA_MAX_HOST], struct ica_error *err) ICA_MUST_CHECK;
 
-/* Before the first client and after the last. ICA_ENOMEM. */
+/* Open before the first client, and close after the last. Fails with ICA_ENOMEM. */
 enum ica_status ica_http_global_open(struct ica_error *err) ICA_MUST_CHECK;
 void ica_http_global_close(void);
 
@@ -69,8 +70,8 @@ void ica_http_client_close(struct ica_http_client *client);
 enum ica_status ica_http_client_start(struct ica_http_client *client, struct ica_http_call *call,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
-/* Go on with all calls; if none has ended, wait for news of one for up to `wait_ms`, or for as long
- * where there is none. Calls that have ended have an outcome. */
+/* Advance all calls. If none has finished, wait up to `wait_ms` for activity, even with no call in
+ * progress. Finished calls have their `outcome` set. */
 void ica_http_client_work(struct ica_http_client *client, int wait_ms);
 
 /* End the call at once, if it is under way. */

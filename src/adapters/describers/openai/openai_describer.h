@@ -23,17 +23,17 @@ struct ica_openai_config {
     const char *prompt; /* a template with {language} and {images}; "" for the usual one */
     const struct ica_encoder *encoder; /* makes JPEG files */
     struct ica_clock *clock;
-    size_t n_images;        /* of a cluster at most, 1 to ICA_MAX_OPENAI_IMAGES */
-    uint32_t image_side;    /* the longer one, at most */
+    size_t n_images;        /* most images per cluster, 1 to ICA_MAX_OPENAI_IMAGES */
+    uint32_t image_side;    /* limit for an image's longer side */
     size_t n_parallel;      /* requests under way at once, 1 to ICA_MAX_OPENAI_PARALLEL */
-    uint32_t timeout_ms;    /* of one request */
-    size_t n_retries;       /* of one cluster */
+    uint32_t timeout_ms;    /* per request */
+    size_t n_retries;       /* per cluster */
     uint32_t first_wait_ms; /* before the first retry; later ones wait longer */
-    size_t budget;          /* requests of one call of describe, retries included */
+    size_t budget;          /* most requests per call of `describe`, retries included */
 };
 
-/* Open a describer that many threads may share. Nothing is sent. ICA_EINVALID (the address is
- * none), ICA_ENOMEM. */
+/* Open a thread-safe describer. Nothing is sent. Fails with ICA_EINVALID (invalid URL) or
+ * ICA_ENOMEM. */
 enum ica_status ica_openai_describer_open(struct ica_describer **out,
                                           const struct ica_openai_config *config,
                                           struct ica_error *err) ICA_MUST_CHECK;

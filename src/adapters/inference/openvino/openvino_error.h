@@ -6,8 +6,8 @@
 
 #include "base/error.h"
 
-/* Log OpenVINO's own text (which stays its property) and tell the caller what it means: "WHAT
- * failed". Returns ICA_EMODEL. */
+/* Log OpenVINO's error text (which OpenVINO owns) and set `err` to "WHAT failed". Returns
+ * ICA_EMODEL. */
 enum ica_status ica_openvino_error(struct ica_error *err, const char *what, ov_status_e code);
 
 #endif

@@ -5,7 +5,7 @@
 
 #include "ports/inference.h"
 
-/* Start OpenVINO. ICA_EMODEL (its libraries are not whole), ICA_ENOMEM. */
+/* Start OpenVINO. Fails with ICA_EMODEL (incomplete installation) or ICA_ENOMEM. */
 enum ica_status ica_openvino_inference_open(struct ica_inference **out,
                                             struct ica_error *err) ICA_MUST_CHECK;
 

@@ -7,8 +7,9 @@
 
 #include "ports/inference.h"
 
-/* Takes `compiled`, also where it fails. `n_streams` > 0 runs can be under way at once.
- * `cache_folder` is where it was read from, or NULL. ICA_EMODEL, ICA_ENOMEM. */
+/* Takes ownership of `compiled`, even on failure. Allows `n_streams` > 0 concurrent runs.
+ * `cache_folder` is where the graph was loaded from, or NULL. Fails with ICA_EMODEL or
+ * ICA_ENOMEM. */
 enum ica_status ica_openvino_network_open(struct ica_network **out, ov_compiled_model_t *compiled,
                                           size_t n_streams, const char *cache_folder,
                                           struct ica_error *err) ICA_MUST_CHECK;

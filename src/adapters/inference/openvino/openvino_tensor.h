@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The port's tensors and OpenVINO's. */
+/* Converts between the inference port's tensors and OpenVINO's. */
 #ifndef ICA_ADAPTERS_INFERENCE_OPENVINO_OPENVINO_TENSOR_H
 #define ICA_ADAPTERS_INFERENCE_OPENVINO_OPENVINO_TENSOR_H
 
@@ -8,10 +8,11 @@
 #include "base/error.h"
 #include "ports/inference.h"
 
-/* ICA_ELEMENT_OTHER for what the port does not carry. */
+/* ICA_ELEMENT_OTHER for types that the port does not support. */
 enum ica_element ica_openvino_element(ov_element_type_e type);
 
-/* Let `request` read its input from the caller's memory, which must stay. ICA_EMODEL. */
+/* Make `request` read its input from the caller's memory, which must stay valid. Fails with
+ * ICA_EMODEL. */
 enum ica_status ica_openvino_tensor_bind(ov_infer_request_t *request,
                                          const struct ica_tensor *input,
                                          struct ica_error *err) ICA_MUST_CHECK;
@@ -22,7 +23,7 @@ enum ica_status ica_openvino_tensor_copy(const ov_infer_request_t *request,
                                          const struct ica_tensor *output,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* The shape of what `request` has computed. ICA_EMODEL (no such output, or of too many sides). */
+/* Get an output's shape. Fails with ICA_EMODEL (no such output, or too many dimensions). */
 enum ica_status ica_openvino_tensor_shape(const ov_infer_request_t *request, const char *name,
                                           size_t *rank, size_t sides[ICA_MAX_TENSOR_RANK],
                                           struct ica_error *err) ICA_MUST_CHECK;

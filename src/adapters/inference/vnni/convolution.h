@@ -14,7 +14,7 @@ struct ica_convolution {
     const struct ica_ir_layer *residual; /* or NULL */
     bool is_depthwise;
     bool has_relu6;
-    bool is_quantized; /* the output: its value is low + level * step; else these are 0 and 1 */
+    bool is_quantized; /* if set, an output is low + level * step; otherwise low is 0 and step 1 */
     double low;
     double step;
     size_t channels;

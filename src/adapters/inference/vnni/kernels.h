@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The arithmetic of a plan's steps. Single-threaded; all memory is the caller's, and aligned to a
- * vector except for the picture and the results. */
+/* AVX-512 VNNI kernels for the steps (fused convolutions) of a network. Single-threaded; all memory
+ * is the caller's, and aligned to a vector except for the picture and the results. */
 #ifndef ICA_ADAPTERS_INFERENCE_VNNI_KERNELS_H
 #define ICA_ADAPTERS_INFERENCE_VNNI_KERNELS_H
 

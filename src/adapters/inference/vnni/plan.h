@@ -29,7 +29,7 @@ enum ica_vnni_kind {
     ICA_VNNI_DEPTHWISE,
     /* Levels to levels, 1 x 1. Weights: int8 [group][input channel / 4][lane][4] */
     ICA_VNNI_POINTWISE,
-    /* The same to floats, with ReLU6 */
+    /* Like ICA_VNNI_POINTWISE, but with float output and ReLU6 */
     ICA_VNNI_HEAD,
 };
 

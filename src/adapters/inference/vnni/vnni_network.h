@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A plan behind the network port. A run is computed in the thread that begins it. */
+/* The network port on the VNNI kernels. A run is computed in the thread that begins it. */
 #ifndef ICA_ADAPTERS_INFERENCE_VNNI_VNNI_NETWORK_H
 #define ICA_ADAPTERS_INFERENCE_VNNI_VNNI_NETWORK_H
 

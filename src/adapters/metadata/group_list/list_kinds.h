@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The kinds of lists, and what their readers share. Both are read like the port's. */
+/* The table and JSON readers of image-to-group lists, and their shared helpers. Both readers follow
+ * the contract of the group list port. */
 #ifndef ICA_ADAPTERS_METADATA_GROUP_LIST_LIST_KINDS_H
 #define ICA_ADAPTERS_METADATA_GROUP_LIST_LIST_KINDS_H
 
@@ -21,11 +22,11 @@ enum ica_status ica_group_table_read(struct ica_buffer *text,
                                      const struct ica_list_reading *reading,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* Documents, and lines that are objects. */
+/* Reads JSON documents and JSON Lines. */
 enum ica_status ica_group_json_read(struct ica_buffer *text, const struct ica_list_reading *reading,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* Which of `n` titles is each column; ICA_MAX_LIST_COLUMNS where none is. */
+/* Find each column's index among the `n` titles; ICA_MAX_LIST_COLUMNS if it is absent. */
 void ica_list_find_columns(const struct ica_list_reading *reading, const char *const titles[],
                            size_t n, size_t columns[ICA_N_LIST_COLUMNS]);
 

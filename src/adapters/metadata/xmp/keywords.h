@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The keywords of a sidecar. Three lists say the same in the ways of several programs: dc:subject
- * has the lowest levels, lr:hierarchicalSubject "animals|dogs", digiKam:TagsList "animals/dogs". A
- * bar or a slash within a level stands as the other of the two, as immich has it. */
+/* The keywords of a sidecar. Photo managers store them in three lists: dc:subject has the leaves,
+ * lr:hierarchicalSubject "animals|dogs", digiKam:TagsList "animals/dogs". As in immich, a list's
+ * separator within a level is replaced by the other separator. */
 #ifndef ICA_ADAPTERS_METADATA_XMP_KEYWORDS_H
 #define ICA_ADAPTERS_METADATA_XMP_KEYWORDS_H
 
@@ -13,7 +13,7 @@ enum ica_keyword_list {
     ICA_LIST_FLAT,
     ICA_LIST_BARS,
     ICA_LIST_SLASHES,
-    ICA_LIST_ADDED, /* the items of the first two that only this program put there */
+    ICA_LIST_ADDED, /* items of the first two lists that only this program added */
     ICA_N_KEYWORD_LISTS
 };
 
@@ -23,8 +23,8 @@ enum ica_status ica_keywords_keep(const struct ica_text_set from[ICA_N_KEYWORD_L
                                   const char *top, struct ica_text_set to[ICA_N_KEYWORD_LISTS],
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* Add the change's keywords to what was kept, and record those that are new. Each program looks at
- * one of the lists alone, so that afterwards each has all keywords. ICA_ETOOLARGE, ICA_ENOMEM. */
+/* Add the change's keywords to `lists`, and record those that are new. Every list ends up with all
+ * keywords, because each program reads only one. Fails with ICA_ETOOLARGE or ICA_ENOMEM. */
 enum ica_status ica_keywords_add(const struct ica_keyword_change *change,
                                  struct ica_text_set lists[ICA_N_KEYWORD_LISTS],
                                  struct ica_error *err) ICA_MUST_CHECK;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Carries the properties of one XMP packet over into another, whatever they mean. */
+/* Copies properties from source XMP packets into a target packet, without interpreting them. */
 #ifndef ICA_ADAPTERS_METADATA_XMP_PROPERTIES_H
 #define ICA_ADAPTERS_METADATA_XMP_PROPERTIES_H
 
@@ -7,9 +7,9 @@
 #include "support/xmp/xmp_visit.h"
 
 struct ica_xmp_properties {
-    struct ica_text_set names; /* that the target has: "NAMESPACE NAME" */
-    struct ica_buffer about;   /* its rdf:about, which all its descriptions must share */
-    struct ica_buffer copied;  /* rdf:Descriptions to be inserted into it */
+    struct ica_text_set names; /* the target's properties, as "NAMESPACE NAME" */
+    struct ica_buffer about;   /* the target's rdf:about, which all its descriptions must share */
+    struct ica_buffer copied;  /* rdf:Descriptions to insert into the target */
 };
 
 /* All packets must be whole (ica_xmp_visit()). `properties` must be cleared whatever is returned.

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Texts in their order, each once: the keywords of one photo. */
+/* A set of strings in insertion order, such as the keywords of one photo. */
 #ifndef ICA_ADAPTERS_METADATA_XMP_TEXT_SET_H
 #define ICA_ADAPTERS_METADATA_XMP_TEXT_SET_H
 

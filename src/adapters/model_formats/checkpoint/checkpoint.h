@@ -11,13 +11,13 @@
 #include "base/parallel.h"
 
 #define ICA_MAX_WEIGHT_NAME 160
-#define ICA_ANY_SIDE        0 /* in an expected shape: whatever the tensor has */
+#define ICA_ANY_SIDE        0 /* wildcard dimension in an expected shape */
 
 struct ica_checkpoint {
     const char *folder;
     json_t *config;
     struct ica_safetensors file;
-    char scope[ICA_MAX_WEIGHT_NAME]; /* what the names of tensors are relative to */
+    char scope[ICA_MAX_WEIGHT_NAME]; /* current prefix of tensor names */
     const struct ica_monitor *monitor;
     uint64_t bytes_read;
     enum ica_status status;
@@ -62,7 +62,8 @@ void ica_checkpoint_enter(struct ica_checkpoint *checkpoint, const char *format,
 bool ica_checkpoint_has(const struct ica_checkpoint *checkpoint, const char *name,
                         const char *suffix);
 
-/* That tensor, which must hold floats and have the shape; all zero after a failure. */
+/* The tensor `name` + `suffix`, which must hold floats and have `shape`; all zero after a
+ * failure. */
 struct ica_weight ica_checkpoint_weight(struct ica_checkpoint *checkpoint, const char *name,
                                         const char *suffix, struct ica_shape shape);
 

@@ -28,10 +28,10 @@ struct ica_graph_builder {
     /* An int8 graph copies all that it needs into a data file; a float graph has none, and points
      * into the checkpoint. */
     bool is_int8;
-    bool merges_tokens; /* where the architecture can: token_merging.h */
+    bool merges_tokens; /* use token merging if the architecture supports it */
     const char *data_name;
     int data_fd;
-    uint64_t weight_bytes; /* that the graph loads */
+    uint64_t weight_bytes; /* size of the weights that the graph loads */
     struct ica_buffer graph;
     ica_value n_values;
     struct {
@@ -58,7 +58,7 @@ void ica_graph_begin(struct ica_graph_builder *graph, struct ica_checkpoint *che
 /* Write the graph to the file `name`, unless something has failed, and release the builder. */
 void ica_graph_finish(struct ica_graph_builder *graph, const char *folder, const char *name);
 
-/* Sides may be ICA_DYNAMIC. Outputs are float. `name` is borrowed. */
+/* Dimensions may be ICA_DYNAMIC. Outputs are float. `name` is borrowed. */
 ica_value ica_graph_input(struct ica_graph_builder *graph, const char *name,
                           enum ica_onnx_type type, struct ica_shape shape);
 void ica_graph_output(struct ica_graph_builder *graph, const char *name, ica_value value,
@@ -91,7 +91,7 @@ ica_value ica_graph_index(struct ica_graph_builder *graph, int64_t value);
 ica_value ica_graph_list(struct ica_graph_builder *graph, struct ica_shape values);
 ica_value ica_graph_to_float(struct ica_graph_builder *graph, ica_value x);
 
-/* As in ONNX, a side of 0 stays what it is, and -1 takes the rest. */
+/* As in ONNX, a dimension of 0 is copied from the input, and -1 is inferred. */
 ica_value ica_graph_reshape(struct ica_graph_builder *graph, ica_value x, struct ica_shape shape);
 ica_value ica_graph_transpose(struct ica_graph_builder *graph, ica_value x, struct ica_shape order);
 

@@ -15,7 +15,7 @@ struct ica_linear {
 /* Activations that are ready for linear layers; several layers may share them. */
 struct ica_linear_input {
     ica_value value;
-    ica_value scale; /* of each token, in an int8 graph */
+    ica_value scale; /* per-token quantization scale, in an int8 graph */
 };
 
 /* NAME.weight and, if there is one, NAME.bias. `n_outputs` may be ICA_ANY_SIDE. */

@@ -27,7 +27,7 @@ struct ica_weight {
     enum ica_weight_type type;
     size_t rank;
     int64_t shape[ICA_MAX_WEIGHT_RANK];
-    uint64_t count;  /* of elements */
+    uint64_t count;  /* number of elements */
     uint64_t offset; /* from the start of the file */
     uint64_t bytes;
 };

@@ -16,7 +16,7 @@ struct ica_transformer {
     int64_t width;
     int64_t n_layers;
     int64_t n_heads; /* divides the width */
-    float epsilon;   /* of its norms */
+    float epsilon;   /* used by the normalisation layers */
     enum ica_activation activation;
 };
 
@@ -25,10 +25,10 @@ struct ica_encoder_names {
     const char *layers; /* followed by the layer's number */
     const char *norm1, *query, *key, *value, *output, *scale1;
     const char *norm2, *up, *down, *scale2; /* the scales are NULL without LayerScale */
-    const char *stacked_up, *stacked_down;  /* of a gated MLP, where a checkpoint has one instead */
+    const char *stacked_up, *stacked_down;  /* the gated MLP that some checkpoints have instead */
 };
 
-/* Read a section of the config, which leaves out what is as in `defaults`. */
+/* Read a section of the config; missing members come from `defaults`. */
 struct ica_transformer ica_transformer_read(struct ica_checkpoint *checkpoint,
                                             const json_t *section, struct ica_transformer defaults);
 

@@ -7,7 +7,7 @@
 #include "domain/model_package.h"
 #include "support/json/json_members.h"
 
-/* The manifest that tools/export_blip.py wrote until captioners were models like others. */
+/* The legacy manifest of earlier versions of tools/export_blip.py. */
 #define ICA_OLDER_CAPTIONER_MANIFEST "blip.json"
 
 /* Read the member, if it is there, into `model->caption` and the roles of the package's files.
@@ -16,12 +16,11 @@ enum ica_status ica_manifest_read_captioner(const struct ica_json_document *mani
                                             struct ica_model *model,
                                             struct ica_model_package *package) ICA_MUST_CHECK;
 
-/* Add the member to `root`. 0, or not when memory is short. */
+/* Add "captioner" to `root`. Returns non-zero if out of memory. */
 int ica_manifest_put_captioner(json_t *root, const struct ica_model *model,
                                const struct ica_model_package *package);
 
-/* Bring an older captioner's manifest into today's form; others stay as they are. 0, or not when
- * memory is short. */
+/* Upgrade a legacy captioner manifest; others are unchanged. Returns non-zero if out of memory. */
 int ica_manifest_renew_captioner(json_t *root);
 
 #endif

@@ -11,13 +11,12 @@
 #define ICA_MAX_MANIFESTS  256
 #define ICA_STORE_MANIFEST "manifest.json"
 
-/* Read every manifest of `manifests_dir` and of the store at `store_dir` (NULL or missing: there is
- * none), sorted by name; one of the store hides one of the program. The files of the program's
- * model NAME are looked for in `store_dir`/NAME and, unless all are there, in `weights_dir`/NAME.
- * BLIP and SigLIP may lie there with their own manifests. What is wrong with a manifest
- * beside its files becomes the problem of its entry; one of the program's own is an error.
- * ICA_ENOTFOUND (the program has none), ICA_EINVALID (one of the program's is wrong: the message
- * names file and member), ICA_ETOOLARGE (too many manifests), ICA_ENOMEM. */
+/* Read the built-in manifests in `manifests_dir` and the user's in `store_dir` (which may be NULL
+ * or missing), sorted by name; the user's override built-in ones. The files of a built-in model are
+ * taken from `store_dir`/NAME if all are there, else from `weights_dir`/NAME, where BLIP and SigLIP
+ * may have their own manifests. An invalid manifest beside its files only sets its entry's problem.
+ * Fails with ICA_ENOTFOUND (no built-in manifests), ICA_EINVALID (a built-in one is invalid: the
+ * message names file and member), ICA_ETOOLARGE (too many manifests) or ICA_ENOMEM. */
 enum ica_status ica_manifest_catalogue_open(struct ica_model_catalogue **out,
                                             const char *manifests_dir, const char *store_dir,
                                             const char *weights_dir,
@@ -29,8 +28,8 @@ enum ica_status ica_manifest_read_folder(const char *folder, struct ica_model *m
                                          struct ica_model_package *package,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* See that the files of the package are in `folder` in their sizes, with or without the optional
- * ones. ICA_ENOTFOUND, ICA_EINVALID (the message names the file), ICA_ENOMEM. */
+/* Check that the package's files are in `folder` and have the expected sizes. Fails with
+ * ICA_ENOTFOUND, ICA_EINVALID (the message names the file) or ICA_ENOMEM. */
 enum ica_status ica_manifest_check_files(const char *folder,
                                          const struct ica_model_package *package,
                                          bool with_optional, struct ica_error *err) ICA_MUST_CHECK;

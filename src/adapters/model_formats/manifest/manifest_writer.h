@@ -8,8 +8,8 @@
 #include "domain/model.h"
 #include "domain/model_package.h"
 
-/* Append what ica_manifest_read() reads the same model and package from. ICA_ENOMEM, ICA_ETOOLARGE.
- */
+/* Append the manifest; the inverse of ica_manifest_read(). Fails with ICA_ENOMEM or
+ * ICA_ETOOLARGE. */
 enum ica_status ica_manifest_write(const struct ica_model *model,
                                    const struct ica_model_package *package, struct ica_buffer *out,
                                    struct ica_error *err) ICA_MUST_CHECK;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Files of the model store: copies that are hashed on the way, whole folders that go, and what
- * makes both survive a loss of power. */
+/* File operations of the model store: copying with hashing, recursive removal, and syncing to
+ * disk. */
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_MANIFEST_STORE_FILES_H
 #define ICA_ADAPTERS_MODEL_FORMATS_MANIFEST_STORE_FILES_H
 
@@ -8,8 +8,8 @@
 #include "base/parallel.h"
 #include "domain/model_package.h"
 
-/* Read the regular file at `path`, write what it holds to the new file `copy_path` (NULL: to
- * nowhere), and fill in size and hash. The message of a failure names the file. */
+/* Copy the regular file `path` to the new file `copy_path` (NULL: only read it), and fill in its
+ * size and hash. Error messages name the file. */
 enum ica_status ica_store_copy(const char *path, const char *copy_path, struct ica_model_file *file,
                                const struct ica_monitor *monitor,
                                struct ica_error *err) ICA_MUST_CHECK;

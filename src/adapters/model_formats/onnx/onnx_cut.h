@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Cuts an ONNX graph: of a file that holds several towers, only what makes some outputs is kept.
- * Works on the wire format, as onnx_scan.h does; tensors are copied as they are. */
+/* Extracts the subgraph that computes given outputs from an ONNX file with several towers. Works on
+ * the protobuf wire format; tensors are copied unchanged. */
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_ONNX_ONNX_CUT_H
 #define ICA_ADAPTERS_MODEL_FORMATS_ONNX_ONNX_CUT_H
 

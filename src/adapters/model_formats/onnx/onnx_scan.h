@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a file of the ONNX format says of itself, without reading its weights: the wire format of
- * protocol buffers (protobuf.dev, "Encoding") with the field numbers of onnx.proto. */
+/* Reads an ONNX file's metadata without its weights: the wire format of protocol buffers
+ * (protobuf.dev, "Encoding") with the field numbers of onnx.proto. */
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_ONNX_ONNX_SCAN_H
 #define ICA_ADAPTERS_MODEL_FORMATS_ONNX_ONNX_SCAN_H
 
@@ -13,22 +13,22 @@
 #define ICA_MAX_ONNX_LOCATION 512
 #define ICA_MAX_ONNX_FILES    24
 
-/* A file that holds data of tensors. */
+/* An external data file. */
 struct ica_onnx_file {
-    char location[ICA_MAX_ONNX_LOCATION]; /* as written: nothing about it is checked */
-    uint64_t min_bytes;                   /* the least it holds if each tensor is whole */
+    char location[ICA_MAX_ONNX_LOCATION]; /* path as written; not validated */
+    uint64_t min_bytes;                   /* smallest size that holds all its tensors */
 };
 
 struct ica_onnx_summary {
     uint64_t ir_version;
-    uint64_t opset; /* of the default domain; 0 when it is not said */
+    uint64_t opset; /* version of the default domain; 0 if absent */
     size_t n_files;
     struct ica_onnx_file files[ICA_MAX_ONNX_FILES];
 };
 
-/* Read `file`, `size` bytes from its start, once and with little memory, whatever its size.
- * ICA_EMODEL (it is no ONNX, is damaged, or ends too soon), ICA_ETOOLARGE (data in too many files,
- * or nested too deep), ICA_EIO. */
+/* Scan the first `size` bytes of `file` in one pass and constant memory. Fails with ICA_EMODEL (not
+ * ONNX, damaged or truncated), ICA_ETOOLARGE (too many data files, or nested too deep) or
+ * ICA_EIO. */
 enum ica_status ica_onnx_scan(FILE *file, uint64_t size, struct ica_onnx_summary *out,
                               struct ica_error *err) ICA_MUST_CHECK;
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Undoes half of what onnxruntime's quantize_dynamic() does to a graph. That rounds both sides of a
- * matrix product to 8 bits. OpenVINO has no such product: it makes floats of the weights, four
- * times as large, and keeps them twice. Where only the weights are of 8 bits it leaves them so. */
+/* Converts the result of onnxruntime's quantize_dynamic() to weight-only quantization. OpenVINO
+ * lacks that 8-bit by 8-bit matrix product: it expands the weights to floats, four times as large,
+ * and holds two copies. If only the weights are 8-bit, it leaves them compressed. */
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_ONNX_ONNX_WIDEN_H
 #define ICA_ADAPTERS_MODEL_FORMATS_ONNX_ONNX_WIDEN_H
 

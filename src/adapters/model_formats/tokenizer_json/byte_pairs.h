@@ -18,8 +18,8 @@ struct ica_byte_pairs {
     struct ica_token_vocabulary vocabulary;
     struct ica_merge_slot *slots;         /* owned; hash table of pairs */
     size_t n_slots;                       /* a power of two */
-    char suffix[ICA_MAX_WORD_SUFFIX + 1]; /* after a piece's last character */
-    bool ignores_merges;                  /* of a piece that is a token itself */
+    char suffix[ICA_MAX_WORD_SUFFIX + 1]; /* end-of-word suffix */
+    bool ignores_merges;                  /* skip merging if the whole piece is in the vocabulary */
 };
 
 /* Read the member "model". ICA_EINVALID, ICA_EUNAVAILABLE, ICA_ETOOLARGE, ICA_ENOMEM. */

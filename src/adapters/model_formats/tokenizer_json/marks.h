@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* "post_processor" of a tokenizer.json: the marks before and after a text's ids. Known are
- * Sequence, TemplateProcessing, RobertaProcessing, BertProcessing and ByteLevel. Thread-safe once
- * read. */
+/* "post_processor" of a tokenizer.json: the special tokens ("marks") before and after a text's ids.
+ * Supports Sequence, TemplateProcessing, RobertaProcessing, BertProcessing and ByteLevel.
+ * Thread-safe once read. */
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_MARKS_H
 #define ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_MARKS_H
 
 #include "adapters/model_formats/tokenizer_json/token_members.h"
 
-#define ICA_MAX_MARKS 2 /* in all: a text of two ids must have room for them */
+#define ICA_MAX_MARKS 2 /* in total, so that they fit into a sequence of two ids */
 
 /* Zero-initialise. */
 struct ica_marks {

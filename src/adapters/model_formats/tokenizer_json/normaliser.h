@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* "normalizer" of a tokenizer.json: what is done to a text before it is cut. Known are Sequence,
- * NFC, NFD, NFKC, NFKD, Lowercase, StripAccents, Strip, Prepend, Replace and Precompiled.
- * Thread-safe once read. */
+/* "normalizer" of a tokenizer.json: transforms a text before it is split. Supports Sequence, NFC,
+ * NFD, NFKC, NFKD, Lowercase, StripAccents, Strip, Prepend, Replace and Precompiled. Thread-safe
+ * once read. */
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_NORMALISER_H
 #define ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_NORMALISER_H
 
 #include "adapters/model_formats/tokenizer_json/token_members.h"
 #include "base/buffer.h"
 
-#define ICA_MAX_NORMALISED_BYTES ((size_t)4 << 20) /* a text may grow on the way */
+#define ICA_MAX_NORMALISED_BYTES ((size_t)4 << 20) /* normalising can lengthen a text */
 
 struct ica_normaliser_step;
 

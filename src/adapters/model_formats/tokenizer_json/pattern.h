@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The regular expressions of tokenizer files, which cut texts by kinds of characters. Known are
- * alternatives (|) of sequences of one character each: itself, \r \n \t, \s \S, \p{L} \p{N}, an
- * escaped sign, or a class of these and of ranges [...] [^...]; each with a quantifier (+ * ?
- * {m,n}) where wanted; and (?!x), which asks that no such character follows. Matched as everywhere:
- * the first alternative that fits, quantifiers as long as possible. Thread-safe once read. */
+/* The subset of regular expressions that tokenizer files use: alternatives (|) of sequences of
+ * single-character items. An item is a literal, \r \n \t, \s \S, \p{L} \p{N}, an escaped symbol, or
+ * a class of these and of ranges [...] [^...], with an optional quantifier (+ * ? {m,n}); or a
+ * negative lookahead (?!x). The first matching alternative wins, and quantifiers are greedy.
+ * Thread-safe once read. */
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_PATTERN_H
 #define ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_PATTERN_H
 
@@ -22,16 +22,16 @@ struct ica_pattern_range {
     uint32_t last;
 };
 
-/* One character, so many times. */
+/* A character class, repeated `min` to `max` times. */
 struct ica_pattern_item {
     size_t min;
     size_t max;
-    size_t first_range; /* in the pattern's list */
+    size_t first_range; /* index into the pattern's `ranges` */
     size_t n_ranges;
-    unsigned kinds;    /* of characters, besides the ranges */
-    bool is_negated;   /* any but these */
-    bool is_lookahead; /* no such one may follow; nothing is taken */
-    bool is_last;      /* of its alternative */
+    unsigned kinds;    /* character categories that match besides the ranges */
+    bool is_negated;   /* [^...] */
+    bool is_lookahead; /* negative lookahead, which consumes nothing */
+    bool is_last;      /* ends its alternative */
 };
 
 struct ica_pattern {
@@ -41,11 +41,11 @@ struct ica_pattern {
     struct ica_pattern_range ranges[ICA_MAX_PATTERN_RANGES];
 };
 
-/* Read `size` bytes of UTF-8. False if the expression is not of this kind, too long or fits an
- * empty text. */
+/* Parse `size` bytes of UTF-8. False if the expression is unsupported, too long or matches an empty
+ * text. */
 bool ica_pattern_read(struct ica_pattern *pattern, const char *text, size_t size);
 
-/* Read a text that only fits itself. False if it is empty or too long. */
+/* Make a pattern that matches `text` literally. False if it is empty or too long. */
 bool ica_pattern_read_literal(struct ica_pattern *pattern, const char *text, size_t size);
 
 /* Find the first match in [from, size). False if there is none. `*steps_left`, ICA_PATTERN_STEPS at

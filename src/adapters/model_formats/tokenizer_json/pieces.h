@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A text that is being cut into pieces. */
+/* A text split into pieces (pre-tokens, such as words), which are tokenized separately. */
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_PIECES_H
 #define ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_PIECES_H
 
@@ -35,12 +35,12 @@ struct ica_split_part {
     bool is_match;
 };
 
-/* No piece of a text of at most `max_bytes`. */
+/* Initialise as empty, for a text of at most `max_bytes`. */
 void ica_pieces_init(struct ica_pieces *pieces, size_t max_bytes);
 
 void ica_pieces_clear(struct ica_pieces *pieces);
 
-/* No piece and no text; the memory is kept. */
+/* Remove the pieces and the text, but keep the allocations. */
 void ica_pieces_empty(struct ica_pieces *pieces);
 
 /* Add [start, end) of the text, unless empty. ICA_ENOMEM. */

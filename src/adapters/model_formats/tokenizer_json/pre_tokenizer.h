@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* "pre_tokenizer" of a tokenizer.json: where a text is cut before tokens are looked for. Known are
+/* "pre_tokenizer" of a tokenizer.json: splits a text into pieces before tokenizing. Supports
  * Sequence, Split, ByteLevel, Metaspace, WhitespaceSplit and Digits. Thread-safe once read. */
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_PRE_TOKENIZER_H
 #define ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_PRE_TOKENIZER_H
@@ -13,7 +13,7 @@ struct ica_pre_tokenizer_step;
 struct ica_pre_tokenizer {
     struct ica_pre_tokenizer_step *steps; /* owned */
     size_t n_steps;
-    bool depends_on_place; /* on whether the user's text begins with what is cut */
+    bool depends_on_place; /* the start of the input is treated specially: see `is_first` */
     bool is_of_bytes;      /* pieces have a character for each byte: ByteLevel */
 };
 
@@ -31,8 +31,8 @@ enum ica_status ica_pre_tokenizer_apply(const struct ica_pre_tokenizer *pre_toke
                                         struct ica_pieces *pieces,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* Append the bytes that a token stands for where pieces are of bytes; characters that are none are
- * left out. ICA_ETOOLARGE, ICA_ENOMEM. */
+/* Undo ByteLevel: append the bytes that a token encodes, skipping characters that encode no byte.
+ * Fails with ICA_ETOOLARGE or ICA_ENOMEM. */
 enum ica_status ica_pre_tokenizer_undo(const char *token, size_t size, struct ica_buffer *out,
                                        struct ica_error *err) ICA_MUST_CHECK;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A "pattern" of a tokenizer.json with what it does to a text. */
+/* Reads a "pattern" of a tokenizer.json and replaces its matches. */
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_REPLACING_H
 #define ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_REPLACING_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The ids of a text while they are found: no more than are wanted. */
+/* A bounded output list of token ids. */
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_TOKEN_IDS_H
 #define ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_TOKEN_IDS_H
 
@@ -18,7 +18,7 @@ static inline bool ica_token_ids_is_full(const struct ica_token_ids *ids)
     return ids->n == ids->max;
 }
 
-/* Append an id; one that is too many is left out. */
+/* Append an id, unless the list is full. */
 static inline void ica_token_ids_add(struct ica_token_ids *ids, uint32_t id)
 {
     if (ids->n < ids->max) {

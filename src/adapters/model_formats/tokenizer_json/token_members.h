@@ -5,14 +5,15 @@
 
 #include "support/json/json_members.h"
 
-#define ICA_MAX_TOKENIZER_STEPS 16      /* of a Sequence, nested ones counted in */
-#define ICA_MAX_TOKENIZER_DEPTH 8       /* of Sequences in one another */
+#define ICA_MAX_TOKENIZER_STEPS 16      /* steps per Sequence, including nested ones */
+#define ICA_MAX_TOKENIZER_DEPTH 8       /* nesting depth of Sequences */
 #define ICA_MAX_TOKEN_ID        4194303 /* the largest vocabularies known have 262,144 tokens */
 
 /* The name in "type"; "" if there is none. */
 const char *ica_token_type(const json_t *object);
 
-/* ICA_EUNAVAILABLE: `found` in `member` is nothing that this program knows; `known` lists it. */
+/* Report that the value `found` of `member` is unsupported; `known` lists the supported values.
+ * Returns ICA_EUNAVAILABLE. */
 enum ica_status ica_token_unknown(const struct ica_json_document *reader, const char *member,
                                   const char *found, const char *known);
 
@@ -24,8 +25,8 @@ enum ica_status ica_token_flag(const struct ica_json_document *reader, const jso
 enum ica_status ica_token_id(const struct ica_json_document *reader, const json_t *value,
                              const char *member, uint32_t *out) ICA_MUST_CHECK;
 
-/* Call `read` for each step of `node`: for what a Sequence holds in `list`, else for itself. At
- * most ICA_MAX_TOKENIZER_STEPS; null has none. What `read` says, ICA_EINVALID. */
+/* Call `read` for each step in the member `list` if `node` is a Sequence, else for `node` itself.
+ * At most ICA_MAX_TOKENIZER_STEPS; null has none. Fails like `read`, or with ICA_EINVALID. */
 enum ica_status ica_token_steps(const struct ica_json_document *reader, const json_t *node,
                                 const char *member, const char *list,
                                 enum ica_status (*read)(const struct ica_json_document *reader,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Tokens and their ids: a hash table from text to id, and on request an order by which all tokens
- * that a text begins with are found. Constant once filled, and then thread-safe. */
+/* A hash table from token text to id, with an optional sorted index for finding all tokens that are
+ * prefixes of a text. Constant and thread-safe once filled. */
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_TOKEN_TABLE_H
 #define ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_TOKEN_TABLE_H
 
@@ -9,10 +9,10 @@
 #include "base/buffer.h"
 
 #define ICA_MAX_TOKENS     1000000
-#define ICA_MAX_TOKEN_SIZE 512 /* bytes of one */
+#define ICA_MAX_TOKEN_SIZE 512 /* bytes per token */
 
 struct ica_token_entry {
-    size_t start; /* of its text in the table's */
+    size_t start; /* offset in the table's `text` */
     uint32_t size;
     uint32_t id;
 };
@@ -30,7 +30,8 @@ struct ica_token_table {
 
 void ica_token_table_clear(struct ica_token_table *table);
 
-/* Add a token. ICA_EINVALID when it is there, ICA_ETOOLARGE, ICA_ENOMEM; messages name no file. */
+/* Add a token. Fails with ICA_EINVALID (a duplicate), ICA_ETOOLARGE or ICA_ENOMEM; messages name no
+ * file. */
 enum ica_status ica_token_table_add(struct ica_token_table *table, const char *text, size_t size,
                                     uint32_t id, struct ica_error *err) ICA_MUST_CHECK;
 
@@ -38,17 +39,17 @@ enum ica_status ica_token_table_add(struct ica_token_table *table, const char *t
 const struct ica_token_entry *ica_token_table_find(const struct ica_token_table *table,
                                                    const char *text, size_t size);
 
-/* Make ready for walks; nothing may be added afterwards. ICA_ENOMEM. */
+/* Build the index for prefix searches; nothing may be added afterwards. Fails with ICA_ENOMEM. */
 enum ica_status ica_token_table_sort(struct ica_token_table *table,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* The walk over the tokens that a text begins with, the shorter ones first. */
+/* Iterates over the tokens that are prefixes of a text, shortest first. */
 struct ica_token_walk {
     const struct ica_token_table *table;
     const char *text;
     size_t size;
     size_t depth;
-    size_t low; /* what is left in the order: [low, high) begins with `depth` bytes of the text */
+    size_t low; /* the tokens in order[low, high) match the first `depth` bytes of the text */
     size_t high;
 };
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The tokenizer port from a tokenizer.json as Hugging Face's library `tokenizers` writes it. Gives
- * the ids that library gives, or refuses the file: whatever may change them and is not known here
- * is an error at opening. Not read: "decoder", "model_max_length" and what is in other files. */
+/* The tokenizer port for a tokenizer.json of Hugging Face's `tokenizers` library. It produces the
+ * same ids as that library: any unsupported feature that could change them is an error on opening.
+ * Ignores "decoder", "model_max_length" and other files. */
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_TOKENIZER_JSON_H
 #define ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_TOKENIZER_JSON_H
 
@@ -10,12 +10,11 @@
 
 #define ICA_MAX_TOKENIZER_FILE_BYTES ((size_t)64 << 20)
 
-/* Read the file `path`; it is not needed afterwards. Models are BPE and Unigram. What `tower` wants
- * beyond the file is done too. Padding, if not 0 for the tower, is the id in "padding", else that
- * of an added token <pad> or [PAD], else the mark of the end, else 0; always after the text.
- * "truncation" may set a limit below the caller's. ICA_ENOTFOUND and what
- * else the system says, ICA_EINVALID, ICA_EUNAVAILABLE (a part that is not supported),
- * ICA_ETOOLARGE, ICA_ENOMEM. `*out` must be destroyed. */
+/* Load a BPE or Unigram tokenizer from `path`, which is not needed afterwards, and apply the extra
+ * settings of `tower`. Padding follows the text. Unless the tower pads with 0, its id is that in
+ * "padding", else that of an added <pad> or [PAD], else the end token, else 0. "truncation" may
+ * lower the caller's limit. `*out` must be destroyed. Fails with ICA_ENOTFOUND or another file
+ * error, ICA_EINVALID, ICA_EUNAVAILABLE (an unsupported feature), ICA_ETOOLARGE or ICA_ENOMEM. */
 enum ica_status ica_tokenizer_json_open(struct ica_tokenizer **out, const char *path,
                                         const struct ica_text_tower *tower,
                                         struct ica_error *err) ICA_MUST_CHECK;

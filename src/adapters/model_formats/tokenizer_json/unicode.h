@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What tokenizers need of Unicode. Categories and normal forms are utf8proc's, thus of the version
- * of Unicode that the distribution's knows. Thread-safe. */
+/* Unicode helpers for tokenizers. Categories and normal forms follow the Unicode version of the
+ * installed utf8proc. Thread-safe. */
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_UNICODE_H
 #define ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_UNICODE_H
 
@@ -10,11 +10,11 @@
 
 enum ica_normal_form { ICA_FORM_NFC, ICA_FORM_NFD, ICA_FORM_NFKC, ICA_FORM_NFKD };
 
-/* The character that `text` (`size` > 0 bytes) begins with, and its bytes; U+FFFD and 1 for what is
- * no UTF-8. */
+/* Decode the first character of `text` (`size` > 0) and its length; U+FFFD and 1 for invalid
+ * UTF-8. */
 uint32_t ica_unicode_next(const char *text, size_t size, size_t *n_bytes);
 
-/* The bytes of the character that ends at `text` + `end`, 0 < end. */
+/* Length in bytes of the character that ends at `text` + `end`, 0 < end. */
 size_t ica_unicode_last(const char *text, size_t end);
 
 /* Append a character. ICA_ETOOLARGE, ICA_ENOMEM. */
@@ -40,7 +40,8 @@ enum ica_status ica_unicode_normalise(struct ica_buffer *out, enum ica_normal_fo
                                       const char *text, size_t size,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
-/* Append a text in lower case, each character for itself. ICA_ETOOLARGE, ICA_ENOMEM. */
+/* Append a text in lower case, mapping each character without context. Fails with ICA_ETOOLARGE or
+ * ICA_ENOMEM. */
 enum ica_status ica_unicode_lower(struct ica_buffer *out, const char *text, size_t size,
                                   struct ica_error *err) ICA_MUST_CHECK;
 

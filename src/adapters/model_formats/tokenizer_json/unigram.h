@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The unigram model: of all ways to cut a piece into tokens, the one whose scores (logarithms of
- * probabilities) add up to most. Source: T. Kudo, "Subword Regularization", 2018, and the order of
- * additions of SentencePiece's EncodeOptimized, which decides between equals. Thread-safe once
- * read. */
+/* The unigram model: splits a piece of text into the tokens with the highest total score (log
+ * probability). Source: T. Kudo, "Subword Regularization", 2018. Scores are added in the order of
+ * SentencePiece's EncodeOptimized, which decides ties. Thread-safe once read. */
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_UNIGRAM_H
 #define ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_UNIGRAM_H
 
@@ -11,7 +10,7 @@
 /* Zero-initialise; ica_unigram_clear releases it. */
 struct ica_unigram {
     struct ica_token_vocabulary vocabulary;
-    double *scores; /* owned; of each id */
+    double *scores; /* owned; indexed by token id */
     double min_score;
 };
 

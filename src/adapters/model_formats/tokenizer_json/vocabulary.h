@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What both kinds of models share: tokens with their ids, the token for what is unknown, and those
- * for single bytes. Thread-safe once read. */
+/* The vocabulary of a BPE or Unigram model: token ids, the unknown token and byte fallback tokens.
+ * Thread-safe once read. */
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_VOCABULARY_H
 #define ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_VOCABULARY_H
 
@@ -12,7 +12,7 @@ struct ica_token_vocabulary {
     struct ica_token_table table;
     bool has_unknown;
     uint32_t unknown;
-    bool fuses_unknown;  /* neighbours become one token */
+    bool fuses_unknown;  /* consecutive unknown tokens become one */
     bool has_bytes[256]; /* which bytes have a token, if the model falls back to them */
     uint32_t byte_tokens[256];
 };
@@ -26,7 +26,7 @@ enum ica_status ica_token_vocabulary_read_bytes(struct ica_token_vocabulary *voc
 bool ica_token_vocabulary_has_bytes(const struct ica_token_vocabulary *vocabulary, const char *text,
                                     size_t size);
 
-/* Put what a table says of a token that cannot be added into a sentence with the file's name. */
+/* Turn a failure of ica_token_table_add() into an error that names the file. */
 enum ica_status ica_token_vocabulary_refuse(const struct ica_json_document *reader,
                                             enum ica_status status);
 

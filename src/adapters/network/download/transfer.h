@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* One transfer: a request for what a part of a file still lacks, and the answer into it. */
+/* One HTTP transfer: requests the rest of a partial download and appends the response to it. */
 #ifndef ICA_ADAPTERS_NETWORK_DOWNLOAD_TRANSFER_H
 #define ICA_ADAPTERS_NETWORK_DOWNLOAD_TRANSFER_H
 
@@ -14,21 +14,21 @@ struct ica_transfer {
     const struct ica_download *download; /* NULL for a HEAD request, and so is `part` */
     const struct ica_model_file *file;
     struct ica_part_file *part;
-    char url[ICA_HUB_MAX_URL]; /* to request */
+    char url[ICA_HUB_MAX_URL];
     CURL *curl;
     struct curl_slist *headers;
-    long http_status;         /* of a failed request; 0 if there was no answer */
-    double retry_after_s;     /* what that answer asked for; 0: nothing */
-    uint32_t n_retries;       /* so far, after 429 or 503 */
-    char etag[ICA_MAX_ETAG];  /* of the answer */
+    long http_status;         /* status of a failed request; 0 if there was no response */
+    double retry_after_s;     /* its Retry-After; 0 if absent */
+    uint32_t n_retries;       /* retries so far after status 429 or 503 */
+    char etag[ICA_MAX_ETAG];  /* the response's ETag */
     uint64_t resumed_at;      /* first byte that was asked for */
     bool began;               /* the first bytes of the answer are here */
     bool was_insecure;        /* a redirection led to a server without TLS */
-    struct ica_error failure; /* our own reason to break off; status 0: none */
+    struct ica_error failure; /* why we aborted the transfer; status 0 if we did not */
 };
 
-/* Whether a file may be fetched from there: https, or http from this machine; no user, no password.
- * ICA_EINVALID, ICA_ENOMEM. */
+/* Accept only https URLs, or http on this machine, without a user or password. Fails with
+ * ICA_EINVALID or ICA_ENOMEM. */
 enum ica_status ica_transfer_check_url(const char *url, struct ica_error *err) ICA_MUST_CHECK;
 
 /* Create `transfer->curl` with what all requests share: URL, limits, and the token for the hub. To
@@ -42,8 +42,7 @@ void ica_transfer_close(struct ica_transfer *transfer);
 enum ica_status ica_transfer_explain(struct ica_transfer *transfer, CURLcode code,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* Run it once. `*again` says whether it broke off in a way that another attempt may mend. The
- * statuses are those of the port. */
+/* Make one attempt. `*again` says whether a retry may succeed. Fails like the downloader port. */
 enum ica_status ica_transfer_run(struct ica_transfer *transfer, bool *again,
                                  struct ica_error *err) ICA_MUST_CHECK;
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The port of fetchers on libcurl. No proxy is used: it would look names up and connect by itself.
- */
+/* The fetcher port on libcurl. No proxy is used: it would resolve names and connect by itself,
+ * bypassing the address checks. */
 #ifndef ICA_ADAPTERS_NETWORK_FETCH_CURL_FETCHER_H
 #define ICA_ADAPTERS_NETWORK_FETCH_CURL_FETCHER_H
 
@@ -10,11 +10,11 @@
 
 struct ica_curl_fetcher_config {
     const char *agent;  /* "image-cluster-ai/1.2"; borrowed */
-    const char *hosts;  /* that images may come from, as ica_host_list_read() takes them */
+    const char *hosts;  /* allowed hosts, in the syntax of ica_host_list_read() */
     uint32_t timeout_s; /* for one image, with its redirects; > 0 */
 };
 
-/* ICA_EINVALID (the hosts), ICA_ENOMEM. */
+/* Fails with ICA_EINVALID (malformed `hosts`) or ICA_ENOMEM. */
 enum ica_status ica_curl_fetcher_open(struct ica_fetcher **out,
                                       const struct ica_curl_fetcher_config *config,
                                       struct ica_error *err) ICA_MUST_CHECK;

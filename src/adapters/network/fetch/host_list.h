@@ -9,13 +9,13 @@
 
 #include "base/error.h"
 
-#define ICA_MAX_HOST_NAME  254 /* with its end; RFC 1035 */
+#define ICA_MAX_HOST_NAME  254 /* including the terminator; RFC 1035 */
 #define ICA_MAX_HOST_RULES 64
 
 struct ica_host_rule {
     char host[ICA_MAX_HOST_NAME]; /* without the star of a pattern, and without brackets */
-    bool is_pattern;              /* it is how names end */
-    uint16_t port;                /* 0: those of http and https */
+    bool is_pattern;              /* wildcard rule: `host` is a suffix */
+    uint16_t port;                /* 0: the default ports of http and https */
 };
 
 struct ica_host_list {
@@ -31,7 +31,7 @@ enum ica_status ica_host_list_read(struct ica_host_list *list, const char *text,
 /* Whether `host`, a name or an address, is one of the list at that port. */
 bool ica_host_list_has(const struct ica_host_list *list, const char *host, uint16_t port);
 
-/* The same where patterns do not count: whether the user has written down this very host. */
+/* Like ica_host_list_has(), but ignores wildcards: the host must be listed explicitly. */
 bool ica_host_list_names(const struct ica_host_list *list, const char *host, uint16_t port);
 
 #endif

@@ -9,8 +9,10 @@
 #include "adapters/network/otlp/otlp_tracer.h"
 #include "base/buffer.h"
 
-#define ICA_MAX_OTLP_BYTES ((size_t)1 << 20) /* of spans in a message, some 3,000 */
-#define ICA_OTLP_END       "]}]}]}"
+#define ICA_MAX_OTLP_BYTES                                                                         \
+    ((size_t)1 << 20) /* limit for a message's spans: about 3,000 of them                          \
+                       */
+#define ICA_OTLP_END "]}]}]}"
 
 /* Call `add` for each pair of "name=value,name=value" with the value decoded. False if a pair is
  * malformed, or `add` says so. */
@@ -18,8 +20,8 @@ bool ica_otlp_read_pairs(const char *text,
                          bool (*add)(void *context, const char *name, const char *value),
                          void *context);
 
-/* The head, which says who sends it; to be freed. NULL where memory is short or the attributes are
- * no pairs. */
+/* The message head, which identifies this service; the caller frees it. NULL if out of memory or
+ * the attributes are malformed. */
 char *ica_otlp_head(const struct ica_otlp_config *config);
 
 /* Append a span with a comma behind it. ICA_ETOOLARGE, ICA_ENOMEM. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Asking the HTTP API of another server, in JSON. */
+/* A JSON client for the HTTP API of another server. */
 #ifndef ICA_ADAPTERS_NETWORK_REMOTE_COLLECTIONS_API_CLIENT_H
 #define ICA_ADAPTERS_NETWORK_REMOTE_COLLECTIONS_API_CLIENT_H
 
@@ -11,8 +11,8 @@
 
 struct ica_api_client;
 
-/* `url` is the server's, such as http://nas:8001, and `key` is shown to it unless that is "" (both
- * copied). ICA_EINVALID, ICA_ENOMEM. */
+/* `url` is the server's base URL, such as http://nas:8001, and `key` the API key, or "" for none.
+ * Both are copied. Fails with ICA_EINVALID or ICA_ENOMEM. */
 enum ica_status ica_api_client_open(struct ica_api_client **out, const char *url, const char *key,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
@@ -21,18 +21,18 @@ const char *ica_api_client_url(const struct ica_api_client *client);
 struct ica_api_request {
     const char *method;
     const char *path; /* "/v1/collections" */
-    json_t *body;     /* borrowed; NULL without */
-    int64_t revision; /* of what is changed; 0: none is demanded */
+    json_t *body;     /* borrowed; may be NULL */
+    int64_t revision; /* expected revision of the changed resource; 0: any */
 };
 
-/* Ask, and put the answer into `*json`, to be released, unless that is NULL. What the server
- * refuses fails with its own sentence: ICA_EINVALID, ICA_ENOTFOUND, ICA_ECONFLICT, ICA_EDENIED,
- * ICA_EBUSY (also: it does not answer), ICA_EIO. Thread-safe. */
+/* Send a request. Unless `json` is NULL, it gets the response, which the caller releases.
+ * Thread-safe. Fails with the server's message and ICA_EINVALID, ICA_ENOTFOUND, ICA_ECONFLICT,
+ * ICA_EDENIED, ICA_EBUSY (also if there is no response) or ICA_EIO. */
 enum ica_status ica_api_client_ask(struct ica_api_client *client,
                                    const struct ica_api_request *request, json_t **json,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same for a file: its bytes are appended to `out`. */
+/* Download a file and append it to `out`. Fails like ica_api_client_ask(). */
 enum ica_status ica_api_client_fetch(struct ica_api_client *client, const char *path,
                                      struct ica_buffer *out, struct ica_error *err) ICA_MUST_CHECK;
 

@@ -7,9 +7,9 @@
 #include "domain/collection/collection.h"
 
 #define ICA_MAX_REMOTE_ADDRESS 512
-#define ICA_REMOTE_PAGE        "10000" /* elements that are asked for at once */
+#define ICA_REMOTE_PAGE        "10000" /* elements per page */
 
-/* Ask for `path`, with `body` (borrowed) unless that is NULL: ica_api_client_ask(). */
+/* Shorthand for ica_api_client_ask(). `body` is borrowed and may be NULL. */
 enum ica_status ica_remote_ask(struct ica_api_client *api, const char *method, const char *path,
                                json_t *body, int64_t revision, json_t **answer,
                                struct ica_error *err) ICA_MUST_CHECK;
@@ -27,7 +27,7 @@ enum ica_status ica_remote_visit_pages(struct ica_api_client *api, const char *i
                                        const char *list_name, ica_visit_remote *visit,
                                        void *context, struct ica_error *err) ICA_MUST_CHECK;
 
-/* A member of an answer: -1 where it is no whole number, "" where it is no text. */
+/* Get a member of a response: -1 if it is not an integer, "" if it is not a string. */
 int64_t ica_remote_number(const json_t *json, const char *name);
 const char *ica_remote_text(const json_t *json, const char *name);
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The keys of another server. */
+/* Manages the API keys of another server. */
 #ifndef ICA_ADAPTERS_NETWORK_REMOTE_COLLECTIONS_REMOTE_KEYS_H
 #define ICA_ADAPTERS_NETWORK_REMOTE_COLLECTIONS_REMOTE_KEYS_H
 

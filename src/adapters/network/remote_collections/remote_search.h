@@ -6,7 +6,7 @@
 #include "adapters/network/remote_collections/api_client.h"
 #include "ports/collection_search.h"
 
-/* By words or images; as the collection client's `search`. */
+/* The collection client's `search`, by text or by images. */
 enum ica_status ica_remote_search(struct ica_api_client *api, const char *id,
                                   const struct ica_collection_query *query,
                                   struct ica_collection_hits *hits,

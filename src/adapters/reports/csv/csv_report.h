@@ -6,6 +6,6 @@
 #include "ports/report.h"
 
 extern const struct ica_report ica_csv_report;       /* "csv" */
-extern const struct ica_report ica_csv_excel_report; /* the same with a byte order mark */
+extern const struct ica_report ica_csv_excel_report; /* CSV with a byte order mark */
 
 #endif

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The report port as a page to look at: one HTML file with the thumbnails in it, without scripts,
- * that opens anywhere without a network. */
+/* The report port as a gallery: one HTML file with embedded thumbnails and no scripts, which works
+ * offline. */
 #ifndef ICA_ADAPTERS_REPORTS_GALLERY_GALLERY_REPORT_H
 #define ICA_ADAPTERS_REPORTS_GALLERY_GALLERY_REPORT_H
 

@@ -46,7 +46,7 @@ json_t *ica_json_model(const struct ica_model *model);
 
 json_t *ica_json_timings(const struct ica_timings *timings);
 
-/* A number; null for what JSON cannot say. */
+/* A number; null for NaN and infinity. */
 json_t *ica_json_real(double value);
 
 /* Append `value`, which may be NULL for lack of memory and is released, as compact JSON. */

@@ -5,8 +5,8 @@
 
 #include "ports/key_store.h"
 
-/* Keep keys in the file `path`, copied, which need not exist yet; its folder is made when there is
- * something to keep. ICA_ENOMEM. `*out` must be destroyed. */
+/* Open the store in the file `path` (copied). The file and its folder are created on the first
+ * write. `*out` must be destroyed. Fails with ICA_ENOMEM. */
 enum ica_status ica_key_file_open(struct ica_key_store **out, const char *path,
                                   struct ica_error *err) ICA_MUST_CHECK;
 

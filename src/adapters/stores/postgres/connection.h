@@ -18,7 +18,7 @@ struct ica_postgres_connection {
     uint64_t n_transactions;
     uint64_t n_cursors;
     size_t n_pipelined; /* statements whose results have not been read */
-    const void *parsed; /* whose SQL is the pipeline's unnamed statement, if any */
+    const void *parsed; /* owner of the pipeline's unnamed prepared statement, if any */
 };
 
 /* A statement and its parameters, as libpq takes them. */

@@ -7,7 +7,7 @@
 #include "ports/event_log.h"
 #include "support/sql/pool.h"
 
-/* Keeps a reference to the pool, which is one of pool.h. ICA_ENOMEM. */
+/* Keeps a reference to `pool`, which must be a PostgreSQL pool. Fails with ICA_ENOMEM. */
 enum ica_status ica_postgres_event_log_open(struct ica_event_log **out, struct ica_sql_pool *pool,
                                             struct ica_error *err) ICA_MUST_CHECK;
 

@@ -10,11 +10,11 @@
 struct ica_postgres_facts {
     char name[ICA_POSTGRES_NAME_SIZE];
     char server_version[16];
-    int format; /* of the store; 0: there is none yet */
+    int format; /* schema version; 0 if there is no store yet */
     bool is_read_only;
     bool can_create_tables;
     bool is_superuser;
-    char pgvector[64]; /* its version; "" if the server does not have it */
+    char pgvector[64]; /* extension version; "" if the server lacks it */
     bool is_pgvector_created;
     bool is_pgvector_denied; /* the user may not use its schema */
     bool has_halfvec;        /* pgvector is 0.7 or newer */

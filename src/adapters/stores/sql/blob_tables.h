@@ -24,7 +24,7 @@
 #define ICA_SQL_PREVIEW_HASH_SQLITE   "CAST(jpeg AS TEXT)"
 #define ICA_SQL_PREVIEW_HASH_POSTGRES "encode(jpeg, 'escape')"
 
-/* To be called before such a row is written. Does nothing if they exist. */
+/* Create the tables if they are missing. Call before writing a preview that is a blob. */
 enum ica_status ica_sql_create_blob_tables(const struct ica_database *database,
                                            struct ica_error *err) ICA_MUST_CHECK;
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What tells a database from its copies. Nothing in its tables can, because a copy has that too. */
+/* An identity that distinguishes a database from its copies. It cannot come from the tables, which
+ * are copied too. */
 #ifndef ICA_ADAPTERS_STORES_SQL_DATABASE_IDENTITY_H
 #define ICA_ADAPTERS_STORES_SQL_DATABASE_IDENTITY_H
 

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Opening the file of a database, whatever may be done with it. */
+/* Opens SQLite database files, for writing or read-only. */
 #ifndef ICA_ADAPTERS_STORES_SQLITE_CONNECTION_H
 #define ICA_ADAPTERS_STORES_SQLITE_CONNECTION_H
 
 #include "adapters/stores/sqlite/driver.h"
 
-/* Open the file at `database->path` with the tables of `database->schema`, made if it is missing.
- * What may not be written is opened to be read. Fails like the schema (schema.h). To be closed
- * whatever is returned. */
+/* Open or create the file `database->path` with the tables of `database->schema`. An unwritable
+ * file is opened read-only. Fails like ica_schema_prepare(). Close it even on failure. */
 enum ica_status ica_database_open(struct ica_database *database,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
@@ -16,7 +15,7 @@ enum ica_status ica_database_open(struct ica_database *database,
 enum ica_status ica_database_open_to_read(struct ica_database *database,
                                           struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same, but an older version is read like the newest, through views. Fails like
+/* Like ica_database_open_to_read(), but views make an older schema look like the newest. Fails like
  * ica_schema_accept(). */
 enum ica_status ica_database_open_as_newest(struct ica_database *database,
                                             struct ica_error *err) ICA_MUST_CHECK;
@@ -26,7 +25,7 @@ enum ica_status ica_database_open_as_newest(struct ica_database *database,
 enum ica_status ica_database_reopen(struct ica_database *database,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* Accepts one that is closed. */
+/* Safe on a closed database. */
 void ica_database_close(struct ica_database *database);
 
 #endif

@@ -9,18 +9,18 @@
 
 #define ICA_BUSY_TIMEOUT_MS 10000 /* wait for another process that writes */
 
-/* One step towards a format; a format may take several. */
+/* One migration step; a schema version may take several. */
 struct ica_upgrade {
-    int version;     /* that it leads to */
+    int version;     /* the version that this step leads to */
     const char *sql; /* may be NULL */
     /* Runs after `sql`, for what SQL cannot compute; may be NULL. */
     enum ica_status (*run)(const struct ica_database *database, struct ica_error *err);
 };
 
-/* What kind of file it is. */
+/* Describes one kind of database file. */
 struct ica_schema {
-    const char *what;   /* "index" */
-    const char *option; /* that names another file: "--index" */
+    const char *what;   /* name in messages: "index" */
+    const char *option; /* the option that selects another file: "--index" */
     int application;    /* the file's application id */
     const char *settings;
     /* Ascending by version, from an empty database on. Never changed once released: users have
@@ -28,8 +28,8 @@ struct ica_schema {
     const struct ica_upgrade *upgrades;
     size_t n_upgrades;
     int version; /* the newest */
-    /* Let the tables of an older version be read like those of this one, where they cannot be
-     * brought up to date; NULL: they cannot be read then. */
+    /* Make older tables readable as the newest version when they cannot be upgraded; NULL if that
+     * is unsupported. */
     enum ica_status (*adapt)(const struct ica_database *database, struct ica_error *err);
     /* Runs first in each write transaction, which is rolled back if it fails; may be NULL. */
     enum ica_status (*check_write)(const struct ica_database *database, struct ica_error *err);
@@ -43,7 +43,7 @@ int ica_sqlite_connect(struct ica_database *database, const char *name, int flag
 /* Turn the database's last failure into a message that names the file. Returns its status. */
 enum ica_status ica_database_error(const struct ica_database *database, struct ica_error *err);
 
-/* What is said when something is to be written to a database that is read only. ICA_EDENIED. */
+/* Report an attempt to write to a read-only database. Returns ICA_EDENIED. */
 enum ica_status ica_database_refuse_write(const struct ica_database *database,
                                           struct ica_error *err);
 

@@ -5,10 +5,9 @@
 
 #include "ports/feature_cache.h"
 
-/* Open the cache in the file `path`, made if it is missing and made anew if it is damaged. With
- * more than about `max_bytes` what was not asked for longest is forgotten, and where all was asked
- * for today nothing more is kept. `maker` is copied. ICA_EBUSY, ICA_EDENIED, ICA_EIO, ICA_ENOMEM.
- */
+/* Open the cache in the file `path`, creating it if it is missing or damaged. Above about
+ * `max_bytes`, the least recently used entries are evicted; if all were used today, nothing more is
+ * added. `maker` is copied. Fails with ICA_EBUSY, ICA_EDENIED, ICA_EIO or ICA_ENOMEM. */
 enum ica_status ica_sqlite_feature_cache_open(struct ica_feature_cache **out, const char *path,
                                               uint64_t max_bytes,
                                               const char maker[ICA_SHA256_TEXT_SIZE],

@@ -11,7 +11,7 @@
 #define ICA_STORE_FILES      "files"
 #define ICA_STORE_LOG        ICA_STORE_DATABASE "-wal"
 #define ICA_STORE_LOG_INDEX  ICA_STORE_DATABASE "-shm"
-#define ICA_STORE_CHECKSUM   ICA_STORE_DATABASE ".sha256"     /* of a backup that nobody has used */
+#define ICA_STORE_CHECKSUM   ICA_STORE_DATABASE ".sha256"     /* exists only in an unused backup */
 #define ICA_STORE_INCOMPLETE ICA_STORE_DATABASE ".incomplete" /* while files are copied */
 #define ICA_STORE_STATE      "server-state.db"                /* disposable: see server_state.h */
 #define ICA_STORE_STAGING    ".restoring"

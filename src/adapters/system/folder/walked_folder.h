@@ -10,11 +10,11 @@ struct ica_walked_folder_options {
     bool recursive;
     size_t max_file_bytes;
     const struct ica_path_patterns *excluded; /* NULL: none */
-    const char *target; /* a folder in it that is left alone: see ica_walk_options */
+    const char *target;                       /* a subfolder to skip: see ica_walk_options */
 };
 
-/* Open the folder `given`, which is borrowed too. The message names it. ICA_EINVALID (it is no
- * folder), ICA_ENOTFOUND, ICA_EDENIED, ICA_EIO, ICA_ENOMEM. */
+/* Open the folder `given` (borrowed). Errors name the folder: ICA_EINVALID (not a folder),
+ * ICA_ENOTFOUND, ICA_EDENIED, ICA_EIO, ICA_ENOMEM. */
 enum ica_status ica_walked_folder_open(struct ica_image_folder **out, const char *given,
                                        const struct ica_walked_folder_options *options,
                                        struct ica_error *err) ICA_MUST_CHECK;

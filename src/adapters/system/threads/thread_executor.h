@@ -12,8 +12,7 @@
 enum ica_status ica_thread_executor_open(struct ica_executor **out, size_t n_workers,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* How many threads this machine runs at once: its processors as far as this process may use them,
- * at least 1, at most ICA_MAX_THREADS. */
+/* The number of processors available to this process, from 1 to ICA_MAX_THREADS. */
 size_t ica_thread_executor_default_workers(void);
 
 #endif

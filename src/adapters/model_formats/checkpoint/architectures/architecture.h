@@ -20,7 +20,7 @@ ica_build_graph ica_smolvlm_text;
 /* The side of the images that SigLIP's vision encoder takes, which its position embeddings fix. */
 int64_t ica_siglip_side(struct ica_checkpoint *checkpoint);
 
-/* That encoder up to its last norm, with weights below `prefix`; SmolVLM has it too. */
+/* SigLIP's vision encoder up to its last norm, with weights below `prefix`. SmolVLM uses it too. */
 struct ica_tokens ica_siglip_vision(struct ica_graph_builder *graph,
                                     const struct ica_transformer *config, const char *prefix,
                                     int64_t patch, bool merges_tokens);

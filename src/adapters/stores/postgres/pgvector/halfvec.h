@@ -7,14 +7,14 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define ICA_MAX_HALFVEC_DIM 4000 /* that HNSW can index */
+#define ICA_MAX_HALFVEC_DIM 4000 /* the most dimensions that HNSW can index */
 
 struct ica_halfvec {
     uint8_t bytes[4 + 2 * ICA_MAX_HALFVEC_DIM];
     size_t size;
 };
 
-/* Encode a vector of length one with at most ICA_MAX_HALFVEC_DIM numbers. */
+/* Encode a unit vector of at most ICA_MAX_HALFVEC_DIM dimensions. */
 void ica_halfvec_encode(struct ica_halfvec *out, const float *vector, size_t dim);
 
 #endif

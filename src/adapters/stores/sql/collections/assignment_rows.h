@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Some or all assignment rows of one grouping in memory: read, then written back where they differ
- * from the outcome of decisions. All functions fail like the store. */
+/* An in-memory copy of some or all image-to-group assignments of one grouping. Rows are written
+ * back where the user's edits (decisions) change them. All functions fail like the store. */
 #ifndef ICA_ADAPTERS_STORES_SQL_COLLECTIONS_ASSIGNMENT_ROWS_H
 #define ICA_ADAPTERS_STORES_SQL_COLLECTIONS_ASSIGNMENT_ROWS_H
 
@@ -10,8 +10,9 @@
 struct ica_assignment_row {
     int64_t image;
     int64_t group;
-    int64_t position;        /* -1: the image has no row yet */
-    uint32_t found_position; /* that the strategy gave it, which orders the members of any group */
+    int64_t position; /* -1: the image has no row yet */
+    /* position from the clustering strategy; orders the members of any group */
+    uint32_t found_position;
     bool is_flagged;
     char taken_at[ICA_TAKEN_AT_SIZE];
     bool has_camera;
@@ -24,10 +25,10 @@ struct ica_assignment_rows {
     const char *collection;
     int64_t grouping;
     struct ica_assignment_row *items; /* owned; ascending by image */
-    int64_t *numbers;                 /* owned; of the items */
+    int64_t *numbers;                 /* owned; the image number of each item */
     size_t n;
     size_t capacity;
-    int64_t *groups; /* owned; ascending: those whose members were read for a decision */
+    int64_t *groups; /* owned; ascending: the groups whose members were read for a decision */
     size_t n_groups;
 };
 
@@ -35,8 +36,9 @@ struct ica_assignment_rows {
 enum ica_status ica_assignment_rows_read_all(struct ica_assignment_rows *rows,
                                              struct ica_error *err) ICA_MUST_CHECK;
 
-/* Read all that a decision depends on or can change: its images, and the members of their groups,
- * of its witnesses' groups, and of its own. */
+/* Read all rows that a decision depends on or can change: its images, and the members of their
+ * groups, of its own group, and of the groups of its witnesses (images that identify a group after
+ * reclustering). */
 enum ica_status ica_assignment_rows_read_affected(struct ica_assignment_rows *rows,
                                                   const struct ica_decision *decision,
                                                   struct ica_error *err) ICA_MUST_CHECK;

@@ -7,7 +7,7 @@
 #include "ports/collection_store.h"
 #include "support/sql/lookups.h"
 
-/* What the tables cannot hold unless somebody else wrote it. Returns ICA_ECORRUPT. */
+/* Report data that this program cannot have written. Returns ICA_ECORRUPT. */
 enum ica_status ica_collection_damaged(const struct ica_database *database, struct ica_error *err);
 
 /* Conditions on a row of `images`. */
@@ -25,7 +25,7 @@ enum ica_status ica_collection_damaged(const struct ica_database *database, stru
     "  longitude, rating, notes, colours, sidecar, sidecar_naming, ctime_ns, "                     \
     "facts_stamp, quality, traits," ICA_SQL_IS_EMBEDDED
 
-/* Borrows its other texts from the row. */
+/* Strings other than `path` point into the database row. */
 struct ica_image_row {
     struct ica_collection_image image;
     char path[ICA_MAX_COLLECTION_PATH];
@@ -41,7 +41,7 @@ enum ica_status ica_collection_is_by_event(const struct ica_database *database, 
                                            int64_t grouping, bool *out,
                                            struct ica_error *err) ICA_MUST_CHECK;
 
-/* All collections, the oldest first; only that of `id` unless it is NULL. */
+/* Visit the collection `id` or, if that is NULL, all collections, oldest first. */
 enum ica_status ica_collection_list(const struct ica_database *database, const char *id,
                                     ica_visit_collection *visit, void *context,
                                     struct ica_error *err) ICA_MUST_CHECK;
@@ -54,7 +54,8 @@ enum ica_status ica_collection_read_images(const struct ica_database *database, 
                                            const struct ica_model *model, ica_visit_image *visit,
                                            void *context, struct ica_error *err) ICA_MUST_CHECK;
 
-/* Miniatures get `shelf`, on which their place is the image's row. */
+/* Miniatures (tiny copies for comparing near-duplicates) are loaded on demand from `shelf`, by the
+ * image's row id. */
 enum ica_status ica_collection_read_features(const struct ica_database *database, const char *id,
                                              const struct ica_model *model, const int64_t which[],
                                              size_t n, const struct ica_miniature_source *shelf,

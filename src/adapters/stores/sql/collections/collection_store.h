@@ -11,7 +11,7 @@
 typedef enum ica_status ica_collection_remover(const struct ica_database *database, const char *id,
                                                struct ica_error *err);
 
-/* The statement alone, in a transaction or not. */
+/* Run only the DELETE statement, inside or outside a transaction. */
 enum ica_status ica_collection_delete(const struct ica_database *database, const char *id,
                                       struct ica_error *err) ICA_MUST_CHECK;
 

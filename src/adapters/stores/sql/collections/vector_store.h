@@ -13,18 +13,18 @@
 
 struct ica_cached_matrix {
     struct ica_vector_matrix *matrix; /* NULL: none is cached */
-    struct ica_vector_matrix *recent; /* rows that were put since; NULL: not read yet */
+    struct ica_vector_matrix *recent; /* rows added after `matrix` was read; NULL: not read yet */
     char collection[ICA_COLLECTION_ID_SIZE];
     struct ica_model model;
-    int64_t revision; /* of collection_models, which putting a further embedding leaves alone */
-    int64_t last_row; /* of `vectors`, when `matrix` was read */
+    int64_t revision; /* revision in collection_models; adding an embedding does not change it */
+    int64_t last_row; /* last id in `vectors` when `matrix` was read */
 };
 
 struct ica_sql_vector_store {
     struct ica_vector_store base;
     struct ica_sql_pool *pool;                           /* borrowed */
     pthread_mutex_t mutex;                               /* guards the cache */
-    struct ica_cached_matrix cache[ICA_CACHED_MATRICES]; /* the one used last comes first */
+    struct ica_cached_matrix cache[ICA_CACHED_MATRICES]; /* most recently used first */
 };
 
 void ica_sql_vector_store_init(struct ica_sql_vector_store *store, struct ica_sql_pool *pool);

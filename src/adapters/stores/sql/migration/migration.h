@@ -12,7 +12,7 @@
 struct ica_sql_store_parts {
     const struct ica_database *database; /* outside a transaction */
     struct ica_blob_store *blobs;
-    bool offloads_previews; /* they belong in `blobs`, with only their hashes in the database */
+    bool offloads_previews; /* previews go in `blobs`, with only their hashes in the database */
     struct ica_key_store *keys;
 };
 

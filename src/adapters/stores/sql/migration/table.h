@@ -18,7 +18,8 @@ struct ica_table_pair {
     const struct ica_monitor *monitor; /* may be NULL */
 };
 
-/* The SHA-256 that stands for a value of an offloaded column. A value of that length is one. */
+/* The SHA-256 of a value of an offloaded column. A value as long as a hash is taken to be that
+ * hash. */
 void ica_offloaded_hash(struct ica_statement *row, int column, char out[ICA_SHA256_TEXT_SIZE]);
 
 /* Insert the rows that the target lacks, in key order and in several transactions. ICA_ECONFLICT:

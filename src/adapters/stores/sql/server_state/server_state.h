@@ -7,7 +7,7 @@
 #include "ports/server_state.h"
 #include "support/sql/pool.h"
 
-/* Short, because a port's thread counts requests. */
+/* Short, because the server's network thread updates request quotas. */
 #define ICA_STATE_LOCK_TIMEOUT_MS 2000
 
 struct ica_state_database {

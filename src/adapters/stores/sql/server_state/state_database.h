@@ -38,7 +38,7 @@ enum ica_status ica_state_write(const struct ica_state_database *state, const ch
                                 ica_state_body *body, void *context,
                                 struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same for one statement, and without the fallback. */
+/* Like ica_state_write() for one statement, but never falls back to another database. */
 enum ica_status ica_state_run(const struct ica_state_database *state, const char *lock,
                               const struct ica_state_query *query,
                               struct ica_error *err) ICA_MUST_CHECK;

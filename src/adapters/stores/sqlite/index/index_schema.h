@@ -6,7 +6,7 @@
 #include "adapters/stores/sqlite/driver.h"
 
 #define ICA_INDEX_APPLICATION 0x49434149 /* "ICAI" */
-#define ICA_INDEX_PAGE_BYTES  16384      /* of every file that the schema made */
+#define ICA_INDEX_PAGE_BYTES  16384      /* page size of every index created with this schema */
 
 extern const struct ica_schema ica_index_schema;
 
