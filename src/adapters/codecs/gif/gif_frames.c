@@ -4,7 +4,7 @@
 
 #define HEADER_BYTES       13
 #define FRAME_BYTES        10
-#define CONTROL_BYTES      8 /* of the extension that says how the next frame is shown */
+#define CONTROL_BYTES      8 /* size of a Graphic Control Extension */
 #define EXTENSION          0x21
 #define GRAPHIC_CONTROL    0xf9
 #define FRAME              0x2c
@@ -90,7 +90,7 @@ static enum ica_gif_step read_frame(struct ica_gif *gif, struct ica_gif_frame *f
     }
     frame->data = gif->bytes + gif->at;
     frame->size = gif->size - gif->at;
-    gif->at++; /* the size of the codes */
+    gif->at++; /* the LZW minimum code size */
     skip_data(gif);
     return frame->palette.rgb && frame->width && frame->height ? ICA_GIF_FRAME : ICA_GIF_DAMAGED;
 }

@@ -1,17 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* LZW with codes of growing size (GIF89a, appendix F). The text of a code is always one that was
- * written before: that of the code then, and the pixel after it. So the table holds places in the
- * result instead of texts. Small sizes above 8 are in use although the specification knows none. */
+/* LZW with variable-length codes (GIF89a, appendix F). A code's string ("text") has always been
+ * output before: it is an earlier code's string plus the following pixel. So the table holds ranges
+ * of the output instead of strings. Minimum code sizes above 8 occur in practice, although the
+ * specification does not allow them. */
 #include "adapters/codecs/gif/gif_lzw.h"
 
 #define MAX_CODE_BITS 12u
 #define MAX_CODES     (1u << MAX_CODE_BITS)
 
-/* Bits, lowest first, out of blocks that begin with their length. */
+/* Reads bits, least significant first, from length-prefixed blocks. */
 struct bits {
     const uint8_t *data;
     const uint8_t *end;
-    size_t block; /* bytes left in it */
+    size_t block; /* bytes left in the current block */
     uint32_t value;
     unsigned count;
 };

@@ -9,7 +9,7 @@
 #include "adapters/codecs/heif/de265.h"
 
 #define N_PLANES        3 /* both libraries number Y, Cb and Cr from 0 */
-#define LENGTH_BYTES    4 /* before each NAL unit */
+#define LENGTH_BYTES    4 /* length prefix of each NAL unit */
 #define LOWEST_PRIORITY 1 /* the plugin is used only when asked for by name */
 
 /* ---- The plugin ---- */
@@ -146,7 +146,7 @@ const struct heif_decoder_plugin ica_heif_draft_plugin = {
 
 /* From YCbCr to RGB (ITU-T H.273), in fixed point. */
 struct matrix {
-    int32_t black; /* as the sum of four luma samples */
+    int32_t black; /* black level, as the sum of four luma samples */
     int32_t luma;  /* the factor of such a sum */
     int32_t red_by_cr;
     int32_t green_by_cr;

@@ -74,7 +74,7 @@ enum ica_status ica_heif_open(const uint8_t *bytes, size_t size, struct ica_heif
     return error.code == heif_error_Ok ? ICA_OK : fail(error, err);
 }
 
-/* Colours that are given by numbers: the library leaves them as they are. */
+/* Make an ICC profile from an nclx colour description, which libheif does not apply. */
 static void read_numbers(const struct heif_image_handle *image, struct ica_raster_sink *sink)
 {
     uint8_t icc[ICA_NUMBERED_PROFILE_BYTES];
@@ -132,7 +132,8 @@ static enum ica_status put_rows(const struct heif_image *image, bool transparent
 struct ica_heif_layout ica_heif_layout(const struct ica_heif_file *file,
                                        const struct heif_image_handle *image)
 {
-    /* By a left-right mirror, and the anticlockwise quarter turns that follow it. */
+    /* EXIF orientations, indexed by a left-right mirror and the anticlockwise quarter turns after
+     * it. */
     static const unsigned orientations[2][4] = {{1, 8, 3, 6}, {2, 5, 4, 7}};
     bool is_mirrored = false;
     int quarters = 0;

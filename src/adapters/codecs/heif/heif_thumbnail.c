@@ -12,8 +12,10 @@
 #include "domain/image/embedded_preview.h"
 
 #define MAX_THUMBNAILS 8
-#define MIN_TILES      6    /* with fewer, checking one saves too little */
-#define MIN_UNCROPPED  0.99 /* of the stored pixels: encoders crop their padding off */
+#define MIN_TILES      6 /* with fewer, checking one saves too little */
+#define MIN_UNCROPPED                                                                              \
+    0.99 /* share of stored pixels that a crop must keep; encoders crop padding                    \
+          */
 
 #define BOX_HEAD      8  /* bytes: size and type */
 #define LONG_BOX_HEAD 16 /* a size of 1 says that the real one follows, in 64 bits */
@@ -50,8 +52,8 @@ static bool is_truncated(const uint8_t *bytes, size_t size)
     return false;
 }
 
-/* False if it is transparent, if an editor may have cropped it or derived it from others, or if its
- * tiles are too few. */
+/* False if the primary image is transparent, may have been cropped or derived by an editor, or has
+ * too few tiles. */
 static bool inspect(struct primary *primary)
 {
     const struct heif_image_handle *image = primary->file.image;

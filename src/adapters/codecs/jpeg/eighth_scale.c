@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The arithmetic and its constants are those of the library's reduced inverse DCT and colour
- * conversion. Like the library, this gets 2 x 2 pixels from each chroma block of a 4:2:0 file, and
- * repeats chroma pixels for other kinds of subsampling. */
+/* Decodes JPEG at 1/8 scale. The arithmetic and its constants are those of libjpeg-turbo's reduced
+ * inverse DCT and colour conversion. Like the library, this gets 2 x 2 pixels from each chroma
+ * block of a 4:2:0 file, and repeats chroma pixels for other kinds of subsampling. */
 #include "adapters/codecs/jpeg/eighth_scale.h"
 
 #include <stdio.h>
@@ -24,7 +24,7 @@ struct plane {
     struct ica_huffman ac_codes;
     struct ica_huffman_skips skips;
     int32_t quantisers[DCTSIZE2]; /* in zigzag order */
-    int32_t dc;                   /* of the previous block */
+    int32_t dc;                   /* the previous block's DC coefficient */
     int16_t block[DCTSIZE2];
     uint8_t *rows; /* the pixels of one row of MCUs */
 };
@@ -35,7 +35,7 @@ struct decoder {
     size_t n_planes;
     size_t mcu_width; /* in output pixels, which are luma blocks */
     size_t mcu_height;
-    size_t stride; /* of each plane's rows */
+    size_t stride; /* bytes per row of each plane */
     unsigned restart_interval;
     unsigned mcus_since_restart;
     unsigned n_restarts;

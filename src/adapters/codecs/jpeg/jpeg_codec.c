@@ -13,8 +13,8 @@
 #define MAX_MPF_PREVIEWS 3       /* cameras write one or two */
 #define CHECKED_SHARE    16 /* an MPF preview is compared with this fraction of the main image */
 
-/* Of the side that the sink wants. The main image is cheap compared with a HEIC's, so a preview
- * must be better than the least that the caller accepts (ADR 3). */
+/* Smallest preview, in percent of the side that the sink wants. The main image is cheap compared
+ * with a HEIC's, so a preview must exceed the caller's minimum (ADR 3). */
 #define MIN_WANTED_PERCENT 60
 
 static bool sniff(const uint8_t *bytes, size_t size)
@@ -77,7 +77,7 @@ static bool decode_mpf_preview(struct ica_jpeg_span file, const struct ica_image
         if (sniff(preview.bytes, preview.size) &&
             !ica_jpeg_read_header(preview.bytes, preview.size, &header, NULL) &&
             ica_preview_fits(header.width, header.height, info, extent.short_side) &&
-            header.decode_bytes <= info->decode_bytes) { /* which the limits allowed */
+            header.decode_bytes <= info->decode_bytes) { /* so it is within the limits */
             return read_intact(preview, extent, sink) && matches_main_image(file, info, sink);
         }
     }

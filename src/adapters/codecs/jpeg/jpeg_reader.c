@@ -30,7 +30,7 @@
 #define MAX_SCANS         200 /* a progressive file of a few bytes per scan would cost minutes */
 #define CMYK_COMPONENTS   4
 #define COEFFICIENT_BYTES 2
-#define STRIP_ROWS        64 /* of all components: what the library buffers of a baseline file */
+#define STRIP_ROWS        64 /* rows per component that libjpeg buffers for a baseline file */
 
 struct session {
     struct jpeg_decompress_struct jpeg;
@@ -90,7 +90,7 @@ static void on_error(j_common_ptr jpeg)
     }
 }
 
-/* Level -1 are warnings: the library goes on with what it has. */
+/* Level -1 is a warning, after which libjpeg continues. */
 static void on_message(j_common_ptr jpeg, int level)
 {
     if (level >= 0) {
@@ -156,7 +156,7 @@ static unsigned choose_scale(const struct jpeg_decompress_struct *jpeg, uint32_t
     return scale;
 }
 
-/* Adobe's programs store the light that passes, not the ink. */
+/* Adobe's programs store CMYK inverted. */
 static void invert(uint8_t *samples, size_t n)
 {
     for (size_t i = 0; i < n; i++) {
@@ -181,7 +181,7 @@ static bool is_truncated(const struct session *session)
     if (!session->reached_end || session->missing_data) {
         return session->reached_end;
     }
-    /* The scans of a progressive file bring each coefficient to its full precision, 0. */
+    /* In a complete progressive file, every coefficient has full precision (coef_bits is 0). */
     for (int component = 0; jpeg->coef_bits && component < jpeg->num_components; component++) {
         for (int i = 0; i < DCTSIZE2; i++) {
             if (jpeg->coef_bits[component][i] != 0) {
@@ -192,8 +192,8 @@ static bool is_truncated(const struct session *session)
     return false;
 }
 
-/* Each of several scans brings the whole picture, or one of its colours: after the first, all rows
- * are there, if with less detail. */
+/* Each scan covers the whole picture or one component, so all rows exist after the first scan,
+ * though with less detail. */
 static bool has_all_rows(struct session *session)
 {
     return jpeg_has_multiple_scans(&session->jpeg) && session->jpeg.input_scan_number > 1;

@@ -56,7 +56,7 @@ static bool is_needless(const struct jpeg_decompress_struct *jpeg, const uint8_t
 bool ica_jpeg_filter_scans(const struct jpeg_decompress_struct *jpeg, unsigned max_scans,
                            struct ica_buffer *out)
 {
-    const uint8_t *kept = jpeg->src->next_input_byte; /* from here on, not yet appended */
+    const uint8_t *kept = jpeg->src->next_input_byte; /* start of the input not yet appended */
     const uint8_t *end = kept + jpeg->src->bytes_in_buffer;
     const uint8_t *marker = find_marker(kept, end);
     unsigned n_scans = 1;

@@ -13,7 +13,7 @@
 
 #define MP_ENTRIES_TAG  0xb002
 #define MP_ENTRY_BYTES  16         /* attributes, size, offset, and two dependent images */
-#define MP_KIND_MASK    0x07ff0000 /* of the attributes: the data format and the class of types */
+#define MP_KIND_MASK    0x07ff0000 /* attribute bits for the data format and the type class */
 #define LARGE_THUMBNAIL 0x00010000
 
 /* The rest of the first segment with this marker that starts with `name` and its 0. */
@@ -21,7 +21,7 @@ static struct ica_jpeg_span find_segment(struct ica_jpeg_span file, uint8_t want
                                          const char *name)
 {
     size_t name_bytes = strlen(name) + 1;
-    size_t at = MARKER_BYTES; /* after the start of the image */
+    size_t at = MARKER_BYTES; /* skip the SOI marker */
     while (file.size >= at + MARKER_BYTES + LENGTH_BYTES && file.bytes[at] == 0xff) {
         uint8_t marker = file.bytes[at + 1];
         if (marker == 0xff) { /* padding */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* JPEG 2000 through OpenJPEG, which gives the picture whole, but at a half, a quarter, ... of its
- * size if that is enough: then it does not even look at the rest. */
+/* JPEG 2000 through OpenJPEG, which decodes the whole picture at once. If 1/2, 1/4, ... of its size
+ * is enough, the finer resolution levels are skipped. */
 #include "adapters/codecs/jpeg2000/jpeg2000_codec.h"
 #include <openjpeg.h>
 #include <stdbool.h>
@@ -13,12 +13,11 @@
 #include "domain/image/exif.h"
 #include "domain/image/raster_sink.h"
 
-#define SAMPLE_BYTES 4u /* of the result */
-#define PIXEL_BYTES  2u /* beside it, while it is decoded */
+#define SAMPLE_BYTES 4u /* memory per decoded sample */
+#define PIXEL_BYTES  2u /* additional working memory per pixel */
 
-/* From the library's planes of numbers to rows of pixels.
- * Planes have depths of their own, and those of colour differences may have fewer columns and rows.
- * Further planes than those of the colours count only if the file says that they are alpha. */
+/* Converts OpenJPEG's component planes to pixel rows. Each plane has its own bit depth, and chroma
+ * may be subsampled. Extra planes are used only if the file marks them as alpha. */
 
 #define MAX_DEPTH        31
 #define MAX_PLANES       4
@@ -33,7 +32,7 @@ enum colours {
 
 struct planes {
     enum colours colours;
-    const opj_image_comp_t *plane[MAX_PLANES]; /* of the colours, then alpha */
+    const opj_image_comp_t *plane[MAX_PLANES]; /* colour planes, then alpha */
     size_t n;
     bool transparent;
 };
@@ -75,8 +74,8 @@ static struct planes choose_planes(const opj_image_t *image)
     return planes;
 }
 
-/* Whether such planes can be read: their number, depth and colours. ICA_EUNAVAILABLE, ICA_ECORRUPT.
- */
+/* Check that the planes' count, depth and colour space are supported. Fails with ICA_EUNAVAILABLE
+ * or ICA_ECORRUPT. */
 static enum ica_status jpeg2000_check(const opj_image_t *image, struct ica_error *err)
 {
     for (size_t i = 0; i < image->numcomps && i < MAX_PLANES; i++) {
@@ -90,7 +89,7 @@ static enum ica_status jpeg2000_check(const opj_image_t *image, struct ica_error
                                  plane->prec);
         }
     }
-    /* How the library marks it. */
+    /* OpenJPEG signals CIELAB with a profile of length 0. */
     if (image->icc_profile_buf && image->icc_profile_len == 0) {
         return ica_error_set(err, ICA_EUNAVAILABLE,
                              "JPEG 2000 images in the Lab colour space are not supported.");
@@ -119,7 +118,7 @@ static uint8_t clamp(int32_t level)
     return (uint8_t)(level < 0 ? 0 : level > 255 ? 255 : level);
 }
 
-/* ITU-R BT.601 without head room, as in JPEG, in 1/65536. */
+/* Full-range ITU-R BT.601, as in JPEG, in 16.16 fixed point. */
 static void convert_ycc(uint8_t *pixel)
 {
     int32_t luma = pixel[0] * 65536 + 32768;
@@ -130,7 +129,7 @@ static void convert_ycc(uint8_t *pixel)
     pixel[2] = clamp((luma + 116130 * cb) >> 16);
 }
 
-/* Row `y` with `samples` a pixel. */
+/* Build row `y` with `samples` samples per pixel. */
 static void make_row(const struct planes *planes, uint32_t y, size_t samples, uint8_t *row)
 {
     uint32_t width = planes->plane[0]->w;

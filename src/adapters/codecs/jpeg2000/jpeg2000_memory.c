@@ -7,7 +7,7 @@
 
 #define STREAM_BYTES     65536
 #define BOX_HEADER_BYTES 8
-#define LONG_SIZE_BYTES  8 /* follow the header if the size there is 1 */
+#define LONG_SIZE_BYTES  8 /* 64-bit size after a box header whose size is 1 */
 #define UUID_BYTES       16
 
 static const uint8_t boxed[] = {0, 0, 0, 12, 'j', 'P', ' ', ' ', '\r', '\n', 0x87, '\n'};
@@ -24,7 +24,7 @@ bool ica_jpeg2000_is_bare(const uint8_t *bytes, size_t size)
     return size >= sizeof codestream && memcmp(bytes, codestream, sizeof codestream) == 0;
 }
 
-/* ---- What the library calls ---- */
+/* ---- Stream callbacks ------------------------------------------------------------------------ */
 
 static OPJ_SIZE_T read_bytes(void *to, OPJ_SIZE_T size, void *context)
 {
@@ -121,7 +121,8 @@ static uint64_t read_be(const uint8_t *bytes, size_t count)
     return value;
 }
 
-/* The content of the box at `bytes`, and the size of all of it; NULL if it is cut or damaged. */
+/* The content of the box at `bytes`, and the box's total size; NULL if it is truncated or
+ * damaged. */
 static const uint8_t *open_box(const uint8_t *bytes, size_t size, size_t *content, size_t *whole)
 {
     size_t header = BOX_HEADER_BYTES;
@@ -132,7 +133,7 @@ static const uint8_t *open_box(const uint8_t *bytes, size_t size, size_t *conten
     if (length == 1 && size >= header + LONG_SIZE_BYTES) {
         length = read_be(bytes + header, LONG_SIZE_BYTES);
         header += LONG_SIZE_BYTES;
-    } else if (length == 0) { /* up to the end */
+    } else if (length == 0) { /* the box extends to the end of the file */
         length = size;
     }
     if (length < header || length > size) {
@@ -143,7 +144,7 @@ static const uint8_t *open_box(const uint8_t *bytes, size_t size, size_t *conten
     return bytes + header;
 }
 
-/* What others have put into a box with that number. */
+/* The content of the vendor box with this UUID. */
 static const uint8_t *find_extension(const uint8_t *bytes, size_t size,
                                      const uint8_t uuid[UUID_BYTES], size_t *length)
 {
@@ -163,7 +164,7 @@ static const uint8_t *find_extension(const uint8_t *bytes, size_t size,
 
 const uint8_t *ica_jpeg2000_exif(const uint8_t *bytes, size_t size, size_t *length)
 {
-    static const char name[] = "JpgTiffExif->JP2"; /* as others write it */
+    static const char name[] = "JpgTiffExif->JP2"; /* the customary UUID for EXIF */
     _Static_assert(sizeof name - 1 == UUID_BYTES, "a name as a number");
     return find_extension(bytes, size, (const uint8_t *)name, length);
 }
@@ -175,7 +176,8 @@ const uint8_t *ica_jpeg2000_xmp(const uint8_t *bytes, size_t size, size_t *lengt
     return find_extension(bytes, size, uuid, length);
 }
 
-/* Marks cannot be in the data of pixels, but in the boxes before. */
+/* Search only the codestream: a marker's bytes cannot occur in pixel data, but can in earlier
+ * boxes. */
 bool ica_jpeg2000_is_complete(const uint8_t *bytes, size_t size)
 {
     const uint8_t *begin = memmem(bytes, size, codestream, sizeof codestream);

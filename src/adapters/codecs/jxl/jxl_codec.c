@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* JPEG XL through a helper that has libjxl: before version 0.11 the library takes as much memory as
- * a file wants, and ends the process where it gets none. */
+/* JPEG XL through libjxl in a helper process: before version 0.11 the library has no memory limit,
+ * and aborts when an allocation fails. */
 #include "adapters/codecs/jxl/jxl_codec.h"
 
 #include <string.h>

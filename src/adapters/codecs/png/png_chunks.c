@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Each chunk gets the rank of its place; a file is right if they never fall. */
+/* Each chunk gets a rank from PNG's ordering rules; in a valid file, ranks never decrease. */
 #include "adapters/codecs/png/png_chunks.h"
 
 #include <stdbool.h>
@@ -20,8 +20,8 @@ enum rank {
 
 struct chunk {
     const uint8_t *bytes;
-    size_t length; /* of the data, as far as the file has it */
-    size_t end;    /* in the file */
+    size_t length; /* bytes of data present in the file */
+    size_t end;    /* file offset after the chunk */
     enum rank rank;
     bool cut;
 };
@@ -56,7 +56,7 @@ static bool is_type(const uint8_t *type, const char *name)
     return memcmp(type, name, 4) == 0;
 }
 
-/* The rank of a chunk after one of rank `before`. What may stand anywhere stays where it is. */
+/* The rank of a chunk after one of rank `before`. Chunks that may appear anywhere stay in place. */
 static enum rank rank_of(const uint8_t *type, enum rank before)
 {
     if (is_type(type, "IHDR")) {

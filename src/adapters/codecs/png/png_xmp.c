@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* It is an international text (iTXt): its name, whether and how it is packed, a language, its name
- * in that language, the text. */
+/* PNG stores XMP in an iTXt chunk: keyword, compression flag and method, language, translated
+ * keyword, text. */
 #include "adapters/codecs/png/png_xmp.h"
 
 #include <stdbool.h>
@@ -12,7 +12,7 @@
 
 #define PIECE_BYTES 16384
 
-/* Append what zlib has packed, or nothing if that is damaged or too large. */
+/* Inflate into `packet`; appends nothing if the data is damaged or too large. */
 static void unpack(const uint8_t *bytes, uint32_t size, struct ica_buffer *packet)
 {
     z_stream stream = {.next_in = (z_const Bytef *)bytes, .avail_in = size};
@@ -41,7 +41,7 @@ static const uint8_t *after_text(const uint8_t *from, const uint8_t *end)
 
 void ica_png_find_xmp(const uint8_t *bytes, size_t size, struct ica_buffer *packet)
 {
-    static const char name[] = "XML:com.adobe.xmp"; /* with its 0 */
+    static const char name[] = "XML:com.adobe.xmp"; /* matched including its terminator */
     const uint8_t *data = NULL;
     uint32_t length;
     while ((data = ica_png_find_chunk(bytes, size, "iTXt", data, &length))) {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Photoshop's merged picture, a row at a time. The layers before it are read over. */
+/* Decodes Photoshop's merged (composite) picture a row at a time. The layers are skipped. */
 #include "adapters/codecs/psd/psd_codec.h"
 
 #include <stdlib.h>
@@ -11,7 +11,7 @@
 #include "domain/image/exif.h"
 
 #define RGBA_BYTES      4
-#define BYTES_PER_PIXEL 16u /* of a row: as stored, as samples, as pixels */
+#define BYTES_PER_PIXEL 16u /* covers three row buffers: stored bytes, samples and pixels */
 
 /* Rows of the merged picture, whose channels lie one after the other. */
 
@@ -20,17 +20,17 @@
 struct psd_rows {
     const struct ica_psd *psd;
     uint32_t n;        /* channels that are read */
-    size_t row_bytes;  /* of one channel, unpacked */
+    size_t row_bytes;  /* bytes in one channel's decompressed row */
     uint8_t *unpacked; /* owned: one row of one channel */
     struct ica_psd_curve curve;
-    uint32_t row; /* the next one */
+    uint32_t row; /* next row to read */
     /* Where that row begins in each channel */
     size_t offset[ICA_PSD_MAX_ROW_CHANNELS];
 };
 
 enum compression {
     RAW,
-    PACK_BITS, /* behind a table of the rows' lengths */
+    PACK_BITS, /* preceded by a table of row lengths */
 };
 
 static enum ica_status ends_early(struct ica_error *err)
@@ -43,14 +43,14 @@ static size_t length_bytes(const struct ica_psd *psd)
     return psd->large ? 4 : 2;
 }
 
-/* Packed length of a row; rows of all channels are counted on. */
+/* Compressed length of a row; rows are numbered consecutively across channels. */
 static size_t packed_length(const struct ica_psd *psd, uint64_t row)
 {
     size_t width = length_bytes(psd);
     return (size_t)ica_psd_number(psd->pixels.bytes + row * width, width);
 }
 
-/* Where each channel begins, if the file has that much. */
+/* Find where each channel begins; false if the file is too short. */
 static bool find_channels(struct psd_rows *rows)
 {
     const struct ica_psd *psd = rows->psd;
@@ -102,13 +102,13 @@ static void psd_rows_clear(struct psd_rows *rows)
     *rows = (struct psd_rows){0};
 }
 
-/* Runs (a count, one byte) and plain pieces (a count, the bytes) fill the row. */
+/* Decompress a PackBits row: runs (a count, one byte) and literals (a count, the bytes). */
 static bool unpack(const uint8_t *from, size_t size, uint8_t *to, size_t room)
 {
     while (room > 0 && size > 1) {
         int8_t count = (int8_t)*from++;
         size--;
-        if (count == -128) { /* nothing */
+        if (count == -128) { /* no-op */
             continue;
         }
         size_t length = (size_t)(count < 0 ? 1 - count : 1 + count);
@@ -146,7 +146,7 @@ static const uint8_t *read_channel(struct psd_rows *rows, uint32_t channel)
 static uint8_t read_sample(const struct psd_rows *rows, const uint8_t *row, uint32_t x)
 {
     switch (rows->psd->depth) {
-    case 1: /* 1 is ink */
+    case 1: /* a set bit is black */
         return row[x / 8] >> (7 - x % 8) & 1 ? 0 : 255;
     case 8:
         return row[x];
@@ -161,8 +161,8 @@ static uint8_t read_sample(const struct psd_rows *rows, const uint8_t *row, uint
     }
 }
 
-/* The next row: `n` samples of 8 bits for each of its pixels. Those that come as light, with 32
- * bits, are encoded as sRGB's are. ICA_ECORRUPT. */
+/* Read the next row as `n` 8-bit samples per pixel. Linear 32-bit samples are encoded as sRGB.
+ * Fails with ICA_ECORRUPT. */
 static enum ica_status psd_rows_next(struct psd_rows *rows, uint8_t *to, struct ica_error *err)
 {
     for (uint32_t c = 0; c < rows->n; c++) {
@@ -178,7 +178,7 @@ static enum ica_status psd_rows_next(struct psd_rows *rows, uint8_t *to, struct 
     return ICA_OK;
 }
 
-/* What cannot be read, though it is well made. */
+/* Reject files that are valid but unsupported. */
 static enum ica_status check(const struct ica_psd *psd, struct ica_error *err)
 {
     if (psd->unmerged) {
@@ -228,7 +228,7 @@ static void find_xmp(const uint8_t *bytes, size_t size, struct ica_buffer *packe
     }
 }
 
-/* The colours of a pixel: as many samples as there are, to red, green and blue. */
+/* Convert one pixel's colour samples to RGB. */
 static void convert_colours(const struct psd_rows *rows, const uint8_t *from, uint8_t *to)
 {
     const struct ica_psd *psd = rows->psd;
@@ -246,7 +246,7 @@ static void convert_colours(const struct psd_rows *rows, const uint8_t *from, ui
     }
 }
 
-/* A transparent picture is merged on white: take that away. */
+/* Photoshop composites a transparent picture over white: subtract that white. */
 static void unlay_white(uint8_t *rgba)
 {
     for (size_t s = 0; s < 3; s++) {
@@ -261,7 +261,7 @@ static void convert_row(const struct psd_rows *rows, const uint8_t *from, uint8_
     for (uint32_t x = 0; x < psd->width; x++, from += rows->n) {
         if (ica_psd_colours(psd) == ICA_PIXELS_CMYK) {
             for (size_t s = 0; s < ICA_PIXELS_CMYK; s++) {
-                *to++ = (uint8_t)(255 - from[s]); /* 0 is full ink there */
+                *to++ = (uint8_t)(255 - from[s]); /* in PSD, 0 is full ink */
             }
             continue;
         }
@@ -310,7 +310,7 @@ static enum ica_status decode(const uint8_t *bytes, size_t size, const struct ic
     bool inks = ica_psd_colours(&psd) == ICA_PIXELS_CMYK;
     status = psd_rows_init(&rows, &psd, ica_psd_colours(&psd) + psd.transparent, err);
     if (!status) {
-        if (psd.mode != ICA_PSD_LAB && psd.depth != 32) { /* those are in sRGB already */
+        if (psd.mode != ICA_PSD_LAB && psd.depth != 32) { /* Lab and 32-bit rows are already sRGB */
             ica_raster_sink_profile(sink, psd.icc.bytes, psd.icc.size);
         }
         status =

@@ -15,11 +15,11 @@ void ica_psd_curve_init(struct ica_psd_curve *curve)
 
 uint8_t ica_psd_encode(const struct ica_psd_curve *curve, double light)
 {
-    double within = fmin(fmax(light, 0), 1); /* 0 if it is no number */
+    double within = fmin(fmax(light, 0), 1); /* NaN becomes 0 */
     return curve->levels[(size_t)(within * ICA_PSD_CURVE_STEPS + 0.5)];
 }
 
-/* CIE 15: the inverse of the cube root that is straight near black. */
+/* The inverse of CIELAB's f(t), a cube root that is linear near black (CIE 15). */
 static double unroot(double f)
 {
     return f > 6.0 / 29 ? f * f * f : 3 * (6.0 / 29) * (6.0 / 29) * (f - 4.0 / 29);
@@ -27,7 +27,7 @@ static double unroot(double f)
 
 void ica_psd_lab_to_rgb(const struct ica_psd_curve *curve, uint8_t pixel[3])
 {
-    /* From X, Y and Z in parts of the white of D50 to the light of sRGB (Bradford). */
+    /* From XYZ, relative to the D50 white point, to linear sRGB (Bradford adaptation). */
     static const double matrix[3][3] = {
         {3.0217267, -1.6168667, -0.4048601},
         {-0.9437481, 1.9161415, 0.0276066},

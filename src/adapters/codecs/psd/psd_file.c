@@ -57,18 +57,18 @@ static bool take(struct ica_psd_part *rest, uint64_t count, struct ica_psd_part 
     return true;
 }
 
-/* The same for a section that begins with its length, a number of `width` bytes. */
+/* Take a section with a length prefix of `width` bytes. */
 static bool take_section(struct ica_psd_part *rest, size_t width, struct ica_psd_part *out)
 {
     struct ica_psd_part length;
     return take(rest, width, &length) && take(rest, ica_psd_number(length.bytes, width), out);
 }
 
-/* The next image resource; each part of it is filled up to an even length. */
+/* Take the next image resource; its parts are padded to even lengths. */
 static bool take_resource(struct ica_psd_part *rest, unsigned *id, struct ica_psd_part *content)
 {
     struct ica_psd_part part;
-    if (!take(rest, 7, &part)) { /* a signature, the number, the length of a name */
+    if (!take(rest, 7, &part)) { /* signature, id, length of the name */
         return false;
     }
     *id = (unsigned)ica_psd_number(part.bytes + 4, 2);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The camera's JPEG is what the photographer saw, and takes no developing. Only photos in which it
- * is small, or at a place that LibRaw knows, go to the helper that has this library. */
+/* Prefers a raw file's embedded JPEG, which is what the photographer saw and needs no developing.
+ * The LibRaw helper process runs only if that JPEG is small, or only LibRaw can find it. */
 #include "adapters/codecs/raw/raw_codec.h"
 
 #include "base/helper.h"
@@ -9,7 +9,7 @@
 #include "domain/image/tiff_block.h"
 
 #define TAG_XMP      700
-#define FIRST_TURNED 5 /* of EXIF's orientations: width and height are exchanged */
+#define FIRST_TURNED 5 /* EXIF orientations from this one on swap width and height */
 
 static bool sniff(const uint8_t *bytes, size_t size)
 {
@@ -24,7 +24,7 @@ static void exchange_sides(struct ica_image_info *info)
     info->height = width;
 }
 
-/* A preview that lies where the photo stands has been turned already. */
+/* If only one of preview and raw image is in portrait format, the preview is already rotated. */
 static void use_preview(const struct ica_raw_photo *photo, struct ica_image_info *info,
                         struct ica_inner_file *inner)
 {
@@ -79,7 +79,7 @@ static enum ica_status unwrap(const uint8_t *bytes, size_t size, struct ica_imag
     return status;
 }
 
-/* In the first directory, as a TIFF has it. */
+/* The XMP packet is in the first directory, as in TIFF. */
 static void find_xmp(const uint8_t *bytes, size_t size, struct ica_buffer *packet)
 {
     struct ica_tiff_block block;

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* SVG through a helper that has librsvg: how long a drawing takes cannot be told from its text. */
+/* SVG through librsvg in a helper process, because rendering time cannot be predicted from the
+ * file. */
 #include "adapters/codecs/svg/svg_codec.h"
 
 #include <string.h>
@@ -9,7 +10,7 @@
 #include "base/helper.h"
 
 #define HEAD_BYTES 16384 /* the first element comes after comments and declarations */
-#define GZIP_ONLY  16    /* zlib's flag, added to the window's bits */
+#define GZIP_ONLY  16    /* added to zlib's windowBits */
 
 /* Text of one or two bytes a character, of which only ASCII matters here. */
 struct text {
@@ -99,7 +100,7 @@ static bool is_drawing(const struct text *text)
     return at == name + 3 && has(text, name, "svg");
 }
 
-/* Unpack the beginning of a gzip file (.svgz); returns how much came of it. */
+/* Decompress the beginning of a gzip file (.svgz); returns the output size. */
 static size_t unpack(const uint8_t *bytes, size_t size, uint8_t *to, size_t room)
 {
     z_stream stream = {.next_in = (uint8_t *)(uintptr_t)bytes,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A TIFF in memory: what the library calls to read it, and which directory is the picture. Raw
- * photos and maps often begin with a small version. */
+/* libtiff's I/O callbacks for a file in memory, and the choice of the main image's directory. Raw
+ * photos and maps often begin with a thumbnail. */
 #include "adapters/codecs/tiff/tiff_memory.h"
 
 #include <pthread.h>
@@ -80,7 +80,7 @@ static void set_handlers(void)
     (void)TIFFSetWarningHandler(log_event);
 }
 
-/* Whether the directory shows another one's picture in small, or a mask. */
+/* Whether the directory holds a reduced-resolution image or a mask. */
 static bool is_by_the_way(TIFF *tiff)
 {
     uint32_t kind = 0;

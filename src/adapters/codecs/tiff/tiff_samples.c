@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Samples as they are stored, one band (a strip or a row of tiles) at a time. Numbers are read
- * twice: first for their range, then for the picture. */
+/* Reads raw TIFF samples one band (a strip or a row of tiles) at a time. "Inks" are CMYK. "Numbers"
+ * (32-bit, signed or float samples) are read twice: first for their range, then for the picture. */
 #include "adapters/codecs/tiff/tiff_samples.h"
 
 #include <math.h>
@@ -10,17 +10,17 @@
 #include "base/memory.h"
 
 #define INKS            4
-#define TAG_GDAL_NODATA 42113 /* a text: the number that stands for "nothing was measured here" */
+#define TAG_GDAL_NODATA 42113 /* the value that marks missing data, as text */
 
 struct samples {
     TIFF *tiff;
     uint32_t width;
     uint32_t height;
-    uint32_t block_width; /* of a strip or tile */
+    uint32_t block_width; /* a block is a strip or tile */
     uint32_t block_height;
     size_t sample_bytes;
-    size_t block_samples; /* of a pixel in a block */
-    size_t channels;      /* of a pixel that are looked at */
+    size_t block_samples; /* samples per pixel in a block */
+    size_t channels;      /* channels that are used */
     uint16_t format;
     bool tiled;
     bool planar;
@@ -31,7 +31,7 @@ struct samples {
 struct range {
     double low;
     double high;
-    double nothing; /* NaN if no number stands for it */
+    double nothing; /* the no-data value; NaN if there is none */
 };
 
 static uint16_t get_short(TIFF *tiff, uint32_t tag)
@@ -211,7 +211,7 @@ static struct range find_range(const struct samples *samples)
     return range;
 }
 
-/* A row of numbers as RGB; where nothing was measured it is dark. */
+/* Scale a row of samples to RGB; no-data pixels are dark. */
 static void convert_numbers(const struct samples *samples, const struct range *range, bool inverted,
                             const uint8_t *from, uint8_t *to)
 {
@@ -227,7 +227,7 @@ static void convert_numbers(const struct samples *samples, const struct range *r
     }
 }
 
-/* The upper 8 bits; the library brings numbers into the machine's order, the lowest byte first. */
+/* Keep the upper 8 bits. libtiff returns samples in host byte order, here little-endian. */
 static void convert_inks(const struct samples *samples, const uint8_t *from, uint8_t *to)
 {
     size_t size = samples->sample_bytes;

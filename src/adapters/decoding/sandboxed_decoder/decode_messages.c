@@ -11,7 +11,7 @@
 #include "domain/image/long_picture.h"
 #include "domain/image/photo_notes.h"
 
-/* Title and keywords, each with the end of its line. */
+/* Limit for a photo's title and keywords, each followed by a newline. */
 #define MAX_NOTES_BYTES (ICA_MAX_NOTES_BYTES + ICA_MAX_NOTE_BYTES + 2)
 
 bool ica_message_send(int socket, const void *bytes, size_t size)
@@ -43,7 +43,7 @@ bool ica_message_receive(int socket, void *bytes, size_t size)
     return true;
 }
 
-/* The next `size` bytes of the room; NULL if it has not so many. */
+/* Take the next `size` bytes of the shared memory; NULL if fewer are left. */
 static uint8_t *take_room(struct ica_decode_room *room, size_t size)
 {
     uint8_t *place = room->bytes;
@@ -109,7 +109,7 @@ enum ica_status ica_decoded_flatten(const struct ica_decoded *decoded, struct ic
                 : ica_error_set(err, ICA_ETOOLARGE, "The requested image sizes are too large.");
 }
 
-/* All of it goes the way that a file's facts take. */
+/* Sanitise the worker's values just like metadata read from a file. */
 static void take_info(const struct ica_flat_decoded *flat, struct ica_image_info *info)
 {
     char format[sizeof flat->format];
@@ -185,7 +185,8 @@ static enum ica_status take_miniature(struct ica_decode_room *room,
     return ICA_OK;
 }
 
-/* As photo_notes.h says. */
+/* Whether the text has the format of photo notes (photo_notes.h): lines without control
+ * characters. */
 static bool are_notes(const char *text, size_t size)
 {
     for (size_t i = 0; i < size; i++) {
@@ -197,7 +198,7 @@ static bool are_notes(const char *text, size_t size)
     return text[size - 1] == '\n' && ica_text_is_utf8(text, size);
 }
 
-/* Copied before they are looked at, for the worker could still change them. */
+/* Copy the notes before validating them, because the worker could still change them. */
 static enum ica_status take_notes(struct ica_decode_room *room, uint64_t size, char **notes,
                                   struct ica_error *err)
 {

@@ -14,8 +14,8 @@
 #include "base/helper.h"
 #include "base/log.h"
 
-#define MAX_SILENCE 120        /* seconds; the limit of processor time is reached before */
-#define KEPT_BYTES  (8u << 20) /* of the room, between images */
+#define MAX_SILENCE 120 /* socket timeout in seconds; the processor time limit is reached first */
+#define KEPT_BYTES  (8u << 20) /* shared memory that stays allocated between images */
 
 static size_t room_size(const struct ica_sandbox_config *config)
 {
@@ -23,8 +23,8 @@ static size_t room_size(const struct ica_sandbox_config *config)
                                                           : (size_t)ICA_MAX_DECODED_BYTES;
 }
 
-/* Memory as a file whose size nobody can change, or else the worker could pull it away from under
- * this process. -1 with errno. */
+/* Create the shared memory as a file with a sealed size, so that the worker cannot truncate it
+ * under this process. Returns its descriptor, or -1 with errno. */
 static int make_room(struct ica_decode_room *room, size_t size)
 {
     int file = memfd_create("pixels", MFD_CLOEXEC | MFD_ALLOW_SEALING);
@@ -74,8 +74,7 @@ enum ica_status ica_decode_worker_start(struct ica_decode_worker *worker,
     return status;
 }
 
-/* Let go of the process; returns how it ended. It may have to be ended first, which changes nothing
- * if it crashed. */
+/* Kill and reap the process; returns its wait status. The kill does not mask an earlier crash. */
 static int bury(struct ica_decode_worker *worker)
 {
     int end = 0;
@@ -110,7 +109,7 @@ bool ica_decode_worker_is_alive(struct ica_decode_worker *worker)
     return false;
 }
 
-/* The process is gone, or has to go: say what that means for the image. */
+/* Dispose of a dead or misbehaving worker, and report the image's error. */
 static enum ica_status lose(struct ica_decode_worker *worker, struct ica_error *err)
 {
     static atomic_long told;
@@ -137,7 +136,7 @@ enum ica_status ica_decode_worker_greet(struct ica_decode_worker *worker, bool *
     return ICA_OK;
 }
 
-/* From now on the system ends the process when it has used so much more processor time. */
+/* Have the kernel end the worker after `max_seconds` more of processor time. */
 static void limit_time(const struct ica_decode_worker *worker, unsigned max_seconds)
 {
     clockid_t clock;
@@ -149,7 +148,7 @@ static void limit_time(const struct ica_decode_worker *worker, unsigned max_seco
     }
 }
 
-/* The worker cannot start a helper: do it, with the file that the request came with. */
+/* Run a helper program on the request's file, since the sandboxed worker cannot start one. */
 static bool run_helper(const struct ica_decode_worker *worker,
                        const struct ica_sandbox_config *config,
                        const struct ica_decode_request *request, const char *name)
@@ -167,7 +166,7 @@ static bool run_helper(const struct ica_decode_worker *worker,
     return sent;
 }
 
-/* Whether a worker may ask for that: it could name any file. */
+/* Validate the helper's name: a compromised worker could send any path. */
 static bool is_helper(const struct ica_worker_message *message)
 {
     size_t length = strnlen(message->text, sizeof message->text);

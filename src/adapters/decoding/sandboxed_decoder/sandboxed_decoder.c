@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A pool of processes. Whoever wants an image decoded takes one that is free, the last used first,
- * and starts a new one where that has died. */
+/* A pool of decoding processes. Each caller takes the most recently used idle worker, and restarts
+ * it if it has died. */
 #include "adapters/decoding/sandboxed_decoder/sandboxed_decoder.h"
 
 #include <pthread.h>
@@ -12,7 +12,7 @@ struct sandboxed_decoder {
     struct ica_decoder base;
     struct ica_sandbox_config config;
     struct ica_decode_worker *workers;
-    struct ica_decode_worker **free; /* a stack of those that nobody uses */
+    struct ica_decode_worker **free; /* stack of idle workers */
     size_t n_free;
     pthread_mutex_t lock;
     pthread_cond_t one_is_free;
@@ -37,11 +37,11 @@ static void give_back(struct sandboxed_decoder *decoder, struct ica_decode_worke
     (void)pthread_mutex_unlock(&decoder->lock);
 }
 
-/* A worker in the place of one that is gone. */
+/* Restart a worker that has died. */
 static enum ica_status replace(struct sandboxed_decoder *decoder, struct ica_decode_worker *worker,
                                struct ica_error *err)
 {
-    bool closed; /* as the others are */
+    bool closed; /* ignored: it is sandboxed like the other workers */
     enum ica_status status = ica_decode_worker_start(worker, &decoder->config, err);
     return status ? status : ica_decode_worker_greet(worker, &closed, err);
 }
@@ -79,7 +79,7 @@ static void destroy(struct ica_decoder *self)
 
 static const struct ica_decoder_ops ops = {.decode = decode, .destroy = destroy};
 
-/* All of them start at the same time. */
+/* The workers start up in parallel. */
 static enum ica_status start_workers(struct sandboxed_decoder *decoder, bool *closed,
                                      struct ica_error *err)
 {

@@ -18,7 +18,7 @@ struct blip_model {
     const struct ica_captioner_config *config;
     struct ica_token_list vocabulary;
     struct ica_blip_graphs graphs;
-    struct ica_blip_sight sight; /* of the pictures at hand */
+    struct ica_blip_sight sight; /* vision encoder output for the current batch */
     struct ica_text_decoder decoder;
 };
 

@@ -27,10 +27,11 @@ struct florence_decoder {
     size_t n_seen;                 /* length of the encoder's output */
     /* Owned */
     struct ica_text_decoder text;
-    struct ica_kv_cache memory; /* of cross-attention, n_seen slots; the caller fills it */
-    int64_t *mask;              /* of the memory: all ones */
-    float *embeddings;          /* of the current tokens */
-    char names[3][ICA_MAX_CACHE_PARTS][ICA_MAX_CACHE_NAME]; /* of past, memory, present */
+    struct ica_kv_cache memory; /* cross-attention cache of n_seen slots; the caller fills it */
+    int64_t *mask;              /* cross-attention mask: all ones */
+    float *embeddings;          /* one per current token */
+    /* tensor names: past, memory, present */
+    char names[3][ICA_MAX_CACHE_PARTS][ICA_MAX_CACHE_NAME];
 };
 
 enum { PAST, MEMORY, PRESENT };
@@ -122,7 +123,7 @@ static enum ica_status florence_decoder_init(struct florence_decoder *decoder,
     return status;
 }
 
-/* As the model was trained with them. */
+/* The exact prompts that the model was trained with. */
 #define QUESTION          "What does the image describe?"
 #define DETAILED_QUESTION "Describe in detail what is shown in the image."
 #define MAX_QUESTION      64
@@ -131,19 +132,19 @@ struct florence_model {
     struct ica_captioning_model base;
     const struct ica_captioner_config *config;
     struct ica_tokenizer *tokenizer;
-    /* From look() to forget() */
+    /* Valid from look() to forget() */
     struct ica_network *embedding;
     struct ica_network *encoder;
     struct ica_network *memory;
     struct ica_network *decoder;
     int64_t question[MAX_QUESTION];
-    size_t n_seen; /* patches and tokens of the question */
-    size_t width;  /* numbers of each */
-    /* Owned; of the picture at hand */
-    float *seen; /* its patches, then the question, which stays */
-    float *said; /* what the encoder makes of both */
+    size_t n_seen; /* encoder sequence length: patches plus prompt tokens */
+    size_t width;  /* embedding dimension */
+    /* Owned buffers for the current picture */
+    float *seen; /* encoder input: patch embeddings, then the constant prompt */
+    float *said; /* encoder output */
     int64_t *mask;
-    struct florence_decoder steps; /* of the pictures at hand */
+    struct florence_decoder steps; /* decoding state of the current batch */
 };
 
 static void forget(struct ica_captioning_model *self)
@@ -192,7 +193,7 @@ static enum ica_status open_text_graphs(struct florence_model *model, struct ica
     return status;
 }
 
-/* Read the question, and make room for it and one picture. */
+/* Tokenize the prompt, and allocate buffers for it and one picture. */
 static enum ica_status prepare(struct florence_model *model, struct ica_error *err)
 {
     const struct ica_model *what = model->config->model;
@@ -237,9 +238,9 @@ static enum ica_status open_model(struct ica_captioning_model **out,
     return ICA_OK;
 }
 
-/* ---- Looking --------------------------------------------------------------------------------- */
+/* ---- Encoding -------------------------------------------------------------------------------- */
 
-/* Numbers of all patches of one picture. */
+/* Number of floats in one picture's patch embeddings. */
 static size_t patches_size(const struct florence_model *model)
 {
     return model->config->model->caption.n_patches * model->width;
@@ -254,7 +255,7 @@ static enum ica_status see(struct florence_model *model, struct ica_network *vis
     return ica_captioning_encode_picture(model->config, vision, picture, &patches, err);
 }
 
-/* Fill `patches` with those of one picture after the other. */
+/* Run the vision encoder on each picture, storing the embeddings consecutively in `patches`. */
 static enum ica_status see_all(struct florence_model *model, size_t n,
                                const struct ica_pixels pictures[],
                                const struct ica_monitor *monitor, float patches[],
@@ -272,7 +273,7 @@ static enum ica_status see_all(struct florence_model *model, size_t n,
     return status;
 }
 
-/* Put the question behind the place for a picture's patches. */
+/* Embed the prompt into the encoder input, after the space for the patches. */
 static enum ica_status ask(struct florence_model *model, struct ica_error *err)
 {
     size_t n = model->n_seen - model->config->model->caption.n_patches;
@@ -285,7 +286,7 @@ static enum ica_status ask(struct florence_model *model, struct ica_error *err)
     return ica_network_run(model->embedding, 1, &ids, 1, &rows, err);
 }
 
-/* Fill `said` with what the encoder makes of a picture and the question. */
+/* Run the text encoder on a picture's patches and the prompt; the output goes to `said`. */
 static enum ica_status encode(struct florence_model *model, const float patches[],
                               struct ica_error *err)
 {
@@ -300,7 +301,8 @@ static enum ica_status encode(struct florence_model *model, const float patches[
     return ica_network_run(model->encoder, 2, both, 1, &said, err);
 }
 
-/* Put the keys and values of `said` into the rows from `row` on, one for each beam. */
+/* Cache the cross-attention keys and values of the encoder output in `n_beams` rows from `row`
+ * on. */
 static enum ica_status remember(struct florence_model *model, size_t row, size_t n_beams,
                                 struct ica_error *err)
 {

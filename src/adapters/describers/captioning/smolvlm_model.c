@@ -32,7 +32,7 @@ struct smolvlm_prompt {
 #define BEFORE_IMAGE "<|im_start|>User:<fake_token_around_image><global-img>"
 #define AFTER_IMAGE                                                                                \
     "<fake_token_around_image>" QUESTION "<end_of_utterance>\nAssistant: " ANSWER_START
-#define MAX_TEXT_IDS ((size_t)256) /* on each side of the image */
+#define MAX_TEXT_IDS ((size_t)256) /* most prompt tokens on each side of the image */
 
 static enum ica_status append_text(struct smolvlm_prompt *prompt, struct ica_tokenizer *tokenizer,
                                    const char *text, struct ica_error *err)
@@ -112,7 +112,7 @@ struct smolvlm_model {
     struct smolvlm_prompt prompt;
     struct text_run prefill;     /* owns its arrays, except `ids` */
     struct ica_kv_cache no_past; /* one masked slot, as the graph needs at least one */
-    /* From look() to forget() */
+    /* Valid from look() to forget() */
     struct ica_text_decoder decoder;
     float *no_image; /* image_embeds of a decoding step: zeros */
 };

@@ -22,7 +22,7 @@ struct reader {
     size_t n_keys;
     struct ica_table table;
     enum ica_language language;
-    const struct key *last; /* of the row before; may be NULL */
+    const struct key *last; /* the previous row's key; may be NULL */
 };
 
 typedef enum ica_status read_row(struct reader *reader, struct ica_error *err);
@@ -66,7 +66,7 @@ static enum ica_status read_name(struct reader *reader, struct ica_error *err)
                   : add(reader, key, ICA_NAME_SYNONYMS, ICA_NAME_SYNONYMS, ICA_TERM_SYNONYM, err);
 }
 
-/* kind, English, synonyms, prompt */
+/* Columns: kind, English, synonyms, prompt. */
 static enum ica_status read_modifier(struct reader *reader, struct ica_error *err)
 {
     const struct key *key = find(reader, reader->table.fields[1], true);
@@ -74,7 +74,7 @@ static enum ica_status read_modifier(struct reader *reader, struct ica_error *er
     return status ? status : add(reader, key, 2, 2, ICA_TERM_SYNONYM, err);
 }
 
-/* "search", role, words */
+/* Columns: "search", role, words. */
 static enum ica_status read_function_words(struct reader *reader, struct ica_error *err)
 {
     static const char *const roles[] = {[ICA_TERM_STOP] = "stop",
@@ -100,7 +100,7 @@ static const struct key *find_synonym_owner(const struct reader *reader, const c
     return name ? name : find(reader, english, true);
 }
 
-/* kind, English, and the columns that words.pt.tsv describes */
+/* Columns: kind, English, and those that words.pt.tsv describes. */
 static enum ica_status read_words(struct reader *reader, struct ica_error *err)
 {
     const char *kind = reader->table.fields[0];

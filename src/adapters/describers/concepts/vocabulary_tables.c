@@ -23,9 +23,10 @@ struct vocabulary_tables {
     char *data_dir; /* owned */
     struct ica_vector_cache *embeddings;
     pthread_mutex_t mutex;
-    struct ica_vocabulary vocabulary; /* guarded by the mutex while it has no entries */
-    struct ica_search_tables search;  /* likewise */
-    struct ica_name_tree tree;        /* likewise */
+    /* These three are loaded lazily; the mutex guards each until it is filled. */
+    struct ica_vocabulary vocabulary;
+    struct ica_search_tables search;
+    struct ica_name_tree tree;
 };
 
 struct row {
@@ -59,7 +60,7 @@ static enum ica_status parse_name(const struct ica_table *table, void *out, stru
     return set_english(table, singular, row, err);
 }
 
-/* kind, English, synonyms, prompt, use */
+/* Columns: kind, English, synonyms, prompt, use. */
 static enum ica_status parse_modifier(const struct ica_table *table, void *out,
                                       struct ica_error *err)
 {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A folder holds one compiled graph, NUMBER.blob, and "sha256" with the hash of its bytes. Whatever
- * else is found - a file that was cut off, damaged or compiled before a copy changed the graph's
- * time - is removed, and the graph compiled anew. */
+/* A cache folder holds one compiled graph, NUMBER.blob, and its hash in "sha256" (the "seal").
+ * Anything else - a truncated or damaged file, or one compiled before a copy changed the graph's
+ * timestamp - is removed, and the graph is recompiled. */
 #include "adapters/inference/openvino/graph_cache.h"
 
 #include <dirent.h>
@@ -22,7 +22,7 @@
 #define SEAL       "sha256"
 #define PREFIX     "graph-"
 #define UNUSED_S   (30L * 24 * 3600)
-#define KEY_DIGITS 32 /* of the hash that names a folder */
+#define KEY_DIGITS 32 /* hash digits in a folder's name */
 
 static void add_text(struct ica_sha256 *hash, const char *text)
 {
@@ -149,8 +149,8 @@ static char *make_folder(const struct ica_network_config *config)
     return folder;
 }
 
-/* OpenVINO writes the file in its place, and whoever maps one that is being written crashes. So one
- * writes and many read; where a file system knows no locks, each hopes for the best. */
+/* OpenVINO writes the file in place, and a process that maps it meanwhile crashes. Hence a
+ * readers-writer lock; file systems without locks go unprotected. */
 struct ica_graph_cache ica_graph_cache_open(const struct ica_network_config *config)
 {
     struct ica_graph_cache cache = {.folder = config->cache_dir ? make_folder(config) : NULL,
@@ -159,13 +159,13 @@ struct ica_graph_cache ica_graph_cache_open(const struct ica_network_config *con
         return cache;
     }
     cache.lock = open(cache.folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    (void)futimens(cache.lock, NULL); /* its last use */
+    (void)futimens(cache.lock, NULL); /* record the time of last use */
     (void)flock(cache.lock, LOCK_SH);
     if (is_sealed(&cache)) {
         return cache;
     }
     (void)flock(cache.lock, LOCK_EX);
-    if (!is_sealed(&cache)) { /* nobody was quicker */
+    if (!is_sealed(&cache)) { /* no other process has filled it meanwhile */
         empty(cache.folder, "is damaged: rebuilding it");
         evict_unused(config->cache_dir);
     }

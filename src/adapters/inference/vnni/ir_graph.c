@@ -13,7 +13,7 @@
 struct reader {
     struct ica_ir_graph *graph;
     size_t capacity;
-    bool has_edges; /* they point into the layers, which must not move from then on */
+    bool has_edges; /* edges point into `layers`, which must not move once there are any */
     bool is_valid;
 };
 

@@ -19,7 +19,7 @@
 
 #define LANES       ICA_VNNI_LANES
 #define TILE        ICA_VNNI_TILE
-#define TILE_GROUPS 3 /* of a pointwise tile: 24 of 32 registers hold sums */
+#define TILE_GROUPS 3 /* channel groups per pointwise tile: 24 of 32 registers hold sums */
 #define STEM_GROUPS 2
 #define PACKED      4 /* pixels whose levels fill a vector */
 #define RGB         3
@@ -209,7 +209,7 @@ INLINE void prepare_quads(const struct ica_vnni_step *step, const uint8_t *level
 INLINE void depthwise_plane(const struct ica_vnni_step *shared, size_t group, const uint8_t *plane,
                             uint8_t *out, __m512i *ring, size_t kernel, size_t stride)
 {
-    const struct ica_vnni_step copy = *shared; /* which the stores below cannot alias */
+    const struct ica_vnni_step copy = *shared; /* the stores below cannot alias a local copy */
     const struct ica_vnni_step *step = &copy;
     const size_t n_quads = (kernel + ICA_VNNI_QUAD - 1) / ICA_VNNI_QUAD;
     const size_t first = (kernel - 1) % ICA_VNNI_QUAD; /* the column where the first quad ends */
@@ -307,7 +307,7 @@ INLINE void add_quad(__m512i sums[TILE_GROUPS][TILE], const uint8_t *levels, con
 INLINE void pointwise_groups(const struct ica_vnni_step *shared, size_t group, size_t n_groups,
                              const uint8_t *in, const uint8_t *residual, void *out)
 {
-    const struct ica_vnni_step copy = *shared; /* which the stores below cannot alias */
+    const struct ica_vnni_step copy = *shared; /* the stores below cannot alias a local copy */
     const struct ica_vnni_step *step = &copy;
     const size_t plane = ica_vnni_plane_pixels(step->side);
     const size_t n_quads = step->in_channels / ICA_VNNI_QUAD;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Which JSON it is, its members tell. */
+/* Reads image-to-group lists from JSON. The format is detected from the document's members. */
 #include <jansson.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -25,7 +25,7 @@ static const char *text_of(const json_t *value, char digits[NUMBER_SIZE])
     return digits;
 }
 
-/* Each of them may be NULL. */
+/* Any of the JSON values may be NULL. */
 static enum ica_status visit(const struct ica_list_reading *reading, const json_t *path,
                              const json_t *group, const json_t *name, const json_t *noise,
                              struct ica_error *err)
@@ -46,7 +46,7 @@ static const json_t *element_at(const json_t *list, const json_t *number)
                                                                   : NULL;
 }
 
-/* ---- This program's, and records ---- */
+/* ---- This program's reports, and records ----------------------------------------------------- */
 
 /* {"clusters": [{"description": "dogs", "unclustered": false}], "images": [{"id", "cluster"}]} */
 static enum ica_status read_report(const struct ica_list_reading *reading, const json_t *json,
@@ -93,7 +93,8 @@ static enum ica_status read_records(const struct ica_list_reading *reading, cons
     return status;
 }
 
-/* Each line is a record. If not even the first is one, `whole` says what is wrong with the text. */
+/* JSON Lines. If even the first line is invalid, report `whole`, the error from parsing the entire
+ * text. */
 static enum ica_status read_lines(const struct ica_list_reading *reading, char *text,
                                   const json_error_t *whole, struct ica_error *err)
 {
@@ -117,9 +118,9 @@ static enum ica_status read_lines(const struct ica_list_reading *reading, char *
     return status;
 }
 
-/* ---- Others' ---- */
+/* ---- COCO and FiftyOne ----------------------------------------------------------------------- */
 
-/* {"12": element, ...} of the elements of a list, by their ids */
+/* Index a list's elements by id: {"12": element, ...}. */
 static json_t *by_id(const json_t *list)
 {
     char digits[NUMBER_SIZE];

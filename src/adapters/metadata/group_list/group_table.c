@@ -9,15 +9,15 @@
 #include "adapters/metadata/group_list/list_kinds.h"
 #include "base/memory.h"
 
-#define MAX_LINES_ABOVE  32 /* the header */
+#define MAX_LINES_ABOVE  32 /* lines that may precede the header */
 #define MAX_HEADER_BYTES 16384
-#define MAX_SHOWN        200 /* bytes of it in a message */
+#define MAX_SHOWN        200 /* bytes of the header quoted in a message */
 #define NOWHERE          ICA_MAX_LIST_COLUMNS
 
 struct table {
     char *at;
     char delimiter;
-    const char *fields[ICA_MAX_LIST_COLUMNS]; /* of the current row */
+    const char *fields[ICA_MAX_LIST_COLUMNS]; /* the current row */
     size_t n_fields;
     size_t columns[ICA_N_LIST_COLUMNS];
     bool has_open_quote;
@@ -41,13 +41,13 @@ static const char *read_field(struct table *table, char *end)
     }
     char *field = from;
     char *to = field;
-    char *trimmed = field; /* behind the last byte that counts */
+    char *trimmed = field; /* end of the field without trailing blanks */
     bool is_quoted = *from == '"';
     size_t n_blank = 0;
     for (from += is_quoted; *from && (is_quoted || (*from != table->delimiter && *from != '\n'));
          from++) {
         if (is_quoted && *from == '"' && from[1] != '"') {
-            is_quoted = false; /* whatever follows belongs to it as it is */
+            is_quoted = false; /* the rest of the field is literal */
             continue;
         }
         from += is_quoted && *from == '"';
@@ -105,11 +105,11 @@ static enum ica_status visit_rows(struct table *table, const struct ica_list_rea
 
 /* ---- The header ---- */
 
-/* What a line is when it is split at `delimiter`. */
+/* A candidate header line, split at `delimiter`. */
 struct line {
     char *start;
     char delimiter;
-    size_t n_filled; /* fields */
+    size_t n_filled; /* non-empty fields */
     size_t columns[ICA_N_LIST_COLUMNS];
     int rank; /* 3: the header; 2: a header without groups; 1: a row; 0: other text */
 };
@@ -178,7 +178,8 @@ enum ica_status ica_group_table_read(struct ica_buffer *text,
     char none[] = "";
     char delimiters[] = ",;\t|";
     char *start = text->size ? (char *)text->data : none;
-    if (strncasecmp(start, "sep=", 4) == 0 && start[4]) { /* as some spreadsheets begin */
+    /* some spreadsheets declare the delimiter */
+    if (strncasecmp(start, "sep=", 4) == 0 && start[4]) {
         (void)snprintf(delimiters, sizeof delimiters, "%c", start[4]);
         start += 4 + strcspn(start + 4, "\n");
     }

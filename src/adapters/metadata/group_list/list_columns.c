@@ -10,7 +10,7 @@
 
 #define MAX_DIGITS 18
 
-/* The better title comes first. */
+/* Recognised column titles, in order of preference. */
 static const char *const known[ICA_N_LIST_COLUMNS][32] = {
     [ICA_COLUMN_PATH] = {"path", "file path", "image path", "img path", "relative path",
                          "file name", "image name", "image file", "source file", "fname", "file",
@@ -62,7 +62,7 @@ void ica_list_find_columns(const struct ica_list_reading *reading, const char *c
     for (size_t c = 0; c < ICA_N_LIST_COLUMNS; c++) {
         columns[c] = find_title(titles, n, chosen[c][0] && *chosen[c][0] ? chosen[c] : known[c]);
     }
-    /* "name" is the file's where nothing else is, and the group's where nothing else is. */
+    /* A column "name" serves as the path or the group, whichever is missing. */
     for (size_t c = ICA_COLUMN_PATH; c <= ICA_COLUMN_GROUP; c++) {
         bool is_chosen = chosen[c][0] && *chosen[c][0];
         if (!is_chosen && columns[c] == ICA_MAX_LIST_COLUMNS &&

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The list with bars is made first, of all that there is; the others follow from it. */
+/* Merges XMP keyword lists. The bar-separated list ("animals|dogs") is built first, from all
+ * keywords; the others are derived from it. */
 #include "adapters/metadata/xmp/keywords.h"
 
 #include <stdbool.h>
@@ -8,14 +9,14 @@
 #include "domain/image/photo_facts.h"
 #include "domain/image/photo_notes.h"
 
-#define MAX_PATH_BYTES 4096 /* of all levels together */
+#define MAX_PATH_BYTES 4096 /* limit for a hierarchical keyword with all its levels */
 
 struct path {
     char text[MAX_PATH_BYTES];
     size_t size;
 };
 
-/* Exchange bars and slashes: so that a path of one list is one of the other. */
+/* Swap bars and slashes, which converts a path between the two hierarchical lists. */
 static struct path exchange(const char *text)
 {
     struct path path = {.size = strnlen(text, MAX_PATH_BYTES - 1)};
@@ -47,7 +48,7 @@ static bool has_level(const struct ica_text_set *paths, const char *text)
     return false;
 }
 
-/* Whether a path is below that highest level. */
+/* Whether `path` is below the top-level keyword `top`. */
 static bool is_below(const char *path, const char *top)
 {
     size_t size = top ? strlen(top) : 0;
@@ -64,7 +65,8 @@ static bool has(const struct ica_text_set *set, const char *text)
     return ica_text_set_has(set, text, strlen(text));
 }
 
-/* Keep a path, unless it is ours; then the last level of an unrecorded one is `gone`. */
+/* Keep a path unless this program added it or it is below `top`; in the latter case its leaf goes
+ * to `gone`. */
 static enum ica_status keep_path(const char *path, const struct ica_text_set *added,
                                  const char *top, struct ica_text_set *paths,
                                  struct ica_text_set *gone, struct ica_error *err)

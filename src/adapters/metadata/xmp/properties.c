@@ -21,8 +21,8 @@ struct walk {
     XML_Parser parser;
     struct ica_xmp_bytes xml;
     struct ica_xmp_properties *properties;
-    struct ica_text_set *names; /* those found are added */
-    bool is_copying;            /* the ones that are new to `names` */
+    struct ica_text_set *names; /* collects the names of the properties found */
+    bool is_copying;            /* copy the properties that are not yet in `names` */
     bool skips_dates;
     const struct ica_text_set *unwanted; /* If set, these are erased and nothing is copied. */
     uint8_t *erasable;                   /* a writable copy of `xml` */
@@ -32,9 +32,9 @@ struct walk {
     } scope[MAX_NAMESPACES];
     size_t n_scope;
     int depth;
-    size_t description_at; /* in `copied` */
-    bool has_copies;       /* in that description */
-    size_t property_at;    /* in the packet; 0 if the open property is not copied */
+    size_t description_at; /* offset of the open description in `copied` */
+    bool has_copies;       /* a property was copied into the open description */
+    size_t property_at;    /* offset of the open property in the packet; 0 if it is not copied */
     enum ica_status status;
     struct ica_error *err;
 };

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The lists of keywords are exchanged in the text of the sidecar, whose other bytes stay as they
- * are. Lists that are new stand in a description of their own. Each element names its namespaces
- * itself, whatever the prefixes around it. */
+/* Replaces the keyword lists in a sidecar's text and leaves all other bytes unchanged. New lists
+ * get their own rdf:Description. Each element declares its namespaces, so the surrounding prefixes
+ * do not matter. */
 #include "adapters/metadata/xmp/xmp_sidecar.h"
 
 #include <stdlib.h>
@@ -18,7 +18,8 @@
 #include "support/xmp/xmp_facts.h"
 #include "support/xmp/xmp_visit.h"
 
-#define EARLIER_TOOLKIT "x:xmptk=\"Image Cluster AI\"" /* of versions without ICA_LIST_ADDED */
+/* marks sidecars from before ICA_LIST_ADDED */
+#define EARLIER_TOOLKIT "x:xmptk=\"Image Cluster AI\""
 
 /* A sidecar without keywords; the suffix of the photo is to be filled in. */
 static const char blank[] =
@@ -50,7 +51,7 @@ struct sidecar {
         size_t end; /* 0 = there is no such list */
     } elements[ICA_N_KEYWORD_LISTS];
     struct ica_xmp_properties properties;
-    enum ica_status status; /* of the visit */
+    enum ica_status status; /* failure in a visitor callback */
 };
 
 static void read(const uint8_t *bytes, size_t size, struct ica_image_info *info, char **notes)
@@ -264,7 +265,7 @@ static enum ica_status put_together(const struct sidecar *sidecar, struct ica_bu
                                       sidecar->size - sidecar->insert_at, err);
 }
 
-/* What a new sidecar begins as. */
+/* Write the initial content of a new sidecar. */
 static enum ica_status make_blank(const char *image, struct ica_buffer *out, struct ica_error *err)
 {
     const char *dot = strrchr(image, '.');

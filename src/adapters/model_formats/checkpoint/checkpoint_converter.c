@@ -11,7 +11,7 @@
 struct architecture {
     const char *model_type; /* as config.json has it */
     const char *name;
-    const char *preset; /* for a checkpoint that does not say how to prepare images */
+    const char *preset; /* preprocessing if the checkpoint specifies none */
     int64_t (*fixed_side)(struct ica_checkpoint *checkpoint); /* NULL: any image size works */
     ica_build_graph *image;
     ica_build_graph *text; /* NULL for none */

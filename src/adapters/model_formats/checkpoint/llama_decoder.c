@@ -14,7 +14,7 @@ struct decoder {
     struct ica_graph_builder *graph;
     const struct ica_llama *config;
     ica_value cosines; /* [n, 1, head size] */
-    ica_value sines;   /* the same, negative in the first half */
+    ica_value sines;   /* [n, 1, head size], negated in the first half */
     ica_value past;
     ica_value n_slots; /* [1] */
     ica_value mask;    /* repeated for the stacked queries */
@@ -76,7 +76,7 @@ static ica_value rotary_table(const struct decoder *decoder, int64_t n_positions
     return value;
 }
 
-/* Of [rows, n, heads, head size]. */
+/* Apply rotary position embeddings to [rows, n, heads, head size]. */
 static ica_value rotate(const struct decoder *decoder, ica_value x)
 {
     struct ica_graph_builder *graph = decoder->graph;
@@ -88,7 +88,7 @@ static ica_value rotate(const struct decoder *decoder, ica_value x)
                     ICA_NODE(graph, "Mul", swapped, decoder->sines));
 }
 
-/* To [rows, heads, n, head size]. */
+/* Project the input to [rows, heads, n, head size]. */
 static ica_value project(const struct decoder *decoder, const char *name, int64_t n_heads,
                          bool is_rotated, struct ica_linear_input input)
 {

@@ -4,14 +4,16 @@
  * background collect what is known about the whole image, and must survive. */
 #include "adapters/model_formats/checkpoint/token_merging.h"
 
-/* Times a token's position: makes the importance of identical tokens distinct, and never zero. */
+/* Multiplied by a token's position, this makes the importance of identical tokens distinct and
+ * non-zero. */
 #define TIE_BREAK 1e-5F
 /* More than the difference of any two cosines. */
 #define COSINE_OFFSET 4.0F
 
 int64_t ica_tokens_remaining(int64_t n_patches, int64_t n_done, int64_t n_layers)
 {
-    /* By twelfths of the depth. Merging costs the most accuracy in the first layers. */
+    /* Tokens kept at each twelfth of the depth. Merging costs the most accuracy in the first
+     * layers. */
     static const int64_t percent[] = {100, 100, 100, 100, 90, 82, 65, 53, 44, 37, 31, 31, 31};
     const int64_t last = sizeof percent / sizeof *percent - 1;
     return (n_patches * percent[n_done * last / n_layers] + 99) / 100;

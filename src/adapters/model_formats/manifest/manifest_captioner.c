@@ -181,9 +181,9 @@ int ica_manifest_put_captioner(json_t *root, const struct ica_model *model,
     return failed | json_object_set_new(root, "captioner", object);
 }
 
-/* ---- Renewing -------------------------------------------------------------------------------- */
+/* ---- Upgrading legacy manifests -------------------------------------------------------------- */
 
-/* All numbers stood side by side, and names that were always the same were left out. */
+/* The legacy format had all numbers at the top level, and omitted names that never varied. */
 int ica_manifest_renew_captioner(json_t *root)
 {
     static const char *const moved[] = {

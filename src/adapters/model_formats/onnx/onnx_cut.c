@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The format demands that a node comes after those whose outputs it reads. So one pass from the
- * last node to the first finds all that are needed. A branch that is wanted alone takes the place
- * of the node that chooses it: it may read all that is there before. */
+/* Extracts a subgraph. ONNX nodes are topologically sorted, so one backward pass finds all that are
+ * needed. If only one branch of a conditional node is wanted, it replaces that node, and may read
+ * any earlier value. */
 #include "adapters/model_formats/onnx/onnx_cut.h"
 
 #include <search.h>
@@ -60,7 +60,7 @@ static bool is_needed(const struct cut *cut, struct ica_onnx_span name)
     return name.at < name.end && tfind(&name, &cut->needed, compare) != NULL;
 }
 
-/* An empty name is an input that is left out. */
+/* An empty name is an omitted optional input. */
 static enum ica_status need(struct cut *cut, struct ica_onnx_span name)
 {
     if (name.at == name.end || is_needed(cut, name)) {
@@ -97,7 +97,7 @@ static enum ica_status need_attribute(struct cut *cut, struct ica_onnx_span attr
             if (!ica_onnx_read_field(&rest, &node)) {
                 return damaged(cut->err);
             }
-            /* Its outputs may be those of nodes outside, without a node between. */
+            /* A subgraph's output may directly name a value of an outer graph. */
             status = node.number == ICA_ONNX_GRAPH_NODE ? need_inputs(cut, node.content, depth + 1)
                      : node.number == GRAPH_OUTPUT
                          ? need(cut, ica_onnx_find(node.content, VALUE_NAME))
@@ -162,7 +162,7 @@ static bool is_wanted(const struct cut *cut, struct ica_onnx_span output)
     return i < cut->part->n_outputs;
 }
 
-/* Shapes between the nodes and notes on quantization only help readers: they are left out. */
+/* Intermediate shapes and quantization annotations are only hints, so they are dropped. */
 static void choose_others(struct cut *cut)
 {
     for (size_t i = 0; i < cut->n_items; i++) {
@@ -220,8 +220,8 @@ static enum ica_status add_item(struct cut *cut, const struct ica_onnx_field *fi
     return ICA_OK;
 }
 
-/* The graph's fields, and in place of a node with the branch of that name (NULL: none is) what the
- * branch has: also the outputs. */
+/* List the graph's fields. A node that has the branch named `branch` (NULL: none) is replaced by
+ * that branch's fields, including its outputs. */
 static enum ica_status list_items(struct cut *cut, struct ica_onnx_span graph, const char *branch)
 {
     enum ica_status status = ICA_OK;

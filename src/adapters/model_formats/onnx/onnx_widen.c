@@ -18,13 +18,13 @@
 #define ONE      "\x0A\x0Bvalue_float\x15\x00\x00\x80\x3F\xA0\x01\x01"
 #define NOTHING  "\x0A\x0Bvalue_float\x15\x00\x00\x00\x00\xA0\x01\x01"
 
-/* A value of the graph, or one that is made of it. */
+/* The name of a graph value, or of a value derived from it. */
 struct name {
     struct ica_onnx_span of;
-    const char *mark; /* what follows; "" for the value itself */
+    const char *mark; /* suffix; "" for the value itself */
 };
 
-/* What is written, and the first failure. */
+/* The output, and the first failure. */
 struct writer {
     struct ica_buffer *out;
     struct ica_error *err;

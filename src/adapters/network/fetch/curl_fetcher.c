@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Several images at once, handed out in their order: what comes early waits in its slot. */
+/* Fetches several images concurrently and delivers them in order: an early one waits in its
+ * slot. */
 #include "adapters/network/fetch/curl_fetcher.h"
 
 #include <stdlib.h>
@@ -18,7 +19,7 @@ struct curl_fetcher {
 
 struct slot {
     struct ica_image_transfer transfer;
-    double began_s; /* by the clock of the run */
+    double began_s; /* start time on the run's `clock_s` */
     bool is_running;
 };
 
@@ -26,11 +27,11 @@ struct run {
     const struct curl_fetcher *fetcher;
     const struct ica_fetch *fetch;
     CURLM *multi;
-    struct slot slots[N_SLOTS]; /* address i has slot i % N_SLOTS */
+    struct slot slots[N_SLOTS]; /* URL i uses slot i % N_SLOTS */
     size_t n_begun;
     size_t n_taken;
     size_t n_running;
-    double clock_s; /* stands still while the caller works, or waits for memory */
+    double clock_s; /* timeout clock; paused while the caller works or waits for memory */
 };
 
 /* ---- One slot -------------------------------------------------------------------------------- */
@@ -84,13 +85,13 @@ static enum ica_status begin_next(struct run *run, struct ica_error *err)
     return status;
 }
 
-/* See to those that have ended. */
+/* Handle the transfers that have finished. */
 static enum ica_status read_outcomes(struct run *run, struct ica_error *err)
 {
     int n;
     enum ica_status status = ICA_OK;
     for (CURLMsg *message; !status && (message = curl_multi_info_read(run->multi, &n));) {
-        struct slot *slot = NULL; /* begins with its transfer */
+        struct slot *slot = NULL; /* the transfer is its slot's first member */
         CURLcode outcome = message->data.result;
         (void)curl_easy_getinfo(message->easy_handle, CURLINFO_PRIVATE, (char **)&slot);
         stop(run, slot);
@@ -101,7 +102,7 @@ static enum ica_status read_outcomes(struct run *run, struct ica_error *err)
     return status;
 }
 
-/* Wait a moment for something to happen, and let them go on. */
+/* Wait briefly for network activity, then advance the transfers. */
 static enum ica_status work(struct run *run, struct ica_error *err)
 {
     int n;
@@ -117,7 +118,7 @@ static enum ica_status work(struct run *run, struct ica_error *err)
     return read_outcomes(run, err);
 }
 
-/* Hand out what is ready, up to the first that is not. */
+/* Deliver finished images, up to the first unfinished one. */
 static enum ica_status hand_out(struct run *run, struct ica_error *err)
 {
     const struct ica_fetch *fetch = run->fetch;

@@ -32,7 +32,7 @@ static bool read_port(const char *text, size_t size, uint16_t *port)
     return good;
 }
 
-/* "*.example.com" stays as ".example.com", "*" as "". */
+/* "*.example.com" is stored as ".example.com", "*" as "". */
 static bool read_rule(struct ica_host_rule *rule, const char *text, size_t size)
 {
     size_t length = host_length(text, size);
@@ -69,7 +69,7 @@ enum ica_status ica_host_list_read(struct ica_host_list *list, const char *text,
     return ICA_OK;
 }
 
-/* Names may end in a dot, the root of all names. */
+/* Length without the trailing dot of a fully qualified name. */
 static size_t name_length(const char *host)
 {
     size_t length = strlen(host);

@@ -12,7 +12,7 @@
 
 #define MAX_REDIRECTS 5
 
-/* ---- Which addresses ------------------------------------------------------------------------- */
+/* ---- Address checks -------------------------------------------------------------------------- */
 
 /* A host without the brackets of IPv6. */
 static void strip_brackets(char *host)
@@ -34,7 +34,7 @@ static void check_host(struct ica_image_transfer *transfer, char *host, const ch
     }
 }
 
-/* Look at the address with libcurl's own eyes: it is the one that will be asked. */
+/* Check the URL as libcurl parsed it, so that the check and the request cannot disagree. */
 static void check_address(struct ica_image_transfer *transfer)
 {
     char *scheme = NULL;
@@ -68,7 +68,7 @@ static void set_address(struct ica_image_transfer *transfer, const char *url)
     check_address(transfer);
 }
 
-/* Whether the user has written down this very address. */
+/* Whether the allow list names this IP address explicitly. */
 static bool is_named(const struct ica_host_list *hosts, const struct sockaddr *address)
 {
     char host[INET6_ADDRSTRLEN] = "";
@@ -101,7 +101,7 @@ static curl_socket_t open_socket(void *context, curlsocktype purpose, struct cur
 
 /* ---- The request ----------------------------------------------------------------------------- */
 
-/* Less than what came ends the transfer with CURLE_WRITE_ERROR. */
+/* Write callback; a short count aborts the transfer with CURLE_WRITE_ERROR. */
 static size_t receive(char *bytes, size_t unit, size_t count, void *context)
 {
     struct ica_image_transfer *transfer = context;
@@ -113,7 +113,7 @@ static size_t receive(char *bytes, size_t unit, size_t count, void *context)
 
 static CURLcode set_options(struct ica_image_transfer *transfer, const char *agent)
 {
-    /* A proxy would connect for us, to wherever it likes. */
+    /* No proxy: it would bypass the address checks. */
     CURLcode code = ica_curl_set_defaults(transfer->curl, true);
     SET(CURLOPT_FOLLOWLOCATION, 0L);
     SET(CURLOPT_OPENSOCKETFUNCTION, open_socket);
@@ -171,7 +171,7 @@ static const char *explain(const struct ica_image_transfer *transfer, CURLcode o
     }
 }
 
-/* Follow the server's word where that leads to. */
+/* Follow a redirect. */
 static bool send_on(struct ica_image_transfer *transfer, const char *url)
 {
     ica_buffer_clear(&transfer->content);

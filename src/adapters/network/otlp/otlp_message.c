@@ -14,7 +14,8 @@
 #define KIND_SERVER   2
 #define STATUS_ERROR  2
 
-/* Call `add` for each pair of "name=value,name=value"; false if it says so or one is malformed. */
+/* Call `add` for each pair of "name=value,name=value"; false if `add` fails or a pair is
+ * malformed. */
 bool ica_otlp_read_pairs(const char *text,
                          bool (*add)(void *context, const char *name, const char *value),
                          void *context)
@@ -36,8 +37,7 @@ bool ica_otlp_read_pairs(const char *text,
     return good;
 }
 
-/* ---- The head-----------------------------------------------------------------------------------
- */
+/* ---- The head -------------------------------------------------------------------------------- */
 
 /* Keys must be unique: a later value replaces an earlier one. */
 static bool add_attribute(void *context, const char *name, const char *value)

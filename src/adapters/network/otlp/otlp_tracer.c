@@ -17,16 +17,16 @@
 #include "support/curl/retry.h"
 
 #define AREA            "otlp"
-#define MANY_BYTES      (ICA_MAX_OTLP_BYTES / 4) /* that wait for no others */
-#define LAST_TIMEOUT_MS 2000                     /* when the program ends */
+#define MANY_BYTES      (ICA_MAX_OTLP_BYTES / 4) /* a batch of this size is sent without delay */
+#define LAST_TIMEOUT_MS 2000                     /* timeout for sending at shutdown */
 #define MAX_ATTEMPTS    5
 #define FIRST_RETRY_S   1.0
-#define RANDOM_DIGITS   14 /* at the end of a trace id (W3C Trace Context, level 2) */
+#define RANDOM_DIGITS   14 /* random digits at the end of a trace id (W3C Trace Context, level 2) */
 
 struct otlp_tracer {
     struct ica_tracer base;
     char *url;
-    char *head; /* of each message: who sends it */
+    char *head; /* start of each message; identifies this service */
     struct curl_slist *headers;
     double drop_share;
     bool follows_parent;
@@ -34,9 +34,9 @@ struct otlp_tracer {
     uint32_t timeout_ms;
     pthread_t thread;
     bool has_thread;
-    pthread_mutex_t mutex; /* of all that follows */
+    pthread_mutex_t mutex; /* guards the members below */
     pthread_cond_t changed;
-    struct ica_buffer spans; /* each with a comma behind it */
+    struct ica_buffer spans; /* pending spans, each followed by a comma */
     bool is_closing;
 };
 
@@ -59,7 +59,7 @@ static void record(struct ica_tracer *tracer, const struct ica_span *span)
     (void)pthread_mutex_lock(&self->mutex);
     size_t size = self->spans.size;
     if (ica_otlp_append_span(&self->spans, span)) {
-        self->spans.size = size; /* there is no room: this one is lost */
+        self->spans.size = size; /* the buffer is full: drop this span */
     }
     if (self->spans.size > MANY_BYTES) {
         (void)pthread_cond_signal(&self->changed);
@@ -69,7 +69,7 @@ static void record(struct ica_tracer *tracer, const struct ica_span *span)
 
 /* ---- Sending --------------------------------------------------------------------------------- */
 
-/* What the collector says besides its status is of no use. */
+/* Discard the response body; only the status matters. */
 static size_t ignore(char *bytes, size_t unit, size_t count, void *context)
 {
     (void)bytes;
@@ -78,7 +78,7 @@ static size_t ignore(char *bytes, size_t unit, size_t count, void *context)
 }
 
 struct answer {
-    long status; /* 0: none came */
+    long status; /* HTTP status; 0 if there was no response */
     curl_off_t retry_after_s;
 };
 

@@ -12,14 +12,14 @@
 
 #define MAX_ANSWER_BYTES   ((size_t)1 << 30)
 #define CONNECT_TIMEOUT_MS 10000L
-#define SILENCE_S          60L /* that ends a request */
+#define SILENCE_S          60L /* a request fails after this long without data */
 #define HTTP_BAD_REQUEST   400
 
 struct ica_api_client {
-    char *url;           /* without a slash at its end */
+    char *url;           /* base URL, without a trailing slash */
     char *authorization; /* the header; owned; NULL = there is no key */
     CURL *curl;
-    pthread_mutex_t mutex; /* of the connection, which is used again */
+    pthread_mutex_t mutex; /* guards the reused connection */
 };
 
 /* ---- One request ----------------------------------------------------------------------------- */
@@ -51,7 +51,7 @@ static struct curl_slist *make_headers(const struct ica_api_client *client,
 static void set_options(CURL *curl, const char *url, const char *method, const char *body,
                         struct curl_slist *headers, struct ica_buffer *answer)
 {
-    curl_easy_reset(curl); /* the connection stays */
+    curl_easy_reset(curl); /* keeps the connection open */
     (void)curl_easy_setopt(curl, CURLOPT_URL, url);
     (void)ica_curl_set_defaults(curl, false);
     (void)curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT_MS, CONNECT_TIMEOUT_MS);
@@ -85,7 +85,7 @@ static enum ica_status status_of(long http)
     }
 }
 
-/* What the server says is wrong. */
+/* Turn an error response into a status and a message. */
 static enum ica_status refuse(const struct ica_api_client *client, long http,
                               const struct ica_buffer *answer, struct ica_error *err)
 {

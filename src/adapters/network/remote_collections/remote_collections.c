@@ -16,7 +16,7 @@
 #include "domain/stages.h"
 #include "support/json/settings_json.h"
 
-#define POLL_NS 200000000L /* between two looks at a job */
+#define POLL_NS 200000000L /* interval for polling a job */
 
 struct remote_client {
     struct ica_collection_client base;
@@ -32,9 +32,9 @@ static struct ica_api_client *api_of(struct ica_collection_client *self)
 struct command {
     const char *method;
     const char *rest;
-    json_t *body; /* taken; may be NULL */
+    json_t *body; /* ownership is taken; may be NULL */
     bool needs_revision;
-    int64_t revision; /* 0: the present one */
+    int64_t revision; /* expected revision; 0: any */
 };
 
 static enum ica_status send_command(struct ica_collection_client *self, const char *id,

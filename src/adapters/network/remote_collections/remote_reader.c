@@ -16,7 +16,7 @@ struct remote_reader {
     json_t *collection; /* owned; has the groupings */
 };
 
-/* A caller's visitor, of the one kind that the list has. */
+/* The caller's callback; the kind of list selects the union's member. */
 struct visit {
     void *context;
     union {

@@ -22,8 +22,8 @@ struct writer {
     const struct ica_report_options *options;
     struct ica_buffer *out;
     struct ica_error *err;
-    enum ica_status status; /* of the first failure; nothing is written after one */
-    bool has_element;       /* in the list at hand */
+    enum ica_status status; /* the first failure; nothing is written after it */
+    bool has_element;       /* the current list is not empty */
 };
 
 static void text(struct writer *writer, const char *s)
@@ -141,7 +141,7 @@ const struct ica_report ica_coco_report = {.name = "coco", .write = write_coco};
 /* FiftyOne finds an image by its path without the suffix, among all files of the folder, sidecars
  * included. Where that is ambiguous, it takes an absolute path as it is. */
 
-/* Of "shop/boot" in "shop/boot.jpg". */
+/* Length without the suffix: that of "shop/boot" for "shop/boot.jpg". */
 static size_t stem_length(const char *name)
 {
     const char *dot = strrchr(name, '.');
@@ -243,7 +243,7 @@ static enum ica_status write_fiftyone(const struct ica_result *result,
     struct writer writer = {.result = result, .options = options, .out = out, .err = err};
     begin_list(&writer, "{\"classes\":[");
     for (size_t c = 0; c < result->clustering.n_clusters; c++) {
-        if (!result->clustering.clusters[c].unclustered) { /* which come last */
+        if (!result->clustering.clusters[c].unclustered) { /* unclustered groups come last */
             element(&writer, json_string(result->descriptions[c].text));
         }
     }

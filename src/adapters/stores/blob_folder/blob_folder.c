@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* FOLDER/ab/abcdef...: 256 folders, so that none gets too full. A file gets its name when all of it
- * is written; what was being written when a process was killed is called .new-*. */
+/* Blobs are stored as FOLDER/ab/abcdef..., sharded over 256 folders. A file is written as .new-*
+ * and renamed when complete, so a killed process may leave such files behind. */
 #include "adapters/stores/blob_folder/blob_folder.h"
 
 #include <dirent.h>
@@ -17,9 +17,9 @@
 #include "base/file_io.h"
 
 #define MAX_PATH  4096
-#define MAX_INNER 128 /* of it, below the store's own folder */
+#define MAX_INNER 128 /* length of a path within the store's folder */
 #define NEW_FILE  ".new-"
-#define OLD_S     86400 /* after which a file that was being written is nobody's */
+#define OLD_S     86400 /* age at which a temporary file counts as abandoned */
 #define NAME_SIZE (ICA_SHA256_TEXT_SIZE - 1)
 
 struct blob_folder {
@@ -43,14 +43,14 @@ static enum ica_status say(struct ica_error *err, int error_number, const char *
     return ica_error_prefix(err, status, "%.200s: ", path);
 }
 
-/* Open the folder of a file, and wait until no other process or thread puts or removes something
- * there: else a file could go that is just sent again. -1, and errno says why, if there is none. */
+/* Open and lock a blob's folder against other processes and threads, so that a blob is not removed
+ * while it is uploaded again. Returns the descriptor, or -1 with errno. */
 static int lock_folder(const char *path, char folder[MAX_PATH])
 {
     (void)snprintf(folder, MAX_PATH, "%.*s", (int)(strrchr(path, '/') - path), path);
     int fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (fd >= 0) {
-        (void)flock(fd, LOCK_EX); /* what some file systems do not know */
+        (void)flock(fd, LOCK_EX); /* some file systems have no locks */
     }
     return fd;
 }
@@ -101,7 +101,7 @@ static enum ica_status put(struct ica_blob_store *self, const void *bytes, size_
                    ? ica_error_set(err, ICA_EDENIED, "Cannot create the folder %.200s.", folder)
                    : say(err, errno, folder);
     }
-    /* Its time says that somebody needs it. */
+    /* Touch an existing file to show that it is still needed. */
     enum ica_status status = is_whole(path, sha256) && utimensat(AT_FDCWD, path, NULL, 0) == 0
                                  ? ICA_OK
                                  : write_file(folder, path, bytes, size, err);
@@ -109,7 +109,7 @@ static enum ica_status put(struct ica_blob_store *self, const void *bytes, size_
     return status;
 }
 
-/* Of the whole file system, as the files lie in many folders. */
+/* Sync the whole file system, because the files are spread over many folders. */
 static enum ica_status sync_all(struct ica_blob_store *self, struct ica_error *err)
 {
     const char *path = folder_of(self);
@@ -154,7 +154,7 @@ static enum ica_status size_of(struct ica_blob_store *self, const char *sha256,
     return ICA_OK;
 }
 
-/* Visit what is in one of the folders, and clear away what nobody is writing any more. */
+/* Visit the blobs in one shard, and remove abandoned temporary files. */
 static enum ica_status list_folder(const char *folder, ica_visit_blob *visit, void *context,
                                    struct ica_error *err)
 {

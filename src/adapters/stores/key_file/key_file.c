@@ -48,7 +48,8 @@ static uid_t rightful_owner(const char *path)
     return owner;
 }
 
-/* Only root can. Links are not followed: the folder may be another user's. */
+/* Change the file's owner, if running as root. Links are not followed: the folder may be another
+ * user's. */
 static void give_to(const char *path, uid_t owner)
 {
     struct stat info;
@@ -215,7 +216,7 @@ static enum ica_status lock(const struct key_file *file, int *fd, struct ica_err
         enum ica_status status = ica_error_set_errno(err, errno);
         return ica_error_prefix(err, status, "Cannot save the API keys to %.200s: ", file->path);
     }
-    (void)flock(*fd, LOCK_EX); /* what some file systems do not know */
+    (void)flock(*fd, LOCK_EX); /* some file systems have no locks */
     return ICA_OK;
 }
 

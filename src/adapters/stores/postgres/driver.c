@@ -35,10 +35,10 @@ struct statement {
 
     PGresult *result; /* NULL: it has not run */
     int row;
-    int n_asked; /* rows, in the last fetch */
+    int n_asked; /* rows requested by the last fetch */
     bool is_streamed;
     uint64_t cursor;      /* 0: none is open */
-    uint64_t transaction; /* in which the cursor lives */
+    uint64_t transaction; /* the transaction that owns the cursor */
 };
 
 static struct statement *own(struct ica_statement *statement)

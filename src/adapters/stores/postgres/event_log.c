@@ -13,7 +13,7 @@
 #include "support/sql/rows.h"
 
 #define RECONNECT_S 2
-#define MAX_QUIET_S 1 /* then the table is read anyway: a proxy may swallow notifications */
+#define MAX_QUIET_S 1 /* read the table at least this often: a proxy may swallow notifications */
 
 struct event_log {
     struct ica_event_log base;
@@ -32,8 +32,8 @@ static enum ica_status read_events(struct ica_event_log *self, uint64_t after,
     return table->ops->read(table, after, visit, context, err);
 }
 
-/* A pooler gives its clients a process id of its own making. LISTEN would stay on a server
- * connection that it hands to others. */
+/* Detect a pooler by the made-up process id that it gives its clients. Behind one, LISTEN would
+ * stay on a server connection that it hands to others. */
 static enum ica_status listen_if_direct(struct event_log *log)
 {
     const struct ica_database *database = &log->listener.database;
@@ -49,7 +49,7 @@ static enum ica_status listen_if_direct(struct event_log *log)
     return status ? status : ica_database_run(database, "LISTEN " ICA_POSTGRES_EVENT_CHANNEL, NULL);
 }
 
-/* The pool reports an outage. */
+/* Fails silently, because the pool reports outages. */
 static void start_listening(struct event_log *log)
 {
     if (ica_postgres_connect(&log->listener, ica_postgres_pool_url(log->pool),
@@ -58,7 +58,7 @@ static void start_listening(struct event_log *log)
         ica_postgres_disconnect(&log->listener);
     }
     log->next_connect_s = ica_now_s() + RECONNECT_S;
-    log->next_read_s = 0; /* for what happened before */
+    log->next_read_s = 0; /* catch up on earlier events */
 }
 
 /* True if a notification came, or the connection was lost. */

@@ -15,10 +15,10 @@
 
 #define AREA           "postgres"
 #define DEFAULT_SIZE   16
-#define FULL_S         5     /* until the pool tries to grow again after a refusal */
-#define MAX_WAIT_MS    10000 /* for a free connection */
-#define MAX_IDLE_S     60    /* until an unused connection is closed */
-#define RESTART_S      5     /* of an outage, during which callers wait for its end */
+#define FULL_S         5     /* delay before the pool tries to grow again after a refusal */
+#define MAX_WAIT_MS    10000 /* longest wait for a free connection */
+#define MAX_IDLE_S     60    /* idle time after which a connection is closed */
+#define RESTART_S      5     /* callers wait for the server during this first part of an outage */
 #define FIRST_PAUSE_MS 25
 #define MAX_PAUSE_MS   400
 
@@ -46,9 +46,9 @@ struct pool {
     double outage_start_s;
 };
 
-/* ---- Slots; with the mutex ---- */
+/* ---- Slots (call with the mutex held) -------------------------------------------------------- */
 
-/* Making such a thread wait could deadlock. */
+/* A thread that already holds a connection could deadlock if it had to wait. */
 static bool caller_holds_one(const struct pool *pool)
 {
     for (const struct slot *slot = pool->slots; slot; slot = slot->next) {
@@ -84,7 +84,7 @@ static struct slot **find_free(struct pool *pool, bool must_be_open)
     return link;
 }
 
-/* The first free one, so that few connections do most of the work. NULL when memory is short. */
+/* Take the first free slot, so that few connections do most of the work. NULL if out of memory. */
 static struct slot *claim(struct pool *pool)
 {
     struct slot **link = find_free(pool, true);

@@ -106,7 +106,7 @@ static const char embeddings[] =
     "  model bigint NOT NULL REFERENCES models,"
     "  n_numbers bigint NOT NULL,"
     "  vector bytea NOT NULL,"
-    "  in_collection" TEXT " NOT NULL," /* the image's, set by a trigger */
+    "  in_collection" TEXT " NOT NULL," /* copied from the image by a trigger */
     "  UNIQUE (image, model));"
     "CREATE INDEX vectors_by_model ON vectors (model, image, n_numbers);"
     "CREATE TABLE looks ("
@@ -146,7 +146,7 @@ static const char groupings[] =
     "CREATE TABLE decisions (" IN_COLLECTION ","
     "  number bigint NOT NULL,"
     "  kind" TEXT " NOT NULL,"
-    "  is_undone bigint NOT NULL," /* 0, 1, or 2 = for good */
+    "  is_undone bigint NOT NULL," /* 0, 1, or 2 = can no longer be redone */
     "  decided bigint NOT NULL,"
     "  group_id bigint NOT NULL,"
     "  last_image bigint NOT NULL,"
@@ -347,7 +347,7 @@ static const char vector_indexes[] =
     "  model bigint NOT NULL,"
     "  n_numbers bigint NOT NULL,"
     "  last_vector bigint NOT NULL DEFAULT 0,"
-    "  revision bigint NOT NULL DEFAULT 0," /* of collection_models, when it was last pruned */
+    "  revision bigint NOT NULL DEFAULT 0," /* collection_models.revision at the last pruning */
     "  UNIQUE (collection, model, n_numbers));";
 /* clang-format on */
 
@@ -378,7 +378,7 @@ static const char server_state[] =
 static const char access_keys[] = "CREATE TABLE access_keys ("
                                   "  id" TEXT " PRIMARY KEY,"
                                   "  name" TEXT " NOT NULL,"
-                                  "  sha256" TEXT " NOT NULL," /* of the secret */
+                                  "  sha256" TEXT " NOT NULL," /* hash of the secret */
                                   "  rights" TEXT " NOT NULL,"
                                   "  max_requests bigint NOT NULL,"
                                   "  max_images bigint NOT NULL,"
@@ -389,7 +389,7 @@ static const char themes[] = "ALTER TABLE group_texts ADD theme" TEXT " NOT NULL
                              "ALTER TABLE groups ADD theme" TEXT ";"
                              "ALTER TABLE decisions ADD theme" TEXT ";";
 
-/* ICA_OUTDATED_FACTS makes the next update read them. */
+/* A stamp of -1 (ICA_OUTDATED_FACTS) makes the next update read the new metadata. */
 static const char traits[] = "ALTER TABLE images ADD traits bigint NOT NULL DEFAULT 0;"
                              "UPDATE images SET facts_stamp = -1;";
 
@@ -399,7 +399,7 @@ static const char scopes[] =
     "ALTER TABLE decisions ALTER scope DROP DEFAULT, ALTER scope TYPE bigint USING scope::integer,"
     "  ALTER scope SET DEFAULT 0;";
 
-/* These keep the date and the place that a user has corrected: see corrections.h. */
+/* The own_ columns keep the date and place from before a user's correction: see corrections.h. */
 static const char corrections[] =
     "ALTER TABLE images ADD own_taken_at" TEXT ", ADD own_date_kind bigint,"
     "  ADD own_utc_offset" TEXT ", ADD own_latitude float8, ADD own_longitude float8,"

@@ -63,8 +63,8 @@ static enum ica_status parse_url(struct ica_s3_address *out, const char *url, st
                                out->prefix);
 }
 
-/* Other servers get the bucket in the path, as they rarely have a host name for each. So does a
- * name with a dot, which Amazon's certificate does not cover. */
+/* Servers other than Amazon's get path-style URLs, as they rarely have a host name per bucket. So
+ * does a bucket name with a dot, which Amazon's certificate does not cover. */
 static enum ica_status find_endpoint(struct ica_s3_address *out, struct ica_error *err)
 {
     const char *custom =

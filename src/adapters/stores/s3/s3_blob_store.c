@@ -22,7 +22,7 @@
 #define VERSION_LENGTH 32
 #define KEY_SIZE       (VERSION_AT + VERSION_LENGTH + 1)
 #define MAX_COPIES     32 /* handled at once; a blob has several only after simultaneous puts */
-#define MAX_READS      8  /* of a blob that is replaced again and again */
+#define MAX_READS      8  /* attempts to read a blob that keeps being replaced */
 
 struct s3_blob_store {
     struct ica_blob_store base;

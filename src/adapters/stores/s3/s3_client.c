@@ -16,7 +16,7 @@
 #include "support/curl/near.h"
 #include "support/curl/retry.h"
 
-/* Older versions sign neither the payload hash that S3 requires nor a session token. */
+/* Older versions of libcurl sign neither the payload hash that S3 requires nor a session token. */
 #define MIN_CURL_VERSION  0x075700
 #define MAX_IDLE_HANDLES  32
 #define MAX_ATTEMPTS      7 /* about 13 s of waiting */
@@ -51,12 +51,12 @@ struct ica_s3_client {
 
 struct request {
     const char *method;
-    const char *key;    /* NULL: a listing */
-    const char *start;  /* of a listing's keys */
-    const char *token;  /* of its page; "" for the first */
-    const void *bytes;  /* of a PUT */
-    size_t size;        /* likewise */
-    const char *sha256; /* of those bytes */
+    const char *key;   /* NULL: a listing */
+    const char *start; /* key prefix of a listing */
+    const char *token; /* continuation token; "" for the first page */
+    const void *bytes; /* body of a PUT */
+    size_t size;
+    const char *sha256; /* hash of the body */
     struct ica_buffer *out;
 };
 

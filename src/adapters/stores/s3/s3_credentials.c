@@ -13,8 +13,8 @@
 #include "support/curl/near.h"
 
 #define TIMEOUT_S   10
-#define MIN_PAUSE_S 1  /* between two renewals */
-#define REREAD_S    60 /* for a key without an expiry, and after a failed renewal */
+#define MIN_PAUSE_S 1  /* shortest interval between renewals */
+#define REREAD_S    60 /* renewal interval for a key without an expiry, and after a failure */
 #define MAX_BYTES   ((size_t)64 << 10)
 #define URL_SIZE    2048
 #define ECS_AGENT   "http://169.254.170.2/"

@@ -5,7 +5,7 @@
 
 #include "support/sql/statement.h"
 
-/* PostgreSQL has the same in its schema. */
+/* For SQLite only; PostgreSQL's schema already includes these. */
 static const char sqlite_tables[] =
     "CREATE TABLE IF NOT EXISTS blob_store (only_row INTEGER PRIMARY KEY, id TEXT NOT NULL);"
     "CREATE INDEX IF NOT EXISTS previews_by_blob ON previews (jpeg) WHERE " ICA_SQL_PREVIEW_IS_BLOB;

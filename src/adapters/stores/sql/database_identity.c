@@ -12,7 +12,7 @@
 #include "base/file_io.h"
 #include "support/sql/rows.h"
 
-/* With the time of creation, because inode numbers are reused. */
+/* A file's identity includes its creation time, because inode numbers are reused. */
 static enum ica_status identify_file(const char *path, char out[ICA_DATABASE_IDENTITY_SIZE],
                                      struct ica_error *err)
 {

@@ -226,7 +226,8 @@ static enum ica_status write_snapshot(struct copy *copy, const char *path, struc
     return status;
 }
 
-/* Everything but sealing the target. */
+/* Copy the database and uploads. The caller then seals the target: gives it its checksum and final
+ * name. */
 static enum ica_status copy_store(struct copy *copy, struct ica_error *err)
 {
     char path[ICA_MAX_COLLECTION_PATH];
@@ -314,7 +315,7 @@ static int remove_entry(const char *path, const struct stat *facts, int kind, st
     return remove(path);
 }
 
-/* The staging folder must not be sealed: then it may hold the previous store. */
+/* A staging folder with a finished database is kept, because it may hold the previous store. */
 static void discard_staging(const struct ica_store_folder *store, const char *path)
 {
     if (!ica_store_folder_has(store, ICA_STORE_STAGING "/" ICA_STORE_DATABASE)) {

@@ -8,7 +8,7 @@
 #include "adapters/stores/sqlite/connection.h"
 #include "adapters/stores/sqlite/index/index_schema.h"
 
-/* SQLite answers "ok", or what is wrong first. */
+/* SQLite returns "ok" or the first problem. */
 static enum ica_status read_all(const struct ica_database *database, const char *remedy,
                                 struct ica_error *err)
 {

@@ -18,7 +18,7 @@
 #include "base/buffer.h"
 
 #define MAX_NAME_BYTES  ((size_t)16 << 10)
-#define LOG_INDEX_BYTES ((size_t)64 << 10) /* its first part, and some to spare */
+#define LOG_INDEX_BYTES ((size_t)64 << 10) /* the first block of the WAL index, plus a margin */
 #define EXCLUSIVE_VFS   "unix-excl"
 
 /* What is done with the schema of a database that was just opened. */
@@ -35,7 +35,7 @@ static enum ica_status open_as(struct ica_database *database, const char *name, 
     return code == SQLITE_OK ? begin(database, err) : ica_database_error(database, err);
 }
 
-/* file:PATH?immutable=1, where the path has no letter that means something (RFC 3986). */
+/* Open as file:PATH?immutable=1, with the path percent-encoded (RFC 3986). */
 static enum ica_status open_unchanging(struct ica_database *database, schema_step *begin,
                                        struct ica_error *err)
 {
@@ -88,8 +88,8 @@ static enum ica_status open_with(struct ica_database *database, int flags, schem
                : status;
 }
 
-/* It holds previews, places and paths. SQLite gives its log the same mode. Earlier versions left
- * SQLite's default, which is corrected; any other mode is the owner's choice. */
+/* The database holds previews, places and paths. SQLite gives its log the same mode. Earlier
+ * versions left SQLite's default, which is corrected; any other mode is the owner's choice. */
 static void make_private(const struct ica_database *database)
 {
     static const char *const suffixes[] = {"", "-wal", "-shm"};

@@ -11,8 +11,7 @@ struct statement {
     sqlite3_stmt *handle;
 };
 
-/* A full disk is an I/O error to SQLite where the index of the log has to grow, or a quota is hit.
- */
+/* SQLite reports a full disk as an I/O error when the WAL index has to grow, or a quota is hit. */
 static int error_code(sqlite3 *handle)
 {
     int code = sqlite3_errcode(handle);

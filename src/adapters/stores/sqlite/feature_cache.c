@@ -23,7 +23,7 @@
 
 #define VERSION     1
 #define MAX_WAITING 64
-#define KEEP_SHARE  0.9 /* of the most bytes, once they are exceeded */
+#define KEEP_SHARE  0.9 /* eviction shrinks the cache to this share of its limit */
 #define DAY_S       86400
 
 static const char settings[] = "PRAGMA page_size = 16384;"
@@ -33,9 +33,9 @@ static const char settings[] = "PRAGMA page_size = 16384;"
 
 static const char schema[] =
     "CREATE TABLE IF NOT EXISTS images ("
-    "  id INTEGER PRIMARY KEY AUTOINCREMENT," /* never given twice: runs hold on to it */
+    "  id INTEGER PRIMARY KEY AUTOINCREMENT," /* never reused: runs hold on to ids */
     "  key TEXT NOT NULL UNIQUE,"
-    "  day INTEGER NOT NULL," /* on which it was last asked for */
+    "  day INTEGER NOT NULL," /* day of last use */
     "  checksum INTEGER NOT NULL,"
     "  facts BLOB NOT NULL,"
     "  miniature_checksum INTEGER NOT NULL,"
@@ -56,7 +56,7 @@ static const char *const questions[N_QUESTIONS] = {
     [TOUCH] = "UPDATE images SET day = ?2 WHERE id = ?1",
 };
 
-/* The beginning of a row's facts; the numbers follow, and the notes if there are any. */
+/* Header of a row's `facts` blob; the model's output follows, then the notes, if any. */
 struct facts {
     struct ica_image_features features; /* without pointers */
     char format[16];
@@ -75,7 +75,7 @@ struct feature_cache {
     struct ica_database database;
     struct ica_locked_file locked;
     uint64_t max_bytes;
-    pthread_mutex_t mutex; /* of all that follows */
+    pthread_mutex_t mutex; /* guards the members below */
     sqlite3_stmt *statements[N_QUESTIONS];
     struct row waiting[MAX_WAITING];
     size_t n_waiting;
@@ -92,7 +92,7 @@ static int64_t today(void)
     return (int64_t)time(NULL) / DAY_S;
 }
 
-/* Ask with one parameter; the caller resets the statement. */
+/* Step a prepared query; true if it returned a row. The caller resets the statement. */
 static bool ask(struct feature_cache *cache, enum question question)
 {
     int code = sqlite3_step(cache->statements[question]);
@@ -100,9 +100,9 @@ static bool ask(struct feature_cache *cache, enum question question)
     return code == SQLITE_ROW;
 }
 
-/* ---- Finding --------------------------------------------------------------------------------- */
+/* ---- Lookup ---------------------------------------------------------------------------------- */
 
-/* A column whose content is what it was, or NULL. */
+/* A column's bytes if their size and checksum match, else NULL. */
 static const void *sound_column(sqlite3_stmt *statement, int column, uint32_t expected, size_t size)
 {
     const void *bytes = sqlite3_column_blob(statement, column);
@@ -132,7 +132,7 @@ static bool take_row(struct feature_cache *cache, size_t n_numbers, struct ica_i
         *out = (struct ica_image_features){0};
         return false;
     }
-    /* The table's text outlives the row. A row of a second model has no format. */
+    /* The format table's string outlives the row. A second model's row has no format. */
     out->info.format = format ? format->name : NULL;
     memcpy(out->numbers, bytes + sizeof facts, n_bytes);
     if (size > sizeof facts + n_bytes) {
@@ -143,7 +143,7 @@ static bool take_row(struct feature_cache *cache, size_t n_numbers, struct ica_i
     return true;
 }
 
-/* So that what is asked for is not forgotten; the day is exact enough. */
+/* Record the row's use for LRU eviction; the day is precise enough. */
 static void touch(struct feature_cache *cache)
 {
     sqlite3_stmt *row = cache->statements[FIND];
@@ -191,7 +191,7 @@ static bool read_miniature(const struct ica_miniature_source *self, uint64_t pla
     return found != NULL;
 }
 
-/* ---- Keeping --------------------------------------------------------------------------------- */
+/* ---- Insertion ------------------------------------------------------------------------------- */
 
 static void write_row(struct feature_cache *cache, const struct row *row)
 {
@@ -219,8 +219,8 @@ static int64_t read_number(struct feature_cache *cache, const char *question)
     return number;
 }
 
-/* Whether there is room for more, if need be after forgetting what was not asked for longest. What
- * was asked for today stays: a run may still look at its miniatures. */
+/* Evict the least recently used rows if needed; returns whether there is room. Rows used today
+ * stay: a run may still read their miniatures. */
 static bool make_room(struct feature_cache *cache)
 {
     char command[240];
@@ -242,7 +242,7 @@ static bool make_room(struct feature_cache *cache)
            sqlite3_total_changes(cache->database.handle) - before >= n;
 }
 
-/* Write the rows that wait, unless another process writes. The mutex is locked. */
+/* Write the buffered rows, unless another process is writing. Call with the mutex held. */
 static void write_waiting(struct feature_cache *cache)
 {
     bool may_write =
@@ -259,13 +259,13 @@ static void write_waiting(struct feature_cache *cache)
     }
 }
 
-/* What is known of an image, in one piece of memory. False when that is short. */
+/* Serialise an image's features into one allocation. False if out of memory. */
 static bool pack(struct row *row, const struct ica_image_features *features)
 {
     size_t n_bytes = features->n_numbers * sizeof(float);
     size_t n_notes = features->notes ? strlen(features->notes) + 1 : 0;
     struct facts facts;
-    memset(&facts, 0, sizeof facts); /* with what is between the members */
+    memset(&facts, 0, sizeof facts); /* zeroes the padding too */
     facts.features = *features;
     facts.features.numbers = NULL;
     facts.features.notes = NULL;
@@ -370,7 +370,7 @@ static enum ica_status open_database(struct feature_cache *cache, struct ica_err
     return status;
 }
 
-/* Only its user may see what is in his photos. */
+/* Only the owner may read the cache, since it reveals the photos' content. */
 static void make_file(const char *path)
 {
     int fd = open(path, O_CREAT | O_EXCL | O_RDWR | O_CLOEXEC, 0600);

@@ -17,7 +17,7 @@
 #define STAGED(name)  ICA_STORE_STAGING "/" name
 #define PREVIOUS      STAGED("previous")
 #define RETRY_MS      20
-#define WAIT_S        2.0 /* for a process that is just settling the folder, or ending */
+#define WAIT_S        2.0 /* wait for the lock of a process that is recovering the folder or exiting */
 #define CHECKSUM_SIZE (ICA_SHA256_TEXT_SIZE + sizeof "  " ICA_STORE_DATABASE "\n")
 
 static enum ica_status fail(const struct ica_store_folder *folder, const char *name,
@@ -76,7 +76,7 @@ static void unused_name(const struct ica_store_folder *folder, const char *stem,
 
 /* ---- Checksums ---- */
 
-/* As sha256sum writes it. */
+/* A line in the format of sha256sum. */
 static enum ica_status make_checksum(const struct ica_store_folder *folder, const char *name,
                                      char line[CHECKSUM_SIZE], struct ica_error *err)
 {
@@ -98,7 +98,7 @@ static enum ica_status write_checksum(const struct ica_store_folder *folder, con
                   : sync_file(folder, ICA_STORE_CHECKSUM, err);
 }
 
-/* No checksum ever stands beside a database that it is not of. */
+/* The order of steps ensures that a checksum never lies beside a different database. */
 enum ica_status ica_store_folder_seal(const struct ica_store_folder *folder, struct ica_error *err)
 {
     char line[CHECKSUM_SIZE];
@@ -167,7 +167,7 @@ enum ica_status ica_store_folder_swap(const struct ica_store_folder *folder,
         status = set_previous_aside(folder, err);
         status = status ? status : move(folder, STAGED(ICA_STORE_FILES), ICA_STORE_FILES, err);
     }
-    /* It is empty if there was no store. */
+    /* PREVIOUS is empty if there was no store. */
     if (!status && unlinkat(folder->fd, PREVIOUS, AT_REMOVEDIR) && errno != ENOENT) {
         unused_name(folder, "replaced", name);
         join(folder, name, replaced);
@@ -209,7 +209,7 @@ static bool is_unsettled(const struct ica_store_folder *folder)
             ica_store_folder_has(folder, ICA_STORE_LOG) && access(folder->path, W_OK) == 0);
 }
 
-/* With the exclusive lock. */
+/* Needs the exclusive lock. */
 static enum ica_status settle(const struct ica_store_folder *folder, struct ica_error *err)
 {
     char replaced[ICA_MAX_COLLECTION_PATH];
@@ -221,7 +221,7 @@ static enum ica_status settle(const struct ica_store_folder *folder, struct ica_
     return is_unsettled(folder) ? set_foreign_log_aside(folder, err) : ICA_OK;
 }
 
-/* A file system without locks cannot refuse. */
+/* Always succeeds on a file system without locks. */
 static bool try_lock(const struct ica_store_folder *folder, int kind)
 {
     return flock(folder->fd, kind | LOCK_NB) == 0 || errno != EWOULDBLOCK;
@@ -275,7 +275,7 @@ enum ica_status ica_store_folder_open(struct ica_store_folder *folder, const cha
     }
     folder->fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (folder->fd < 0 && access == ICA_STORE_REPLACE) {
-        (void)(errno == ENOENT && mkdir(path, 0700)); /* for the reason why it is missing */
+        (void)(errno == ENOENT && mkdir(path, 0700)); /* errno then says why it cannot be created */
         return fail(folder, "", err);
     }
     if (folder->fd < 0) {

@@ -23,7 +23,7 @@ struct head {
     uint32_t n_rows;
     uint32_t dim;
     char weights_sha256[HASH_DIGITS];
-    char body_sha256[HASH_DIGITS]; /* of everything after the head */
+    char body_sha256[HASH_DIGITS]; /* covers everything after the head */
 };
 
 struct table {

@@ -46,7 +46,8 @@ static ica_value interpolation(struct ica_graph_builder *graph, int64_t from, in
     return value;
 }
 
-/* They were trained for a grid of `from` patches a side. The engine folds this into a constant. */
+/* Interpolate the position embeddings from the trained grid of `from` patches a side to `to`. The
+ * engine folds this into a constant. */
 static ica_value positions(struct ica_graph_builder *graph, int64_t width, int64_t from, int64_t to)
 {
     ica_value all = ica_graph_weight(

@@ -121,7 +121,7 @@ void ica_smolvlm_text(struct ica_graph_builder *graph, struct ica_model *model)
     ica_checkpoint_enter(checkpoint, "%s", "");
     struct ica_linear head = ica_checkpoint_has(checkpoint, "lm_head", ".weight")
                                  ? ica_linear_find(graph, "lm_head", width, n_tokens)
-                                 : (struct ica_linear){.weight = table}; /* tied */
+                                 : (struct ica_linear){.weight = table}; /* tied embeddings */
     x = ica_graph_reshape(graph, ica_linear(graph, head, x), ICA_SHAPE(0, n_tokens));
     ica_graph_output(graph, "logits", x, ICA_SHAPE(ICA_DYNAMIC, n_tokens));
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #define SIGN_BIT        0x8000U
-#define DROPPED_BITS    13U /* of a float's mantissa */
+#define DROPPED_BITS    13U /* mantissa bits that a float has beyond a half */
 #define EXPONENT_REBIAS ((127U - 15U) << 23U)
 
 /* Rounds to the nearest, ties to even. pgvector rejects NaN and infinity, so they become 0. */

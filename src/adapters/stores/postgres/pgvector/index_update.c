@@ -20,13 +20,13 @@ struct update {
     ica_sql_transaction *step;
     const struct ica_model *model;
     const atomic_bool *stop;
-    bool has_worked; /* in the last transaction */
+    bool has_worked; /* the last transaction made progress */
 };
 
 struct index {
     long long id; /* 0: none */
     bool has_graph;
-    int64_t revision; /* of `collection_models` */
+    int64_t revision; /* from `collection_models` */
 };
 
 /* Run a statement that has the model as ?2 to ?5 and `number` as ?1, and read its first row. */

@@ -221,7 +221,8 @@ static struct dates dates_of_event(const struct ica_capture captures[],
     return dates;
 }
 
-/* What tells how reliable each row's date is; `*out` stays NULL unless the groups are events. */
+/* Collect the metadata that shows how reliable each row's date is; `*out` stays NULL unless the
+ * groups are events. */
 static enum ica_status make_captures(const struct ica_assignment_rows *rows,
                                      struct ica_capture **out, struct ica_error *err)
 {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A new decision is the last one of the replay, so it is applied to the rows that it affects.
- * Everything else replays all decisions, and writes the rows that differ. */
+/* Derives image-to-group assignments by replaying the user's edits (decisions) over a clustering. A
+ * new decision comes last, so it is applied only to the rows that it affects. Any other change
+ * replays all decisions, and writes the rows that differ. */
 #include "adapters/stores/sql/collections/assignments.h"
 
 #include <stdlib.h>
@@ -14,9 +15,9 @@
 struct update {
     const struct ica_database *database;
     const char *id;
-    int64_t first_grouping;              /* which says whether a decision holds */
-    const struct ica_decision *decision; /* the new one, if there is one */
-    struct ica_decisions decisions;      /* all of them, once a replay has needed them */
+    int64_t first_grouping; /* the grouping that determines whether a decision applies */
+    const struct ica_decision *decision; /* the new decision, or NULL */
+    struct ica_decisions decisions;      /* all decisions, loaded by the first replay */
     bool has_decisions;
 };
 
@@ -38,7 +39,7 @@ static enum ica_status mark_void(const struct update *update, const struct ica_d
 
 /* ---- Replaying all decisions ----------------------------------------------------------------- */
 
-/* The theme of each group, and what users have said of it. */
+/* Write each group's theme and user-set attributes. */
 static enum ica_status write_attributes(const struct ica_assignment_rows *rows,
                                         const struct ica_decided_groups *outcome,
                                         struct ica_error *err)
@@ -330,7 +331,7 @@ static enum ica_status find_first_grouping(struct update *update, struct ica_err
     return ica_sql_number(update->database, &sql, &update->first_grouping, err);
 }
 
-/* Quiet changes of images count when they are published. */
+/* Quiet image changes (not yet announced to readers) take effect when they are published. */
 static bool needs_full_replay(const struct ica_collection_change *change)
 {
     bool changes_images =

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reading what is known of collections as a whole. */
+/* Lists collections with their summary data. */
 #include <stdio.h>
 
 #include "adapters/stores/sql/collections/collection_database.h"

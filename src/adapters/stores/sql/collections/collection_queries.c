@@ -18,7 +18,7 @@
 struct prefetched {
     int64_t grouping;
     int64_t group;
-    size_t limit;       /* that they were read with */
+    size_t limit;       /* most members that were requested */
     const char *images; /* big-endian 64-bit numbers, borrowed from the row; NULL: none */
     size_t n;
 };
@@ -41,7 +41,7 @@ static const char *id_of(const void *self)
     return ((const struct ica_collection_reader *)self)->collection.id;
 }
 
-/* A caller's visitor, of the one kind that the query has. */
+/* The caller's callback; the kind of query selects the union's member. */
 struct visit {
     const struct ica_database *database;
     void *context;

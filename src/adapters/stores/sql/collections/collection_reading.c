@@ -35,8 +35,8 @@ static enum ica_status visit_rows(const struct ica_database *database, const cha
     return status;
 }
 
-/* A copy of a column of 64-bit numbers, as the column itself may lie at any address; `*n` gets how
- * many there are. NULL when memory is short or they are not whole. */
+/* Copy a blob of 64-bit integers, which may be unaligned; `*n` gets their count. NULL if out of
+ * memory or the size is not a multiple of 8. */
 static int64_t *numbers_at(struct ica_statement *row, int column, size_t *n)
 {
     const void *bytes = ica_column_blob(row, column);
@@ -57,7 +57,7 @@ struct image_visit {
     void *context;
 };
 
-/* From column 14 on. */
+/* Read the photo's metadata, from column 14 on. */
 static void read_facts(struct ica_statement *row, struct ica_photo_facts *facts)
 {
     facts->date_kind = (enum ica_date_kind)ica_column_int(row, 14);
@@ -170,7 +170,7 @@ struct features_visit {
     float *numbers;
 };
 
-/* Copy a column of that very size; false if it has another. */
+/* Copy a blob column; false unless it has exactly `size` bytes. */
 static bool copy_column(struct ica_statement *row, int column, void *out, size_t size)
 {
     const void *bytes = ica_column_blob(row, column);

@@ -150,7 +150,7 @@ static enum ica_status remove_collection(struct ica_collection_store *self, cons
     return ica_pool_give_back(pool_of(self), database, status);
 }
 
-/* ---- What is in one -------------------------------------------------------------------------- */
+/* ---- Contents of a collection ---------------------------------------------------------------- */
 
 static enum ica_status images(struct ica_collection_store *self, const char *id,
                               const struct ica_model *model, ica_visit_image *visit, void *context,
@@ -262,7 +262,7 @@ static enum ica_status size(struct ica_collection_store *self, uint64_t *bytes,
 
 /* ---- Miniatures ------------------------------------------------------------------------------ */
 
-/* The place of a miniature is the row of its image. */
+/* Load a miniature (a tiny copy for comparing near-duplicates); `place` is the image's row id. */
 static bool read_miniature(const struct ica_miniature_source *self, uint64_t place,
                            uint8_t *samples, size_t size)
 {

@@ -131,7 +131,7 @@ static enum ica_status put_map(const struct ica_database *database, const char *
                              &binder.statement, err);
     if (!status) {
         ica_binder_text(&binder, id);
-        ica_binder_blob(&binder, map, n * sizeof *map); /* has nothing between its members */
+        ica_binder_blob(&binder, map, n * sizeof *map); /* the struct has no padding */
         status = ica_database_execute(database, binder.statement, err);
     }
     ica_statement_free(binder.statement);
@@ -140,7 +140,7 @@ static enum ica_status put_map(const struct ica_database *database, const char *
 
 /* ---- Decisions ------------------------------------------------------------------------------- */
 
-/* Decisions that are undone now can be redone no more. */
+/* Adding a decision (a user's edit) clears the redo history. */
 static enum ica_status add_decision(const struct ica_database *database, const char *id,
                                     const struct ica_decision *decision, struct ica_error *err)
 {
@@ -164,7 +164,8 @@ static enum ica_status add_decision(const struct ica_database *database, const c
         ica_binder_int(&binder, decision->group);
         ica_binder_int(&binder, decision->last_image);
         ica_binder_int(&binder, (int64_t)decision->group_size);
-        /* A cull has no witnesses, so its replacements take their column. */
+        /* A cull has no witnesses (images that identify a group), so its replacements use that
+         * column. */
         ica_binder_blob(&binder, decision->instead ? decision->instead : decision->witnesses,
                         (decision->instead ? decision->n_images : decision->n_witnesses) *
                             sizeof(int64_t));
@@ -178,7 +179,7 @@ static enum ica_status add_decision(const struct ica_database *database, const c
     return status;
 }
 
-/* ---- All of it ------------------------------------------------------------------------------- */
+/* ---- The whole change ------------------------------------------------------------------------ */
 
 #define SELECT_REVISION "SELECT revision, n_text_revisions FROM collections WHERE id = ?1"
 

@@ -9,7 +9,7 @@
 
 #define OF_IMAGE " WHERE collection = ?1 AND number = ?2"
 
-/* The stamp matches no files, so the next update reads what they say by now. */
+/* The stamp matches no files, so the next update rereads their metadata. */
 #define RESTORE                                                                                    \
     "UPDATE images SET facts_stamp = CASE WHEN facts_stamp < 0 THEN facts_stamp ELSE 1 END,"
 
@@ -31,7 +31,7 @@ struct replay {
     const char *id;
     struct ica_decisions corrections;
     const struct ica_decision *changed;
-    char (*dates)[ICA_TAKEN_AT_SIZE]; /* one for each of its images */
+    char (*dates)[ICA_TAKEN_AT_SIZE]; /* one per image of the changed decision */
 };
 
 static enum ica_status add_correction(void *context, const struct ica_decision *decision,

@@ -27,7 +27,7 @@ static enum ica_status append_conditions(struct ica_buffer *sql, enum ica_sql_di
     const struct {
         bool applies;
         const char *text;
-        const char *postgres; /* NULL: the same */
+        const char *postgres; /* NULL: same as `text` */
     } conditions[] = {
         {filter->numbers != NULL, "number = ?5", NULL},
         {filter->group && filter->numbers,
@@ -137,7 +137,7 @@ struct page {
     ica_visit_row *visit;
     void *context;
     size_t room;
-    bool is_full; /* which is why the lookups were cancelled */
+    bool is_full; /* the lookups were cancelled because the page is full */
 };
 
 static enum ica_status visit_row(void *context, struct ica_statement *row, struct ica_error *err)

@@ -54,12 +54,12 @@ static const char *const image_statements[N_STATEMENTS] = {
 
 struct image_writer {
     const struct ica_database *database;
-    const char *id; /* of the collection */
+    const char *id; /* collection id */
     const struct ica_collection_change *change;
     struct ica_vector_writer vectors;
     struct ica_statement *statements[N_STATEMENTS];
-    int64_t *numbers; /* for each of the change's images */
-    int64_t *rows;    /* likewise, once they are written */
+    int64_t *numbers; /* image number of each image in the change */
+    int64_t *rows;    /* row id of each image, once it is written */
     size_t n_rows;
 };
 
@@ -176,7 +176,7 @@ static enum ica_status put_image_rows(struct image_writer *writer, struct ica_er
     return status;
 }
 
-/* ---- Rows that refer to them ----------------------------------------------------------------- */
+/* ---- Rows that refer to images --------------------------------------------------------------- */
 
 static enum ica_status put_embedding(struct image_writer *writer, size_t i, struct ica_error *err)
 {
@@ -277,7 +277,7 @@ static enum ica_status count_shown(const struct image_writer *writer, int64_t *c
     return status;
 }
 
-/* ---- All of it ------------------------------------------------------------------------------- */
+/* ---- The whole change ------------------------------------------------------------------------ */
 
 static enum ica_status delete_images(const struct image_writer *writer, struct ica_error *err)
 {

@@ -63,7 +63,7 @@ static enum ica_status search_index(struct search *search, struct ica_vector_ind
     return status;
 }
 
-/* ---- Without ---- */
+/* ---- Exact scan ------------------------------------------------------------------------------ */
 
 struct scan {
     const struct search *search;

@@ -12,7 +12,7 @@
 #include "ports/vector_index.h"
 #include "support/sql/lookups.h"
 
-#define MAX_RECENT_ROWS 4096 /* before they are merged into the cached matrix */
+#define MAX_RECENT_ROWS 4096 /* new rows beyond this count are merged into the cached matrix */
 
 #define IS_SHOWN " collection = ?1 AND NOT is_gone"
 
@@ -276,7 +276,7 @@ static enum ica_status prepare_reads(struct loading *loading, const struct ica_v
     return status;
 }
 
-/* Replace `*matrix`, whose rows are reused, by the one of the keys that `sql` selects. */
+/* Replace `*matrix` with a matrix of the keys that `sql` selects, reusing its rows. */
 static enum ica_status load(const struct ica_database *database,
                             const struct ica_cached_matrix *cached, const char *sql,
                             struct ica_vector_matrix **matrix, struct ica_error *err)

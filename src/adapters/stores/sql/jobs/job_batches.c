@@ -71,7 +71,7 @@ static enum ica_status read_batch(void *out, struct ica_statement *row, struct i
     batch->id = ica_column_int64(row, 0);
     (void)ica_column_text(row, 1, batch->job, sizeof batch->job);
     (void)ica_column_text(row, 2, batch->collection, sizeof batch->collection);
-    batch->tasks.size = 0; /* of an attempt that was rolled back */
+    batch->tasks.size = 0; /* discard the tasks of a rolled-back attempt */
     return ica_buffer_append(&batch->tasks, tasks, ica_column_size(row, 3), err);
 }
 

@@ -11,7 +11,7 @@
 #include "adapters/stores/sql/jobs/job_query.h"
 #include "adapters/stores/sql/locking.h"
 
-#define MAX_KEPT 1000 /* jobs that are over; older ones are forgotten */
+#define MAX_KEPT 1000 /* finished jobs to retain; older ones are deleted */
 
 #define COLUMNS                                                                                    \
     "id, collection, state, forgets_missing, created_ms, changed_ms, stage, done, total,"          \
@@ -184,7 +184,7 @@ static enum ica_status take_within(const struct ica_database *database, void *co
         .read = read_job,
         .out = taking->out,
     };
-    /* The trigger keeps them if a process takes its own expired job. */
+    /* The trigger does not drop the batches if a process retakes its own expired job. */
     const struct ica_job_query drop_batches = {.sql = "DELETE FROM job_batches WHERE job = ?1",
                                                .texts = {id}};
     *taking->out = (struct ica_job){0};
@@ -203,7 +203,7 @@ static enum ica_status take(struct ica_job_store *self, const char *owner, unsig
     return ica_pool_write(pool_of(self), take_within, &taking, err);
 }
 
-/* ---- While it runs ---- */
+/* ---- Running jobs ---------------------------------------------------------------------------- */
 
 /* One query whose ?9 is the time, as a transaction. */
 static enum ica_status write_query(const struct ica_database *database, void *query,

@@ -356,7 +356,7 @@ struct copy {
     struct columns columns;
     struct ica_statement *select;
     struct ica_statement *insert;
-    size_t n_rows; /* in the target */
+    size_t n_rows; /* rows in the target so far */
     bool has_more;
 };
 

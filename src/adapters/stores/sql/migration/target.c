@@ -93,7 +93,7 @@ enum ica_status ica_migration_target_publish(const struct ica_database *database
         "ANALYZE collections, images, vectors, looks, assignments, groups";
     enum ica_status status =
         ica_database_run(database, "ALTER TABLE " HIDDEN " RENAME TO collections", err);
-    /* Without them, clean-up would take the previews that came from a bucket for unused files. */
+    /* Without the blob tables, clean-up would mistake previews from a bucket for unused files. */
     status = status ? status : ica_sql_create_blob_tables(database, err);
     return status || ica_database_dialect(database) != ICA_SQL_POSTGRES
                ? status

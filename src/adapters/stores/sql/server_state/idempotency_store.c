@@ -16,7 +16,7 @@ struct idempotency_store {
     struct ica_idempotency_store base;
     struct ica_state_database state;
     char owner[ICA_RANDOM_ID_SIZE];
-    atomic_size_t n_claims; /* not finished yet */
+    atomic_size_t n_claims; /* open claims */
     _Atomic double renewed_s;
 };
 
@@ -45,7 +45,7 @@ static enum ica_status read_entry(struct ica_statement *row, void *out, struct i
     response->status = (unsigned)ica_column_int(row, 2);
     (void)ica_column_text(row, 3, response->location, sizeof response->location);
     (void)ica_column_text(row, 4, response->etag, sizeof response->etag);
-    ica_buffer_clear(&response->body); /* of a first attempt whose commit failed */
+    ica_buffer_clear(&response->body); /* left over if an earlier attempt failed to commit */
     ica_buffer_init(&response->body, size);
     return size ? ica_buffer_append(&response->body, body, size, err) : ICA_OK;
 }

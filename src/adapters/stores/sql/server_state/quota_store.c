@@ -46,7 +46,7 @@ static enum ica_status take_within(const struct ica_state_transaction *transacti
         .texts = {quota->key, quota->unit},
         .number = allowance.whole_s,
     };
-    /* A port's thread must not wait for the disk. A crash forgets the last few requests. */
+    /* The network thread must not wait for the disk. A crash forgets the last few requests. */
     if (!status && ica_database_dialect(transaction->database) == ICA_SQL_POSTGRES) {
         status = ica_database_run(transaction->database, "SET LOCAL synchronous_commit = off", err);
     }

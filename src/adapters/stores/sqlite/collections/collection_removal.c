@@ -8,7 +8,7 @@
 #define MAX_BATCH   1024
 #define VACUUM_STEP "PRAGMA incremental_vacuum(8)" /* pages; each one that moves is logged */
 
-/* Move the log into the database and give its room back; readers may prevent that for a while. */
+/* Checkpoint and truncate the write-ahead log; readers may prevent that for a while. */
 static void empty_log(const struct ica_database *database)
 {
     (void)sqlite3_wal_checkpoint_v2(database->handle, NULL, SQLITE_CHECKPOINT_TRUNCATE, NULL, NULL);

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The tables of collections. What is read for every page (images) is apart from what is large and
- * read seldom (vectors, miniatures, previews). Lists of numbers are 64-bit numbers one after the
- * other, vectors 32-bit floats, both with the low byte first. */
+/* The tables of collections. Data read for every page (images) is separate from large, rarely read
+ * data (vectors, previews, and miniatures: tiny copies for comparing near-duplicates). Lists are
+ * packed 64-bit integers, vectors 32-bit floats, both little-endian. */
 #include "adapters/stores/sqlite/collections/collection_schema.h"
 
 #include "adapters/stores/sql/collections/assignments.h"
 #include "adapters/stores/sql/jobs/job_lease.h"
 
-/* What users did cannot be made again, so each commit waits for the disk. */
+/* Users' edits (decisions) cannot be recomputed, so each commit waits for the disk. */
 static const char settings[] = "PRAGMA page_size = 16384;"
                                "PRAGMA auto_vacuum = INCREMENTAL;"
                                "PRAGMA journal_mode = WAL;"
@@ -28,11 +28,11 @@ static const char settings[] = "PRAGMA page_size = 16384;"
         "position);" create " groups ("                                                            \
         "  collection TEXT NOT NULL, grouping INTEGER NOT NULL, id INTEGER NOT NULL,"              \
         "  size INTEGER NOT NULL, last_taken_at TEXT NOT NULL, name TEXT, description TEXT,"       \
-        "  cover INTEGER NOT NULL DEFAULT 0," /* that a user chose */                              \
+        "  cover INTEGER NOT NULL DEFAULT 0," /* chosen by a user */                               \
         "  is_hidden INTEGER NOT NULL DEFAULT 0, is_pinned INTEGER NOT NULL DEFAULT 0,"            \
         "  PRIMARY KEY (collection, grouping, id), " OF_GROUPING ") WITHOUT ROWID;"                \
         "CREATE INDEX groups_in_order ON groups (collection, grouping, is_pinned DESC, size "      \
-        "DESC, id);" create " void_decisions (" /* that do not apply to the first grouping */      \
+        "DESC, id);" create " void_decisions (" /* decisions that the first grouping ignores */    \
         "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"                \
         "  number INTEGER NOT NULL, PRIMARY KEY (collection, number)) WITHOUT ROWID;"
 #define ADD_FIRST_TAKEN_AT "ALTER TABLE groups ADD COLUMN first_taken_at TEXT NOT NULL DEFAULT '';"
@@ -106,7 +106,7 @@ static const struct ica_upgrade upgrades[] = {
             "  image INTEGER PRIMARY KEY REFERENCES images (id) ON DELETE CASCADE,"
             "  model INTEGER NOT NULL REFERENCES models (id),"
             "  vector BLOB NOT NULL);"
-            "CREATE TABLE looks (" /* what else was seen: how likely each class is, and colours */
+            "CREATE TABLE looks (" /* class probabilities and colours */
             "  image INTEGER PRIMARY KEY REFERENCES images (id) ON DELETE CASCADE,"
             "  classes BLOB NOT NULL,"
             "  colours BLOB NOT NULL);"
@@ -147,7 +147,7 @@ static const struct ica_upgrade upgrades[] = {
             "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"
             "  number INTEGER NOT NULL,"
             "  kind TEXT NOT NULL,"
-            "  is_undone INTEGER NOT NULL," /* 2 = for good */
+            "  is_undone INTEGER NOT NULL," /* 2 = can no longer be redone */
             "  decided INTEGER NOT NULL,"
             "  group_id INTEGER NOT NULL,"
             "  last_image INTEGER NOT NULL,"
@@ -165,7 +165,7 @@ static const struct ica_upgrade upgrades[] = {
             "  created_ms INTEGER NOT NULL,"
             "  changed_ms INTEGER NOT NULL,"
             "  owner TEXT NOT NULL DEFAULT '',"
-            "  lease_ms INTEGER NOT NULL DEFAULT 0," /* until when the owner has it */
+            "  lease_ms INTEGER NOT NULL DEFAULT 0," /* when the owner's lease ends */
             "  stage TEXT NOT NULL DEFAULT '',"
             "  done INTEGER NOT NULL DEFAULT 0,"
             "  total INTEGER NOT NULL DEFAULT 0,"
@@ -180,18 +180,18 @@ static const struct ica_upgrade upgrades[] = {
             "UPDATE collections SET n_images ="
             "  (SELECT count(*) FROM images WHERE collection = collections.id AND NOT is_gone"
             "   AND problem IS NOT '');"
-            "ALTER TABLE images ADD COLUMN seen_by INTEGER;" /* the model; NULL: nobody has */
-            "ALTER TABLE images ADD COLUMN n_seen INTEGER;"  /* numbers that it gave */
+            "ALTER TABLE images ADD COLUMN seen_by INTEGER;" /* last model to embed it, or NULL */
+            "ALTER TABLE images ADD COLUMN n_seen INTEGER;"  /* length of that model's output */
             "UPDATE images SET (seen_by, n_seen) = (SELECT model, (length(vector) + "
             "length(classes)) / 4"
             "  FROM vectors JOIN looks ON looks.image = vectors.image WHERE vectors.image = "
             "images.id);"},
 
-    /* The id of the key that it belongs to. */
+    /* The id of the API key that owns the collection. */
     {.version = 3, .sql = "ALTER TABLE collections ADD COLUMN owner TEXT NOT NULL DEFAULT '';"},
 
-    /* The colours that an image shows, a bit for each, as lists are filtered by them: those whose
-     * share is 0.25, as a 32-bit float 0x3e800000, or more. */
+    /* A bit mask of an image's colours, for filtering: those with a share of at least 0.25
+     * (0x3e800000 as a 32-bit float). */
     {.version = 4,
      .sql =
          "ALTER TABLE images ADD COLUMN colours INTEGER NOT NULL DEFAULT 0;"
@@ -201,7 +201,7 @@ static const struct ica_upgrade upgrades[] = {
          "    hex(substr(looks.colours, 4 * i + 3, 1)) >= '3E80') << i), 0)"
          "  FROM looks, colour WHERE image = images.id);"},
 
-    /* The content of the XMP file that was sent with an image, and how it was called. */
+    /* The hash of the XMP sidecar uploaded with an image, and its naming convention. */
     {.version = 5,
      .sql = "ALTER TABLE images ADD COLUMN sidecar TEXT;"
             "ALTER TABLE images ADD COLUMN sidecar_naming INTEGER NOT NULL DEFAULT 0;"
@@ -210,12 +210,12 @@ static const struct ica_upgrade upgrades[] = {
     /* Decisions of the kinds keep, label and fits, which older programs would take for damage. */
     {.version = 6, .sql = ""},
 
-    /* What shows that a file was replaced or that its sidecars changed, and the keys that a
-     * collection is shared with. */
+    /* Stamps that detect a replaced file or changed sidecars, and the API keys that a collection is
+     * shared with. */
     {.version = 7,
      .sql = "ALTER TABLE images ADD COLUMN ctime_ns INTEGER NOT NULL DEFAULT 0;"
             "ALTER TABLE images ADD COLUMN facts_stamp INTEGER NOT NULL DEFAULT 0;"
-            /* Read again what may have a date in UTC or of 1970, or a camera in Exif 3.0. */
+            /* Reread images that may have a date in UTC or of 1970, or a camera in Exif 3.0. */
             "UPDATE images SET facts_stamp = 1 WHERE sidecar IS NOT NULL"
             "  OR substr(taken_at, 1, 10) IN ('1969:12:31', '1970:01:01')"
             "  OR (camera = '' AND date_kind = 3 AND taken_at >= '2023');"
@@ -234,7 +234,7 @@ static const struct ica_upgrade upgrades[] = {
             "  id INTEGER PRIMARY KEY AUTOINCREMENT,"
             "  image INTEGER NOT NULL REFERENCES images (id) ON DELETE CASCADE,"
             "  model INTEGER NOT NULL REFERENCES models (id),"
-            "  n_numbers INTEGER NOT NULL," /* of the vector and the classes together */
+            "  n_numbers INTEGER NOT NULL," /* embedding dimensions plus classes */
             "  vector BLOB NOT NULL,"
             "  UNIQUE (image, model));"
             "CREATE INDEX vectors_by_model ON vectors (model, image, n_numbers);"
@@ -254,7 +254,7 @@ static const struct ica_upgrade upgrades[] = {
             "CREATE TABLE collection_models ("
             "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"
             "  model INTEGER NOT NULL REFERENCES models (id),"
-            "  revision INTEGER NOT NULL," /* grows with each change of images, also a quiet one */
+            "  revision INTEGER NOT NULL," /* grows with each image change, even unpublished */
             "  PRIMARY KEY (collection, model));"
             "INSERT INTO collection_models SELECT DISTINCT collection, model, 1"
             "  FROM vectors JOIN images ON images.id = image;"},
@@ -351,7 +351,7 @@ static const struct ica_upgrade upgrades[] = {
             "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"
             "  model INTEGER NOT NULL REFERENCES models (id),"
             "  not_before_ms INTEGER NOT NULL DEFAULT 0,"
-            "  logged_ms INTEGER NOT NULL DEFAULT 0," /* when it had its last event */
+            "  logged_ms INTEGER NOT NULL DEFAULT 0," /* time of the last logged event */
             "  PRIMARY KEY (collection, model));"
             "CREATE TABLE embedding_queue ("
             "  image INTEGER NOT NULL REFERENCES images (id) ON DELETE CASCADE,"
@@ -359,7 +359,7 @@ static const struct ica_upgrade upgrades[] = {
             "  collection TEXT NOT NULL,"
             "  priority INTEGER NOT NULL DEFAULT 0,"
             "  not_before_ms INTEGER NOT NULL DEFAULT 0," /* end of a lease, or time of a retry */
-            "  attempts INTEGER NOT NULL DEFAULT 0,"      /* that have failed */
+            "  attempts INTEGER NOT NULL DEFAULT 0,"      /* failed attempts */
             "  PRIMARY KEY (image, model)) WITHOUT ROWID;"
             "CREATE INDEX embedding_queue_in_order ON embedding_queue (model, priority, image);"
             "CREATE INDEX embedding_queue_by_pass ON embedding_queue (collection, model, attempts);"
@@ -405,7 +405,8 @@ static const struct ica_upgrade upgrades[] = {
      .sql = "ALTER TABLE images ADD COLUMN traits INTEGER NOT NULL DEFAULT 0;"
             "UPDATE images SET facts_stamp = -1;"},
 
-    /* These keep the date and the place that a user has corrected: see corrections.h. */
+    /* The own_ columns keep the date and place from before a user's correction: see
+     * corrections.h. */
     {.version = 13,
      .sql = "ALTER TABLE images ADD COLUMN own_taken_at TEXT;"
             "ALTER TABLE images ADD COLUMN own_date_kind INTEGER;"

@@ -1,18 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The tables of the index. Vectors are in a table of their own: whether a file has changed is found
- * out without reading them. Ids of generations are never given twice, so that a process that fills
- * one that was dropped cannot write into another. */
+/* The tables of the index. Vectors have their own table, so changed files are detected without
+ * reading them. Ids of generations (snapshots of the index) are never reused, so a process that is
+ * filling a dropped one cannot write into another. */
 #include "adapters/stores/sqlite/index/index_schema.h"
 
-/* Pages that hold several vectors; set before the first table is made. The log that is written
- * ahead lets searches read while an update writes, and loses nothing when the process is killed. */
+/* Pages hold several vectors; their size must be set before the first table is created. The
+ * write-ahead log lets searches read during an update, and loses nothing if the process is
+ * killed. */
 static const char settings[] = "PRAGMA page_size = 16384;"
                                "PRAGMA journal_mode = WAL;"
                                "PRAGMA synchronous = NORMAL;"
                                "PRAGMA foreign_keys = ON;";
 
-/* What makes version 1 of an empty database, version 2 of version 1, and so on. Never changed once
- * it was released: users have files of every version. */
+/* Migrations, starting from an empty database. Never changed once released: users have files of
+ * every version. */
 static const struct ica_upgrade upgrades[] = {
     {.version = 1,
      .sql = "CREATE TABLE folders ("

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Saving what can be read of a damaged index: row after row goes into a new database, by its
- * number, so that a page that cannot be read costs the rows on it and no others. A head that was
- * overwritten is written anew first: but for two numbers, all indexes have the same
- * (sqlite.org/fileformat.html#the_database_header). */
+/* Recovers a damaged index by copying its rows to a new database by row id, so that an unreadable
+ * page loses only its own rows. An overwritten file header is rebuilt first: it is the same in all
+ * indexes except for two numbers (sqlite.org/fileformat.html#the_database_header). */
 #include "adapters/stores/sqlite/index/mending.h"
 
 #include <fcntl.h>
@@ -18,10 +17,11 @@
 #include "domain/vectors/unit_length.h"
 #include "ports/image_index.h"
 
-#define AREA           "index"
-#define HEAD_BYTES     100
-#define MAX_ROW        ((sqlite3_int64)1 << 40) /* none has a higher number */
-#define CAUTION        64 /* how much longer than one step the way behind damage is */
+#define AREA       "index"
+#define HEAD_BYTES 100
+#define MAX_ROW    ((sqlite3_int64)1 << 40) /* upper bound on row ids */
+/* in a damaged range, each step is the distance skipped so far divided by this */
+#define CAUTION        64
 #define MAX_PATH_BYTES (ICA_MAX_INDEX_PATH + 64)
 
 /* ---- Whether the file is an index ------------------------------------------------------------ */
@@ -31,16 +31,16 @@ static unsigned read_32(const unsigned char *bytes)
     return (unsigned)bytes[0] << 24 | (unsigned)bytes[1] << 16 | (unsigned)bytes[2] << 8 | bytes[3];
 }
 
-/* Whether the end of the head is whole, and names another program than ours. */
+/* Whether the end of the header is intact and has another program's application id. */
 static bool is_of_another(const unsigned char *head)
 {
     static const unsigned char reserved[20] = {0};
-    unsigned version = read_32(head + 96); /* of SQLite */
+    unsigned version = read_32(head + 96); /* SQLite's version number */
     return memcmp(head + 72, reserved, sizeof reserved) == 0 && version > 3000000 &&
            version < 4000000 && read_32(head + 68) != ICA_INDEX_APPLICATION;
 }
 
-/* Whether the second page begins as one of a table or of an index does. */
+/* Whether the second page begins like a B-tree page. */
 static bool has_pages(int file, off_t size)
 {
     unsigned char kind = 0;
@@ -59,7 +59,7 @@ static bool is_index(int file)
             memmem(page, sizeof page, table, sizeof table - 1) || has_pages(file, facts.st_size));
 }
 
-/* ---- What can be read ------------------------------------------------------------------------ */
+/* ---- Copying readable rows ------------------------------------------------------------------- */
 
 static void put_32(unsigned char *bytes, unsigned number)
 {
@@ -74,17 +74,17 @@ static void write_head(int file)
     unsigned char head[HEAD_BYTES] = "SQLite format 3";
     static const unsigned char sizes[] = {ICA_INDEX_PAGE_BYTES >> 8, 0, 2, 2, 0, 64, 32, 32};
     memcpy(head + 16, sizes, sizeof sizes);
-    put_32(head + 24, 1); /* changes, for which the next number is valid */
+    put_32(head + 24, 1); /* change counter, which validates the page count */
     put_32(head + 28, fstat(file, &facts) ? 0 : (unsigned)(facts.st_size / ICA_INDEX_PAGE_BYTES));
-    put_32(head + 40, 1); /* changes of the tables */
-    put_32(head + 44, 4); /* format of the tables */
+    put_32(head + 40, 1); /* schema cookie */
+    put_32(head + 44, 4); /* schema format */
     put_32(head + 56, 1); /* texts are UTF-8 */
     put_32(head + 92, 1);
     put_32(head + 96, SQLITE_VERSION_NUMBER);
     (void)!pwrite(file, head, sizeof head, 0);
 }
 
-/* SQL: whether the bytes are floats of length one, or all zero. */
+/* SQL function: whether a blob is a unit vector of floats, or all zero. */
 static void is_vector(sqlite3_context *context, int n, sqlite3_value **values)
 {
     (void)n;
@@ -93,15 +93,15 @@ static void is_vector(sqlite3_context *context, int n, sqlite3_value **values)
     float *vector = bytes && n_bytes % sizeof(float) == 0 ? malloc(n_bytes) : NULL;
     bool good = false;
     if (vector) {
-        memcpy(vector, bytes, n_bytes); /* what the database lends is not aligned */
+        memcpy(vector, bytes, n_bytes); /* SQLite's buffer may be unaligned */
         good = ica_is_unit_length(vector, n_bytes / sizeof(float));
     }
     free(vector);
     sqlite3_result_int(context, good);
 }
 
-/* How rows are read and written, of tables that others refer to first. Texts are whole without a 0
- * byte, and if they are not longer than any that is written. */
+/* Statements that copy each table, referenced tables first. A text counts as intact if it has no 0
+ * byte and a plausible length. */
 #define IS_TEXT(value) "length(" value ") BETWEEN 1 AND 4095 AND instr(" value ", x'00') = 0"
 
 static const struct table {
@@ -127,7 +127,7 @@ static const struct table {
      " WHERE files.id = ?1 AND length(?2) = 4 * dim AND is_vector(?2)"},
 };
 
-/* Returns false when there is no room for what is copied. */
+/* Returns false if the copy runs out of space. */
 static bool copy_row(sqlite3_stmt *from, sqlite3_stmt *to)
 {
     for (int i = 0; i < sqlite3_column_count(from); i++) {
@@ -138,8 +138,8 @@ static bool copy_row(sqlite3_stmt *from, sqlite3_stmt *to)
     return code != SQLITE_FULL && code != SQLITE_IOERR && code != SQLITE_NOMEM;
 }
 
-/* Where rows cannot be read, higher numbers are tried in steps that grow: behind many that are
- * lost, a few more may be. */
+/* Skips unreadable rows in growing steps, so a few good rows after a long damaged range may be lost
+ * too. */
 static bool copy_rows(sqlite3_stmt *from, sqlite3_stmt *to)
 {
     sqlite3_int64 last = 0;
@@ -183,7 +183,7 @@ static bool is_readable(sqlite3 *damaged)
            SQLITE_OK;
 }
 
-/* Copy what is whole. Files without a vector or a reason are new to the next update. */
+/* Copy the intact rows. The next update treats files with neither a vector nor an error as new. */
 static enum ica_status copy_all(sqlite3 *damaged, const struct ica_database *fresh,
                                 struct ica_error *err)
 {
@@ -234,7 +234,7 @@ static void name_file(char *out, const char *path, const char *ending)
     (void)snprintf(out, MAX_PATH_BYTES, "%s%s", path, ending);
 }
 
-/* The log that is written ahead belongs to the file beside which it is. */
+/* A write-ahead log must move together with its database file. */
 static enum ica_status swap(const char *path, const char *fresh, struct ica_error *err)
 {
     char from[MAX_PATH_BYTES];

@@ -40,7 +40,7 @@ static const struct ica_upgrade upgrades[] = {
             "  id INTEGER PRIMARY KEY,"
             "  key TEXT UNIQUE NOT NULL,"
             "  request TEXT NOT NULL,"
-            "  owner TEXT," /* of the claim; NULL once there is a response */
+            "  owner TEXT," /* holder of the claim; NULL once there is a response */
             "  expires REAL NOT NULL,"
             "  status INTEGER,"
             "  location TEXT,"
