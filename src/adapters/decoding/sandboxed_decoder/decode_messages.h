@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the program and a process that decodes for it (a worker) tell one another over a socket.
+/* The socket protocol between the program and a decoding process (a worker).
  *
- * The program sends struct ica_decode_limits once, which the worker answers by a message, then one
- * struct ica_decode_request after another. Both see the same room of memory: there the worker finds
- * the file, and puts its pixels in the file's place. A worker may have been taken over by a file:
- * what it says is checked like a file's header. */
+ * The program sends struct ica_decode_limits once, which the worker acknowledges, then one struct
+ * ica_decode_request at a time. The worker reads the file from shared memory (the "room") and
+ * overwrites it with the pixels. A malicious file may have compromised the worker, so its messages
+ * are validated like a file's header. */
 #ifndef ICA_ADAPTERS_DECODING_SANDBOXED_DECODER_DECODE_MESSAGES_H
 #define ICA_ADAPTERS_DECODING_SANDBOXED_DECODER_DECODE_MESSAGES_H
 

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Florence-2 (Xiao et al. 2023, "Florence-2: Advancing a Unified Representation for a Variety of
- * Vision Tasks", arXiv 2311.06242) in the graphs that are published of it. The encoder reads a
- * picture and a question about it; what it says goes to the decoder as keys and values. Pictures
- * are looked at one by one, each by all threads; captions of several are then written together.
+ * Vision Tasks", arXiv 2311.06242), using its published graphs. The encoder reads a picture and a
+ * prompt (the "question"); its output becomes the decoder's cross-attention keys and values.
+ * Pictures are encoded one at a time with all threads; their captions are then decoded as a batch.
  *
- * The graph for pictures and those for text are loaded in turn for each batch. That costs less than
- * one more picture would, nearly halves the peak of memory, and leaves none taken between batches.
- */
+ * The vision graph and the text graphs are loaded in turn for each batch. That takes less time than
+ * one more picture, nearly halves peak memory, and holds none between batches. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -31,8 +31,8 @@ enum ica_name_column {
 /* Read the tables in `data_dir` and build the all-zero `*lexicon`:
  *
  *     imagenet-concepts.tsv, everyday-classes.tsv  the classes and what they are kinds of
- *     everyday-names.tsv                           which concepts may be said, and how
- *     words.LANGUAGE.tsv                           with names of concepts, only these are said
+ *     everyday-names.tsv                           usable concepts and their names
+ *     words.LANGUAGE.tsv                           if it names concepts, only those are used
  *
  * ICA_EMODEL (a file that is missing, too large or wrong; the text names the file and, where it
  * can, the line), ICA_ENOMEM. */

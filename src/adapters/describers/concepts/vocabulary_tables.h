@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The vocabulary as files:
+/* Reads the zero-shot vocabulary from these files:
  *
  *     everyday-names.tsv, modifiers.tsv   the entries and their prompts
  *     vocabulary-biases.tsv               the text encoder, and each entry's bias
  *     projection.weights.tsv              the projection (weight_table.h)
- *     people.weights.tsv                  the classifier of photos of people, likewise
+ *     people.weights.tsv                  the classifier of photos of people (weight_table.h)
  *
  * The embeddings of the prompts are the precomputed ones of a vector cache. */
 #ifndef ICA_ADAPTERS_DESCRIBERS_CONCEPTS_VOCABULARY_TABLES_H

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Each node is replaced by itself, so that those around it stay as they are:
+/* Converts to weight-only quantization node by node, leaving the surrounding nodes unchanged:
  *
  *     DynamicQuantizeLinear(x) = y, scale, zero      y = x, scale = 1, zero = 0
  *     MatMulInteger(y, w, zero, w_zero) = z          z = MatMul(y, (float(w) - float(w_zero)) * 1)
  *
- * The scale of the weights is applied behind the product, as before. OpenVINO knows weights of 8
- * bits by the factor, even if it is 1. */
+ * The weights' scale is still applied after the product. OpenVINO recognises 8-bit weights by the
+ * multiplication, even if the factor is 1. */
 #include "adapters/model_formats/onnx/onnx_widen.h"
 
 #include <string.h>

@@ -21,7 +21,7 @@ struct ica_curl_downloader_config {
     struct ica_hub hub;
 };
 
-/* ICA_ENOMEM. */
+/* Fails with ICA_ENOMEM. */
 enum ica_status ica_curl_downloader_open(struct ica_downloader **out,
                                          const struct ica_curl_downloader_config *config,
                                          struct ica_error *err) ICA_MUST_CHECK;

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Opening the file of a database.
+/* Opens SQLite database files.
  *
- * A database with a log that is written ahead needs files beside it even to be read. Where they
- * cannot be made, on a disk that is mounted to be read, it is opened as one that nobody changes
- * (sqlite.org/wal.html#readonly). On a full disk they get room from the reserve, or else this
- * process takes the database for itself and keeps the index of the log in memory. */
+ * A database in WAL mode needs files beside it even for reading. On a read-only disk, where they
+ * cannot be created, it is opened as immutable (sqlite.org/wal.html#readonly). On a full disk they
+ * get space from a reserve file, or else this process locks the database exclusively and keeps the
+ * WAL index in memory. */
 #include "adapters/stores/sqlite/connection.h"
 
 #include <limits.h>

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A row has what is known of an image as it lies in memory: whoever looks for it is the very
- * program that wrote it, as the key says. The samples of its miniature, most of the row, are read
- * only when somebody looks at them.
+/* A row holds an image's features in their in-memory layout: the key ensures that only the same
+ * program reads them back. The miniature (a tiny copy for comparing near-duplicates) is most of the
+ * row, and is read only on demand.
  *
- * Rows wait until there are enough for one transaction, so that no process keeps the file locked
- * while it works. What another process keeps locked is not written: this is a cache. */
+ * Rows are buffered and written in batches, so that no process keeps the file locked while it
+ * works. If another process holds the lock, the batch is dropped: this is only a cache. */
 #include "adapters/stores/sqlite/feature_cache.h"
 
 #include <fcntl.h>
