@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Bytes as text (RFC 4648, section 4), and as an address of their own (RFC 2397). */
+/* Base64 (RFC 4648, section 4) and data: URLs (RFC 2397). */
 #ifndef ICA_BASE_BASE64_H
 #define ICA_BASE_BASE64_H
 
@@ -13,7 +13,7 @@
 enum ica_status ica_base64_append(struct ica_buffer *out, const uint8_t *bytes, size_t size,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* Append the bytes that `size` characters of padded base64 stand for. ICA_EINVALID. */
+/* Decode `size` characters of padded base64 and append the bytes. Fails with ICA_EINVALID. */
 enum ica_status ica_base64_read(struct ica_buffer *out, const char *text, size_t size,
                                 struct ica_error *err) ICA_MUST_CHECK;
 

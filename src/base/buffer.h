@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A growing byte buffer that is born with a maximum. */
+/* A growable byte buffer with a fixed maximum size. */
 #ifndef ICA_BASE_BUFFER_H
 #define ICA_BASE_BUFFER_H
 

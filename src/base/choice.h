@@ -1,21 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The words that a setting may be, and what they stand for. */
+/* Tables that map the allowed names of a setting to enum values. */
 #ifndef ICA_BASE_CHOICE_H
 #define ICA_BASE_CHOICE_H
 
 #include <stdbool.h>
 
-/* One word; a list of them ends with one that has no name. */
+/* A table ends with an entry whose name is NULL. */
 struct ica_choice {
     const char *name;
     int value;
 };
 
-/* Put what `name` stands for into `*out`; false, and nothing is changed, if it is not in the list.
- */
+/* Look up the value of `name`. False, with `*out` unchanged, if it is not in the table. */
 bool ica_choice_find(const struct ica_choice *choices, const char *name, int *out);
 
-/* The word that stands for `value`; NULL if none does. */
+/* The name of `value`; NULL if it is not in the table. */
 const char *ica_choice_name(const struct ica_choice *choices, int value);
 
 #endif

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Several words of a choice at once, such as "blurred,dark". */
+/* Parses a list of choices, such as "blurred,dark", into a bit set. */
 #ifndef ICA_BASE_CHOICE_LIST_H
 #define ICA_BASE_CHOICE_LIST_H
 
 #include "base/choice.h"
 
-/* `text` is names of `choices` with commas between, or the word `every`. `*bits` gets 1 << value of
- * each. False if a name is unknown or empty. */
+/* `text` is a comma-separated list of names from `choices`, or the word in `every`, which selects
+ * all. `*bits` gets 1 << value for each. False if a name is unknown or empty. */
 bool ica_choice_list_read(const struct ica_choice *choices, const char *every, const char *text,
                           unsigned *bits);
 

@@ -9,10 +9,10 @@
 
 #include "base/buffer.h"
 
-/* Whether the text gets that apostrophe. */
+/* Whether the text needs the apostrophe that guards against formulas. */
 bool ica_csv_is_guarded(const char *text);
 
-/* Append it, quoted where necessary. Fails as the buffer does. */
+/* Append the field, quoted where necessary. Fails like ica_buffer_append(). */
 enum ica_status ica_csv_append_field(struct ica_buffer *out, const char *text,
                                      struct ica_error *err) ICA_MUST_CHECK;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A clock that nobody sets, and waiting for a condition no longer than a while by it. */
+/* The monotonic clock, and timed waits on condition variables that use it. */
 #ifndef ICA_BASE_DEADLINE_H
 #define ICA_BASE_DEADLINE_H
 
@@ -7,14 +7,14 @@
 #include <stdbool.h>
 #include <time.h>
 
-/* Seconds since some moment. */
+/* Seconds since an arbitrary origin. */
 double ica_now_s(void);
 
-/* A condition whose timed waits take deadlines of the following function. False when the system has
- * no means for one. */
+/* Initialise a condition variable for deadlines from ica_deadline_after(). False if the system
+ * lacks the resources. */
 bool ica_condition_init(pthread_cond_t *condition);
 
-/* `timeout_ms` from now. */
+/* The monotonic time `timeout_ms` from now. */
 struct timespec ica_deadline_after(unsigned timeout_ms);
 
 #endif

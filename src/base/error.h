@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* An error's explanation: a full sentence for a person, in memory of the caller. */
+/* Error messages: a full sentence for the user, stored in the caller's memory. */
 #ifndef ICA_BASE_ERROR_H
 #define ICA_BASE_ERROR_H
 
@@ -18,16 +18,16 @@ struct ica_error {
 enum ica_status ica_error_set(struct ica_error *err, enum ica_status status, const char *format,
                               ...) __attribute__((format(printf, 3, 4)));
 
-/* Put formatted context before the text that is already there; the status stays. Returns it. */
+/* Prepend formatted context to the existing message. Returns `status`. */
 enum ica_status ica_error_prefix(struct ica_error *err, enum ica_status status, const char *format,
                                  ...) __attribute__((format(printf, 3, 4)));
 
-/* The usual answer to the file `path` of `format` where `known` is the newest one that the program
- * reads. Returns ICA_EUNAVAILABLE. */
+/* Report that the file `path` has version `format`, while the program reads only up to `known`.
+ * Returns ICA_EUNAVAILABLE. */
 enum ica_status ica_error_newer_format(struct ica_error *err, const char *path, long long format,
                                        int known);
 
-/* The usual answer to a failed allocation of `what`. Returns ICA_ENOMEM. */
+/* Report a failed allocation of `what`. Returns ICA_ENOMEM. */
 enum ica_status ica_error_nomem(struct ica_error *err, const char *what);
 
 #endif

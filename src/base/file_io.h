@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Whole files in and out. Messages do not name the file: the caller knows what it is called. */
+/* Reads and writes whole files. Error messages omit the file name, which the caller knows. */
 #ifndef ICA_BASE_FILE_IO_H
 #define ICA_BASE_FILE_IO_H
 
@@ -10,12 +10,12 @@
 #include "base/error.h"
 #include "base/sha256.h"
 
-/* Set `err` to what the system call that left `error_number` says, and return its status. */
+/* Fill `err` from the errno value `error_number`, and return the matching status. */
 enum ica_status ica_error_set_errno(struct ica_error *err, int error_number);
 
-/* Append the content of a regular file to `out`. ICA_ETOOLARGE, before anything is read, when it is
- * larger than what `out` may hold; ICA_EINVALID when it is no regular file. Even after an empty
- * file, `out->data` is not NULL. */
+/* Append the content of a regular file to `out`. Fails with ICA_ETOOLARGE, before reading, if it
+ * exceeds the maximum of `out`, and with ICA_EINVALID if it is not a regular file. `out->data` is
+ * not NULL afterwards, even for an empty file. */
 enum ica_status ica_file_read(const char *path, struct ica_buffer *out,
                               struct ica_error *err) ICA_MUST_CHECK;
 
@@ -27,7 +27,7 @@ enum ica_status ica_file_read_head(const char *path, size_t size, struct ica_buf
  * it. Only a hint: failures are ignored. */
 void ica_file_prefetch(const char *path);
 
-/* What changes when a file is written or replaced. Has no padding. */
+/* File metadata that changes when the file is written or replaced. Has no padding. */
 struct ica_file_stamp {
     uint64_t inode;
     uint64_t size_bytes;
@@ -49,18 +49,17 @@ enum ica_status ica_file_write_all(int fd, const void *bytes, size_t size,
 /* Owned "folder/name"; NULL when memory is short. */
 char *ica_file_path(const char *folder, const char *name);
 
-/* Make the folder `path` unless it is there. False, and errno says why, if it cannot be made. */
+/* Create the folder `path` unless it exists. On failure, returns false and sets errno. */
 bool ica_file_make_folder(const char *path);
 
-/* Make the folders above the file `path`, as far as they are missing; what fails shows when the
- * file is opened. */
+/* Create the missing parent folders of the file `path`. Errors surface when the file is opened. */
 void ica_file_make_folders(char *path);
 
-/* Put `bytes` into the file `path`, replacing it at once or, on failure, leaving it as it was. */
+/* Atomically replace the file `path` with `bytes`. On failure the file is unchanged. */
 enum ica_status ica_file_replace(const char *path, const void *bytes, size_t size,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same for a file that only its owner may read. */
+/* Like ica_file_replace(), but only the owner may read the file. */
 enum ica_status ica_file_replace_private(const char *path, const void *bytes, size_t size,
                                          struct ica_error *err) ICA_MUST_CHECK;
 

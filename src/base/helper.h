@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Helpers: small programs of ours beside the main one, for libraries that a bad file can make slow,
- * greedy or crash. A helper gets a file and gives one back; it ends itself when it reaches the
- * limits that it has set for itself (see helpers/limits.h). */
+/* Runs helpers: small programs, installed beside the main one, that isolate libraries which a bad
+ * file can slow down, exhaust or crash. A helper reads one file and writes one. It sets its own
+ * resource limits and terminates when it reaches them (helpers/limits.h). */
 #ifndef ICA_BASE_HELPER_H
 #define ICA_BASE_HELPER_H
 
@@ -13,19 +13,18 @@
 #include "base/buffer.h"
 #include "base/error.h"
 
-/* Let the helper make `output` of `input` and wait for it. ICA_EUNAVAILABLE if there is none of
- * that name; ICA_ETOOLARGE if it took too long; ICA_ECORRUPT if it crashed; else what it says
- * itself. */
+/* Run the helper on `input` and wait for its `output`. Fails with ICA_EUNAVAILABLE if it is not
+ * installed, ICA_ETOOLARGE on timeout, ICA_ECORRUPT if it crashed, or the error that it reports. */
 enum ica_status ica_helper_run(const char *name, const uint8_t *input, size_t size,
                                struct ica_buffer *output, struct ica_error *err) ICA_MUST_CHECK;
 
-/* Start a helper that stays: its standard input and output are the open files `input` and `output`.
- * To be waited for. ICA_EUNAVAILABLE if there is none of that name. */
+/* Start a long-lived helper with the descriptors `input` and `output` as its stdin and stdout. The
+ * caller must reap `*pid`. Fails with ICA_EUNAVAILABLE if it is not installed. */
 enum ica_status ica_helper_start(const char *name, int input, int output, pid_t *pid,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* What it says of a helper's file that waitpid() gave `end`, a signal. ICA_ETOOLARGE, ICA_ECORRUPT.
- */
+/* Turn `end`, the waitpid() status of a helper killed by a signal, into an error about its input
+ * file: ICA_ETOOLARGE or ICA_ECORRUPT. */
 enum ica_status ica_helper_explain_signal(int end, struct ica_error *err);
 
 /* Run a shell command that the user configured, with our environment, and append what it prints.

@@ -17,7 +17,7 @@ struct ica_locked_file {
 /* Register the database at `path`, which exists, with its log and shared memory. */
 void ica_locked_file_add(struct ica_locked_file *file, const char *path);
 
-/* Accepts one that was never added. */
+/* Unregister the database. Does nothing if it was never registered. */
 void ica_locked_file_remove(struct ica_locked_file *file);
 
 /* Whether `facts` describe a registered file, by device and inode. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The program's log: one line per event on stderr, `time level area: text`, or the same as a JSON
- * object. What a thread does for a request has that in its lines (trace.h). Thread-safe. */
+/* The program's log: one line per event on stderr, as `time level area: text` or as a JSON object.
+ * Lines written while serving a request identify that request (trace.h). Thread-safe. */
 #ifndef ICA_BASE_LOG_H
 #define ICA_BASE_LOG_H
 
@@ -20,10 +20,10 @@ enum ica_log_format {
     ICA_LOG_JSON,
 };
 
-/* A part of an event that programs may want by itself. */
+/* A structured field of a log event. */
 struct ica_log_member {
     const char *name;
-    const char *text; /* NULL: it is the number */
+    const char *text; /* NULL: the value is `number` */
     double number;
 };
 
@@ -38,13 +38,13 @@ void ica_log_set_format(enum ica_log_format format);
 void ica_log(enum ica_log_level level, const char *area, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* The same with members for the JSON object, whose last one has no name. */
+/* Like ica_log(), with extra fields for the JSON format. A NULL name ends `members`. */
 void ica_log_members(enum ica_log_level level, const char *area,
                      const struct ica_log_member members[], const char *format, ...)
     __attribute__((format(printf, 4, 5)));
 
-/* Whether a message that could come very often is due again, once a minute. `*told` is 0 at first
- * and belongs to the message. */
+/* Rate limit for a frequent message: true at most once a minute. `*told` holds that message's state
+ * and starts at 0. */
 bool ica_log_is_due(atomic_long *told);
 
 #endif

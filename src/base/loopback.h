@@ -4,8 +4,8 @@
 
 #include <stdbool.h>
 
-/* Whether the host of an address, as libcurl gives it back, is this machine itself: "localhost" and
- * names that end in it (RFC 6761), "127.0.0.1", "[::1]". */
+/* Whether a URL's host, as libcurl returns it, is a loopback host: "localhost" and its subdomains
+ * (RFC 6761), "127.0.0.1", "[::1]". */
 bool ica_is_loopback(const char *host);
 
 #endif

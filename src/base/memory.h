@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Sizes, and allocation of arrays with checked ones. Memory from here is released with free(). */
+/* Overflow-checked sizes and array allocation. Release the arrays with free(). */
 #ifndef ICA_BASE_MEMORY_H
 #define ICA_BASE_MEMORY_H
 
@@ -24,7 +24,7 @@ void *ica_array_new(size_t count, size_t element_size);
 bool ica_array_reserve(void **array, size_t *capacity, size_t needed, size_t max,
                        size_t element_size);
 
-/* Give the system back what was freed in small pieces: the allocator keeps it otherwise. */
+/* Return freed heap memory to the system; the allocator would otherwise retain small blocks. */
 void ica_memory_return(void);
 
 #endif

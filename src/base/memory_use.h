@@ -5,14 +5,14 @@
 
 #include <stdint.h>
 
-/* Bytes that are in memory now; 0 if the system does not tell. */
+/* Resident set size in bytes; 0 if unknown. */
 uint64_t ica_memory_resident(void);
 
-/* Of these, what neither lies in a file as well nor is shared with other processes. */
+/* Resident bytes that are neither file-backed nor shared with other processes. */
 uint64_t ica_memory_own(void);
 
-/* Let go of the pages of all files in `folder` that are mapped for reading alone. Nothing changes
- * for their readers: a page that is needed again comes back by itself. */
+/* Drop the pages of all read-only mappings of files in `folder`. The mappings stay valid: pages are
+ * faulted in again on demand. */
 void ica_memory_release_files(const char *folder);
 
 #endif

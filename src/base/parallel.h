@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What pure code may know of threads and of the person who waits: a parallel for loop, and a
- * monitor, which takes progress and is the cancellation token. */
+/* Threading and progress interfaces for pure code: a parallel for loop, and a "monitor", which is a
+ * progress callback that doubles as a cancellation token. */
 #ifndef ICA_BASE_PARALLEL_H
 #define ICA_BASE_PARALLEL_H
 
 #include <stdbool.h>
 #include <stddef.h>
 
-/* Runs loops. Implemented by an adapter; `NULL` everywhere means: in the calling thread. */
+/* Runs parallel loops; implemented by an adapter. A NULL pointer means the calling thread. */
 struct ica_parallel {
     /* Call `body(context, i)` once for each i below `count`, in any order, on several threads;
      * return when all are done. Bodies may not call it again. */
@@ -16,7 +16,7 @@ struct ica_parallel {
     size_t n_workers; /* > 0 */
 };
 
-/* Watches a long computation. `NULL` everywhere means: nobody watches. */
+/* Progress callback of a long computation. Always optional: the pointer may be NULL. */
 struct ica_monitor {
     /* Called now and then, from the thread that began the computation, with `done` of `total` steps
      * of `stage` (a static lower-case word). False asks to stop: the computation then ends soon
@@ -25,8 +25,7 @@ struct ica_monitor {
     void *context;
 };
 
-/* How a long computation is done and who watches it; all zero: in the calling thread, and nobody.
- */
+/* Execution context of a long computation. All zero: single-threaded, without progress reports. */
 struct ica_work {
     struct ica_parallel *parallel;
     const struct ica_monitor *monitor;

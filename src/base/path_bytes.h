@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Exact names in documents. File systems take any bytes for a name, JSON and CSV only UTF-8: where
- * a name cannot stand there as it is, its bytes in base64 stand beside the readable one. */
+/* Lossless file names in JSON and CSV. File systems allow any bytes in a name, these formats only
+ * UTF-8, so a name that cannot be written exactly is accompanied by its bytes in base64. */
 #ifndef ICA_BASE_PATH_BYTES_H
 #define ICA_BASE_PATH_BYTES_H
 
@@ -8,8 +8,8 @@
 
 #include "base/error.h"
 
-/* Put the `size` bytes of a path in base64 into `*out`, owned by the caller, or NULL where the text
- * `shown` is the very path. ICA_ENOMEM. */
+/* Set `*out`, which the caller frees, to the `size` bytes of `path` in base64, or to NULL if
+ * `shown` equals the path. Fails with ICA_ENOMEM. */
 enum ica_status ica_path_bytes(const char *shown, const char *path, size_t size, char **out,
                                struct ica_error *err) ICA_MUST_CHECK;
 

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Patterns for names of files and folders, as users of rsync, git and ripgrep know them.
+/* Glob patterns for files and folders, in the style of rsync, git and ripgrep.
  *
- * "*" stands for any part of a name, "?" for one character, "[a-c]" for one of these, and "**" for
- * any number of folders; a backslash takes the meaning away from what follows it. A pattern fits
- * the end of a path: "raw" and "2019/raw" both fit photos/2019/raw. One that begins with a slash
- * fits from the folder that was named on, or a whole absolute path; one that ends with a slash fits
- * folders only. */
+ * "*" matches any part of a name, "?" one character, "[a-c]" one of a set, and "**" any number of
+ * folders; a backslash escapes the next character. A pattern matches the end of a path: "raw" and
+ * "2019/raw" both match photos/2019/raw. A leading slash anchors it at the folder that the user
+ * named, or at the root of an absolute path. A trailing slash matches only folders. */
 #ifndef ICA_BASE_PATH_PATTERN_H
 #define ICA_BASE_PATH_PATTERN_H
 
@@ -21,13 +20,13 @@ struct ica_path_patterns {
     void (*compose)(char *name);
 };
 
-/* Whether one of the patterns fits `path`, of which the first `root` bytes are the folder that was
- * named, or 0 if it was named itself. */
+/* Whether any pattern matches `path`. Its first `root` bytes are the folder that the user named;
+ * `root` is 0 if the user named `path` itself. */
 bool ica_path_patterns_fit(const struct ica_path_patterns *patterns, const char *path, size_t root,
                            bool is_folder);
 
-/* Whether one of them fits a file in `folder`, or a folder that it lies in there; `path` is the way
- * down to it. False for NULL instead of patterns. */
+/* Whether any pattern matches the file `path`, relative to `folder`, or one of its parent folders
+ * below `folder`. False if `patterns` is NULL. */
 bool ica_path_patterns_cover(const struct ica_path_patterns *patterns, const char *folder,
                              const char *path);
 

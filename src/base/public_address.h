@@ -5,9 +5,9 @@
 #include <stdbool.h>
 #include <sys/socket.h>
 
-/* Whether an address is one of the public internet: none of this machine, of a private network, of
- * a cloud's own services, nor otherwise special (the IANA registries of special-purpose addresses).
- * IPv6 addresses that stand for one of IPv4 are judged by that, or refused. */
+/* Whether an IP address is on the public internet: not loopback, private, a cloud provider's
+ * internal service, or otherwise in the IANA special-purpose registries. An IPv6 address that
+ * embeds an IPv4 address is judged by the latter, or rejected. */
 bool ica_is_public_address(const struct sockaddr *address);
 
 #endif

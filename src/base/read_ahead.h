@@ -14,8 +14,8 @@ struct ica_read_ahead {
     size_t end;
 };
 
-/* Call before reading file `i` of `n`, with ascending `i`. No file is named twice. None is named
- * after a jump, so that a run that finds most files in a cache does not fetch their neighbours. */
+/* Call before reading file `i` of `n`, with ascending `i`. No file is prefetched twice, and none
+ * after a jump, so that a run with mostly cache hits does not fetch files that it will skip. */
 void ica_read_ahead_advance(struct ica_read_ahead *ahead, size_t i, size_t n);
 
 #endif

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Scratch memory, an arena: take many arrays, ask once whether all are there, free them in one
- * call. Each is an allocation of its own, so that sanitizers see its ends. One thread at a time. */
+/* Scratch memory, an arena: allocate many arrays, check for failure once, free them in one call.
+ * Each is a separate allocation, so that sanitizers see its bounds. Not thread-safe. */
 #ifndef ICA_BASE_SCRATCH_H
 #define ICA_BASE_SCRATCH_H
 
@@ -9,17 +9,17 @@
 
 /* Begins as {0}. */
 struct ica_scratch {
-    bool failed; /* one of the arrays could not be had */
+    bool failed; /* an allocation has failed */
     void **arrays;
     size_t n_arrays;
     size_t capacity;
 };
 
-/* A zeroed array that lives until `scratch` is cleared. NULL, and `failed` is set, when memory is
- * short or the size overflows; so are all that follow. */
+/* A zeroed array that lives until `scratch` is cleared. Returns NULL and sets `failed` if memory is
+ * short or the size overflows; later calls then return NULL too. */
 void *ica_scratch_array(struct ica_scratch *scratch, size_t count, size_t element_size);
 
-/* Free all arrays; `scratch` is as it began. */
+/* Free all arrays and reset `scratch`. */
 void ica_scratch_clear(struct ica_scratch *scratch);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* SHA-256 (FIPS 180-4), to tell whether a file is the one that was meant. */
+/* SHA-256 (FIPS 180-4), to identify and verify files. */
 #ifndef ICA_BASE_SHA256_H
 #define ICA_BASE_SHA256_H
 

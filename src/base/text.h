@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Texts from outside: copies with a maximum, UTF-8, numbers. */
+/* Untrusted text: bounded copies, UTF-8 validation and number parsing. */
 #ifndef ICA_BASE_TEXT_H
 #define ICA_BASE_TEXT_H
 
@@ -14,7 +14,7 @@ char *ica_text_copy(const char *text);
  * character (below U+0020, U+007F) becomes U+FFFD. NULL when memory is short. */
 char *ica_text_copy_utf8(const char *bytes, size_t size);
 
-/* The same with its control characters, but for 0: a name as exact as UTF-8 can be. */
+/* Like ica_text_copy_utf8(), but preserves control characters other than 0. */
 char *ica_text_copy_exact(const char *bytes, size_t size);
 
 /* Owned UTF-8 copy of `size` bytes that are UTF-8 already, or else Windows-1252, which includes

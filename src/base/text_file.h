@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Text files that people write. Whatever editor saved one - with a byte order mark, in UTF-16, with
- * the line ends of any system - it means the same, and what cannot be right is named by its line.
- */
+/* Reads user-edited text files. Byte order marks, UTF-16 and all kinds of line ending are accepted,
+ * and errors give the line number. */
 #ifndef ICA_BASE_TEXT_FILE_H
 #define ICA_BASE_TEXT_FILE_H
 
@@ -10,29 +9,28 @@
 #include "base/buffer.h"
 #include "base/error.h"
 
-/* Read a text file into the empty `out`, as ica_text_decode() leaves it. Fails like ica_file_read()
- * too. */
+/* Read a text file into the empty `out` and apply ica_text_decode(). Also fails like
+ * ica_file_read(). */
 enum ica_status ica_text_file_read(const char *path, struct ica_buffer *out,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
-/* Turn the bytes of a text file into text without byte order mark or 0 bytes, whose lines end with
- * '\n'; from UTF-16 into UTF-8. What was in no encoding of Unicode is left as it is. ICA_EINVALID:
- * no text; the message begins with the line. ICA_ETOOLARGE, ICA_ENOMEM. */
+/* Normalise a file's bytes in place: no byte order mark or 0 bytes, '\n' line endings, and UTF-16
+ * converted to UTF-8. Non-Unicode encodings are not converted. Fails with ICA_EINVALID if the file
+ * is not text (the message begins with the line number), ICA_ETOOLARGE or ICA_ENOMEM. */
 enum ica_status ica_text_decode(struct ica_buffer *text, struct ica_error *err) ICA_MUST_CHECK;
 
-/* Walks through a text, which it writes to. */
+/* Line iterator. Modifies the text. */
 struct ica_text_lines {
     char *rest;
-    size_t number; /* of the last line, from 1 on */
+    size_t number; /* 1-based number of the line last returned */
 };
 
-/* The next line that says something, without the blanks around it; NULL at the end. Lines that are
- * empty or begin with '#' say nothing. */
+/* The next line, trimmed; NULL at the end. Skips empty lines and those that begin with '#'. */
 char *ica_text_lines_next(struct ica_text_lines *lines);
 
-/* What a value means, without the blanks around it; writes to `text`. Quotes around all of it are
- * taken off, and so is a comment behind it, which begins with a '#' between blanks: "#7" belongs to
- * the value, and what is in quotes does whatever it is. */
+/* Strip surrounding blanks, enclosing quotes and a trailing comment from a value, in place. A
+ * comment begins with a '#' between blanks, so "#7" is part of the value, as is anything in
+ * quotes. */
 char *ica_text_value(char *text);
 
 #endif

@@ -1,35 +1,35 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* For whom a thread works: its log says so, and other servers that it asks are told (W3C Trace
- * Context). */
+/* Each thread's trace context (W3C Trace Context). It appears in log lines and is propagated to
+ * other servers. */
 #ifndef ICA_BASE_TRACE_H
 #define ICA_BASE_TRACE_H
 
 #include <stdbool.h>
 
-#define ICA_TRACE_ID_SIZE    33 /* 32 hexadecimal digits and the end */
+#define ICA_TRACE_ID_SIZE    33 /* 32 hex digits and the final 0 */
 #define ICA_SPAN_ID_SIZE     17
 #define ICA_TRACEPARENT_SIZE 56
 
-/* A piece of work. */
+/* A span: one unit of work within a trace. */
 struct ica_trace {
     const char *request_id;           /* borrowed */
-    char trace_id[ICA_TRACE_ID_SIZE]; /* of all that belongs together, on whatever machine */
-    char span_id[ICA_SPAN_ID_SIZE];   /* of this work */
-    char parent_id[ICA_SPAN_ID_SIZE]; /* of the work that asked for it; "" = none */
-    bool is_sampled;                  /* it is to be recorded */
+    char trace_id[ICA_TRACE_ID_SIZE]; /* shared by all related spans, across machines */
+    char span_id[ICA_SPAN_ID_SIZE];
+    char parent_id[ICA_SPAN_ID_SIZE]; /* id of the parent span; "" = none */
+    bool is_sampled;                  /* the span should be recorded */
 };
 
-/* Begin a piece of work within the trace of a `traceparent` header, or, where that is NULL or
- * malformed, within a new one. */
+/* Begin a span in the trace of a `traceparent` header, or in a new trace if the header is NULL or
+ * malformed. */
 void ica_trace_begin(struct ica_trace *trace, const char *traceparent);
 
-/* The header for whoever is asked to do a part of the work. */
+/* Format the `traceparent` header for an outgoing request. */
 void ica_trace_header(const struct ica_trace *trace, char traceparent[ICA_TRACEPARENT_SIZE]);
 
-/* This thread works on `trace` from now on, which is borrowed; NULL: on nothing in particular. */
+/* Make `trace`, which is borrowed, this thread's current span. NULL clears it. */
 void ica_trace_enter(const struct ica_trace *trace);
 
-/* What this thread works on; NULL = nothing in particular. */
+/* This thread's current span, or NULL. */
 const struct ica_trace *ica_trace_current(void);
 
 #endif

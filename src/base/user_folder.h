@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Where programs keep what belongs to a user: the XDG Base Directory Specification. */
+/* The user's data and cache folders, per the XDG Base Directory Specification. */
 #ifndef ICA_BASE_USER_FOLDER_H
 #define ICA_BASE_USER_FOLDER_H
 
@@ -9,12 +9,12 @@
 
 enum ica_user_folder { ICA_USER_DATA, ICA_USER_CACHE };
 
-/* Put the folder that all programs share into `path`: what its variable says if that is an absolute
- * path, else the one in the user's home. False if there is no home, or no room for it. */
+/* Write the base folder to `path`: the XDG variable if it is an absolute path, else the default in
+ * the home folder. False if there is no home folder or `size` is too small. */
 bool ica_user_folder_find(enum ica_user_folder which, char *path, size_t size);
 
-/* The permissions for a missing folder `path`, or one above it: what lies in the user's folders is
- * for the user alone, elsewhere the umask decides. */
+/* The mode for creating the folder `path` or its parents: owner-only inside the user's XDG folders;
+ * elsewhere the umask decides. */
 mode_t ica_user_folder_mode(const char *path);
 
 #endif

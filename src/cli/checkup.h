@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What `doctor` finds out, one part of the installation after another. */
+/* The findings of the `doctor` command, by part of the installation. */
 #ifndef ICA_CLI_CHECKUP_H
 #define ICA_CLI_CHECKUP_H
 
@@ -12,16 +12,16 @@
 enum ica_check_state {
     ICA_CHECK_OK,
     ICA_CHECK_NOTE,    /* works, but not as well as it could */
-    ICA_CHECK_PROBLEM, /* has to be mended */
+    ICA_CHECK_PROBLEM, /* must be fixed */
 };
 
 struct ica_check {
     const char *part; /* static: "model" */
     enum ica_check_state state;
-    char text[ICA_MAX_ERROR_TEXT]; /* what there is; or what is wrong and what to do about it */
+    char text[ICA_MAX_ERROR_TEXT]; /* the finding, and for a problem its remedy */
 };
 
-/* Starts all zero; what exceeds the maximum is left out. */
+/* Starts all zero. Checks beyond the maximum are dropped. */
 struct ica_checkup {
     size_t n;
     struct ica_check items[ICA_MAX_CHECKS];

@@ -15,7 +15,8 @@ struct ica_output {
     const struct ica_settings *settings;
     const struct ica_report *report;  /* NULL: the table */
     const struct ica_report *gallery; /* NULL: none wanted */
-    /* Of a collection: the folder that ids are relative to, "" for uploads. NULL: ids are paths. */
+    /* For a collection, the folder that ids are relative to; "" for uploads. NULL: ids are
+     * paths. */
     const char *folder;
 };
 
@@ -29,15 +30,15 @@ enum ica_status ica_output_prepare(struct ica_output *output,
 /* Size of the thumbnails that the result must have for `n_files` images; 0 for none. */
 uint32_t ica_output_thumbnail_side(const struct ica_settings *settings, size_t n_files);
 
-/* Whether the result must have its hierarchy. */
+/* Whether the output needs the result's dendrogram. */
 bool ica_output_has_hierarchy(const struct ica_output *output);
 
 /* Whether there are folders to fill, or a gallery that lists their videos. */
 bool ica_output_has_files(const struct ica_settings *settings);
 
-/* Fill the folders, which `progress` shows, write the gallery, print. `sources` are only used if
- * ica_output_has_files(). A file that cannot be copied stops none of this, and is what is failed
- * with at the end. */
+/* Fill the folders (with `progress`), write the gallery, and print the result. `sources` are used
+ * only if ica_output_has_files(). A failed copy does not stop the work; its error is returned at
+ * the end. */
 enum ica_status ica_output_write(const struct ica_output *output, const struct ica_result *result,
                                  const struct ica_export_sources *sources,
                                  struct ica_progress *progress,

@@ -22,15 +22,15 @@ struct ica_command_info {
     const char *name;
     const char *arguments;             /* commands only; in the list of commands: "PATH..." */
     bool takes_arguments;              /* commands only */
-    const char *summary;               /* in lists; NULL: it is hidden, and has no help */
+    const char *summary;               /* shown in lists; NULL: hidden, and without help */
     const char *usage[ICA_MAX_USAGES]; /* what follows the name: "[OPTION]... PATH..." */
     const char *text;                  /* paragraphs, already wrapped */
     const char *examples;              /* indented lines of shell */
     struct ica_common_option options[ICA_MAX_COMMON_OPTIONS];
-    const struct ica_command_info *subcommands; /* the last has no name; or NULL */
+    const struct ica_command_info *subcommands; /* ends with a NULL name; may be NULL */
 };
 
-/* By enum ica_command. */
+/* Indexed by enum ica_command. */
 extern const struct ica_command_info ica_commands[ICA_COMMAND_COUNT];
 
 /* The subcommand of that name; NULL if `command` has none. */

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The commands. Each does its work, prints to stdout and returns its status; the message of a
- * failure is printed by whoever called. */
+/* The commands. Each prints to stdout and returns its status; the caller prints any error. */
 #ifndef ICA_CLI_COMMANDS_H
 #define ICA_CLI_COMMANDS_H
 
@@ -14,16 +13,16 @@ enum ica_status ica_command_cluster(struct ica_program *program,
 enum ica_status ica_command_search(struct ica_program *program, const struct ica_settings *settings,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
-/* List, update and remove what the index of searches has. */
+/* List, update and remove entries of the search index. */
 enum ica_status ica_command_index(struct ica_program *program, const struct ica_settings *settings,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* Keep folders in groups, and change the groups. */
+/* Manage collections and edit their groups. */
 enum ica_status ica_command_collections(struct ica_program *program,
                                         const struct ica_settings *settings,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* Print the vector of each image. */
+/* Print each image's embedding. */
 enum ica_status ica_command_embed(struct ica_program *program, const struct ica_settings *settings,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
@@ -31,11 +30,11 @@ enum ica_status ica_command_embed(struct ica_program *program, const struct ica_
 enum ica_status ica_command_issues(struct ica_program *program, const struct ica_settings *settings,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
-/* Ask a running server whether it is well. ICA_EBUSY when it is not. */
+/* Check a running server's health. Fails with ICA_EBUSY if it is unhealthy. */
 enum ica_status ica_command_health(const struct ica_settings *settings,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
-/* Look whether this installation is as it should be. ICA_EUNFIT if something is to be mended. */
+/* Check the installation. Fails with ICA_EUNFIT if something must be fixed. */
 enum ica_status ica_command_doctor(struct ica_program *program, const struct ica_settings *settings,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
@@ -44,15 +43,15 @@ enum ica_status ica_command_concepts(struct ica_program *program,
                                      const struct ica_settings *settings,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* Make keys for those who may use a server, list them, revoke one. */
+/* Create, list and revoke API keys. */
 enum ica_status ica_command_keys(struct ica_program *program, const struct ica_settings *settings,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* Print the script that a shell completes commands with. */
+/* Print a shell's completion script. */
 enum ica_status ica_command_completion(const struct ica_settings *settings,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
-/* Print what may stand for the last of the words: what those scripts ask. */
+/* Print the completions of the last word; called by the completion scripts. */
 enum ica_status ica_command_complete(struct ica_program *program,
                                      const struct ica_settings *settings,
                                      struct ica_error *err) ICA_MUST_CHECK;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What may come next on a command line, for the shells' completion. */
+/* Shell completion. */
 #ifndef ICA_CLI_COMPLETE_H
 #define ICA_CLI_COMPLETE_H
 
@@ -8,12 +8,12 @@
 #include "base/buffer.h"
 #include "base/error.h"
 
-/* What the scripts of the shells do with a line of their own instead of candidates. */
+/* Directives that tell the shell's script to complete paths itself. */
 #define ICA_COMPLETE_FILES   ":files"
 #define ICA_COMPLETE_FOLDERS ":folders"
-/* For the caller to replace. */
+/* Placeholders that the caller replaces with candidates. */
 #define ICA_COMPLETE_MODELS  ":models"
-#define ICA_COMPLETE_FORMATS ":formats " /* and the name of the command */
+#define ICA_COMPLETE_FORMATS ":formats " /* followed by the command's name */
 
 /* Append the candidates for the last of the `n` words, which follow the program's name: a line
  * each, with a tab and a short explanation where there is one; or one of the lines above. */

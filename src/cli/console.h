@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Texts for people: what the terminal can show, and how to put text from outside there safely. */
+/* Terminal output: its capabilities, and safe printing of untrusted text. */
 #ifndef ICA_CLI_CONSOLE_H
 #define ICA_CLI_CONSOLE_H
 
@@ -29,17 +29,17 @@ struct ica_console ica_console_of(FILE *stream);
 /* How many columns a UTF-8 text takes, wide and combining characters considered. */
 size_t ica_text_columns(const char *text);
 
-/* Append `text`, cut at `columns` with an ellipsis if it is longer. What a terminal could take for
- * a command becomes U+FFFD. */
+/* Append `text`, truncated to `columns` with an ellipsis. Terminal control characters become
+ * U+FFFD. */
 enum ica_status ica_console_append(struct ica_buffer *out, const char *text, size_t columns,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
-/* Append words of our own (ASCII) and a line end, in lines from column `indent` to `columns`; the
- * first line has its indentation already. */
+/* Append trusted ASCII text and a newline, wrapped between columns `indent` and `columns`. The
+ * first line must already be indented. */
 enum ica_status ica_console_append_wrapped(struct ica_buffer *out, const char *words, int indent,
                                            size_t columns, struct ica_error *err) ICA_MUST_CHECK;
 
-/* One line "image-cluster-ai: ..." on stderr, cleaned like the above. */
+/* Print "image-cluster-ai: ..." on stderr, sanitised as by ica_console_append(). */
 void ica_complain(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 /* The ending of a regular noun after the count `n`. */
@@ -60,8 +60,8 @@ void ica_note_search_filters(const struct ica_search_filters *filters);
 enum ica_status ica_console_print(const struct ica_buffer *text,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same for what programs read. They get it as it is, a terminal as ica_console_append() does
- * it, but with its line ends. */
+/* Print machine-readable output. It is unchanged, except on a terminal, where it is sanitised as by
+ * ica_console_append() but keeps its newlines. */
 enum ica_status ica_console_print_data(const struct ica_buffer *text,
                                        struct ica_error *err) ICA_MUST_CHECK;
 

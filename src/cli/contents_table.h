@@ -14,7 +14,7 @@ struct ica_contents_entry {
     const char *theme;
     const char *name;
     size_t n_images;
-    int64_t number; /* by which commands address the group; negative if they do not */
+    int64_t number; /* the group's number in commands; negative if it has none */
 };
 
 /* Append the table. The entries of a theme must be adjacent; this sorts them, the largest first. */

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Sorting the images into folders, one per group: `--copy-to` and `--link-to`.
  *
- * Each image comes with what belongs to it (exports/companions.h), under names that every system
- * takes. Nothing that exists is ever overwritten, and no file has its name before it is complete.
- * Until all are there a file in the folder says so, and the same command goes on with what is
- * missing. */
+ * Each image is accompanied by its related files (exports/companions.h), under portable names.
+ * Nothing is ever overwritten, and a file gets its name only when it is complete. A marker file
+ * stays in the folder until all are there, so that repeating the command resumes the work. */
 #ifndef ICA_CLI_FOLDERS_H
 #define ICA_CLI_FOLDERS_H
 
@@ -20,33 +19,31 @@
 struct ica_folders {
     const char *path;
     bool link;                     /* absolute symbolic links instead of copies */
-    bool quiet;                    /* do not tell which files have another name there */
-    struct ica_progress *progress; /* NULL: nobody watches */
+    bool quiet;                    /* do not report renamed files */
+    struct ica_progress *progress; /* may be NULL */
 };
 
-/* Where the settings want them; the path is "" for nowhere. */
+/* The destination given by the settings; its path is "" if there is none. */
 struct ica_folders ica_folders_wanted(const struct ica_settings *settings,
                                       struct ica_progress *progress);
 
-/* Make the folder `path`, or take it as it is if it is there and empty, but for what systems put
- * into each, if it was not filled to the end, or if it may hold the result of the same command:
- * that shows when it is filled. `in_groups` says that it will be ica_folders_fill() that does it.
- * ICA_EINVALID when it holds something else. */
+/* Create the folder `path`. An existing one is accepted if it is empty apart from system files, was
+ * left incomplete, or may hold the same command's result, which is verified during filling.
+ * Otherwise fails with ICA_EINVALID. Set `in_groups` if ica_folders_fill() will fill it. */
 enum ica_status ica_folders_prepare(const char *path, bool in_groups,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same for a folder that must be new or empty. */
+/* Like ica_folders_prepare(), but the folder must be new or empty. */
 enum ica_status ica_folders_prepare_empty(const char *path, struct ica_error *err) ICA_MUST_CHECK;
 
-/* Make the folders of the plan, and put their files into them. A
- * file that fails stops no other; the first failure is returned, with a message that names the
- * file. ICA_EINVALID when other files are there than this call would put, ICA_ECANCELLED,
- * ICA_ENOMEM and ICA_EBUSY (another process is at it) end the work. */
+/* Create and fill the folders of the plan. A failed file does not stop the others; the first
+ * failure is returned, with a message that names the file. Fatal errors: ICA_EINVALID (unexpected
+ * files are present), ICA_EBUSY (another process is filling it), ICA_ECANCELLED, ICA_ENOMEM. */
 enum ica_status ica_folders_fill(const struct ica_folders *folders,
                                  const struct ica_folder_plan *plan,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* Put the `n` files directly into the folder, likewise. */
+/* Like ica_folders_fill(), but puts the `n` files directly into the folder. */
 enum ica_status ica_folder_fill(const struct ica_folders *folders, const char *const files[],
                                 size_t n, struct ica_error *err) ICA_MUST_CHECK;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Asking a running server whether it is well. */
+/* The client for a running server's health check. */
 #ifndef ICA_CLI_HEALTH_H
 #define ICA_CLI_HEALTH_H
 
@@ -10,8 +10,8 @@
 
 #define ICA_MAX_HEALTH_URL 300
 
-/* Ask the server that was started with these settings; `url` gets the address that was asked.
- * ICA_EBUSY (it does not answer, or is not well), ICA_ENOMEM. */
+/* Query the server that these settings describe; `url` gets the URL used. Fails with ICA_EBUSY
+ * (unreachable or unhealthy) or ICA_ENOMEM. */
 enum ica_status ica_health_ask(const struct ica_settings *settings, uint64_t port,
                                char url[ICA_MAX_HEALTH_URL], struct ica_error *err) ICA_MUST_CHECK;
 

@@ -25,13 +25,13 @@ enum ica_status ica_help_option_words(const struct ica_option *option, struct ic
 /* The commands that accept an option: "cluster, serve". Cut at `size`. */
 void ica_help_option_commands(const struct ica_option *option, char *text, size_t size);
 
-/* Append what holds for all commands: patterns, formats, variables, config file, exit codes. */
+/* Append the notes common to all commands: patterns, formats, variables, config file, exit
+ * codes. */
 enum ica_status ica_help_notes(struct ica_buffer *out, struct ica_error *err) ICA_MUST_CHECK;
 
-/* Append how the program is called: a few lines. */
+/* Append the short usage summary. */
 enum ica_status ica_help_usage(struct ica_buffer *out, struct ica_error *err) ICA_MUST_CHECK;
 
-/* What help is wanted for. */
 struct ica_help_topic {
     enum ica_command command;                  /* a hidden one or UNSET: the whole program */
     const struct ica_command_info *subcommand; /* one of the command's, or NULL */

@@ -7,13 +7,13 @@
 
 #include "base/parallel.h"
 
-/* Take over SIGINT and SIGTERM. */
+/* Install handlers for SIGINT and SIGTERM. */
 void ica_interrupt_watch(void);
 
-/* Whether one of them came. */
+/* Whether SIGINT or SIGTERM has arrived. */
 bool ica_interrupted(void);
 
-/* Asks to stop when one of them came, and shows nothing. */
+/* A progress callback that displays nothing and cancels after either signal. */
 extern const struct ica_monitor ica_interrupt_monitor;
 
 #endif

@@ -29,7 +29,7 @@ enum ica_status ica_listing_print(const struct ica_settings *settings, json_t *d
                                   const char *member, const char *columns,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same for a document that has only `rows`, which is released. */
+/* Like ica_listing_print(), for a document whose only member is `rows`. Releases `rows`. */
 enum ica_status ica_listing_print_rows(const struct ica_settings *settings, json_t *rows,
                                        const char *member, const char *columns,
                                        struct ica_error *err) ICA_MUST_CHECK;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The options as the command line knows them: as flags, environment variables and config keys. */
+/* The command line's options, as flags, environment variables and config keys. */
 #ifndef ICA_CLI_OPTION_H
 #define ICA_CLI_OPTION_H
 
@@ -10,22 +10,22 @@
 #include "base/option.h"
 #include "cli/settings.h"
 
-/* The options of the command line alone, by group; one whose default or limit depends on the
- * command is there once for each, with the same member and type. */
+/* The CLI-only options, by group. An option whose default or limit depends on the command has a row
+ * for each, with the same member and type. */
 extern const struct ica_option ica_options[];
 extern const size_t ica_n_options;
 
-/* All options, one after the other: those of grouping, then those above. Offsets are in struct
- * ica_settings. NULL after the last. */
+/* Option `i`, or NULL past the end: first the grouping options, then `ica_options`. Offsets refer
+ * to struct ica_settings. */
 const struct ica_option *ica_option_at(size_t i);
 
-/* Whether `command` knows the option. */
+/* Whether `command` accepts the option. */
 bool ica_option_is_for(const struct ica_option *option, enum ica_command command);
 
-/* The option of that name, preferably as `command` knows it; NULL if no command does. */
+/* Find an option by name, preferring the row for `command`; NULL if no command has it. */
 const struct ica_option *ica_option_find(enum ica_command command, const char *name);
 
-/* The same for a short flag. */
+/* Like ica_option_find(), by short flag. */
 const struct ica_option *ica_option_find_letter(enum ica_command command, char letter);
 
 /* Name of its environment variable: "ICA_MIN_CLUSTER_SIZE". */
@@ -37,8 +37,8 @@ enum ica_status ica_option_set(const struct ica_option *option, const char *valu
                                const char *origin, bool store, struct ica_settings *settings,
                                struct ica_error *err) ICA_MUST_CHECK;
 
-/* The name of an option of `command`, or of any if that is ICA_COMMAND_UNSET, that `name` may be a
- * misspelling of; NULL if none is near. */
+/* Suggest an option of `command` (of any, for ICA_COMMAND_UNSET) for the misspelt `name`; NULL if
+ * none is close. */
 const char *ica_option_suggest(enum ica_command command, const char *name);
 
 #endif

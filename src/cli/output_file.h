@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Files that a command is to write: better refused before the work than after it. */
+/* Checks an output path early, so that a command fails before doing its work. */
 #ifndef ICA_CLI_OUTPUT_FILE_H
 #define ICA_CLI_OUTPUT_FILE_H
 

@@ -5,9 +5,9 @@
 
 #include <stdint.h>
 
-/* Print the page's address in the network, on a terminal also as a code to scan; nothing if the
- * server listens to this machine alone, or no network card is in use. `scheme` is "http" or
- * "https", `listen` an address of this machine, or that for all of them. */
+/* Print the page's LAN URL, on a terminal also as a QR code. Prints nothing if the server listens
+ * on loopback only or no interface is up. `scheme` is "http" or "https"; `listen` is a local or
+ * wildcard address. */
 void ica_phone_print_way(const char *scheme, const char *listen, uint16_t port);
 
 #endif

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the composition root gives to the command line, so that nothing here names an adapter. */
+/* The interface between the command line and the composition root (src/program), which keeps the
+ * command line independent of concrete adapters. */
 #ifndef ICA_CLI_PROGRAM_H
 #define ICA_CLI_PROGRAM_H
 
@@ -27,27 +28,27 @@
 
 struct ica_program;
 
-/* What the command `models` works on. */
+/* Dependencies of the `models` command. */
 struct ica_models {
     const struct ica_model_catalogue *catalogue;
     struct ica_model_tools tools;
     struct ica_clock *clock;
 };
 
-/* What the command `collections` works on. */
+/* Dependencies of the `collections` command. */
 struct ica_collection_tools {
     struct ica_collection_client *client;
     struct ica_collections *collections;        /* NULL with --server */
     char store_folder[ICA_MAX_COLLECTION_PATH]; /* "" with --server */
 
     struct ica_clock *clock;
-    /* Append the file at a path of the API of --server to `out`; NULL without that option. */
+    /* Download the API `path` from --server and append it to `out`; NULL without that option. */
     enum ica_status (*fetch)(struct ica_program *program, const char *path, struct ica_buffer *out,
                              struct ica_error *err);
 };
 
-/* The functions open what a command needs, and only that; they are called once at most, before
- * `close`. What they give belongs to the program and lives until `close`. */
+/* Each function opens only what a command needs, and is called at most once, before `close`. The
+ * results belong to the program and live until `close`. */
 struct ica_program {
     const char *version; /* "1.2.3" */
     int argc;            /* the arguments, once the command line runs */
@@ -72,17 +73,17 @@ struct ica_program {
     enum ica_status (*open_index)(struct ica_program *self, const struct ica_settings *settings,
                                   struct ica_image_index **out, struct ica_error *err);
 
-    /* A folder as the settings say how to read it: the caller's, who may open several. Fails with a
-     * message that names it. */
+    /* Open an image folder according to the settings. The caller owns it and may open several.
+     * Error messages name the folder. */
     enum ica_status (*open_folder)(const struct ica_settings *settings, const char *given,
                                    bool recursive, struct ica_image_folder **out,
                                    struct ica_error *err);
 
-    /* Without an engine, the tools that need one are NULL: that makes a quick start. */
+    /* Without `with_engine`, start-up is faster and the tools that need an engine are NULL. */
     enum ica_status (*open_models)(struct ica_program *self, const struct ica_settings *settings,
                                    bool with_engine, struct ica_models *out, struct ica_error *err);
 
-    /* With `looks`, the models that look at images are there; without, that is a quick start. */
+    /* `looks` also loads the image models; without it, start-up is faster. */
     enum ica_status (*open_collections)(struct ica_program *self,
                                         const struct ica_settings *settings, bool looks,
                                         struct ica_collection_tools *out, struct ica_error *err);
@@ -104,11 +105,11 @@ struct ica_program {
     enum ica_status (*open_keys)(struct ica_program *self, const struct ica_settings *settings,
                                  struct ica_key_store **out, struct ica_error *err);
 
-    /* Have the server of the settings rotate the key of that name or id. */
+    /* Ask --server to rotate the API key with the name or id `key`. */
     enum ica_status (*rotate_remote_key)(const struct ica_settings *settings, const char *key,
                                          char secret[ICA_KEY_SECRET_SIZE], struct ica_error *err);
 
-    /* Look at all parts of the installation; what one of them lacks hinders no other check. */
+    /* Check every part of the installation. A failed check does not stop the others. */
     void (*examine)(struct ica_program *self, const struct ica_settings *settings,
                     struct ica_checkup *checkup);
 

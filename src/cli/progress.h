@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The progress line on stderr: what is being done, how far, how fast, how long still. It watches a
- * run through its monitor and also hands on Ctrl-C. */
+/* A run's progress line on stderr: stage, count, rate and time left. Its progress callback,
+ * `monitor`, also cancels the run on Ctrl-C. */
 #ifndef ICA_CLI_PROGRESS_H
 #define ICA_CLI_PROGRESS_H
 
@@ -14,7 +14,7 @@ struct ica_progress {
     struct ica_monitor monitor;
     struct ica_clock *clock;
     bool shown;     /* stderr is a terminal and the user wants it */
-    size_t n_files; /* of the whole run, which itself knows only of those it has got; 0: it knows */
+    size_t n_files; /* total, as a run knows only the files added so far; 0: use the run's count */
     const char *stage;
     double stage_began_s;
     double drawn_s;

@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 #define ICA_PROGRESS_REDRAW_S 0.1
-#define ICA_PROGRESS_RATE_S   0.5 /* before, a rate says little */
+#define ICA_PROGRESS_RATE_S   0.5 /* minimum time before a rate is meaningful */
 #define ICA_MAX_PROGRESS_LINE 256
 
 struct ica_progress_text {

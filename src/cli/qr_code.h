@@ -7,7 +7,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#define ICA_MAX_QR_BYTES 106 /* of a text */
+#define ICA_MAX_QR_BYTES 106 /* longest text that can be encoded */
 #define ICA_MAX_QR_SIDE  37
 
 struct ica_qr_code {

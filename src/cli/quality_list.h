@@ -14,13 +14,13 @@ extern const struct ica_choice ica_list_formats[];
 struct ica_quality_row {
     const char *path; /* any bytes */
     struct ica_quality quality;
-    /* Of outliers: */
+    /* For outliers only */
     double outlier_score;
     const char *group;   /* NULL: none */
-    const char *nearest; /* likewise */
+    const char *nearest; /* NULL: none */
 };
 
-/* ICA_EINVALID unless --flag is valid. `*flags` gets it. */
+/* Parse --flag into `*flags`. Fails with ICA_EINVALID. */
 enum ica_status ica_quality_list_check(const struct ica_settings *settings, unsigned *flags,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
@@ -31,7 +31,7 @@ enum ica_status ica_quality_list_print_issues(const struct ica_settings *setting
                                               size_t n_checked,
                                               struct ica_error *err) ICA_MUST_CHECK;
 
-/* In the given order. Fails likewise. */
+/* Print the outliers in the given order. Fails with ICA_ENOMEM or ICA_EIO. */
 enum ica_status ica_quality_list_print_outliers(const struct ica_settings *settings,
                                                 const struct ica_quality_row rows[], size_t n,
                                                 struct ica_error *err) ICA_MUST_CHECK;

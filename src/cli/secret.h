@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Keys for servers. They are no options of their own: what is on a command line, anybody on the
- * machine can read. */
+/* Reads API keys from a file or the environment. They are never option values, because any local
+ * user can read a command line. */
 #ifndef ICA_CLI_SECRET_H
 #define ICA_CLI_SECRET_H
 
@@ -10,16 +10,16 @@
 /* Where a key is looked for. */
 struct ica_secret_source {
     const char *option;   /* "--openai-key-file", for messages */
-    const char *file;     /* what it names; "" = nothing */
-    const char *variable; /* of the environment, that has it otherwise */
+    const char *file;     /* the option's value; "" = not given */
+    const char *variable; /* environment variable to fall back on */
 };
 
-/* Read the key into `out`, which is empty if there is none. No message holds it. ICA_EINVALID (not
- * what a key can be), or as reading a file fails. To be cleared whatever is returned. */
+/* Read the key into `out`, which is empty if there is none. Error messages never contain it. Fails
+ * with ICA_EINVALID (malformed key) or a file error. Clear `out` even on failure. */
 enum ica_status ica_secret_read(const struct ica_secret_source *source, struct ica_buffer *out,
                                 struct ica_error *err) ICA_MUST_CHECK;
 
-/* Free it; nothing of it stays in memory. */
+/* Wipe the key from memory and free it. */
 void ica_secret_clear(struct ica_buffer *secret);
 
 #endif

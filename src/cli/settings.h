@@ -13,7 +13,7 @@
 #include "base/error.h"
 #include "base/path_pattern.h"
 
-/* What looks at images where neither the user nor the store says otherwise. */
+/* The embedding model, unless the user or the model store chooses another. */
 #define ICA_DEFAULT_MODEL "efficientnet-lite2"
 
 enum ica_command {
@@ -35,47 +35,47 @@ enum ica_command {
     ICA_COMMAND_MANUAL,
     ICA_COMMAND_VERSION,
     ICA_COMMAND_HELP,
-    ICA_COMMAND_COMPLETE, /* for the scripts of the shells */
+    ICA_COMMAND_COMPLETE, /* called by shell completion scripts */
     ICA_COMMAND_COUNT,
 };
 
 /* Whether images are decoded in processes that can reach neither files nor the network. */
 enum ica_sandbox_use {
-    ICA_SANDBOX_AUTO, /* as far as the system has means for it */
-    ICA_SANDBOX_ON,   /* or not at all */
+    ICA_SANDBOX_AUTO, /* as far as the system supports it */
+    ICA_SANDBOX_ON,   /* required: fail without it */
     ICA_SANDBOX_OFF,
 };
 
-/* Texts are never NULL, "" when not set; they are borrowed from the arguments, the environment and
- * `config_text`. Choices hold a value of the enum that is named. Settings of other commands than
- * `command` have no meaning. */
 enum ica_sidecar_names {
     ICA_SIDECAR_NAMES_AUTO,
     ICA_SIDECAR_NAMES_FULL,
     ICA_SIDECAR_NAMES_LIGHTROOM
 };
 
+/* Strings are never NULL, and "" when unset; they are borrowed from the arguments, the environment
+ * and `config_text`. An int choice holds a value of the enum named beside it. Only the settings of
+ * `command` are meaningful. */
 struct ica_settings {
-    struct ica_grouping_options grouping; /* first: see there */
+    struct ica_grouping_options grouping; /* must be first, for the option offsets */
     enum ica_command command;
-    bool help;          /* only say what the command does */
-    bool help_all;      /* the same, with every option */
-    bool version;       /* only say which version this is */
-    char *const *paths; /* what is left of the arguments */
+    bool help;          /* only print the command's help */
+    bool help_all;      /* help with every option */
+    bool version;       /* only print the version */
+    char *const *paths; /* positional arguments */
     size_t n_paths;
 
     /* The program */
     const char *config;
     const char *data_dir;   /* "": beside the program */
-    const char *models_dir; /* the store; "": in the user's data */
-    const char *cache_dir;  /* "": the user's */
-    bool no_cache;          /* look at each image anew */
+    const char *models_dir; /* the model store; "": in the user's data folder */
+    const char *cache_dir;  /* "": the user's cache folder */
+    bool no_cache;          /* bypass the embedding cache */
     uint64_t cache_size_bytes;
     int log_level;  /* enum ica_log_level */
     int log_format; /* enum ica_log_format */
     bool quiet;
 
-    /* Which files */
+    /* Input files */
     bool recursive;
     struct ica_path_patterns excluded;
     uint64_t max_images;
@@ -84,52 +84,52 @@ struct ica_settings {
     int sandbox; /* enum ica_sandbox_use */
 
     /* Searching */
-    const char *image; /* that others are compared with; "": words are */
+    const char *image; /* query image; "": search by text */
     const char *flag;  /* quality flags; "": any */
     uint64_t limit;
-    bool has_limit;   /* it was given */
-    double threshold; /* the least score */
+    bool has_limit;   /* `limit` was set explicitly */
+    double threshold; /* minimum score */
     bool weaker;      /* a text search lists weaker matches too */
-    bool no_update;   /* search what the index has */
+    bool no_update;   /* search the index without updating it */
     bool forget_missing;
-    bool ends_in_0;    /* paths, not in a new line */
-    const char *index; /* "": in the user's data */
+    bool ends_in_0;    /* end paths with a 0 byte instead of a newline */
+    const char *index; /* "": in the user's data folder */
 
     /* Collections */
-    const char *collections; /* their folder; "": in the user's data */
+    const char *collections; /* the store's location; "": in the user's data folder */
     const char *blobs;       /* an S3 URL or a folder for their uploads; "": with the collections */
-    const char *server;      /* whose collections are meant; "": those here */
-    const char *key_file;    /* with the key to show to it; "": see secret.h */
+    const char *server;      /* URL of a remote server; "": local collections */
+    const char *key_file;    /* holds the API key for `server`; "": see secret.h */
     const char *split;       /* the only split of a dataset to export; "": all */
     bool drop_leaks;
     bool drop_duplicates;
-    bool rest;             /* of duplicates: only what need not be kept is printed */
-    const char *move_rest; /* the folder that it is moved to; "": it stays */
+    bool rest;             /* duplicates: print only the redundant copies */
+    const char *move_rest; /* folder to move redundant copies to; "": do not move */
     enum ica_sidecar_names sidecar_names;
     const char *accept;      /* the sections whose clean-up suggestions are taken; "": none */
     const char *move_to;     /* the folder that set-aside photos are moved to; "": they stay */
-    const char *move_back;   /* the folder that it is brought back from; "": none */
-    const char *path_column; /* of a list that is imported; "": one of the usual titles */
+    const char *move_back;   /* folder to restore moved photos from; "": none */
+    const char *path_column; /* column of an imported list; "": try the usual titles */
     const char *label_column;
-    bool share_collections; /* with everybody who can reach the server */
-    bool no_jobs;           /* the server leaves them to workers */
+    bool share_collections; /* open them to everyone who can reach the server */
+    bool no_jobs;           /* the server leaves jobs to worker processes */
     bool no_background_embedding;
     const char *embeddings; /* the model that a grouping uses; "": the default */
     uint64_t job_lease_s;
     uint64_t database_connections;
-    const char *grouping_name; /* or its number; "": the first */
+    const char *grouping_name; /* name or number; "": the first */
 
     /* Model and description */
-    const char *model; /* "": the store's default; search, index: of those that will do */
+    const char *model; /* "": the store's default; search and index pick a suitable one */
     int exact_pixels;  /* bool */
     bool detailed_captions;
-    const char *phrases;         /* a file; "": the program's own words */
-    const char *own_concepts;    /* "": in the user's data */
+    const char *phrases;         /* a file; "": the built-in vocabulary */
+    const char *own_concepts;    /* "": in the user's data folder */
     uint64_t threads;            /* 0: one per processor */
-    const char *device;          /* of the models: "auto", "cpu", "gpu" */
+    const char *device;          /* inference device: "auto", "cpu", "gpu" */
     int precision;               /* enum ica_precision */
     uint64_t model_memory_bytes; /* 0: no limit */
-    uint64_t model_idle_s;       /* 0: never */
+    uint64_t model_idle_s;       /* idle time before unloading; 0: never */
 
     /* The captioning server */
     const char *openai_url; /* "": there is none */
@@ -143,9 +143,9 @@ struct ica_settings {
     uint64_t openai_retries;
     uint64_t openai_budget;
 
-    /* Models that are brought; all may be "" */
+    /* Adding models; all strings may be "" */
     const char *preset;
-    const char *name; /* of a model or a collection */
+    const char *name; /* model or collection name */
     const char *text;
     const char *tokenizer;
     const char *output;
@@ -159,13 +159,13 @@ struct ica_settings {
     const char *from_blobs;
     const char *to_blobs;
 
-    /* What cluster, search and models write */
+    /* Output of cluster, search and models */
     const char *format;   /* "table", "paths" or the name of a report */
-    bool has_format_flag; /* it is not from the environment or the config file */
-    bool json;            /* of the command that has nothing else but a table */
+    bool has_format_flag; /* `format` came from a flag, not the environment or config file */
+    bool json;            /* for the command whose only other format is a table */
     const char *copy_to;
     const char *link_to;
-    bool theme_folders; /* those two nest the groups' folders in a folder per theme */
+    bool theme_folders; /* `copy_to` and `link_to` nest groups in a folder per theme */
     bool all_groups;    /* the table has a line per group, even with themes */
     const char *gallery;
 
@@ -176,19 +176,19 @@ struct ica_settings {
     uint64_t port;
     uint64_t web_port;
     uint64_t max_request_size_bytes;
-    const char *url_hosts; /* that images may be fetched from; "": none are */
+    const char *url_hosts; /* hosts that images may be fetched from; "": none */
     uint64_t url_timeout_s;
     uint64_t max_requests;
     uint64_t stop_timeout_s;
     uint64_t stop_delay_s;
 
-    /* Who may use it */
-    const char *keys;            /* a file; "": in the user's data */
-    bool read_only;              /* of a collection that is shared */
-    bool require_key;            /* also of those on this machine */
+    /* Access control */
+    const char *keys;            /* a file; "": in the user's data folder */
+    bool read_only;              /* share a collection without write access */
+    bool require_key;            /* even from local clients */
     const char *tls_certificate; /* a PEM file; "": connections are not encrypted */
-    const char *tls_key;         /* its file; "": the same */
-    const char *origins; /* of web pages that may use everything; "*": any, but what is kept */
+    const char *tls_key;         /* a PEM file; "": in `tls_certificate` */
+    const char *origins; /* origins with full access; "*": any origin, but not to stored data */
     uint64_t rate;       /* requests a minute; 0: any number */
     uint64_t quota;      /* images a day; 0: any number */
     int rights;          /* enum ica_rights */

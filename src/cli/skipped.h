@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Pictures and films that are not read, told of in one line: "3 files skipped: 2 MOV, 1 PDF". */
+/* Summarises unsupported images and videos in one line: "3 files skipped: 2 MOV, 1 PDF". */
 #ifndef ICA_CLI_SKIPPED_H
 #define ICA_CLI_SKIPPED_H
 
@@ -11,13 +11,13 @@
 
 struct ica_format_counts ica_skipped_counts(const struct ica_result_skipped *files, size_t n);
 
-/* "2 MOV, 1 PDF", the most first; as many as fit. */
+/* "2 MOV, 1 PDF": most frequent first, as many as fit. */
 void ica_skipped_text(const struct ica_format_counts *counts, char text[ICA_SKIPPED_TEXT_SIZE]);
 
-/* The line on stderr, if there are any. */
+/* Print the summary on stderr, if any files were skipped. */
 void ica_skipped_tell(const struct ica_format_counts *counts);
 
-/* Say on stderr that `n` folders, if any, were left out, of which `first` is one. */
+/* Report `n` skipped folders, if any, on stderr, with `first` as an example. */
 void ica_skipped_tell_folders(size_t n, const char *first);
 
 #endif

@@ -14,7 +14,7 @@ enum ica_status ica_table_write(const struct ica_result *result, bool all_groups
                                 const struct ica_console *console, struct ica_buffer *out,
                                 struct ica_error *err) ICA_MUST_CHECK;
 
-/* Append what a copy is better in, " (sharper, more pixels)"; nothing if all are alike. */
+/* Append why a copy is the best, " (sharper, more pixels)"; nothing if all are alike. */
 enum ica_status ica_table_append_merits(const struct ica_best_copy *best, struct ica_buffer *out,
                                         struct ica_error *err) ICA_MUST_CHECK;
 

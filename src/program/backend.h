@@ -8,10 +8,10 @@
 #include "program/program.h"
 
 struct ica_backend {
-    struct program parts; /* without those that outlive a model: server, keys, shared state */
+    struct program parts; /* excludes what outlives a model: server, keys, shared state */
     struct ica_engine engine;
     struct ica_settings settings;
-    char model[ICA_MAX_MODEL_NAME]; /* that `settings` name, after a change */
+    char model[ICA_MAX_MODEL_NAME]; /* storage for `settings.model` after a switch */
     unsigned number;                /* see ica_http_server_switch() */
     struct ica_backend *previous;   /* replaced, but requests may still use it */
 };

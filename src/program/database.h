@@ -19,21 +19,19 @@ enum ica_status ica_check_database_url(const char *url, struct ica_error *err) I
 enum ica_status ica_open_database(struct ica_sql_pool **out, const char *url,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same with a pool of `n_connections`; 0 means the default. */
+/* Like ica_open_database(), with a pool of `n_connections`; 0 means the default. */
 enum ica_status ica_open_sized_database(struct ica_sql_pool **out, const char *url,
                                         size_t n_connections, struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same without writing anything. ICA_ENOTFOUND (it has no tables), ICA_EUNAVAILABLE (they need
- * an upgrade). */
+/* Connect without writing anything. Fails with ICA_ENOTFOUND (no tables) or ICA_EUNAVAILABLE (they
+ * need an upgrade). */
 enum ica_status ica_open_existing_database(struct ica_sql_pool **out, const char *url,
                                            struct ica_error *err) ICA_MUST_CHECK;
 
-/* The collections in such a database. */
 enum ica_status ica_open_database_collections(struct ica_collection_store **out,
                                               struct ica_sql_pool *pool,
                                               struct ica_error *err) ICA_MUST_CHECK;
 
-/* Its event log and its keys. */
 enum ica_status ica_open_database_events(struct ica_event_log **out, struct ica_sql_pool *pool,
                                          struct ica_error *err) ICA_MUST_CHECK;
 enum ica_status ica_open_database_keys(struct ica_key_store **out, struct ica_sql_pool *pool,

@@ -17,34 +17,34 @@ enum ica_status ica_path_join(char path[ICA_MAX_PATH], const char *folder, const
 enum ica_status ica_path_data_dir(char path[ICA_MAX_PATH], const char *wanted,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* The tables of concepts in that folder. Fails likewise. */
+/* The concept tables in the data folder. Fails like ica_path_data_dir(). */
 enum ica_status ica_path_concepts(char path[ICA_MAX_PATH], const char *wanted_data_dir,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* The file of the user's own concepts: `wanted`, or the one among the user's data if that is "".
- * ICA_EINVALID (there is no folder for the user's data). */
+/* The file of user-taught concepts: `wanted`, or if that is "", the default in the user's data
+ * folder. Fails with ICA_EINVALID if there is no such folder. */
 enum ica_status ica_path_own_concepts(char path[ICA_MAX_PATH], const char *wanted,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
-/* The user's store of models: `wanted`, or the one among the user's data if that is "".
- * ICA_EINVALID (there is no folder for the user's data). */
+/* The model store: `wanted`, or if that is "", the default in the user's data folder. Fails with
+ * ICA_EINVALID if there is no such folder. */
 enum ica_status ica_path_model_store(char path[ICA_MAX_PATH], const char *wanted,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* The file of the index of embedded images, likewise. */
+/* The search index file; resolved like ica_path_model_store(). */
 enum ica_status ica_path_index(char path[ICA_MAX_PATH], const char *wanted,
                                struct ica_error *err) ICA_MUST_CHECK;
 
-/* The folder of collections, likewise. */
+/* The collections folder; resolved like ica_path_model_store(). */
 enum ica_status ica_path_collections(char path[ICA_MAX_PATH], const char *wanted,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* The file of the keys of those who may use the server, likewise. */
+/* The API key file; resolved like ica_path_model_store(). */
 enum ica_status ica_path_keys(char path[ICA_MAX_PATH], const char *wanted,
                               struct ica_error *err) ICA_MUST_CHECK;
 
-/* The folder for compiled models: `wanted`, or the user's cache folder if that is ""; made if need
- * be. "" when there is none to be had, which costs a few tenths of a second per start. */
+/* The folder for compiled models: `wanted`, or the user's cache folder if that is ""; created if
+ * missing. "" if none is available, which costs a few tenths of a second per start. */
 void ica_path_cache_dir(char path[ICA_MAX_PATH], const char *wanted);
 
 #endif

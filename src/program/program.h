@@ -29,47 +29,47 @@ struct program {
     struct ica_program base;
     struct ica_model_store *store; /* NULL where the user has no home */
     struct ica_model_catalogue *catalogue;
-    bool had_siglip; /* the store had its folder when the catalogue was read */
+    bool had_siglip; /* SigLIP's folder existed when the catalogue was read */
     struct ica_downloader *downloader;
     struct ica_executor *executor;
-    struct ica_colour *colour; /* NULL: decoders in a sandbox have theirs */
+    struct ica_colour *colour; /* NULL: sandboxed decoders have their own */
     struct ica_decoder *decoder;
     struct ica_inference *inference; /* all engines as one */
-    char cache_dir[ICA_MAX_PATH];    /* of compiled models; "" if there is none */
-    struct ica_weight_rows everyday; /* classes that the default model is taught */
-    struct ica_weight_rows metric;   /* by which `auto` compares SigLIP's embeddings */
+    char cache_dir[ICA_MAX_PATH];    /* for compiled models; "" if there is none */
+    struct ica_weight_rows everyday; /* extra classes for the default model */
+    struct ica_weight_rows metric;   /* the metric that `auto` applies to SigLIP embeddings */
     struct ica_model_set *models;
     struct ica_embedder *embedder; /* one of the models */
     struct ica_concept_store *own_concepts;
     struct ica_description_cache *descriptions;
     struct ica_captioner *captioners[3]; /* NULL where its model is not installed */
     struct ica_phrases class_names;
-    struct ica_phrases phrases; /* the user's */
+    struct ica_phrases phrases; /* the user's vocabulary (--phrases) */
     struct ica_vector_cache *word_vectors;
     struct ica_vocabulary_source *vocabulary;
     struct ica_second_embedder *siglip;                       /* NULL unless it is installed */
-    struct ica_feature_cache *features;                       /* NULL: images are looked at anew */
+    struct ica_feature_cache *features;                       /* NULL: embeddings are not cached */
     struct ica_describer *describers[ICA_MAX_DESCRIBERS + 1]; /* NULL after the last */
     struct ica_image_index *index;
     struct ica_image_folder *library_folder;
-    struct ica_library *library;   /* NULL: the server keeps none */
-    struct ica_api_client *remote; /* a server whose collections are worked on; NULL: those here */
-    struct ica_store_folder store_folder; /* of the collections, unless they are in `database` */
+    struct ica_library *library;          /* the server's indexed folder, or NULL */
+    struct ica_api_client *remote;        /* client of --server; NULL: local collections */
+    struct ica_store_folder store_folder; /* holds the collections, unless `database` does */
     struct ica_sql_pool *database;        /* NULL unless --collections is a URL */
     struct ica_collection_store *collection_store;
     struct ica_blob_store *blobs;
     struct ica_job_store *job_store;
     struct ica_collection_client *collection_client;
     struct ica_collections *collections;
-    struct ica_jobs *jobs;        /* of the server */
-    struct ica_event_log *events; /* likewise */
+    struct ica_jobs *jobs;        /* the server's job runner */
+    struct ica_event_log *events; /* the server's event log */
     struct ica_server_state server_state;
     struct ica_key_store *keys;
     struct ica_fetcher *fetcher;
-    struct ica_tracer *tracer;             /* NULL: nobody follows requests */
-    struct ica_model_change *model_change; /* of the server */
+    struct ica_tracer *tracer;             /* NULL: no tracing */
+    struct ica_model_change *model_change; /* switches the server's model */
     struct ica_backend
-        *backend; /* of the server, which has the parts above that depend on the model there */
+        *backend; /* server only: holds the model-dependent parts instead of the members above */
     struct ica_http_server *server;
 };
 
@@ -110,7 +110,7 @@ enum ica_status ica_program_open_keys(struct ica_program *self, const struct ica
 enum ica_status ica_program_rotate_remote_key(const struct ica_settings *settings, const char *key,
                                               char secret[ICA_KEY_SECRET_SIZE],
                                               struct ica_error *err);
-/* A client of --server, with the key of --key-file or ICA_KEY; the caller's. */
+/* A client of --server, with the key of --key-file or ICA_KEY. The caller owns it. */
 enum ica_status ica_program_open_api_client(const struct ica_settings *settings,
                                             struct ica_api_client **out, struct ica_error *err);
 void ica_program_examine(struct ica_program *self, const struct ica_settings *settings,
@@ -126,10 +126,10 @@ void ica_program_close_engine(struct program *program);
 
 /* ---- Parts of the engine, in the order in which they are opened ------------------------------ */
 
-/* All engines as one; opened by whoever needs it first. */
+/* Open the combined inference engines, unless they are open. */
 enum ica_status ica_program_open_inference(struct program *program, struct ica_error *err);
 
-/* The models that are known, opened by whoever needs them first. */
+/* Open the model catalogue, unless it is open. */
 enum ica_status ica_program_open_catalogue(struct program *program,
                                            const struct ica_settings *settings,
                                            struct ica_error *err);
@@ -137,63 +137,63 @@ enum ica_status ica_program_open_catalogue(struct program *program,
 /* SigLIP's entry in the open catalogue if it is yet to be installed; else NULL. */
 const struct ica_catalogue_entry *ica_program_missing_siglip(const struct program *program);
 
-/* How many work at once: as the settings say, or one per processor. */
+/* The number of worker threads: from the settings, or one per processor. */
 size_t ica_program_n_threads(const struct ica_settings *settings);
 
-/* As the settings say, with or without a sandbox. */
+/* Open the image decoder, sandboxed or not according to the settings. */
 enum ica_status ica_program_open_decoder(struct program *program,
                                          const struct ica_settings *settings, size_t n_threads,
                                          struct ica_error *err);
 
-/* After the model set. Reads nothing yet. */
+/* Needs the model set. The vocabulary is read lazily. */
 enum ica_status ica_program_open_vocabulary(struct program *program,
                                             const struct ica_settings *settings,
                                             struct ica_error *err);
 
-/* After the model set. Concepts come first: they need no pictures. */
+/* Needs the model set. The concept describer comes first, as it needs no pixels. */
 enum ica_status ica_program_open_describers(struct program *program,
                                             const struct ica_settings *settings, size_t n_threads,
                                             struct ica_error *err);
 
-/* The captioning model behind a describer; `*out` is NULL where it is not installed. That there is
- * none, or a damaged one, hinders only those who want the describer. */
+/* Open a describer's captioning model; `*out` is NULL if it is not installed. A missing or damaged
+ * model is an error only if that describer is requested. */
 enum ica_status ica_program_open_captioner(struct program *program, const char *describer,
                                            const struct ica_settings *settings, size_t n_threads,
                                            struct ica_captioner **out, struct ica_error *err);
 
-/* Who has no home can do without own concepts, unless they are what the command is about. */
+/* Open the user-taught concepts. A missing home folder is an error only if the command is about
+ * them. */
 enum ica_status ica_program_open_own_concepts(struct program *program,
                                               const struct ica_settings *settings,
                                               struct ica_error *err);
 
-/* The catalogue and the models of it that are installed. */
+/* Open the catalogue and its installed models. */
 enum ica_status ica_program_open_model_set(struct program *program,
                                            const struct ica_settings *settings, size_t n_threads,
                                            struct ica_error *err);
 
-/* What was found out about images; nothing is remembered where that cannot be opened. After the
- * models. */
+/* Open the cache of image features; on failure, run without it. Needs the model set. */
 void ica_program_open_features(struct program *program, const struct ica_settings *settings);
 
-/* The describer `cascade`, if SigLIP is installed. After the features. */
+/* Open the describer `cascade`, if SigLIP is installed. Call after opening the feature cache. */
 enum ica_status ica_program_open_cascade(struct program *program, bool is_server,
                                          struct ica_error *err);
 
-/* Where a model reads words there is a describer that uses them. */
+/* Add the zero-shot describer if a model has a text encoder. */
 enum ica_status ica_program_open_zero_shot(struct program *program,
                                            const struct ica_settings *settings,
                                            struct ica_error *err);
 
-/* The model that looks at images unless another one is chosen is loaded before anybody waits. */
+/* Choose the default embedding model and load it ahead of its first use. */
 enum ica_status ica_program_choose_model(struct program *program,
                                          const struct ica_settings *settings,
                                          struct ica_error *err);
 
-/* The installed model of that name; the message says why there is none. */
+/* Find an installed model by name. The error message says why it is unavailable. */
 enum ica_status ica_program_find_model(struct program *program, const char *name,
                                        struct ica_embedder **out, struct ica_error *err);
 
-/* Who follows the server's requests, if the environment says so. */
+/* Open the request tracer, if the environment configures one. */
 enum ica_status ica_program_open_tracer(struct program *program, struct ica_error *err);
 
 /* The folder that the server keeps indexed, if the settings name one. */
@@ -207,19 +207,19 @@ enum ica_status ica_program_open_jobs(struct program *program, const struct ica_
 
 struct ica_http_backend ica_program_http_backend(const struct ica_backend *backend);
 
-/* What the settings say of the server, and the parts of it that are open. */
+/* Build the server's config from the settings and the parts that are open. */
 struct ica_http_config ica_program_server_config(const struct program *program,
                                                  const struct ica_settings *settings);
 
-/* The engine, all else that the server offers, and the server. */
+/* Open the engine, the server's other dependencies, and the server. */
 enum ica_status ica_program_open_server(struct program *program,
                                         const struct ica_settings *settings, struct ica_error *err);
 
 /* Whether another process has installed SigLIP since the catalogue was read. */
 bool ica_program_siglip_has_arrived(const struct program *program);
 
-/* Of the installed models with a classifier the one that knows most: the one that sees most pixels.
- * NULL if there is none. */
+/* The installed classifier with the largest input size, taken to be the best; NULL if there is
+ * none. */
 struct ica_embedder *ica_program_find_classifier(struct ica_model_set *models);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The formats in which a result can be had. */
+/* The registry of output formats for results. */
 #ifndef ICA_PROGRAM_REPORTS_H
 #define ICA_PROGRAM_REPORTS_H
 

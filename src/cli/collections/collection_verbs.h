@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The verbs of `collections`. Each gets the arguments behind its name. */
+/* The subcommands ("verbs") of `collections`. Each gets the arguments after its name. */
 #ifndef ICA_CLI_COLLECTIONS_COLLECTION_VERBS_H
 #define ICA_CLI_COLLECTIONS_COLLECTION_VERBS_H
 
@@ -17,24 +17,23 @@ struct ica_collection_command {
     size_t n_arguments;
 };
 
-/* The id of the collection that is called `name`, by its name, folder or id. ICA_ENOTFOUND,
- * ICA_EINVALID (several are). */
+/* Find a collection by name, folder or id. Fails with ICA_ENOTFOUND or ICA_EINVALID (ambiguous). */
 enum ica_status ica_collection_find(const struct ica_collection_command *command, const char *name,
                                     char id[ICA_COLLECTION_ID_SIZE],
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* ICA_EINVALID: the collections are a server's, which keeps the vectors and files that `what`
- * needs. */
+/* Fails with ICA_EINVALID for remote collections (--server), because the operation `what` needs
+ * local embeddings and files. */
 enum ica_status ica_collection_demand_here(const struct ica_collection_command *command,
                                            const char *what, struct ica_error *err) ICA_MUST_CHECK;
 
-/* ICA_EINVALID: the folder `target`, which files are to be put into, is or lies in the collection's
- * folder or the store. "" passes. */
+/* Fails with ICA_EINVALID if the output folder `target` is, or is inside, the collection's folder
+ * or the store. "" passes. */
 enum ica_status ica_collection_check_target(const struct ica_collection_command *command,
                                             const struct ica_snapshot *snapshot, const char *target,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same check for --copy-to or --link-to; links also need local files. */
+/* Check the target of --copy-to or --link-to in that way. Links also need local files. */
 enum ica_status ica_collection_check_copies(const struct ica_collection_command *command,
                                             const struct ica_snapshot *snapshot,
                                             struct ica_error *err) ICA_MUST_CHECK;
@@ -49,30 +48,30 @@ enum ica_status ica_collection_look(const struct ica_collection_command *command
                                     struct ica_snapshot **snapshot, size_t *grouping,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* What a grouping is called: its name, or without one that of its strategy. */
+/* A grouping's display name: its own name, or else its strategy's. */
 const char *ica_collection_grouping_name(const struct ica_grouping *grouping);
 
-/* The index of the grouping with that number, else with that name; of the first for "" and "0".
- * ICA_ENOTFOUND, ICA_EINVALID (several have the name). */
+/* Find a grouping's index by number, else by name; "" and "0" mean the first. Fails with
+ * ICA_ENOTFOUND or ICA_EINVALID (ambiguous). */
 enum ica_status ica_collection_find_grouping(const struct ica_snapshot *snapshot, const char *name,
                                              size_t *index, struct ica_error *err) ICA_MUST_CHECK;
 
-/* The index of the image at that path, within the collection's folder or else as the shell knows
- * it; SIZE_MAX if there is none. */
+/* The index of the image at `path`, relative to the collection's folder or else to the working
+ * directory; SIZE_MAX if there is none. */
 size_t ica_collection_find_image(const struct ica_snapshot *snapshot, const char *path);
 
-/* What a group is called in a table; never "". */
+/* A group's title in tables; never "". */
 const char *ica_collection_group_title(const struct ica_decided_group *group);
 
-/* Print the groups of a snapshot in the --format; with an older snapshot of it (or NULL) only those
- * that have changed since. */
+/* Print a snapshot's groups according to --format. If `before` is not NULL, print only those that
+ * changed since that snapshot. */
 enum ica_status ica_collection_print_groups(const struct ica_settings *settings,
                                             const struct ica_snapshot *snapshot, size_t grouping,
                                             const struct ica_snapshot *before,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same of the collection `id` as it is now. For `grouping` 0 it is that of --grouping; the
- * first if there is no such one. Also says which files cannot be read. */
+/* Print the current groups of collection `id`, and report unreadable files. `grouping` 0 means that
+ * of --grouping. Falls back to the first grouping if there is no such one. */
 enum ica_status ica_collection_print_now(const struct ica_collection_command *command,
                                          const char *id, int64_t grouping,
                                          struct ica_error *err) ICA_MUST_CHECK;
@@ -81,14 +80,13 @@ enum ica_status ica_collection_print_now(const struct ica_collection_command *co
 enum ica_status ica_collection_refresh(const struct ica_collection_command *command, const char *id,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
-/* Fill the all-zero `out` with the local keys; with --server it stays empty. Once a command. */
+/* Fill the all-zero `out` with the local API keys; empty with --server. Call once per command. */
 enum ica_status ica_collection_load_keys(const struct ica_collection_command *command,
                                          struct ica_access_keys *out,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* What a table calls the key `id`: its name in `keys`, else the one that a server gave, else the
- * id;
- * "-" for nobody. */
+/* The display name of key `id`: its name in `keys`, else `remote_name`, else the id; "-" for no
+ * key. */
 const char *ica_collection_key_name(const struct ica_access_keys *keys, const char *id,
                                     const char *remote_name);
 

@@ -10,10 +10,10 @@
 /* Indices of a snapshot's images. */
 struct ica_spare_photo {
     size_t image;
-    size_t keeper; /* that stays in its place; SIZE_MAX: none has to */
+    size_t keeper; /* the copy that must stay in place; SIZE_MAX: none */
 };
 
-/* ICA_EINVALID: the collection has no folder, or `target` ("" passes) is no place for its files. */
+/* Fails with ICA_EINVALID if the collection has no folder or `target` is unsuitable ("" passes). */
 enum ica_status ica_copies_check_move(const struct ica_collection_command *command,
                                       const struct ica_snapshot *snapshot, const char *target,
                                       struct ica_error *err) ICA_MUST_CHECK;
@@ -30,19 +30,19 @@ enum ica_status ica_copies_move_back(const struct ica_collection_command *comman
                                      const struct ica_snapshot *snapshot, const char *source,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* What both have done. Starts all zero. */
+/* The outcome of moving photos out or back. Starts all zero. */
 struct ica_move_tally {
     size_t n_photos;
     size_t n_failed;
-    enum ica_status failure; /* the first */
+    enum ica_status failure; /* the first error */
 };
 
 /* Say that the file at `path` stays where it is, and why. */
 void ica_move_tally_fail(struct ica_move_tally *tally, const char *path,
                          const struct ica_error *failure);
 
-/* Update the collection and print "2 photos are now in `folder`". Returns `status`, which may have
- * ended the work, or else what failed. */
+/* Update the collection and print "2 photos are now in `folder`". Returns `status` if it is an
+ * error, or else any other failure. */
 enum ica_status ica_move_tally_end(const struct ica_move_tally *tally,
                                    const struct ica_collection_command *command, const char *id,
                                    const char *folder, enum ica_status status,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a photo of a collection and its sidecars say right now, for writing a new sidecar. */
+/* Reads the current metadata of a photo and its XMP sidecars, as input for a new sidecar. */
 #ifndef ICA_CLI_COLLECTIONS_SIDECAR_SOURCES_H
 #define ICA_CLI_COLLECTIONS_SIDECAR_SOURCES_H
 
@@ -9,9 +9,10 @@
 struct ica_sidecar_sources {
     struct ica_buffer sidecars[ICA_N_SIDECAR_NAMINGS]; /* empty where there is none */
     char *
-        names[ICA_N_SIDECAR_NAMINGS]; /* owned: as they are spelt, like the image's path; or NULL */
-    struct ica_buffer embedded;       /* the photo's XMP */
-    struct ica_buffer iptc;           /* its IPTC, as XMP */
+        /* owned: actual spelling, in the form of the image's path; or NULL */
+        names[ICA_N_SIDECAR_NAMINGS];
+    struct ica_buffer embedded; /* the photo's XMP */
+    struct ica_buffer iptc;     /* its IPTC, as XMP */
 };
 
 /* Read the sidecars of `image`. `companions` has the folders of a collection on this machine.

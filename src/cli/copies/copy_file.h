@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* One file on its way into a folder. It gets its name when it is complete, and never that of a file
- * which is there. */
+/* Copies or links one file into a folder. The file gets its final name only when complete, and
+ * never overwrites another. */
 #ifndef ICA_CLI_COPIES_COPY_FILE_H
 #define ICA_CLI_COPIES_COPY_FILE_H
 
@@ -17,7 +17,7 @@ enum ica_status ica_copy_file(const char *path, bool link, int folder, const cha
 /* Whether `name` in the open folder is such a copy of, or link to, `path`. */
 bool ica_is_copy_of(const char *path, bool link, int folder, const char *name);
 
-/* Remove what a copying that was killed has left in the folder. */
+/* Remove the temporary files that a killed process left in the folder. */
 void ica_copy_clean(int folder);
 
 #endif

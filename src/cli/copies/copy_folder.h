@@ -5,8 +5,8 @@
 
 #include "exports/copy_names.h"
 
-/* Open `name` below the open folder `parent`, made if need be, and learn what is in it. -1 in
- * `fd`, and errno says why, if it cannot be. To be closed in any case. */
+/* Open or create `name` below the open folder `parent`, and list its entries. If it cannot be
+ * opened, `fd` is -1 and errno is set. Close `folder` even on failure. */
 enum ica_status ica_copy_folder_open(struct ica_copy_folder *folder, int parent, const char *name,
                                      bool link, struct ica_error *err) ICA_MUST_CHECK;
 

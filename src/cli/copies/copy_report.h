@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What became of the files that were copied or linked, for the one who waits. */
+/* A summary, for the user, of the files that were copied or linked. */
 #ifndef ICA_CLI_COPIES_COPY_REPORT_H
 #define ICA_CLI_COPIES_COPY_REPORT_H
 
@@ -11,17 +11,17 @@
 
 struct ica_copy_report {
     size_t n_files;
-    size_t n_of_before; /* that an earlier run had put there */
+    size_t n_of_before; /* files already placed by an earlier run */
     size_t n_renamed;
     size_t n_failed;
-    struct ica_buffer renamed; /* the first of them, a line each */
+    struct ica_buffer renamed; /* the first few renamed files, one per line */
     struct ica_buffer failed;
-    struct ica_error failure; /* the first */
+    struct ica_error failure; /* the first error */
 };
 
 void ica_copy_report_init(struct ica_copy_report *report);
 
-/* The file `path` is called `name` in `folder`, "" for the target itself. */
+/* Record that `path` was stored as `name` in `folder`; "" means the target folder itself. */
 enum ica_status ica_copy_report_name(struct ica_copy_report *report, const char *path,
                                      const char *folder, const char *name,
                                      struct ica_error *err) ICA_MUST_CHECK;
@@ -30,8 +30,8 @@ enum ica_status ica_copy_report_failure(struct ica_copy_report *report, const ch
                                         const struct ica_error *failure,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* Say on stderr what is to be said; `quiet` leaves out what is no failure. Returns the status of
- * the first failure, with a message that names its file. */
+/* Print the summary on stderr; with `quiet`, only failures. Returns the first failure, with a
+ * message that names its file. */
 enum ica_status ica_copy_report_tell(const struct ica_copy_report *report, const char *target,
                                      bool quiet, struct ica_error *err);
 

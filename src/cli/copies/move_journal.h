@@ -30,13 +30,13 @@ struct ica_move {
 struct ica_move_journal {
     int fd;
     struct ica_buffer text;
-    struct ica_move *moves; /* owned; those that it had when it was opened, the oldest first */
+    struct ica_move *moves; /* owned; the entries read on opening, oldest first */
     size_t n_moves;
 };
 
-/* Open and read the journal of `folder`, and keep other processes out. `creates` makes folder and
- * journal if need be. To be closed in any case. ICA_ENOTFOUND, ICA_EBUSY, ICA_EINVALID (another
- * format), and the errors of the file system. */
+/* Open, lock and read the journal of `folder`. `creates` makes both if they are missing. Close it
+ * even on failure: ICA_ENOTFOUND, ICA_EBUSY, ICA_EINVALID (unknown format), or a file system
+ * error. */
 enum ica_status ica_move_journal_open(struct ica_move_journal *journal, const char *folder,
                                       bool creates, struct ica_error *err) ICA_MUST_CHECK;
 
@@ -45,7 +45,7 @@ enum ica_status ica_move_journal_add(struct ica_move_journal *journal,
                                      const struct ica_move moves[], size_t n,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* Replace the journal of `folder`, which is open, by one of these moves; without any, delete it. */
+/* Rewrite the open journal of `folder` to hold `moves`; delete it if `n` is 0. */
 enum ica_status ica_move_journal_replace(const char *folder, const struct ica_move moves[],
                                          size_t n, struct ica_error *err) ICA_MUST_CHECK;
 

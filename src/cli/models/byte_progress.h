@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Progress of bytes on stderr: a bar on a terminal, a line now and then elsewhere. It also hands on
+/* Transfer progress on stderr: a bar on a terminal, otherwise an occasional line. Cancels on
  * Ctrl-C. */
 #ifndef ICA_CLI_MODELS_BYTE_PROGRESS_H
 #define ICA_CLI_MODELS_BYTE_PROGRESS_H
@@ -18,32 +18,32 @@ struct ica_byte_progress {
     bool shown;
     bool is_terminal;
     bool on_screen;
-    char name[128]; /* of the file */
+    char name[128]; /* the current file */
     bool began;     /* the first step of the file was seen */
-    uint64_t first; /* bytes that were there before */
+    uint64_t first; /* bytes already present at the start */
     double began_s;
     double told_s;
 };
 
-/* Watch with `progress->monitor`; borrows the clock. */
+/* Set up `progress->monitor` as the progress callback. Borrows the clock. */
 void ica_byte_progress_init(struct ica_byte_progress *progress, struct ica_clock *clock,
                             bool quiet);
 
-/* From now on it is about the file `name`. */
+/* Start reporting on the file `name`. */
 void ica_byte_progress_begin(struct ica_byte_progress *progress, const char *name);
 
 /* Take the line off the screen. */
 void ica_byte_progress_erase(struct ica_byte_progress *progress);
 
-/* "12.5 of 86.4 MB (14 %), 3.2 MB/s, 0:23 left" after `elapsed_s`, in which all but the `first`
- * bytes came; a `total` of 0 is not known. */
+/* Format "12.5 of 86.4 MB (14 %), 3.2 MB/s, 0:23 left". The rate is `done` - `first` bytes in
+ * `elapsed_s`. A `total` of 0 means unknown. */
 void ica_byte_progress_format(char *line, size_t size, uint64_t first, uint64_t done,
                               uint64_t total, double elapsed_s);
 
 /* "86.4 MB", in powers of 1000. */
 void ica_bytes_format(char *text, size_t size, uint64_t bytes);
 
-/* The same of a file: "about 1.2 GB" or "size unknown" where that is all there is to say. */
+/* Format a model file's size; "about 1.2 GB" or "size unknown" if it is not known exactly. */
 void ica_file_size_format(char *text, size_t size, const struct ica_model_file *file);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the verbs of the command `models` share. */
+/* State and helpers shared by the subcommands of `models`. */
 #ifndef ICA_CLI_MODELS_MODELS_COMMAND_H
 #define ICA_CLI_MODELS_MODELS_COMMAND_H
 
@@ -9,15 +9,15 @@
 
 #define ICA_MAX_MODELS_TEXT ((size_t)4 << 20)
 
-/* Everything is the program's but the name. */
+/* All pointers are borrowed from the program. */
 struct ica_models_command {
     struct ica_program *program;
     const struct ica_settings *settings;
     struct ica_models models;
-    char default_name[ICA_MAX_MODEL_NAME]; /* of the model that --model falls back to */
+    char default_name[ICA_MAX_MODEL_NAME]; /* the model used without --model */
 };
 
-/* The entry of that name. ICA_ENOTFOUND, with the names that come near. */
+/* Find a catalogue entry. Fails with ICA_ENOTFOUND and suggests similar names. */
 enum ica_status ica_models_find(const struct ica_models_command *command, const char *name,
                                 const struct ica_catalogue_entry **out,
                                 struct ica_error *err) ICA_MUST_CHECK;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The verbs of the command `models`. Each prints to stdout. */
+/* The subcommands of `models`. Each prints to stdout. */
 #ifndef ICA_CLI_MODELS_MODELS_VERBS_H
 #define ICA_CLI_MODELS_MODELS_VERBS_H
 
@@ -13,12 +13,12 @@ enum ica_status ica_models_add(struct ica_models_command *command, const char *p
                                struct ica_error *err) ICA_MUST_CHECK;
 enum ica_status ica_models_pull(struct ica_models_command *command, const char *name,
                                 struct ica_error *err) ICA_MUST_CHECK;
-/* `name` NULL: all that are installed. */
+/* A NULL `name` verifies all installed models. */
 enum ica_status ica_models_verify(struct ica_models_command *command, const char *name,
                                   struct ica_error *err) ICA_MUST_CHECK;
 enum ica_status ica_models_remove(struct ica_models_command *command, const char *name,
                                   struct ica_error *err) ICA_MUST_CHECK;
-/* `name` NULL: print which it is. */
+/* A NULL `name` prints the current default. */
 enum ica_status ica_models_default(struct ica_models_command *command, const char *name,
                                    struct ica_error *err) ICA_MUST_CHECK;
 

@@ -17,8 +17,8 @@ struct ica_index_folders {
     struct ica_fact_readers readers;
 };
 
-/* Open the folders at `paths`; one that is named twice is there once. Fails as opening one does. To
- * be cleared whatever is returned. */
+/* Open the folders at `paths`, ignoring repeats. Fails if one cannot be opened. Clear `folders`
+ * even on failure. */
 enum ica_status ica_index_folders_open(struct ica_index_folders *folders,
                                        struct ica_program *program,
                                        const struct ica_settings *settings, char *const paths[],

@@ -6,12 +6,12 @@
 #include "cli/program.h"
 #include "ports/image_index.h"
 
-/* Put the name of the model, borrowed from `wanted` or the catalogue, into `*out`: `wanted` unless
- * that is "", or of the installed models that will do (with `words`, those that support text
- * search) the first of these: the store's default model, if `folder` is indexed with it; another
- * one that it is indexed with; the default model; any. With `words`, the built-in model gives way
- * to a text encoder, unless that is SigLIP and not the store's default. ICA_ENOTFOUND (none will
- * do; the message says how to get one), and what the index and the store fail with. */
+/* Set `*out` to the model's name, borrowed from `wanted` or the catalogue. If `wanted` is "",
+ * choose among the suitable installed models (with `words`, those that support text search), in
+ * this order: the store's default, if `folder` is indexed with it; another that it is indexed with;
+ * the default; any. With `words`, a text encoder is preferred to the built-in model, unless it is
+ * SigLIP and not the store's default. Fails with ICA_ENOTFOUND (none is suitable; the message says
+ * how to get one), or the error of the index or store. */
 enum ica_status ica_search_model_choose(const struct ica_models *models,
                                         struct ica_image_index *index, const char *folder,
                                         const char *wanted, bool words, const char **out,

@@ -17,32 +17,32 @@ struct ica_search_findings {
 
 /* Starts all zero. */
 struct ica_search_output {
-    struct ica_file_source files; /* of the hits */
+    struct ica_file_source files; /* reads the hits' files */
     const struct ica_settings *settings;
     const struct ica_search_report *report;  /* NULL: the table or paths */
     const struct ica_search_report *gallery; /* NULL: none is wanted */
-    char **paths;                            /* owned; of the hits, as the user would name them */
-    char **ids;                              /* owned; the same in UTF-8 */
-    char **path_bytes;                       /* owned; base/path_bytes.h */
-    struct ica_buffer *pictures;             /* owned; NULL: none are wanted */
+    char **paths;                /* owned; the hits' paths, as the user would type them */
+    char **ids;                  /* owned; `paths` as valid UTF-8 */
+    char **path_bytes;           /* owned; exact paths in base64 (base/path_bytes.h) */
+    struct ica_buffer *pictures; /* owned; NULL: none are wanted */
     size_t n;
 };
 
 /* Only a table can mark weaker matches as such, so other outputs get them only with --weaker. */
 enum ica_search_reach ica_search_reach_of(const struct ica_settings *settings);
 
-/* What a table says above a hit, given the one before it (NULL: none). Often "". Static. */
+/* The table heading above a hit, given the previous hit's match (NULL: none). Static; often "". */
 const char *ica_search_heading(enum ica_match match, const enum ica_match *previous);
 
-/* Find out where the result is to go. ICA_EINVALID and others: it cannot go there. */
+/* Determine and check the outputs. Fails with ICA_EINVALID or another error if one is unusable. */
 enum ica_status ica_search_output_prepare(struct ica_search_output *output,
                                           const struct ica_search_report *const reports[],
                                           const struct ica_settings *settings,
                                           struct ica_error *err) ICA_MUST_CHECK;
 
-/* Write what was found in the `folders` with `words` (NULL: by the settings' image), to all
- * of these places. The engine makes the pictures of a gallery. A file that cannot be copied stops
- * nothing, and is what is failed with at the end. */
+/* Write the hits for `words` (NULL: a search by image) in `folders` to all outputs. The engine
+ * makes the gallery's thumbnails. A failed copy does not stop the work; its error is returned at
+ * the end. */
 enum ica_status ica_search_output_write(struct ica_search_output *output,
                                         const struct ica_search_findings *found,
                                         struct ica_image_folder *const folders[], const char *words,

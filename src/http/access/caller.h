@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Who asks, and what they may do. On this machine's own address everybody may do everything.
- * Elsewhere, as long as there are no keys, all may group images, but not see what is kept; with
- * keys, all have to show one. */
+/* Authentication and authorisation. On a loopback address, every caller has all rights. On other
+ * addresses, callers need an API key once any key exists; until then they may group images, but not
+ * see stored data. */
 #ifndef ICA_HTTP_ACCESS_CALLER_H
 #define ICA_HTTP_ACCESS_CALLER_H
 
@@ -14,26 +14,26 @@ struct ica_http_request;
 struct ica_http_service;
 
 struct ica_http_caller {
-    enum ica_rights rights;              /* ICA_RIGHTS_NONE: has to show a key first */
-    char key[ICA_RANDOM_ID_SIZE];        /* its id; "": comes without */
-    char name[ICA_MAX_ACCESS_KEY_NAME];  /* of the key */
-    char sha256[ICA_SHA256_TEXT_SIZE];   /* of its secret */
-    char session[ICA_HTTP_SESSION_SIZE]; /* the cookie that stood for it; "": none did */
-    uint64_t max_requests;               /* of the key, a minute; 0 = any number */
-    uint64_t max_images;                 /* likewise, a day */
-    bool has_collections;                /* there are some for callers like this one */
-    bool is_stranger;                    /* showed a key that is none, or not any more */
-    bool is_unchecked; /* showed a key or cookie that cannot be looked up during an outage */
+    enum ica_rights rights;              /* ICA_RIGHTS_NONE: must authenticate first */
+    char key[ICA_RANDOM_ID_SIZE];        /* id of the API key; "" = none */
+    char name[ICA_MAX_ACCESS_KEY_NAME];  /* name of the key */
+    char sha256[ICA_SHA256_TEXT_SIZE];   /* hash of the key's secret */
+    char session[ICA_HTTP_SESSION_SIZE]; /* session cookie sent instead of the key; "" = none */
+    uint64_t max_requests;               /* the key's limit per minute; 0 = unlimited */
+    uint64_t max_images;                 /* the key's limit per day; 0 = unlimited */
+    bool has_collections;                /* collections are available to this caller */
+    bool is_stranger;                    /* sent an unknown or revoked key */
+    bool is_unchecked; /* sent a key or cookie that cannot be checked during an outage */
 };
 
-/* Tell the log what strangers may do, where they can reach the server. */
+/* Log what anonymous callers may do, if the server is reachable from other machines. */
 void ica_http_caller_warn(const struct ica_http_service *service);
 
-/* Find out who sent the request. In the port's thread. */
+/* Authenticate the request. Call in the port's thread. */
 struct ica_http_caller ica_http_caller_of(const struct ica_http_request *request);
 
-/* Bring a caller who was let in earlier up to date. False if the key was revoked or rotated since,
- * or the session has ended. From any thread. */
+/* Revalidate and update a caller who authenticated earlier. False if the key has been revoked or
+ * rotated, or the session has ended. Thread-safe. */
 bool ica_http_caller_renew(const struct ica_http_service *service, struct ica_http_caller *caller);
 
 /* Whether the caller may use the request's route now; else the request is refused with 401, 403,
@@ -52,8 +52,8 @@ enum ica_role ica_http_caller_role(const struct ica_http_service *service,
 /* The role that the request's route needs in a collection. */
 enum ica_role ica_http_needed_role(const struct ica_http_request *request);
 
-/* Count an image that the caller sends. ICA_EQUOTA: the key's images of the day are used up.
- * Also fails like the quota store. */
+/* Charge one uploaded image to the key's daily quota. Fails with ICA_EQUOTA if it is used up, or
+ * with the quota store's error. */
 enum ica_status ica_http_caller_take_image(struct ica_http_request *request,
                                            struct ica_error *err) ICA_MUST_CHECK;
 

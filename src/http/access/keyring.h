@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The keys of those who may use the server, as they were read last. Thread-safe. */
+/* An in-memory cache of the server's API keys. Thread-safe. */
 #ifndef ICA_HTTP_ACCESS_KEYRING_H
 #define ICA_HTTP_ACCESS_KEYRING_H
 
@@ -7,24 +7,24 @@
 
 struct ica_http_keyring;
 
-/* Read the keys. Borrows the store, which may be NULL: there are no keys then. What
- * the store fails with: a server must not open its doors because it cannot read who may enter. */
+/* Load the keys. Borrows the store; NULL means no keys. Fails with the store's error: unreadable
+ * keys must not leave the server open to everyone. */
 enum ica_status ica_http_keyring_open(struct ica_http_keyring **out, struct ica_key_store *store,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
-/* Read them again if they have changed. On failure they stay as they were. */
+/* Reload the keys if they have changed. On failure the old ones remain. */
 enum ica_status ica_http_keyring_refresh(struct ica_http_keyring *keyring,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
 bool ica_http_keyring_is_empty(struct ica_http_keyring *keyring);
 
-/* Copy the key whose secret, or whose id, this is. False if there is none. */
+/* Look up a key by secret or by id, and copy it to `out`. False if there is none. */
 bool ica_http_keyring_find(struct ica_http_keyring *keyring, const char *secret,
                            struct ica_access_key *out);
 bool ica_http_keyring_find_id(struct ica_http_keyring *keyring, const char *id,
                               struct ica_access_key *out);
 
-/* The same by the hash of its current secret. */
+/* Look up a key by the hash of its current secret. */
 bool ica_http_keyring_find_hash(struct ica_http_keyring *keyring, const char *sha256,
                                 struct ica_access_key *out);
 

@@ -9,7 +9,7 @@
 /* Whether the list has the value of an Origin header, "https://example.org:8443". */
 bool ica_http_origins_have(const char *list, const char *origin);
 
-/* Whether it has an origin with the value of a Host header, "example.org:8443". */
+/* Whether any listed origin matches the value of a Host header, "example.org:8443". */
 bool ica_http_origins_have_host(const char *list, const char *authority);
 
 /* Log the entries that have no scheme or can never match. */

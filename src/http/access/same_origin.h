@@ -11,13 +11,12 @@
 
 #include "http/replies/reply.h"
 
-/* Whether a program, a page of this very server or one of a listed origin asks. It does not if the
- * browser says that another page does (Sec-Fetch-Site, Origin), or if a server for this machine
- * alone is called by the name of another one, as after DNS rebinding. To be asked in the port's
- * thread. */
+/* Whether the request comes from a non-browser client, this server's own pages or a listed origin.
+ * False if the browser reports another origin (Sec-Fetch-Site, Origin), or if a loopback server is
+ * addressed by a foreign host name, as in DNS rebinding. Call in the port's thread. */
 bool ica_http_is_same_origin(const struct ica_http_request *request);
 
-/* Note whose pages may read the reply. The route is known; likewise. */
+/* Record which origin may read the reply (CORS). Call in the port's thread, after routing. */
 void ica_http_note_origin(struct ica_http_request *request);
 
 #endif

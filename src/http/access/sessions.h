@@ -1,15 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Browsers that have shown a key. They are known by a token of their own, so that the key itself is
- * not sent again and again. Sessions end after a month, and with their key's secret. Thread-safe.
- */
+/* Browser sessions. A token replaces the API key, so that the key is sent only once. A session ends
+ * after a month, or when its key's secret becomes invalid. Thread-safe. */
 #ifndef ICA_HTTP_ACCESS_SESSIONS_H
 #define ICA_HTTP_ACCESS_SESSIONS_H
 
 #include "ports/login_store.h"
 
-#define ICA_HTTP_SESSION_SIZE (2 * ICA_RANDOM_ID_SIZE - 1) /* 32 hexadecimal digits and the end */
+#define ICA_HTTP_SESSION_SIZE (2 * ICA_RANDOM_ID_SIZE - 1) /* 32 hex digits and the final 0 */
 
-/* Begin one for the key whose secret has that hash. Fails like the store. */
+/* Begin a session. `key` is the hash of the API key's secret. Fails like the store. */
 enum ica_status ica_http_sessions_begin(struct ica_login_store *logins, const char *key,
                                         char token[ICA_HTTP_SESSION_SIZE],
                                         struct ica_error *err) ICA_MUST_CHECK;

@@ -15,7 +15,7 @@
 
 struct ica_http_memory_budget;
 
-/* What one request holds; starts all zero. */
+/* One request's share of the budget; starts all zero. */
 struct ica_http_share {
     struct ica_http_share *next;
     struct ica_http_share *previous;
@@ -23,7 +23,7 @@ struct ica_http_share {
     bool takes_more; /* its body is still being received */
 };
 
-/* ICA_ENOMEM. */
+/* Fails with ICA_ENOMEM. */
 enum ica_status ica_http_memory_budget_open(struct ica_http_memory_budget **out, size_t max_bytes,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
@@ -39,10 +39,10 @@ bool ica_http_memory_budget_note(struct ica_http_memory_budget *budget,
 void ica_http_memory_budget_leave(struct ica_http_memory_budget *budget,
                                   struct ica_http_share *share);
 
-/* The bytes that all hold, and how many they may. */
+/* Total bytes held by all requests. `*max_bytes` gets the budget. */
 size_t ica_http_memory_budget_used(struct ica_http_memory_budget *budget, size_t *max_bytes);
 
-/* All must have left. */
+/* All requests must have left. */
 void ica_http_memory_budget_close(struct ica_http_memory_budget *budget);
 
 #endif

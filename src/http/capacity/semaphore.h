@@ -14,19 +14,19 @@ struct ica_http_semaphore;
 enum ica_status ica_http_semaphore_open(struct ica_http_semaphore **out, size_t n,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* Have `n` slots (> 0) from now on; those that are taken too many are given back in their time. */
+/* Change to `n` slots (> 0). Excess slots in use disappear as they are released. */
 void ica_http_semaphore_resize(struct ica_http_semaphore *semaphore, size_t n);
 
-/* Wait for a slot. `goes_on` is asked now and then; false, without a slot, when it says no. */
+/* Wait for a slot, polling `goes_on`. Returns false, without a slot, once that returns false. */
 bool ica_http_semaphore_acquire(struct ica_http_semaphore *semaphore,
                                 bool (*goes_on)(void *context), void *context);
 
 void ica_http_semaphore_release(struct ica_http_semaphore *semaphore);
 
-/* How many wait in line. */
+/* The number of waiting threads. */
 size_t ica_http_semaphore_waiting(struct ica_http_semaphore *semaphore);
 
-/* All must be free. */
+/* All slots must be free. */
 void ica_http_semaphore_close(struct ica_http_semaphore *semaphore);
 
 #endif

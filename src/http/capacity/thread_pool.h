@@ -26,7 +26,7 @@ enum ica_status ica_http_thread_pool_open(struct ica_http_thread_pool **out, siz
 /* Queue `job`. False if the queue is full or the pool is stopping. Never blocks. */
 bool ica_http_thread_pool_submit(struct ica_http_thread_pool *pool, struct ica_http_job *job);
 
-/* Whether jobs wait for a thread, as it is at any moment. */
+/* A live flag that is true while jobs are waiting for a thread. */
 const atomic_bool *ica_http_thread_pool_is_crowded(const struct ica_http_thread_pool *pool);
 
 /* How many jobs are queued. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Collections and what is in them as JSON. All return NULL when memory is short. */
+/* Serialises collections and their contents as JSON. All functions return NULL if out of memory. */
 #ifndef ICA_HTTP_COLLECTIONS_COLLECTION_JSON_H
 #define ICA_HTTP_COLLECTIONS_COLLECTION_JSON_H
 
@@ -14,7 +14,7 @@ json_t *ica_http_collection_json(const struct ica_collection *collection);
 json_t *ica_http_background_json(const char *model, const struct ica_queue_progress *progress);
 json_t *ica_http_grouping_json(const struct ica_grouping_summary *summary);
 
-/* With the numbers of its first images. */
+/* Includes the numbers of the group's first images. */
 json_t *ica_http_group_json(const struct ica_group *group, const struct ica_number_list *members);
 
 json_t *ica_http_numbers_json(const struct ica_number_list *numbers);
@@ -25,13 +25,13 @@ json_t *ica_http_facets_json(const struct ica_facets *facets);
 /* The number of a group; null for ICA_NO_CLUSTER. */
 json_t *ica_http_group_id(int64_t id);
 
-/* `language` is that of the place names. */
+/* Place names are given in `language`. */
 json_t *ica_http_image_json(const struct ica_collection_image *image,
                             const struct ica_assignment *assignment, enum ica_language language);
 
 json_t *ica_http_decision_json(const struct ica_decision *decision);
 
-/* Its message names no file of the store. */
+/* The job's message does not reveal the store's file paths. */
 json_t *ica_http_job_json(const struct ica_http_service *service, const struct ica_job *job);
 
 #endif

@@ -6,8 +6,8 @@
 #include "application/collections/grouping_settings.h"
 #include "http/request/body_members.h"
 
-/* Write the member "settings" as grouping_settings.h has it; false if it is not there, or refused.
- * What each option may be, the collection knows. */
+/* Convert the member "settings" to the text format of grouping_settings.h. False if it is absent or
+ * refused. The collection validates the values later. */
 bool ica_http_member_settings(struct ica_http_members *members,
                               char settings[ICA_MAX_GROUPING_SETTINGS + 1]);
 

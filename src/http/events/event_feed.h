@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What happens in the server, as server-sent events for any number of clients: "job 7 is done". The
- * last events are kept, so that a client whose connection broke goes on after the one that it names
- * in Last-Event-ID. No thread waits for a client: each reads from the same list when it can.
+/* Broadcasts server-sent events, such as "job 7 is done", to any number of clients. Recent events
+ * are retained, so that a client can reconnect and resume after its Last-Event-ID. No thread waits
+ * for a client: each reads from the same list at its own pace.
  *
- * Who wants to know how things are opens the stream first, and asks then. A client that missed
- * events which are not kept any more gets one called "missed", and has to ask again. Ids are those
- * of the store's event log (event_relay.h), so they hold on every server and over a restart. */
+ * A client should open the stream first and then query the current state. If events that it missed
+ * are no longer retained, it gets a "missed" event and must query again. Ids come from the store's
+ * event log (event_relay.h), so they are valid across servers and restarts. */
 #ifndef ICA_HTTP_EVENTS_EVENT_FEED_H
 #define ICA_HTTP_EVENTS_EVENT_FEED_H
 
@@ -13,10 +13,10 @@
 #include "http/server/upkeep.h"
 #include "ports/clock.h"
 
-#define ICA_MAX_FEED_EVENTS ((size_t)1000)     /* that are kept */
-#define ICA_MAX_FEED_BYTES  ((size_t)4 << 20)  /* of them together */
-#define ICA_MAX_FEED_EVENT  ((size_t)64 << 10) /* bytes of one */
-#define ICA_MAX_FEED_TOPIC  128                /* with its end */
+#define ICA_MAX_FEED_EVENTS ((size_t)1000)     /* events retained for replay */
+#define ICA_MAX_FEED_BYTES  ((size_t)4 << 20)  /* total size of retained events */
+#define ICA_MAX_FEED_EVENT  ((size_t)64 << 10) /* bytes per event */
+#define ICA_MAX_FEED_TOPIC  128                /* bytes with the final 0 */
 
 struct ica_http_feed;
 
@@ -24,9 +24,9 @@ struct ica_http_feed;
 enum ica_status ica_http_feed_open(struct ica_http_feed **out, struct ica_http_upkeep *upkeep,
                                    struct ica_clock *clock, struct ica_error *err) ICA_MUST_CHECK;
 
-/* Send an event to all who listen to `topic`, "jobs/7". Ids ascend; after a gap, or a failure,
- * clients get "missed". `data` is a line of JSON without its end. From any thread; never waits.
- * ICA_ETOOLARGE, ICA_ENOMEM. */
+/* Publish an event to the subscribers of `topic`, such as "jobs/7". Ids ascend; after a gap or a
+ * failure, clients get "missed". `data` is one line of JSON without a newline. Thread-safe; never
+ * blocks. Fails with ICA_ETOOLARGE or ICA_ENOMEM. */
 enum ica_status ica_http_feed_add(struct ica_http_feed *feed, uint64_t id, const char *topic,
                                   const char *name, const char *data,
                                   struct ica_error *err) ICA_MUST_CHECK;
@@ -35,10 +35,10 @@ enum ica_status ica_http_feed_add(struct ica_http_feed *feed, uint64_t id, const
 enum MHD_Result ica_http_feed_reply(struct ica_http_feed *feed, struct ica_http_request *request,
                                     const char *topic);
 
-/* Whether a caller, as it was when its stream began, may go on listening. It may wait. */
+/* Whether a subscriber is still authorised. `caller` dates from the stream's start. May block. */
 typedef bool ica_http_may_listen(void *context, struct ica_http_caller *caller, const char *topic);
 
-/* End the streams of those who may not. From any thread but a port's. */
+/* End the streams that `may_listen` rejects. Must not be called in a port's thread. */
 void ica_http_feed_review(struct ica_http_feed *feed, ica_http_may_listen *may_listen,
                           void *context);
 

@@ -11,7 +11,7 @@ enum ica_status ica_http_relay_open(struct ica_http_relay **out, struct ica_http
                                     struct ica_event_log *log,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* Copy all that is committed by now. May wait. */
+/* Relay all events committed so far. May block. */
 void ica_http_relay_sync(struct ica_http_relay *relay);
 
 /* Accepts NULL. */

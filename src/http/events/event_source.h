@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a stream of server-sent events (HTML, section 9.2) comes from, and its reply. */
+/* The interface for producers of server-sent events (HTML, section 9.2), and the reply that streams
+ * them. */
 #ifndef ICA_HTTP_EVENTS_EVENT_SOURCE_H
 #define ICA_HTTP_EVENTS_EVENT_SOURCE_H
 
@@ -9,8 +10,8 @@
 
 #include "base/buffer.h"
 
-/* Proxies and browsers give up connections that say nothing for long. */
-#define ICA_HTTP_SILENCE_S    10 /* after which a sign of life is due */
+/* Proxies and browsers drop connections that stay silent for long. */
+#define ICA_HTTP_SILENCE_S    10 /* idle time before a keep-alive comment */
 #define ICA_HTTP_SIGN_OF_LIFE ": keep-alive\n\n"
 #define ICA_HTTP_EVENT_STREAM "text/event-stream"
 
@@ -22,24 +23,23 @@ enum {
 };
 
 struct ica_http_event_source {
-    /* Put up to `max_bytes` of what there is to send into `bytes`; how many, or one of the above.
-     * Called in the port's thread, so it must not wait. */
+    /* Copy up to `max_bytes` of pending output to `bytes`. Returns the count or an ICA_HTTP_STREAM_
+     * value. Called in the port's thread, so it must not block. */
     ssize_t (*read)(void *context, char *bytes, size_t max_bytes);
-    void (*close)(void *context); /* nobody reads any more */
+    void (*close)(void *context); /* called when the reader is gone */
     void *context;
 };
 
 struct ica_http_request;
 
-/* Begin the reply. The source is taken, and closed with the request. MHD_NO when memory is short.
- */
+/* Begin the reply. The request owns and closes the source. MHD_NO if out of memory. */
 enum MHD_Result ica_http_reply_events(struct ica_http_request *request,
                                       struct ica_http_event_source source);
 
-/* The source of `request` has something new. From any thread, as long as the source is open. */
+/* Signal that the source of `request` has new data. Thread-safe while the source is open. */
 void ica_http_wake_events(void *request);
 
-/* Move up to `max_bytes` from the front of `events` to `bytes`; how many. */
+/* Move up to `max_bytes` from the front of `events` to `bytes`. Returns the count. */
 size_t ica_http_take_events(struct ica_buffer *events, char *bytes, size_t max_bytes);
 
 #endif

@@ -17,21 +17,20 @@ struct ica_http_stream;
 /* Called whenever there is something new to read, from any thread. */
 typedef void ica_http_stream_wake(void *context);
 
-/* The answer to a request that came at `began_s`. ICA_ENOMEM. */
+/* Open the stream for a request that arrived at `began_s`. Fails with ICA_ENOMEM. */
 enum ica_status ica_http_stream_open(struct ica_http_stream **out, struct ica_http_service *service,
                                      double began_s, ica_http_stream_wake *wake, void *context,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* Finish the run of `upload`, whose body is over, and write what it says. The upload is taken, and
- * closed as soon as the run is over. */
+/* Finish the run of the fully received `upload`, writing its events. Takes ownership of the upload
+ * and closes it as soon as the run ends. */
 void ica_http_stream_run(struct ica_http_stream *stream, struct ica_http_upload *upload);
 
-/* Put up to `max_bytes` of what there is to send into `bytes`; how many, or what a
- * struct ica_http_event_source returns instead. Never waits; for another thread than the one that
- * runs. */
+/* Copy up to `max_bytes` of pending output to `bytes`. Returns the count or an ICA_HTTP_STREAM_
+ * value. Never blocks; meant for a different thread than ica_http_stream_run(). */
 ssize_t ica_http_stream_read(struct ica_http_stream *stream, char *bytes, size_t max_bytes);
 
-/* Neither of the two may use it any more. */
+/* Call once both the writing and the reading thread are done. */
 void ica_http_stream_close(struct ica_http_stream *stream);
 
 #endif

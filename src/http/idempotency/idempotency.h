@@ -7,8 +7,9 @@
 
 #include "http/replies/reply.h"
 
-/* Let the route reply, or repeat what it replied to the request's key. What it refuses or fails in
- * is not kept. A key of another request gets 422, one whose first request is still at work 409. */
+/* Run the route, or replay the reply stored under the request's key. Error replies are not stored.
+ * A key used for a different request gets 422; one whose first request is still running gets
+ * 409. */
 enum MHD_Result ica_http_reply_once(struct ica_http_request *request);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the server has done since its start, counted for GET /metrics. Thread-safe. */
+/* Counters since the server's start, for GET /metrics. Thread-safe. */
 #ifndef ICA_HTTP_METRICS_METRICS_H
 #define ICA_HTTP_METRICS_METRICS_H
 
@@ -12,17 +12,17 @@ struct ica_http_metrics;
 struct ica_http_request;
 struct ica_http_route;
 
-/* For the routes of that table, which must outlive it. ICA_ENOMEM. */
+/* Create counters for the table `routes`, which must outlive them. Fails with ICA_ENOMEM. */
 enum ica_status ica_http_metrics_open(struct ica_http_metrics **out,
                                       const struct ica_http_route *routes,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
-/* A request is over; `route` is NULL for files and for what was found nowhere. */
+/* Count a finished request. `route` is NULL for static files and unknown paths. */
 void ica_http_metrics_count_request(struct ica_http_metrics *metrics,
                                     const struct ica_http_route *route, unsigned status,
                                     double duration_s);
 
-/* Images were grouped. */
+/* Count the result of a clustering run. */
 void ica_http_metrics_count_result(struct ica_http_metrics *metrics,
                                    const struct ica_result *result);
 

@@ -5,7 +5,7 @@
 #include "http/metrics/metrics_text.h"
 #include "http/server/service.h"
 
-/* Tell how the server is at this moment: its queues, memory, caches, and the process. */
+/* Write the current state of the server's queues, memory, caches and process. */
 void ica_metrics_write_state(struct ica_metrics_text *text, const struct ica_http_service *service);
 
 #endif

@@ -11,7 +11,7 @@
 
 struct ica_metrics_text {
     struct ica_buffer out;
-    enum ica_status status; /* of the first failure; nothing is written after one */
+    enum ica_status status; /* the first error; nothing is written after it */
 };
 
 /* Append formatted lines. */
@@ -19,7 +19,7 @@ struct ica_metrics_text {
     ((text)->status =                                                                              \
          (text)->status ? (text)->status : ica_buffer_printf(&(text)->out, NULL, __VA_ARGS__))
 
-/* What stands before the values of a metric. */
+/* Write a metric's HELP and TYPE lines. */
 void ica_metrics_head(struct ica_metrics_text *text, const char *name, const char *type,
                       const char *help);
 

@@ -8,22 +8,22 @@
 #include "base/choice.h"
 #include "http/replies/reply.h"
 
-/* Answer 200 with `json`, which is taken; NULL stands for a lack of memory. */
+/* Reply 200 with `json`, taking ownership of it. NULL is treated as out of memory. */
 enum MHD_Result ica_http_reply_value(struct ica_http_request *request, json_t *json);
 
-/* The same with an ETag for the content, or 304 if the client has it. */
+/* Like ica_http_reply_value(), with an ETag from the content; 304 if the client has it. */
 enum MHD_Result ica_http_reply_known_value(struct ica_http_request *request, json_t *json);
 
-/* The same with the ETag of `revision`. */
+/* Like ica_http_reply_known_value(), with `revision` as the ETag. */
 enum MHD_Result ica_http_reply_revised_value(struct ica_http_request *request, json_t *json,
                                              uint64_t revision);
 
-/* Answer 201 for what is made, 202 for what will be; `location` is where it is found. */
+/* Reply 201 (Created) or 202 (Accepted) with a Location header. */
 enum MHD_Result ica_http_reply_made(struct ica_http_request *request, unsigned status,
                                     const char *location, json_t *json);
 
-/* Append `value`, which is taken, to `list`. When memory is short, the list is released and NULL
- * returned; NULL for either is passed on so. */
+/* Append `value` to `list`, taking ownership. If memory is short or either is NULL, releases the
+ * list and returns NULL. */
 json_t *ica_http_json_append(json_t *list, json_t *value);
 
 /* The names of the choices whose values are bits of `bits`; NULL when memory is short. */

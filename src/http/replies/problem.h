@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Why a request is refused, as RFC 9457 has it. */
+/* Problem details (RFC 9457): why a request is refused. */
 #ifndef ICA_HTTP_REPLIES_PROBLEM_H
 #define ICA_HTTP_REPLIES_PROBLEM_H
 
@@ -13,9 +13,9 @@ struct ica_http_problem {
     unsigned status;                /* HTTP status; 0 = no problem */
     uint64_t limit;                 /* the limit that was hit; 0 = none */
     char field[ICA_MAX_HTTP_FIELD]; /* the form's field that is wrong; "" = none */
-    const char *request_id; /* borrowed; under which the log says more; NULL = it does not */
+    const char *request_id; /* borrowed; set if the log has details under this id, else NULL */
     const char *allow;      /* methods, for status 405 */
-    struct json_t *taken;   /* borrowed; images that a failed upload has kept; NULL = none */
+    struct json_t *taken;   /* borrowed; images stored before an upload failed; NULL = none */
     struct ica_error error;
 };
 

@@ -8,8 +8,8 @@
  *         return ica_http_reply_problem(request);
  *     }
  *
- * Each function tells whether the member is there, and leaves `*out` alone if not. The first one
- * that is wrong refuses the request, and so does, at the end, one that nobody asked for. */
+ * Each function returns whether the member is present, and leaves `*out` unchanged if not. The
+ * request is refused at the first invalid member, or at the end if a member was never read. */
 #ifndef ICA_HTTP_REQUEST_BODY_MEMBERS_H
 #define ICA_HTTP_REQUEST_BODY_MEMBERS_H
 
@@ -21,20 +21,20 @@
 #include "base/choice.h"
 #include "http/replies/reply.h"
 
-#define ICA_MAX_HTTP_MEMBERS 32 /* that a route may ask for */
+#define ICA_MAX_HTTP_MEMBERS 32 /* members that one route may read */
 
 struct ica_http_members {
     struct ica_http_request *request;
     const json_t *object;
-    const char *names[ICA_MAX_HTTP_MEMBERS]; /* that were asked for */
+    const char *names[ICA_MAX_HTTP_MEMBERS]; /* members read so far */
     size_t n_names;
     bool is_refused;
 };
 
-/* Those of `request->json`; there are none if it brings no JSON. */
+/* A reader for `request->json`. A request without JSON has no members. */
 struct ica_http_members ica_http_members_of(struct ica_http_request *request);
 
-/* The member must be there; what it is, another call finds out. */
+/* Require the member to be present. Another call checks its value. */
 void ica_http_members_need(struct ica_http_members *members, const char *name);
 
 /* A text that fits `size`, is not empty and has no control characters. */
@@ -56,16 +56,16 @@ bool ica_http_member_word(struct ica_http_members *members, const char *name,
 bool ica_http_member_sizes(struct ica_http_members *members, const char *name, uint64_t min,
                            uint64_t max, size_t max_n, uint64_t out[], size_t *n);
 
-/* An object, whose members are the caller's to check; NULL if it is not there, or refused. */
+/* An object, whose members the caller must check; NULL if absent or refused. */
 const json_t *ica_http_member_object(struct ica_http_members *members, const char *name);
 
-/* The same of a list, whose elements are the caller's to check. */
+/* An array, whose elements the caller must check; NULL if absent or refused. */
 const json_t *ica_http_member_list(struct ica_http_members *members, const char *name);
 
-/* Refuse for a member that is not what `wanted` says. */
+/* Refuse the request because of member `name`. `wanted` describes the expected value. */
 void ica_http_member_refuse(struct ica_http_members *members, const char *name, const char *wanted);
 
-/* All that is known was asked for. False if the request is refused. */
+/* Finish, rejecting any member that was not read. False if the request is refused. */
 bool ica_http_members_end(struct ica_http_members *members);
 
 #endif

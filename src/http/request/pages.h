@@ -5,8 +5,8 @@
  *     struct list_parameters parameters = {0}; with a member `page`, and these rows in its table:
  *     ICA_HTTP_PAGE_OPTIONS(struct list_parameters, page, "100", 1000)
  *
- * A cursor is a text of the route's, such as the last id of a page, that clients cannot read. It
- * goes on working after a restart. */
+ * A cursor is an opaque encoding of a position that the route defines, such as the last id of a
+ * page. It stays valid across restarts. */
 #ifndef ICA_HTTP_REQUEST_PAGES_H
 #define ICA_HTTP_REQUEST_PAGES_H
 
@@ -18,11 +18,11 @@
 #include "base/option.h"
 #include "http/replies/reply.h"
 
-#define ICA_MAX_HTTP_POSITION 256 /* bytes of the route's text, with its end */
+#define ICA_MAX_HTTP_POSITION 256 /* bytes of a decoded cursor, with the final 0 */
 
 struct ica_http_page {
-    uint64_t limit;     /* elements */
-    const char *cursor; /* as the client has it; NULL = the list's beginning */
+    uint64_t limit;     /* items per page */
+    const char *cursor; /* as sent by the client; NULL = first page */
 };
 
 /* clang-format off */
@@ -32,15 +32,15 @@ struct ica_http_page {
     {.name = "cursor", .type = ICA_OPTION_TEXT, .offset = offsetof(parameters, page.cursor)}
 /* clang-format on */
 
-/* Put what the route said of the end of the page before into `position`; "" at the beginning.
- * `list` tells lists apart, and what was asked of them: "collections/7/images?tag=dog". False if
- * the request is refused, because the cursor is damaged or of another list. Who knows how can still
- * make one up, so that a position is to be looked at like any parameter. */
+/* Decode the cursor into `position`, the end of the previous page; "" for the first page. `list`
+ * identifies the list and its filters: "collections/7/images?tag=dog". False if the request is
+ * refused because the cursor is damaged or belongs to another list. Cursors can be forged, so
+ * validate the position like any parameter. */
 bool ica_http_page_begin(struct ica_http_request *request, const struct ica_http_page *page,
                          const char *list, char position[ICA_MAX_HTTP_POSITION]);
 
-/* Set the answer's `next`; `position` is where this page ends, NULL if nothing follows. The answer
- * is taken and returned; NULL when memory is short. */
+/* Set the answer's `next`; `position` is where this page ends, NULL on the last page. Takes
+ * ownership of `answer` and returns it; NULL if out of memory. */
 json_t *ica_http_page_end(json_t *answer, const char *list, const char *position);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The parameters of an address, "?limit=20&text=red+shoes", by a table of options. */
+/* Parses query parameters, "?limit=20&text=red+shoes", according to a table of options. */
 #ifndef ICA_HTTP_REQUEST_PARAMETERS_H
 #define ICA_HTTP_REQUEST_PARAMETERS_H
 
@@ -11,17 +11,17 @@
 
 #define ICA_MAX_HTTP_PARAMETERS 32 /* rows of a table */
 
-/* What parameters may be that are true or false, into an int. */
+/* Choices for a boolean parameter, which is stored as an int. */
 extern const struct ica_choice ica_http_truths[];
 
-/* Put the defaults and then what the request says into `out`, the struct that the `n` rows set.
- * False if the request is refused, because a parameter is unknown, given twice or not what its row
- * allows; the problem names it. Texts are not empty, may have any other bytes, and are valid as
- * long as the request. */
+/* Fill `out`, the struct that the `n` rows describe, with the defaults and then the request's
+ * values. False if the request is refused because a parameter is unknown, repeated or invalid; the
+ * problem names it. Strings are non-empty, may hold arbitrary bytes, and live as long as the
+ * request. */
 bool ica_http_parameters_read(struct ica_http_request *request, const struct ica_option table[],
                               size_t n, void *out);
 
-/* One parameter of an address that takes no notice of others. */
+/* Read a single query parameter and ignore the others. */
 bool ica_http_parameter_read(struct ica_http_request *request, const struct ica_option *row,
                              void *out);
 

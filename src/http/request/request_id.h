@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a request is called in the log, in its reply and in traces, so that they can be brought
- * together. */
+/* Request ids, which correlate log lines, replies and traces. */
 #ifndef ICA_HTTP_REQUEST_REQUEST_ID_H
 #define ICA_HTTP_REQUEST_REQUEST_ID_H
 
@@ -10,9 +9,9 @@
 
 #define ICA_HTTP_REQUEST_ID_SIZE 65
 
-/* Begin to trace the request, within the trace of its traceparent (W3C Trace Context) if it has
- * one. Its id is as the client calls it: its X-Request-Id, or else that trace. One is drawn if it
- * does not, or if that has other characters than letters, digits, '-', '_' and '.', or too many. */
+/* Begin the request's span, continuing its traceparent (W3C Trace Context) if any. The id is the
+ * client's X-Request-Id, or else the client's trace id. A random id is used if there is neither, or
+ * if it is too long or has characters other than letters, digits, '-', '_' and '.'. */
 void ica_http_request_identify(struct MHD_Connection *connection, struct ica_trace *trace,
                                char id[ICA_HTTP_REQUEST_ID_SIZE]);
 

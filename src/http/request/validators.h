@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Revisions of what is answered and changed (RFC 9110, section 13): clients do not read again what
- * they have, and do not overwrite what they have not seen. A revision is a number, to clients an
+/* Conditional requests (RFC 9110, section 13), which save clients from fetching unchanged data and
+ * from overwriting changes they have not seen. A revision is a number, which clients see as an
  * ETag. */
 #ifndef ICA_HTTP_REQUEST_VALIDATORS_H
 #define ICA_HTTP_REQUEST_VALIDATORS_H
@@ -11,30 +11,30 @@
 
 #include "http/replies/reply.h"
 
-/* Give the reply the ETag of what it is about. */
+/* Set the reply's ETag to `revision`. */
 void ica_http_set_revision(struct ica_http_request *request, uint64_t revision);
 
-/* The same for what is only read. True if the client has it already, as If-None-Match says:
- * ica_http_reply_unchanged() is all it needs. */
+/* Set the ETag for a read. True if it matches If-None-Match, in which case
+ * ica_http_reply_unchanged() suffices. */
 bool ica_http_is_known(struct ica_http_request *request, uint64_t revision);
 
 /* Reply with 304 and the Content-Length that the 200 would have (RFC 9110, 8.6). */
 enum MHD_Result ica_http_reply_unchanged_size(struct ica_http_request *request,
                                               uint64_t size_bytes);
 
-/* The same without a length, where that is costly to find out. It closes the connection. */
+/* Reply with 304 when the length is costly to compute. Closes the connection. */
 enum MHD_Result ica_http_reply_unchanged(struct ica_http_request *request);
 
-/* Whether the client may change what is at `revision` now. False if the request is refused: with
- * 412 if If-Match names neither that nor one of the `n_older` before it, with 428 if it is not
- * there but `is_demanded`. What the route then changes must still be at that revision. */
+/* Check If-Match before changing a resource that is at `revision`. False if the request is refused:
+ * with 412 if the header names neither `revision` nor one of the `n_older` before it, with 428 if
+ * it is absent but `is_demanded`. The route must apply its change to that same revision. */
 bool ica_http_may_change(struct ica_http_request *request, uint64_t revision, uint64_t n_older,
                          bool is_demanded);
 
-/* Refuse with 412: somebody else was faster. */
+/* Refuse with 412 because of a concurrent change. */
 void ica_http_refuse_changed(struct ica_http_request *request);
 
-/* A number that stands for content which has no revision of its own. */
+/* A hash that serves as the revision of unversioned content. */
 uint64_t ica_http_content_revision(const void *bytes, size_t size);
 
 #endif

@@ -14,7 +14,7 @@ void ica_http_cluster_images_begin(struct ica_http_request *request);
 /* Open the upload of POST /v1/embed, or refuse. */
 void ica_http_embed_begin(struct ica_http_request *request);
 
-/* Take the body, and reply with what the upload comes to or with a stream of events. */
+/* Receive the body, and reply with the result or with a stream of events. */
 enum MHD_Result ica_http_cluster_reply(struct ica_http_request *request);
 
 /* Refuse a request that is larger than the service takes. */

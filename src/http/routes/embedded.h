@@ -13,7 +13,7 @@ struct ica_embedded_bytes {
 struct ica_embedded_file {
     const char *name; /* "index.html", "js/app.js"; NULL after the last file */
     struct ica_embedded_bytes plain;
-    struct ica_embedded_bytes gzip; /* the same compressed; empty where that is not smaller */
+    struct ica_embedded_bytes gzip; /* empty if compression saves nothing */
 };
 
 extern const struct ica_embedded_file ica_web_files[];

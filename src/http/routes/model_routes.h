@@ -7,7 +7,7 @@
 
 #include "http/replies/reply.h"
 
-/* How answers identify a model; a new reference, NULL when memory is short. */
+/* The JSON that identifies a model in replies. A new reference; NULL if out of memory. */
 json_t *ica_http_model_json(const struct ica_model *model);
 
 enum MHD_Result ica_http_models_reply(struct ica_http_request *request);

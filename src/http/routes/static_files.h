@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The web client's files and those that explain the API, served from within the program. */
+/* Serves the web client and the API documentation from files embedded in the program. */
 #ifndef ICA_HTTP_ROUTES_STATIC_FILES_H
 #define ICA_HTTP_ROUTES_STATIC_FILES_H
 
@@ -8,8 +8,8 @@
 #include "http/replies/reply.h"
 #include "http/routes/embedded.h"
 
-/* The file at `path`, or NULL: /openapi.json, /docs and what lies below it and, if
- * `has_web_client`, that one's files, "/" being index.html. */
+/* The file at `path`, or NULL. Covers /openapi.json, /docs and below, and, if `has_web_client`, the
+ * web client's files, with "/" as index.html. */
 const struct ica_embedded_file *ica_static_file_find(const struct ica_http_service *service,
                                                      const char *path, bool has_web_client);
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The certificate that encrypted ports show. There is one for the whole process: libmicrohttpd asks
- * for it without saying for which server. */
+/* The TLS certificate. It is process-wide, because libmicrohttpd's callback does not identify the
+ * server. */
 #ifndef ICA_HTTP_SERVER_CERTIFICATE_H
 #define ICA_HTTP_SERVER_CERTIFICATE_H
 
@@ -8,9 +8,9 @@
 
 #include "base/error.h"
 
-/* Show from now on the certificate in a PEM file, its chain behind it, whose private key is in
- * another one, or in the same. If they cannot be read or do not belong together, the last one stays
- * (ICA_EINVALID, ICA_ENOMEM). Connections that exist are not touched. From one thread. */
+/* Load a certificate and its chain from the PEM `file`, and its private key from `key_file`, which
+ * may be the same. If they are unreadable or do not match, the previous certificate stays in use
+ * (ICA_EINVALID, ICA_ENOMEM). Open connections are unaffected. Call from one thread only. */
 enum ica_status ica_http_certificate_read(const char *file, const char *key_file,
                                           struct ica_error *err) ICA_MUST_CHECK;
 
@@ -20,7 +20,7 @@ int ica_http_certificate_give(gnutls_session_t session, const gnutls_datum_t *au
                               int n_algorithms, gnutls_pcert_st **chain, unsigned *n,
                               gnutls_privkey_t *key);
 
-/* Once no port is open any more. */
+/* Free the certificate after all ports are closed. */
 void ica_http_certificate_forget(void);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What happens to a request, as callbacks of libmicrohttpd. */
+/* The life cycle of a request, as libmicrohttpd callbacks. */
 #ifndef ICA_HTTP_SERVER_HANDLER_H
 #define ICA_HTTP_SERVER_HANDLER_H
 
@@ -12,7 +12,7 @@
 /* A port and what it serves; context of both callbacks. */
 struct ica_http_endpoint {
     struct ica_http_service *service;
-    bool has_web_client; /* beside the API */
+    bool has_web_client; /* serves the web client as well as the API */
 };
 
 /* MHD_AccessHandlerCallback */

@@ -33,39 +33,38 @@ struct ica_http_config {
     const char *listen; /* address or host name */
     uint16_t port;      /* API; 0 = any free port */
     uint16_t web_port;  /* web client; 0 = any free port */
-    size_t max_images;  /* of a request */
+    size_t max_images;  /* per request */
     size_t max_file_bytes;
     uint64_t max_request_bytes;
     unsigned idle_timeout_s; /* silence that ends a connection; 0 = the default */
     bool exact_pixels;       /* see ica_run_options */
-    /* What a request gets that says nothing else */
+    /* Defaults for requests */
     struct ica_grouping_options grouping;
     /* For GET /v1/info */
     const char *version;
-    uint64_t max_pixels; /* that the engine decodes */
-    size_t max_requests; /* that it works on at once */
-    /* For GET /v1/search and its like; NULL: the server keeps no library */
+    uint64_t max_pixels; /* the decoder's limit per image */
+    size_t max_requests; /* requests processed concurrently */
+    /* For GET /v1/search and related routes; NULL: no library (indexed folder) */
     struct ica_library *library;
     const struct ica_search_report *search_json;
     const struct ica_report *const *reports; /* for dataset exports; NULL ends the list */
-    /* Collections, and what works on them; NULL: the server keeps none for those who can reach it
-     */
+    /* Collections and their jobs; NULL: the server offers no collections */
     struct ica_collections *collections;
     struct ica_jobs *jobs;
     struct ica_event_log *events;
     struct ica_server_state state;         /* borrowed; all three stores are required */
-    struct ica_model_change *model_change; /* NULL: models stay as they are */
-    struct ica_fetcher *fetcher; /* of images that requests name by address; NULL: none are */
-    struct ica_tracer *tracer;   /* NULL: nobody follows requests */
-    /* Who may use it; see access/caller.h */
-    struct ica_key_store *keys; /* NULL: there are none */
-    bool needs_key;             /* also on this machine's own address */
-    bool is_shared;             /* collections of nobody are everybody's */
+    struct ica_model_change *model_change; /* NULL: the model cannot be switched */
+    struct ica_fetcher *fetcher;           /* downloads images given by URL; NULL: disabled */
+    struct ica_tracer *tracer;             /* NULL: no tracing */
+    /* Access control; see access/caller.h */
+    struct ica_key_store *keys; /* NULL: no API keys */
+    bool needs_key;             /* require a key even on a loopback address */
+    bool is_shared;             /* ownerless collections are open to everyone */
     const char *origins;        /* see access/same_origin.h; NULL = "*" */
     const char *certificate;    /* PEM file; NULL or "" = connections are not encrypted */
-    const char *private_key;    /* its file; NULL or "" = the same */
-    uint64_t address_rate; /* requests a minute from an address without a key; 0 = any number */
-    /* Which addresses there are, as a table of http/routes/routes.h; NULL = those of the API */
+    const char *private_key;    /* PEM file; NULL or "" = in `certificate` */
+    uint64_t address_rate;      /* keyless requests a minute per IP address; 0 = unlimited */
+    /* The routing table (http/routes/routes.h); NULL = the standard API */
     const struct ica_http_route *routes;
 };
 
@@ -87,7 +86,7 @@ enum ica_status ica_http_server_open(struct ica_http_server **out,
                                      const struct ica_engine *engine, const struct ica_report *json,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* The ports that are really used. */
+/* The ports actually bound. */
 uint16_t ica_http_server_port(const struct ica_http_server *server);
 uint16_t ica_http_server_web_port(const struct ica_http_server *server);
 
@@ -101,23 +100,22 @@ enum ica_status ica_http_server_switch(struct ica_http_server *server,
 /* False once the backend of that number is replaced and no request uses it: it may be closed. */
 bool ica_http_server_is_using(struct ica_http_server *server, unsigned number);
 
-/* Have these limits of `config` from now on: images and bytes of a request, requests at work, and
- * those from one address. Nothing else of it counts. ICA_EINVALID as above. */
+/* Apply new limits from `config`: images and bytes per request, concurrent requests, and the rate
+ * per address. Other members are ignored. Fails with ICA_EINVALID if a value is out of range. */
 enum ica_status ica_http_server_limit(struct ica_http_server *server,
                                       const struct ica_http_config *config,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
-/* Take over keys that have come or gone, and end the event streams of callers without access. When
- * they cannot be read, those that are known stay. From one thread. */
+/* Reload the API keys, and end the event streams of callers who lost access. On failure the old
+ * keys remain. Call from one thread only. */
 enum ica_status ica_http_server_refresh_keys(struct ica_http_server *server,
                                              struct ica_error *err) ICA_MUST_CHECK;
 
-/* Show the certificate that is in its files now. When it cannot be used, the last one stays. From
- * one thread. */
+/* Reload the TLS certificate. On failure the old one remains. Call from one thread only. */
 enum ica_status ica_http_server_refresh_certificate(struct ica_http_server *server,
                                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* Go on as before, but let GET /readyz say that no more requests should come. */
+/* Keep serving, but make GET /readyz report "not ready". */
 void ica_http_server_announce_end(struct ica_http_server *server);
 
 /* Take no new connections, close idle ones, and begin nothing new; requests in progress go on. */
@@ -126,7 +124,7 @@ void ica_http_server_drain(struct ica_http_server *server);
 /* Whether no request is in progress. */
 bool ica_http_server_is_done(const struct ica_http_server *server);
 
-/* Cancel the requests in progress, let them say so, and release everything. */
+/* Cancel the requests in progress, let them send their errors, and release everything. */
 void ica_http_server_close(struct ica_http_server *server);
 
 #endif

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What all requests of a server share. */
+/* The state that all requests of a server share. A "backend" is the part that depends on the model
+ * and is replaced with it. */
 #ifndef ICA_HTTP_SERVER_SERVICE_H
 #define ICA_HTTP_SERVER_SERVICE_H
 
@@ -10,25 +11,25 @@
 #include "http/server/server.h"
 #include "http/server/upkeep.h"
 
-/* What may change while the server runs: see ica_http_server_limit(). */
+/* Limits that can change at run time: see ica_http_server_limit(). */
 struct ica_http_limits {
     atomic_size_t max_images;
     _Atomic uint64_t max_request_bytes;
-    atomic_size_t max_requests; /* at work at once; as GET /v1/info says it */
+    atomic_size_t max_requests; /* concurrent requests, as reported by GET /v1/info */
 };
 
-/* What exists once, however often the model changes. */
+/* State that is common to all backends. */
 struct ica_http_shared {
     struct ica_http_limits limits;
     atomic_size_t json_bytes;                     /* held by the JSON bodies of all requests */
-    atomic_bool is_leaving;                       /* no more requests should come */
-    atomic_bool draining;                         /* nothing new is begun */
+    atomic_bool is_leaving;                       /* shutdown is announced; /readyz fails */
+    atomic_bool draining;                         /* no new work is started */
     atomic_bool closing;                          /* work in progress is to be cancelled */
     atomic_size_t n_active;                       /* requests that are not answered yet */
-    struct ica_http_reminder heartbeat;           /* of the claims of idempotency keys */
+    struct ica_http_reminder heartbeat;           /* renews the claims on idempotency keys */
     struct ica_http_relay *relay;                 /* fills the feed; NULL without an event log */
     struct ica_http_store_monitor *store_monitor; /* NULL without a store */
-    pthread_mutex_t mutex; /* of `current`, and of each service's `n_users` */
+    pthread_mutex_t mutex; /* guards `current` and each service's `n_users` */
     struct ica_http_service *current;
 };
 
@@ -43,30 +44,29 @@ struct ica_http_service {
     const struct ica_report *json;
     struct ica_http_connections *connections;
     struct ica_http_upkeep *upkeep;
-    struct ica_http_thread_pool *upload_threads;  /* for requests that bring images */
-    struct ica_http_thread_pool *json_threads;    /* for those that bring JSON */
+    struct ica_http_thread_pool *upload_threads;  /* for image uploads */
+    struct ica_http_thread_pool *json_threads;    /* for requests with a JSON body */
     struct ica_http_thread_pool *long_threads;    /* for routes that may compute for long */
     struct ica_http_thread_pool *file_threads;    /* for routes that read the blob store */
-    struct ica_http_thread_pool *request_threads; /* for all others that take time */
-    struct ica_http_admission *admission;         /* those of requests that bring images */
-    struct ica_http_semaphore *semaphore;         /* of requests that group */
+    struct ica_http_thread_pool *request_threads; /* for all other blocking requests */
+    struct ica_http_admission *admission;         /* admission control for image uploads */
+    struct ica_http_semaphore *semaphore;         /* limits concurrent clustering runs */
     struct ica_http_memory_budget *budget;        /* for the images of all requests */
     size_t max_json_bytes;
     struct ica_http_metrics *metrics;
     struct ica_http_keyring *keyring;
     struct ica_http_address_rates *address_rates;
-    struct ica_http_feed *feed;            /* of events that all may listen to */
+    struct ica_http_feed *feed;            /* broadcasts server-sent events */
     struct ica_embedded_file api_document; /* owned; see api_document.h */
-    atomic_bool model_fails;               /* the last run that reached the model failed in it */
-    unsigned number;                       /* of the backend */
+    atomic_bool model_fails;               /* the model failed in the last run that used it */
+    unsigned number;                       /* backend number */
     size_t n_users;
     struct ica_http_service *previous;
 };
 
-/* Make the parts that requests need; `*service` is all zero, and stays the template that
- * the backends' services are copied from. Borrows what `config` and `engine`
- * name, and `json`. To be closed even if it fails. ICA_EINVALID (a value out of range, no such
- * describer), ICA_EIO, ICA_ENOMEM. */
+/* Initialise the all-zero `*service`, the template from which each backend's service is copied.
+ * Borrows `json` and everything that `config` and `engine` point to. Close it even on failure:
+ * ICA_EINVALID (a value out of range, no such describer), ICA_EIO, ICA_ENOMEM. */
 enum ica_status ica_http_service_open(struct ica_http_service *service,
                                       const struct ica_http_config *config,
                                       const struct ica_engine *engine,

@@ -11,8 +11,8 @@
 #define ICA_MAX_GIVEN_GROUPS 100
 
 struct ica_group_sizes {
-    size_t n;       /* 0: the groups are to be found */
-    size_t n_files; /* their sum */
+    size_t n;       /* 0: no groups given, so cluster the files */
+    size_t n_files; /* sum of `sizes` */
     size_t sizes[ICA_MAX_GIVEN_GROUPS];
 };
 

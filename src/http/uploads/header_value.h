@@ -16,10 +16,10 @@ struct ica_slice {
     size_t size;
 };
 
-/* Whether `slice` is `text`, ASCII letters of any case. */
+/* Whether `slice` equals `text`, ignoring ASCII case. */
 bool ica_slice_is(struct ica_slice slice, const char *text);
 
-/* What stands before the first `;`, without blanks around it: "multipart/form-data". */
+/* The trimmed text before the first `;`: "multipart/form-data". */
 struct ica_slice ica_header_type(struct ica_slice value);
 
 /* Append parameter `name` to `out` and set `*found`. In quotes, \" and \\ stand for " and \; a
@@ -29,8 +29,8 @@ struct ica_slice ica_header_type(struct ica_slice value);
 enum ica_status ica_header_param(struct ica_slice value, const char *name, struct ica_buffer *out,
                                  bool *found, struct ica_error *err) ICA_MUST_CHECK;
 
-/* Whether a list, such as Accept is one, names `item`: "a, b;q=0.5" accepts a and b, but "b;q=0"
- * does not accept b. Wildcards name nothing. */
+/* Whether an Accept-style list includes `item`: "a, b;q=0.5" accepts a and b, but "b;q=0" does not
+ * accept b. Wildcards do not match. */
 bool ica_header_accepts(struct ica_slice value, const char *item);
 
 #endif

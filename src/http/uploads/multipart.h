@@ -15,13 +15,13 @@
 #define ICA_MAX_MULTIPART_BOUNDARY     70 /* RFC 2046, section 5.1.1 */
 #define ICA_MAX_MULTIPART_HEADER_BYTES ((size_t)16 << 10)
 
-/* What the headers of a part say; borrowed for the call of part_begin. */
+/* A part's parsed headers; valid only during part_begin. */
 struct ica_multipart_part {
     struct ica_slice field;     /* the `name` parameter, or empty */
     struct ica_slice file_name; /* any bytes: `filename*` or else `filename`, or empty */
 };
 
-/* What the parser tells its user. A status other than ICA_OK ends the parsing with that status. */
+/* The parser's callbacks. Any status other than ICA_OK stops parsing and is returned. */
 struct ica_multipart_events {
     enum ica_status (*part_begin)(void *context, const struct ica_multipart_part *part,
                                   struct ica_error *err);
@@ -60,7 +60,7 @@ enum ica_status ica_multipart_init(struct ica_multipart *parser, struct ica_slic
 enum ica_status ica_multipart_feed(struct ica_multipart *parser, const uint8_t *bytes, size_t size,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
-/* Say that the body is over. ICA_EINVALID if its closing boundary did not come. */
+/* Signal the end of the body. Fails with ICA_EINVALID if the closing boundary is missing. */
 enum ica_status ica_multipart_end(const struct ica_multipart *parser,
                                   struct ica_error *err) ICA_MUST_CHECK;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The body of a request on its way into a run. Holds one file at a time. */
+/* Streams a multipart request body into a clustering run. Buffers one file at a time. */
 #ifndef ICA_HTTP_UPLOADS_UPLOAD_H
 #define ICA_HTTP_UPLOADS_UPLOAD_H
 
@@ -13,29 +13,28 @@
 #include "http/server/service.h"
 #include "http/uploads/header_value.h"
 
-#define ICA_MAX_HTTP_ANSWER_BYTES ((size_t)256 << 20) /* of a result in JSON */
+#define ICA_MAX_HTTP_ANSWER_BYTES ((size_t)256 << 20) /* size of the JSON result */
 
 struct ica_http_upload;
 
-/* What an endpoint wants of its bodies. */
+/* How an endpoint treats its form. */
 struct ica_http_form {
-    bool has_options; /* there are option fields, and the answer is the full one; else all parts but
-                         the files are read over */
-    bool is_ahead;    /* take the body faster than the workers follow, within bounds */
-    bool has_vectors; /* the answer has the images' vectors, and no groups */
+    /* accept option fields and give the full answer; else ignore all parts but files */
+    bool has_options;
+    bool is_ahead;    /* read ahead of the workers, within bounds */
+    bool has_vectors; /* reply with embeddings instead of groups */
 };
 
-/* Whoever waits for the answer. */
+/* Callbacks about the client that waits for the answer. */
 struct ica_http_client {
-    bool (*is_there)(void *context); /* from any thread */
-    /* Called for each image that comes; what it returns but ICA_OK ends the upload. NULL: nobody
-     * counts. */
+    bool (*is_there)(void *context); /* whether it is still connected; called from any thread */
+    /* Called for each image received; an error ends the upload. May be NULL. */
     enum ica_status (*count_image)(void *context, struct ica_error *err);
     void *context;
 };
 
-/* Expect a body with this Content-Type. Does nothing yet that takes time. When its client is gone,
- * or the service closes, the run will be cancelled. ICA_EINVALID (no boundary), ICA_ENOMEM. */
+/* Prepare for a body with this Content-Type, without any slow work. The run is cancelled if the
+ * client leaves or the service closes. Fails with ICA_EINVALID (no boundary) or ICA_ENOMEM. */
 enum ica_status ica_http_upload_open(struct ica_http_upload **out, struct ica_http_service *service,
                                      struct ica_http_form form, struct ica_slice content_type,
                                      struct ica_http_client client,
@@ -52,7 +51,7 @@ enum ica_status ica_http_upload_begin(struct ica_http_upload *upload,
 enum ica_status ica_http_upload_feed(struct ica_http_upload *upload, const uint8_t *bytes,
                                      size_t size, struct ica_error *err) ICA_MUST_CHECK;
 
-/* The body is over. ICA_EINVALID if it ended early. */
+/* Signal the end of the body. Fails with ICA_EINVALID if it was truncated. */
 enum ica_status ica_http_upload_end(struct ica_http_upload *upload,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
@@ -66,17 +65,17 @@ struct ica_http_preview_sink {
 void ica_http_upload_set_preview_sink(struct ica_http_upload *upload,
                                       struct ica_http_preview_sink sink);
 
-/* Group the images, or only look at them, and append the answer's JSON, one line, to `answer`;
- * waits in line while others group. `monitor` (may be NULL) watches and may cancel. What the run
- * fails with, ICA_ETOOLARGE (the answer). */
+/* Cluster the images, or only embed them, and append the result to `answer` as one line of JSON.
+ * Queues behind other clustering requests. `monitor` (may be NULL) gets progress and may cancel.
+ * Fails with the run's error, or ICA_ETOOLARGE if the answer is too large. */
 enum ica_status ica_http_upload_finish(struct ica_http_upload *upload,
                                        const struct ica_monitor *monitor, struct ica_buffer *answer,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
-/* For the monitor: how far the files are. */
+/* File counts so far, for progress reports. */
 struct ica_run_counts ica_http_upload_counts(const struct ica_http_upload *upload);
 
-/* What a failure of the upload is to its client. */
+/* Convert the upload's error into problem details for the client. */
 void ica_http_upload_explain(const struct ica_http_upload *upload, const struct ica_error *error,
                              struct ica_http_problem *problem);
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the parts of an upload share: its form (upload_parts.c), its run (upload.c) and its answer
- * (upload_answer.c). */
+/* An upload's private state, shared by form parsing (upload_parts.c), the run (upload.c) and the
+ * answer (upload_answer.c). */
 #ifndef ICA_HTTP_UPLOADS_UPLOAD_STATE_H
 #define ICA_HTTP_UPLOADS_UPLOAD_STATE_H
 
@@ -12,7 +12,7 @@
 #include "http/uploads/upload.h"
 #include "http/uploads/url_list.h"
 
-/* What a part of the form is. */
+/* The kind of a multipart part. */
 enum ica_http_part {
     ICA_HTTP_PART_IGNORED,
     ICA_HTTP_PART_FILE,
@@ -26,50 +26,50 @@ struct ica_http_upload {
     struct ica_http_form form;
     struct ica_http_options options;
     struct ica_monitor monitor;
-    const struct ica_monitor *watcher; /* beside our own; NULL: none */
+    const struct ica_monitor *watcher; /* the caller's progress callback; NULL: none */
     struct ica_http_preview_sink preview;
     struct ica_multipart parser;
     struct ica_run *run;
-    bool has_place;              /* among those who group */
-    struct ica_http_share share; /* of the memory for images */
+    bool has_place;              /* holds a slot of the clustering semaphore */
+    struct ica_http_share share; /* share of the image memory budget */
     struct ica_file_spool kept;  /* files that may be read again */
-    bool keeps_all_files;      /* for a describer that looks at pictures; else only HEIC and AVIF */
-    struct ica_http_urls urls; /* of images that are to be fetched */
-    size_t fetched_bytes;      /* of those that are on their way */
-    /* What the last failure was about */
+    bool keeps_all_files; /* the describer needs the pixels; else only HEIC and AVIF are spooled */
+    struct ica_http_urls urls; /* images to download */
+    size_t fetched_bytes;      /* bytes of downloads in flight */
+    /* The limit or field that caused the last failure */
     uint64_t limit;
     char field[ICA_MAX_HTTP_FIELD];
     /* The part that is being read */
     enum ica_http_part part;
     const struct ica_option *option;
-    struct ica_buffer name; /* of a file; an address */
+    struct ica_buffer name; /* file name or URL */
     struct ica_buffer file;
-    struct ica_buffer value;  /* of an option */
-    struct ica_error refusal; /* too large, so left out; ICA_OK = it is not */
-    bool first_refused;       /* its status becomes that of a run without any image */
+    struct ica_buffer value;  /* option value */
+    struct ica_error refusal; /* set if the file is skipped as too large; else ICA_OK */
+    bool first_refused; /* the first file was skipped; a run without images reports its status */
 };
 
-/* What to do with the form's parts; the context is the upload. */
+/* Multipart callbacks; their context is the upload. */
 extern const struct ica_multipart_events ica_http_upload_parts;
 
-/* Wait until the images of all requests leave memory for more. ICA_ECANCELLED. */
+/* Wait until the shared memory budget allows more images. Fails with ICA_ECANCELLED. */
 enum ica_status ica_http_upload_wait_for_memory(struct ica_http_upload *upload,
                                                 struct ica_error *err) ICA_MUST_CHECK;
 
-/* Leave the file at hand out, because it is too large. */
+/* Skip the current file as too large. */
 void ica_http_upload_refuse_size(struct ica_http_upload *upload);
 
-/* Hand `file`, or its `refusal`, on to the run. What a run's add fails with. */
+/* Pass `file`, or its `refusal`, to the run. Fails with the run's error. */
 enum ica_status ica_http_upload_add_file(struct ica_http_upload *upload,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* Fetch the images that the form names by their addresses. ICA_ETOOLARGE (all together), what a
- * run's add fails with. */
+/* Download the images that the form lists by URL. Fails with ICA_ETOOLARGE (total size) or the
+ * run's error. */
 enum ica_status ica_http_upload_fetch(struct ica_http_upload *upload,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
-/* Wait for the images and append the answer with their vectors. ICA_EINVALID (there is no image),
- * ICA_ETOOLARGE (the answer), what the first image fails with if none can be read. */
+/* Wait for the embeddings and append them as the answer. Fails with ICA_EINVALID (no images),
+ * ICA_ETOOLARGE (the answer), or the first image's error if none is readable. */
 enum ica_status ica_http_upload_write_vectors(struct ica_http_upload *upload,
                                               struct ica_buffer *answer,
                                               struct ica_error *err) ICA_MUST_CHECK;

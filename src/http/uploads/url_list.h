@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Addresses of images that a form names instead of bringing files. */
+/* The image URLs that a form lists instead of uploading files. */
 #ifndef ICA_HTTP_UPLOADS_URL_LIST_H
 #define ICA_HTTP_UPLOADS_URL_LIST_H
 
@@ -11,17 +11,17 @@
 
 /* Starts all zero. */
 struct ica_http_urls {
-    char **urls; /* owned, as each of them */
+    char **urls; /* owned, including the strings */
     size_t n;
     size_t capacity;
 };
 
-/* Append the next bytes of an address; of one that is too long only so many that this shows.
- * ICA_ENOMEM. */
+/* Append the next bytes of a URL. An overlong URL is truncated just past the limit, so that it can
+ * still be detected. Fails with ICA_ENOMEM. */
 enum ica_status ica_http_url_append(struct ica_buffer *url, const uint8_t *bytes, size_t size,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* Note one more. ICA_EINVALID (the server fetches no images, or this is no address), ICA_ENOMEM. */
+/* Add a URL. Fails with ICA_EINVALID (fetching is disabled, or it is not a URL) or ICA_ENOMEM. */
 enum ica_status ica_http_urls_add(struct ica_http_urls *urls, const struct ica_http_config *config,
                                   const struct ica_buffer *url,
                                   struct ica_error *err) ICA_MUST_CHECK;

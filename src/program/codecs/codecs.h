@@ -7,7 +7,7 @@
 
 #include "ports/codec.h"
 
-/* In the order in which files are held against them: the most usual first. */
+/* In the order in which they are tried: the most common first. */
 extern const struct ica_codec *const ica_codecs[];
 extern const size_t ica_n_codecs;
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The checks of the command `doctor`, one function per part of an installation. Each adds what it
- * finds, and to what is wrong what can be done about it. None changes anything but what the program
- * keeps to be faster. */
+/* The checks of the `doctor` command, one function per part of an installation. Each adds its
+ * findings, with a remedy for every problem. They modify nothing but caches. */
 #ifndef ICA_PROGRAM_DOCTOR_CHECKS_H
 #define ICA_PROGRAM_DOCTOR_CHECKS_H
 
@@ -10,12 +9,11 @@
 /* Processors and memory. */
 void ica_check_machine(struct ica_checkup *checkup);
 
-/* The engine, and the model that is used: its files are held against their hashes, and it looks at
- * a picture. */
+/* The inference engine and the active model: verifies its files' hashes and embeds a test image. */
 void ica_check_models(struct program *program, const struct ica_settings *settings,
                       struct ica_checkup *checkup);
 
-/* Formats, helpers and the sandbox, in which a picture is decoded. */
+/* Image formats, helper programs and the sandbox, in which a test image is decoded. */
 void ica_check_decoders(const struct ica_settings *settings, struct ica_checkup *checkup);
 
 /* Folders that are written to, and the databases in them, which are read from end to end. */
@@ -24,7 +22,7 @@ void ica_check_storage(const struct ica_settings *settings, struct ica_checkup *
 /* The PostgreSQL database at `url`, and pgvector. */
 void ica_check_database(const char *url, const char *blobs, struct ica_checkup *checkup);
 
-/* Whether it can be opened without creating or upgrading its tables. */
+/* Whether the database can be opened without creating or upgrading its tables. */
 bool ica_is_database_up_to_date(const char *url);
 
 /* Whether objects can be stored at the S3 URL. */

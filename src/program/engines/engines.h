@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The registry of inference engines. Each brings its devices; together they serve as one. */
+/* The registry of inference engines. Their devices are combined behind one interface. */
 #ifndef ICA_PROGRAM_ENGINES_ENGINES_H
 #define ICA_PROGRAM_ENGINES_ENGINES_H
 
@@ -13,9 +13,8 @@ typedef enum ica_status ica_open_inference(struct ica_inference **out, struct ic
 extern ica_open_inference *const ica_engines[];
 extern const size_t ica_n_engines;
 
-/* Open `n` engines, 1 to ICA_MAX_DEVICES, as one. Beside the names of its devices, a network's
- * device may be "gpu", the first graphics processor, and "auto", that one or else the processor. It
- * fails as the engines do. */
+/* Open `n` engines, 1 to ICA_MAX_DEVICES, as one. Besides a device name, a network may ask for
+ * "gpu" (the first GPU) or "auto" (the first GPU, else the CPU). Fails with an engine's error. */
 enum ica_status ica_engines_open(struct ica_inference **out, ica_open_inference *const engines[],
                                  size_t n, struct ica_error *err) ICA_MUST_CHECK;
 

@@ -2,8 +2,8 @@
 #ifndef ICA_SUPPORT_CURL_AUTHORITIES_H
 #define ICA_SUPPORT_CURL_AUTHORITIES_H
 
-/* The file of certificate authorities to trust, where the environment names one as it does for
- * curl's own program; NULL: those of the system. Borrowed from the environment. */
+/* The CA bundle named by the environment variables that curl(1) reads; NULL: use the system's.
+ * Borrowed from the environment. */
 const char *ica_curl_authorities(void);
 
 #endif

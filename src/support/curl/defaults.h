@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What every transfer of the program has in common. */
+/* The libcurl options common to all transfers. */
 #ifndef ICA_SUPPORT_CURL_DEFAULTS_H
 #define ICA_SUPPORT_CURL_DEFAULTS_H
 

@@ -4,7 +4,7 @@
 
 #include <stdbool.h>
 
-/* Whether an address is one of this machine itself: no proxy gets there. */
+/* Whether a URL's host is loopback ("near"), which a proxy cannot reach. */
 bool ica_curl_is_near(const char *url);
 
 #endif

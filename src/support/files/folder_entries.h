@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The names in one folder, in the order of their bytes. */
+/* The names in one folder, sorted bytewise. */
 #ifndef ICA_SUPPORT_FILES_FOLDER_ENTRIES_H
 #define ICA_SUPPORT_FILES_FOLDER_ENTRIES_H
 
@@ -15,9 +15,9 @@ struct ica_folder_entries {
     size_t capacity;
 };
 
-/* Read the names in the folder `path`, but for "." and "..". The monitor hears that `n_found` files
- * were found before. ICA_ECANCELLED, ICA_ENOMEM, else what the system says. To be cleared whatever
- * is returned. */
+/* Read the names in the folder `path`, except "." and "..". `n_found`, the number of files found so
+ * far, is reported to `monitor`. Fails with ICA_ECANCELLED, ICA_ENOMEM or a system error. Clear
+ * `entries` even on failure. */
 enum ica_status ica_folder_entries_read(struct ica_folder_entries *entries, const char *path,
                                         const struct ica_monitor *monitor, size_t n_found,
                                         struct ica_error *err) ICA_MUST_CHECK;

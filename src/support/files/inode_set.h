@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A set of files or folders, by what they are and not by their names. */
+/* A hash set of files or folders, keyed by device and inode. */
 #ifndef ICA_SUPPORT_FILES_INODE_SET_H
 #define ICA_SUPPORT_FILES_INODE_SET_H
 
@@ -10,7 +10,7 @@
 struct ica_inode {
     dev_t device;
     ino_t inode;
-    size_t item; /* the owner's own; 0 at first */
+    size_t item; /* for the caller's use; initially 0 */
     bool taken;
 };
 
@@ -21,8 +21,8 @@ struct ica_inode_set {
     size_t count;
 };
 
-/* Put what `facts` are of into the set; `*again` if it was there. Borrowed until the next one is
- * put; NULL when memory is short. */
+/* Insert the file that `facts` describes; `*again` tells whether it was present. Returns its entry,
+ * valid until the next insertion, or NULL if out of memory. */
 struct ica_inode *ica_inode_set_put(struct ica_inode_set *set, const struct stat *facts,
                                     bool *again);
 

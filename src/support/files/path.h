@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Paths put together. */
+/* Joins paths. */
 #ifndef ICA_SUPPORT_FILES_PATH_H
 #define ICA_SUPPORT_FILES_PATH_H
 
 #include <stddef.h>
 
-/* Bytes of a folder's path without the slashes at its end. */
+/* The length of `folder` without trailing slashes. */
 size_t ica_path_length(const char *folder);
 
 /* "folder/name", or "name" below "" and "/name" below "/". Owned; NULL when memory is short. */

@@ -5,12 +5,12 @@
 
 #include <stdbool.h>
 
-/* Whether folders of that name hold thumbnails, deleted files, snapshots or what a repair found,
- * and nothing that a person has put there. */
+/* Whether folders of this name hold thumbnails, deleted files, snapshots or recovered fragments
+ * rather than the user's files. */
 bool ica_is_system_folder(const char *name);
 
-/* Whether the folder `path` has a file that says that it, with all in it, is not for showing:
- * .nomedia of Android, .noimage of Nextcloud. */
+/* Whether the folder `path` has a marker that hides its whole tree from galleries: Android's
+ * .nomedia or Nextcloud's .noimage. */
 bool ica_is_no_media_folder(const char *path);
 
 #endif

@@ -13,12 +13,12 @@
 
 /* A document while it is read. */
 struct ica_json_document {
-    const char *path; /* for messages; NULL: it is no file */
+    const char *path; /* for messages; NULL if not from a file */
     json_t *root;
     struct ica_error *err;
 };
 
-/* ICA_EINVALID: `member` must be what `wanted` says. */
+/* Report that `member` is invalid; `wanted` describes the expected value. Returns ICA_EINVALID. */
 enum ica_status ica_member_wrong(const struct ica_json_document *document, const char *member,
                                  const char *wanted);
 
@@ -26,7 +26,7 @@ enum ica_status ica_member_wrong(const struct ica_json_document *document, const
 enum ica_status ica_member_text(const struct ica_json_document *document, const json_t *object,
                                 const char *member, char *out, size_t size) ICA_MUST_CHECK;
 
-/* The same, but "" where the member is missing. */
+/* Like ica_member_text(), but gives "" if the member is missing. */
 enum ica_status ica_member_optional(const struct ica_json_document *document, const json_t *object,
                                     const char *member, char *out, size_t size) ICA_MUST_CHECK;
 
@@ -43,17 +43,17 @@ enum ica_status ica_member_sizes(const struct ica_json_document *document, const
                                  const char *member, uint64_t min, uint64_t max, size_t max_n,
                                  uint64_t out[], size_t *n) ICA_MUST_CHECK;
 
-/* One of the words; what `*out` holds already where the member is missing and may be. */
+/* One of `choices`. `*out` is unchanged if an optional member is missing. */
 enum ica_status ica_member_word(const struct ica_json_document *document, const json_t *object,
                                 const char *member, const struct ica_choice *choices,
                                 bool is_needed, int *out) ICA_MUST_CHECK;
 
-/* The number of the document's format, of which this program knows those up to `newest`.
- * ICA_EUNAVAILABLE when a newer version has written it. One without a "format" is of the first. */
+/* Check the document's "format" version, which defaults to the first. Fails with ICA_EUNAVAILABLE
+ * if it is above `newest`. */
 enum ica_status ica_member_format(const struct ica_json_document *document,
                                   int newest) ICA_MUST_CHECK;
 
-/* False where it is missing. */
+/* A missing member reads as false. */
 enum ica_status ica_member_bool(const struct ica_json_document *document, const json_t *object,
                                 const char *member, bool *out) ICA_MUST_CHECK;
 

@@ -8,10 +8,10 @@
 #include "domain/collection/culling.h"
 #include "domain/quality/quality.h"
 
-/* To be released; JSON's null if it is unknown, NULL when memory is short. */
+/* A new reference: JSON null if the quality is unknown, NULL if out of memory. */
 json_t *ica_json_quality(const struct ica_quality *quality);
 
-/* The reverse. Anything else gives an unknown quality. */
+/* The inverse of ica_json_quality(). Invalid input gives an unknown quality. */
 struct ica_quality ica_json_read_quality(const json_t *json);
 
 /* {"aside", "suggested", "certain"}; NULL when memory is short. */

@@ -25,8 +25,8 @@ struct ica_onnx_span {
 
 struct ica_onnx_field {
     uint64_t number;
-    struct ica_onnx_span whole;   /* with its tag */
-    struct ica_onnx_span content; /* of bytes; else empty */
+    struct ica_onnx_span whole;   /* the whole field, including its tag */
+    struct ica_onnx_span content; /* payload of a length-delimited field; else empty */
 };
 
 /* Take the next field off `rest`; false when it is damaged. */
@@ -35,7 +35,7 @@ bool ica_onnx_read_field(struct ica_onnx_span *rest, struct ica_onnx_field *out)
 /* The first field of that number; empty where there is none. */
 struct ica_onnx_span ica_onnx_find(struct ica_onnx_span message, uint64_t number);
 
-/* An order of two `struct ica_onnx_span` by content. */
+/* qsort() comparator for `struct ica_onnx_span`, by content. */
 int ica_onnx_compare(const void *a, const void *b);
 
 bool ica_onnx_is_called(struct ica_onnx_span name, const char *text);
@@ -44,7 +44,7 @@ bool ica_onnx_is_called(struct ica_onnx_span name, const char *text);
 enum ica_status ica_onnx_append_bytes(struct ica_buffer *out, unsigned number, const void *bytes,
                                       size_t size, struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same for an integer or enum field, and for a float field. */
+/* Append an integer or enum field, or a float field. Both fail like ica_onnx_append_bytes(). */
 enum ica_status ica_onnx_append_integer(struct ica_buffer *out, unsigned number, int64_t value,
                                         struct ica_error *err) ICA_MUST_CHECK;
 enum ica_status ica_onnx_append_float(struct ica_buffer *out, unsigned number, float value,

@@ -1,20 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* How a process that reads untrusted bytes gives up what it does not need for that: the network,
- * files, other programs and processes. Works without any privilege. */
+/* A sandbox for processes that parse untrusted data. It removes access to the network, files, other
+ * programs and other processes. Needs no privileges. */
 #ifndef ICA_SUPPORT_SANDBOX_SANDBOX_H
 #define ICA_SUPPORT_SANDBOX_SANDBOX_H
 
 #include <stdbool.h>
 
 enum ica_sandbox_files {
-    ICA_SANDBOX_NO_FILES,     /* only what is open already */
-    ICA_SANDBOX_SYSTEM_FILES, /* and what the system's packages brought, to be read: fonts, parts of
-                                 libraries */
+    ICA_SANDBOX_NO_FILES,     /* only files that are already open */
+    ICA_SANDBOX_SYSTEM_FILES, /* also read access to system files, such as fonts and library data */
 };
 
-/* Give all else up, for good. To be called while the process has one thread; it may start others.
- * A system call that is refused fails with ENOSYS. False where the kernel does not filter system
- * calls: what it has besides is used, and the process can go on. */
+/* Enter the sandbox, irreversibly. Call while the process has one thread; it may start more later.
+ * Blocked system calls fail with ENOSYS. False if the kernel cannot filter system calls; its other
+ * protections still apply, and the process can continue. */
 bool ica_sandbox_enter(enum ica_sandbox_files files);
 
 #endif

@@ -38,7 +38,7 @@ struct ica_database {
 
 enum ica_sql_dialect ica_database_dialect(const struct ica_database *database);
 
-/* The one of two texts that is in the database's dialect. */
+/* Return `sqlite` or `postgres`, according to the database's dialect. */
 const char *ica_database_choose(const struct ica_database *database, const char *sqlite,
                                 const char *postgres);
 

@@ -31,7 +31,7 @@
 struct ica_lookup {
     const struct ica_database *database;
     struct ica_statement *statement; /* for binding further parameters; to be freed by the caller */
-    int parameter;                   /* that takes the numbers */
+    int parameter;                   /* index of the parameter that takes the numbers */
 };
 
 /* As ica_sql_prepare(). */
@@ -44,7 +44,7 @@ enum ica_status ica_lookup_visit(const struct ica_lookup *lookup, const int64_t 
                                  ica_visit_row *visit, void *context,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* Both of these. */
+/* ica_lookup_prepare() and ica_lookup_visit() in one call. */
 enum ica_status ica_lookup_run(const struct ica_database *database, const struct ica_sql *sql,
                                int parameter, const int64_t numbers[], size_t n,
                                ica_visit_row *visit, void *context,

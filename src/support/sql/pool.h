@@ -15,7 +15,7 @@ enum ica_connection_use {
     ICA_CONNECTION_READ,
     /* Outside a transaction. SQLite has one such connection, so a thread holds at most one. */
     ICA_CONNECTION_WRITE,
-    /* The same, but ICA_EBUSY if another thread holds it for longer than ICA_BRIEF_WAIT_MS. */
+    /* Like WRITE, but ICA_EBUSY if another thread holds it for longer than ICA_BRIEF_WAIT_MS. */
     ICA_CONNECTION_TRY_WRITE,
 };
 
@@ -32,7 +32,7 @@ struct ica_sql_pool_ops {
 struct ica_sql_pool {
     const struct ica_sql_pool_ops *ops;
     enum ica_sql_dialect dialect;
-    const char *path;  /* as that of its connections */
+    const char *path;  /* for messages: a file, or a URL without its password */
     atomic_int n_kept; /* references besides the opener's; starts at 0 */
 };
 

@@ -12,8 +12,8 @@
 /* SQLite has no OFFSET without a LIMIT, and PostgreSQL no negative LIMIT. */
 #define ICA_SQL_NO_LIMIT " LIMIT 9223372036854775807"
 
-/* A statement about one collection, which is ?1. The numbers are ?2 and on, as far as it has any.
- */
+/* A statement about one collection, which is bound to ?1. `numbers` are bound from ?2 on, if
+ * used. */
 struct ica_sql {
     const char *text;
     const char *collection;
@@ -32,12 +32,12 @@ enum ica_status ica_rows_visit(const struct ica_database *database, struct ica_s
                                ica_visit_row *visit, void *context,
                                struct ica_error *err) ICA_MUST_CHECK;
 
-/* Both of these. */
+/* ica_sql_prepare() and ica_rows_visit() in one call. */
 enum ica_status ica_sql_run(const struct ica_database *database, const struct ica_sql *sql,
                             ica_visit_row *visit, void *context,
                             struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same for a result of any size: see ica_statement_stream(). */
+/* Like ica_sql_run(), for a result of any size: see ica_statement_stream(). */
 enum ica_status ica_sql_stream(const struct ica_database *database, const struct ica_sql *sql,
                                ica_visit_row *visit, void *context,
                                struct ica_error *err) ICA_MUST_CHECK;
@@ -49,7 +49,7 @@ enum ica_status ica_sql_number(const struct ica_database *database, const struct
 /* A column as text; "" for NULL. */
 const char *ica_row_text(struct ica_statement *row, int column);
 
-/* Copy it, cut to fit `size` bytes with its end. */
+/* Copy a text column, truncated to `size` bytes including the final 0. */
 void ica_row_copy_text(struct ica_statement *row, int column, char *out, size_t size);
 
 #endif

@@ -26,9 +26,9 @@ enum ica_status ica_database_execute(const struct ica_database *database,
                                      struct ica_statement *statement,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same for bulk writes within a transaction: the driver need not wait for the result, so a
- * failure may be reported by a later statement or the commit, and the number of changes is unknown.
- */
+/* Like ica_database_execute(), for bulk writes within a transaction. The driver need not wait for
+ * the result, so a later statement or the commit may report the failure, and the number of changes
+ * is unknown. */
 enum ica_status ica_database_enqueue(const struct ica_database *database,
                                      struct ica_statement *statement,
                                      struct ica_error *err) ICA_MUST_CHECK;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Writing texts into XML. */
+/* XML escaping. */
 #ifndef ICA_SUPPORT_XMP_XML_TEXT_H
 #define ICA_SUPPORT_XMP_XML_TEXT_H
 
@@ -12,7 +12,7 @@
 enum ica_status ica_xml_append_text(struct ica_buffer *out, const char *text,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same as the value of an attribute: ="text". */
+/* Append UTF-8 as an attribute's value: ="text". */
 enum ica_status ica_xml_append_value(struct ica_buffer *out, const char *text,
                                      struct ica_error *err) ICA_MUST_CHECK;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Walks through an XMP packet (ISO 16684-1), as photos have them inside and sidecars are. */
+/* A callback parser for XMP packets (ISO 16684-1), embedded in photos or in sidecar files. */
 #ifndef ICA_SUPPORT_XMP_XMP_VISIT_H
 #define ICA_SUPPORT_XMP_XMP_VISIT_H
 
@@ -10,7 +10,7 @@
 #define ICA_MAX_XMP_BYTES      ((size_t)16 << 20)
 #define ICA_MAX_XMP_TEXT_BYTES 4096 /* longer texts are cut off */
 
-/* The properties that this program knows; others are passed over. */
+/* The recognised properties; others are skipped. */
 enum ica_xmp_property {
     ICA_XMP_UNKNOWN,
     ICA_XMP_DATE_TIME_ORIGINAL,
@@ -28,18 +28,18 @@ enum ica_xmp_property {
     ICA_XMP_SUBJECT,              /* keywords */
     ICA_XMP_HIERARCHICAL_SUBJECT, /* Lightroom's: "animals|dogs" */
     ICA_XMP_TAGS_LIST,            /* digiKam's: "animals/dogs" */
-    ICA_XMP_ADDED_KEYWORDS,       /* ours: those that this program has added, and may remove */
+    ICA_XMP_ADDED_KEYWORDS,       /* our own: keywords that this program added and may remove */
     ICA_N_XMP_PROPERTIES,
 };
 
 struct ica_xmp_visitor {
     void *context;
 
-    /* A text of the property, in UTF-8 and not ended by 0; of a list, that of each item in turn. */
+    /* Gets a property's text, in UTF-8 without a final 0. Called once per item of a list. */
     void (*text)(void *context, enum ica_xmp_property property, const char *text, size_t size);
 
-    /* Where in the packet the element of the property is, after its texts; NULL: not wanted. A
-     * property that is written as an attribute has none. */
+    /* Gets the byte range of a property's element, after its texts. Not called for properties
+     * written as attributes. May be NULL. */
     void (*element)(void *context, enum ica_xmp_property property, size_t begin, size_t end);
 
     /* Every text at any depth, known or not, under the name of the innermost property or field that
@@ -47,10 +47,10 @@ struct ica_xmp_visitor {
     void (*value)(void *context, const char *name, const char *text, size_t size);
 };
 
-/* What there is to know of a packet as a whole. */
+/* The result of parsing a packet. */
 struct ica_xmp_packet {
     bool is_whole;    /* well-formed XML in UTF-8, without references between its parts */
-    size_t insert_at; /* where another rdf:Description can stand; 0 = nowhere */
+    size_t insert_at; /* offset at which to insert an rdf:Description; 0 = none */
 };
 
 struct ica_xmp_bytes {
@@ -61,8 +61,8 @@ struct ica_xmp_bytes {
 /* The XML of a packet, without the blanks and zeros that files put around it. */
 struct ica_xmp_bytes ica_xmp_trim(struct ica_xmp_bytes packet);
 
-/* Visit the properties of a packet in their order, up to the first fault. Entities and other things
- * of a document type, which no XMP has, are a fault. */
+/* Visit a packet's properties in order, up to the first error. Entity and other DTD declarations,
+ * which XMP never has, are errors. */
 struct ica_xmp_packet ica_xmp_visit(const uint8_t *bytes, size_t size,
                                     const struct ica_xmp_visitor *visitor);
 
