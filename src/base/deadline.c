@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Waiting for a condition no longer than a while. */
+/* Monotonic time, and deadlines for condition variables. */
 #include "base/deadline.h"
 
 double ica_now_s(void)

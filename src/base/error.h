@@ -18,7 +18,7 @@ struct ica_error {
 enum ica_status ica_error_set(struct ica_error *err, enum ica_status status, const char *format,
                               ...) __attribute__((format(printf, 3, 4)));
 
-/* Prepend formatted context to the existing message. Returns `status`. */
+/* Prepend formatted context to the existing message. Stores and returns `status`. */
 enum ica_status ica_error_prefix(struct ica_error *err, enum ica_status status, const char *format,
                                  ...) __attribute__((format(printf, 3, 4)));
 

@@ -24,7 +24,7 @@ struct record {
     struct timespec changed;
 };
 
-/* The record that the file would have now. False if it gets none. */
+/* Compute the path and stamp of the file's record. False if the file is not cacheable. */
 static bool locate(const char *cache_dir, const char *path, struct record *record)
 {
     struct stat info;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The input is a file in memory, which the helper maps; the output comes through a pipe, whose end
- * tells that the helper is done. */
+/* Runs helper programs. The input is a memfd that the helper maps; the output comes through a pipe,
+ * where end of file means that the helper is done. */
 #include "base/helper.h"
 
 #include <errno.h>
@@ -17,12 +17,12 @@
 #include "base/file_io.h"
 #include "base/own_file.h"
 
-#define FOLDER       "../libexec/image-cluster-ai" /* as seen from the program's */
+#define FOLDER       "../libexec/image-cluster-ai" /* relative to the program's folder */
 #define CHUNK_BYTES  65536
-#define MAX_SILENCE  120 /* seconds; a helper's own limit, of processor time, is far lower */
+#define MAX_SILENCE  120 /* seconds; a helper's own CPU time limit is far lower */
 #define MILLISECONDS 1000
 
-/* Neither the libraries' threads, for callers bring the parallelism, nor anything of the user's. */
+/* Helpers inherit no variables, and run single-threaded because callers provide the parallelism. */
 static char *const environment[] = {(char[]){"OMP_NUM_THREADS=1"}, (char[]){"RAYON_NUM_THREADS=1"},
                                     NULL};
 
@@ -42,7 +42,7 @@ bool ica_helper_exists(const char *name)
     return find(name, path);
 }
 
-/* A file in memory with these bytes; -1 with errno. */
+/* Create a memfd that holds `bytes`. On failure, returns -1 and sets errno. */
 static int make_file(const uint8_t *bytes, size_t size)
 {
     int file = memfd_create("image", MFD_CLOEXEC);
@@ -133,7 +133,7 @@ enum ica_status ica_helper_explain_signal(int end, struct ica_error *err)
                : ica_error_set(err, ICA_ECORRUPT, "The file is damaged or needs too much memory.");
 }
 
-/* What the end of the helper means. When it fails, its output is a sentence. */
+/* Convert the wait status `end` into a result. A failed helper's output is its error message. */
 static enum ica_status judge(int end, const struct ica_buffer *output, struct ica_error *err)
 {
     if (WIFSIGNALED(end)) {

@@ -8,7 +8,7 @@ bool ica_is_loopback(const char *host)
 {
     static const char name[] = "localhost";
     size_t length = strlen(host);
-    length -= length > 0 && host[length - 1] == '.'; /* the root of all names */
+    length -= length > 0 && host[length - 1] == '.'; /* ignore the DNS root's dot */
     if (length >= strlen(name)) {
         const char *end = host + length - strlen(name);
         if (strncasecmp(end, name, strlen(name)) == 0 && (end == host || end[-1] == '.')) {

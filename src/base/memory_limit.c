@@ -29,8 +29,8 @@ static uint64_t read_limit(const char *path)
     return end == text ? UINT64_MAX : limit;
 }
 
-/* The least limit of `group` and those above it. In a container its own may be named as the host
- * sees it, and lie at the top here. */
+/* The lowest limit of the cgroup `group` and its ancestors. In a container, the cgroup may have the
+ * host's name for it but be mounted at the root. */
 static uint64_t read_limits(const char *mount, char *group, const char *name)
 {
     uint64_t least = UINT64_MAX;
@@ -47,7 +47,7 @@ static uint64_t read_limits(const char *mount, char *group, const char *name)
     return least;
 }
 
-/* Whether a line of /proc/self/cgroup, "number:controllers:group", is about memory in version 1. */
+/* Whether a line of /proc/self/cgroup, "number:controllers:group", has the v1 memory controller. */
 static bool has_memory(const char *controllers, const char *end)
 {
     const char *found = strstr(controllers, "memory");

@@ -11,7 +11,7 @@
 
 struct pages {
     uint64_t resident;
-    uint64_t shared; /* of these, with files or processes */
+    uint64_t shared; /* the resident part that is file-backed or shared */
 };
 
 static struct pages read_pages(void)

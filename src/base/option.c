@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the rows of a table of options allow, for parsers and in words. */
+/* Parses, validates and describes option values. */
 #include "base/option.h"
 
 #include <assert.h>
@@ -12,7 +12,7 @@
 
 #define MAX_RANGE 192
 
-/* What a flag may be set to. */
+/* The accepted spellings of a boolean. */
 static const struct ica_choice truths[] = {
     {"true", true}, {"false", false}, {"yes", true}, {"no", false}, {"on", true},
     {"off", false}, {"1", true},      {"0", false},  {"", false},   {0},
@@ -75,7 +75,7 @@ static bool parse_list(const struct ica_option *option, const char *value, char 
     return is_valid;
 }
 
-/* An empty value, such as that of a variable, is none. */
+/* An empty value, as from an empty environment variable, adds no pattern. */
 static bool add_pattern(struct ica_path_patterns *patterns, const char *value)
 {
     if (*value && patterns->n == ICA_MAX_PATH_PATTERNS) {
@@ -169,7 +169,7 @@ bool ica_option_allows(const struct ica_option *option, const void *place)
         return number >= option->min && number <= option->max;
     case ICA_OPTION_REAL:
         number = *(const double *)place;
-        return number >= option->min && number <= option->max; /* NaN is neither */
+        return number >= option->min && number <= option->max; /* false for NaN */
     case ICA_OPTION_CHOICE:
         return ica_choice_name(option->choices, *(const int *)place) != NULL;
     case ICA_OPTION_FLAG:

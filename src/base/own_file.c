@@ -13,7 +13,8 @@ bool ica_own_file(char path[PATH_MAX])
     if (dladdr1(&here, &info, (void **)&object, RTLD_DL_LINKMAP) && object && *object->l_name) {
         return realpath(object->l_name, path) != NULL;
     }
-    ssize_t length = readlink("/proc/self/exe", path, PATH_MAX - 1); /* the program has no name */
+    /* The dynamic linker has no name for the main executable. */
+    ssize_t length = readlink("/proc/self/exe", path, PATH_MAX - 1);
     if (length <= 0) {
         return false;
     }

@@ -16,7 +16,7 @@ static const char *next_name(const char *path)
     return path + strspn(path, "/");
 }
 
-/* Whether the first name of `pattern` fits that of `path`. */
+/* Whether the first component of `pattern` matches that of `path`. */
 static bool name_fits(const struct ica_path_patterns *all, const char *pattern, const char *path)
 {
     char wanted[MAX_NAME];
@@ -43,13 +43,13 @@ static bool is_any_depth(const char *pattern)
     return strncmp(pattern, "**", 2) == 0 && (pattern[2] == '/' || !pattern[2]);
 }
 
-/* Whether the pattern fits the whole path, or with `anywhere` the end of it. When a name does not
- * fit, the last "**" takes one folder more: those before it need not be tried again. */
+/* Whether the pattern matches the whole path or, with `anywhere`, its end. On a mismatch, the last
+ * "**" consumes one more folder; earlier ones need no backtracking. */
 static bool path_fits(const struct ica_path_patterns *all, const char *pattern, const char *path,
                       bool anywhere)
 {
     const char *behind_any = anywhere ? pattern : NULL;
-    const char *taken = path; /* by the last "**", up to here */
+    const char *taken = path; /* end of what the last "**" has consumed */
     while (*path) {
         if (is_any_depth(pattern)) {
             pattern = next_name(pattern);

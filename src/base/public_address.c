@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* https://www.iana.org/assignments/iana-ipv4-special-registry and -ipv6-special-registry. What they
- * call globally reachable is refused as well, but for NAT64: nobody keeps pictures there. */
+/* https://www.iana.org/assignments/iana-ipv4-special-registry and -ipv6-special-registry. Ranges
+ * marked "globally reachable" host no images and are rejected too, except for NAT64. */
 #include "base/public_address.h"
 
 #include <netinet/in.h>
@@ -9,16 +9,16 @@
 #include <string.h>
 
 struct range {
-    uint8_t bytes[16]; /* of its first address */
-    unsigned bits;     /* that all of its addresses share */
+    uint8_t bytes[16]; /* first address */
+    unsigned bits;     /* prefix length */
 };
 
 static const struct range special_ipv4[] = {
     {{0}, 8},                 /* this network */
     {{10}, 8},                /* private */
-    {{100, 64}, 10},          /* shared by customers of a provider; some clouds' metadata */
+    {{100, 64}, 10},          /* carrier-grade NAT; some clouds' metadata */
     {{127}, 8},               /* loopback */
-    {{168, 63, 129, 16}, 32}, /* Azure's own services: in no registry, yet inside */
+    {{168, 63, 129, 16}, 32}, /* Azure's internal services; not in the registry */
     {{169, 254}, 16},         /* link-local; most clouds' metadata */
     {{172, 16}, 12},          /* private */
     {{192, 0, 0}, 24},        /* protocols */
@@ -35,7 +35,7 @@ static const struct range special_ipv4[] = {
     {{240}, 4},               /* reserved, broadcast */
 };
 
-/* Of 2000::/3; no other addresses are in public use. */
+/* Special ranges within 2000::/3, the only block in public use. */
 static const struct range special_ipv6[] = {
     {{0x20, 0x01}, 23},                         /* protocols, Teredo, ORCHID */
     {{0x20, 0x01, 0x0d, 0xb8}, 32},             /* documentation */

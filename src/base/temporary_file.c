@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Files without a name. */
+/* Unlinked temporary files. */
 #include "base/temporary_file.h"
 
 #include <fcntl.h>
@@ -10,7 +10,7 @@
 
 #define MAX_PATH_BYTES 4096
 
-/* Where the file system cannot make a file without a name, its name is taken away. */
+/* If the file system lacks O_TMPFILE, create a named file and unlink it. */
 static int open_nameless(const char *folder)
 {
     int fd = open(folder, O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);

@@ -6,7 +6,7 @@
 
 #include "base/file_io.h"
 
-#define MARK      "\uFEFF" /* of the byte order */
+#define MARK      "\uFEFF" /* byte order mark */
 #define MARK_SIZE (sizeof MARK - 1)
 #define COMMENT   '#'
 
@@ -14,7 +14,7 @@
 
 enum encoding { BYTES, UTF16_LE, UTF16_BE };
 
-/* By the byte order mark or, without one, by the first character: one half of it is 0. */
+/* Detect UTF-16 by the byte order mark or, without one, by a 0 byte in the first character. */
 static enum encoding find_encoding(const struct ica_buffer *text)
 {
     if (text->size < 2 || text->size % 2 != 0) {
@@ -27,7 +27,7 @@ static enum encoding find_encoding(const struct ica_buffer *text)
                                                                      : BYTES;
 }
 
-/* The character at `*at`, which moves behind it; 0 for half a pair. */
+/* Decode the UTF-16 character at `*at` and advance past it; 0 for an unpaired surrogate. */
 static uint32_t next_wide(const struct ica_buffer *text, enum encoding encoding, size_t *at)
 {
     uint32_t units[2] = {0};
@@ -87,7 +87,7 @@ enum ica_status ica_text_decode(struct ica_buffer *text, struct ica_error *err)
                 err, ICA_EINVALID,
                 "Line %zu contains an invalid character: save the file as plain text in UTF-8.",
                 line);
-        } else if (byte != '\n' || before != '\r') { /* else it has ended the line already */
+        } else if (byte != '\n' || before != '\r') { /* the CR of a CRLF has ended the line */
             text->data[kept++] = byte == '\r' ? '\n' : byte;
             line += byte == '\r' || byte == '\n';
         }
@@ -108,11 +108,12 @@ enum ica_status ica_text_file_read(const char *path, struct ica_buffer *out, str
 
 /* ---- Lines and values ------------------------------------------------------------------------ */
 
-/* As editors and web pages leave them: also the no-break space, and a byte order mark where two
- * files were joined. */
+/* Blanks include the no-break space, as pasted from web pages, and the byte order mark left where
+ * two files were concatenated. */
 static const char *const blanks[] = {" ", "\t", "\u00A0", MARK};
 
-/* Length of the blank that `text` begins or, if `end` is its end, ends with; 0 if there is none. */
+/* Length of the blank at the start of `text` or, if `end` is given, just before `end`; 0 if
+ * none. */
 static size_t blank_size(const char *text, const char *end)
 {
     for (size_t i = 0; i < sizeof blanks / sizeof blanks[0]; i++) {
@@ -155,7 +156,7 @@ char *ica_text_lines_next(struct ica_text_lines *lines)
     return NULL;
 }
 
-/* Whether nothing, or a comment, is at `text`. */
+/* Whether only blanks or a comment remain. */
 static bool ends(const char *text)
 {
     size_t size;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Where programs keep what belongs to a user: the XDG Base Directory Specification. */
+/* The user's data and cache folders, per the XDG Base Directory Specification. */
 #include "base/user_folder.h"
 
 #include <limits.h>
@@ -20,7 +20,7 @@ bool ica_user_folder_find(enum ica_user_folder which, char *path, size_t size)
     const char *folder = getenv(places[which].variable);
     const char *home = getenv("HOME");
     int length = -1;
-    if (folder && *folder == '/') { /* others are to be ignored */
+    if (folder && *folder == '/') { /* the specification says to ignore relative paths */
         length = snprintf(path, size, "%s", folder);
     } else if (home && *home) {
         length = snprintf(path, size, "%s/%s", home, places[which].in_home);

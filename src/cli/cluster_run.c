@@ -17,7 +17,7 @@ enum ica_status ica_cluster_run_open(struct ica_run **out, const struct ica_engi
         .rescores_foreign = true,
         .thumbnails = thumbnail_side ? ICA_THUMBNAILS_ALL : ICA_THUMBNAILS_NONE,
         .thumbnail_side = thumbnail_side,
-        .thumbnails_are_cut = true, /* by the gallery's tiles */
+        .thumbnails_are_cut = true, /* the gallery's tiles crop them */
         .files = files,
     };
     enum ica_status status = ica_engine_find_describer(engine, &engine->embedder->model,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The shells' scripts are short and ask the program itself, so that they know what it knows. */
+/* Shell completion. The scripts are short and call the program, so they never go out of date. */
 #include "cli/complete.h"
 
 #include <stdio.h>
@@ -12,10 +12,10 @@
 
 struct line {
     enum ica_command command;
-    const struct ica_option *option; /* whose value the last word is; NULL: none's */
-    size_t n_arguments;              /* behind the command, before the last word */
+    const struct ica_option *option; /* the last word is this option's value; or NULL */
+    size_t n_arguments;              /* arguments between the command and the last word */
     const char *last;
-    size_t kept; /* of the last word: "--name=", which candidates begin with */
+    size_t kept; /* length of the last word's "--name=" prefix, which candidates repeat */
 };
 
 static const struct ica_option *find_option(enum ica_command command, const char *word,
@@ -62,7 +62,7 @@ static struct line read_line(char *const words[], size_t n)
     return line;
 }
 
-/* Append "--name=value<tab>explanation" if that is what the last word may become. */
+/* Append "--name=value<tab>explanation" if it completes the last word. */
 static enum ica_status offer(const struct line *line, const char *candidate, size_t length,
                              const char *explanation, struct ica_buffer *out, struct ica_error *err)
 {

@@ -29,14 +29,14 @@ enum ica_status ica_command_completion(const struct ica_settings *settings, stru
     return print(&text, ica_buffer_append_text(&text, script, err), err);
 }
 
-/* Append `name` if the last word, perhaps "--option=name", may become it. */
+/* Append `name` if it completes the last word, which may have the form "--option=name". */
 static enum ica_status offer(const struct ica_settings *settings, const char *name,
                              struct ica_buffer *out, struct ica_error *err)
 {
     const char *word = settings->paths[settings->n_paths - 1];
     const char *equals = strchr(word, '=');
     const char *begin = equals ? equals + 1 : word;
-    int kept = word[0] == '-' ? (int)(begin - word) : 0; /* bash has "=" alone */
+    int kept = word[0] == '-' ? (int)(begin - word) : 0; /* bash makes "=" a separate word */
     return strncmp(name, begin, strlen(begin)) == 0
                ? ica_buffer_printf(out, err, "%.*s%s\n", kept, word, name)
                : ICA_OK;

@@ -20,12 +20,12 @@ struct table {
     const struct ica_console *console;
     struct ica_buffer *out;
     struct ica_error *err;
-    enum ica_status status; /* of the first failure; nothing is written after one */
+    enum ica_status status; /* the first error; nothing is written after it */
     size_t theme_columns;
     size_t group_columns;
 };
 
-/* What stands around the name of a group: "[12] " and " 310". */
+/* The text before and after a group's name: "[12] " and " 310". */
 struct labels {
     char number[MAX_LABEL];
     char size[MAX_LABEL];

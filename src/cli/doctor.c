@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The command `doctor`: is this installation as it should be, and if not, what is to be done? */
+/* The `doctor` command: checks the installation and suggests fixes. */
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>

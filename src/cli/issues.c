@@ -12,7 +12,7 @@
 
 struct job {
     const struct ica_settings *settings;
-    unsigned flags; /* that are wanted */
+    unsigned flags; /* the quality flags to report */
     struct ica_engine engine;
     struct ica_feed feed;
     struct ica_progress progress;

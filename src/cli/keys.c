@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The command `keys`: who may use a server. */
+/* The `keys` command: manages a server's API keys. */
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
@@ -162,7 +162,7 @@ static enum ica_status rotate_remote(const struct ica_program *program,
     return status ? status : print_secret(settings, settings->paths[1], secret, err);
 }
 
-/* A server in the environment or the config file is meant for other commands, and is no mistake. */
+/* Only the flag counts: a server in the environment or config file is meant for other commands. */
 static bool has_server_flag(const struct ica_program *program)
 {
     bool found = false;

@@ -18,7 +18,7 @@ static const char files[] =
     ".TP\n.I ~/.cache/image\\-cluster\\-ai\ncache of compiled models and embeddings; can be "
     "deleted at any time\n";
 
-/* Text as roff takes it: hyphens that can be copied, nothing that looks like a request. */
+/* Escape text for roff, so that hyphens can be copied and no line looks like a request. */
 static enum ica_status append(const char *text, size_t size, struct ica_buffer *out,
                               struct ica_error *err)
 {
@@ -32,7 +32,7 @@ static enum ica_status append(const char *text, size_t size, struct ica_buffer *
     return status;
 }
 
-/* Lines of a help text: those of code stay as they are, the others are filled. */
+/* Append help text. Code lines stay verbatim; roff fills the others. */
 static enum ica_status append_text(const char *text, struct ica_buffer *out, struct ica_error *err)
 {
     enum ica_status status = ICA_OK;

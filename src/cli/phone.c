@@ -11,10 +11,10 @@
 #include "cli/console.h"
 #include "cli/qr_code.h"
 
-#define MARGIN 4 /* light modules around a code */
+#define MARGIN 4 /* the QR code's quiet zone, in modules */
 
-/* Whether there is a network card: bridges and tunnels, such as those of containers, lead no phone
- * here. */
+/* Whether the interface is physical. A phone cannot reach bridges and tunnels, such as those of
+ * containers. */
 static bool has_card(const char *interface)
 {
     char path[64 + IF_NAMESIZE];
@@ -22,7 +22,7 @@ static bool has_card(const char *interface)
     return access(path, F_OK) == 0;
 }
 
-/* The IPv4 address of the first card that is up; "" without. */
+/* The IPv4 address of the first physical interface that is up; "" if there is none. */
 static void find_address(char out[INET_ADDRSTRLEN])
 {
     struct ifaddrs *list = NULL;
@@ -50,7 +50,8 @@ static bool is_light(const struct ica_qr_code *code, size_t row, size_t column)
 /* Two rows of modules to a line, light ones in white on black whatever the terminal's colours. */
 static void print_code(const struct ica_qr_code *code)
 {
-    static const char *const blocks[] = {" ", "\u2584", "\u2580", "\u2588"}; /* upper, lower */
+    /* bit 1: upper half; bit 0: lower half */
+    static const char *const blocks[] = {" ", "\u2584", "\u2580", "\u2588"};
     for (size_t row = 0; row < code->side + 2 * MARGIN; row += 2) {
         (void)printf("\033[97;40m");
         for (size_t column = 0; column < code->side + 2 * MARGIN; column++) {

@@ -8,11 +8,11 @@
 #define N_VERSIONS     5
 #define MAX_DATA       108 /* codewords */
 #define MAX_CORRECTION 26
-#define FINDER         7      /* modules of a side */
-#define TIMING         6      /* its row and column */
+#define FINDER         7      /* side of a finder pattern, in modules */
+#define TIMING         6      /* row and column of the timing patterns */
 #define FORMAT         0x77c4 /* error correction L, mask 0 */
 
-/* Of the versions, whose codewords are all one block. */
+/* Codeword counts by version. Each of these versions has a single block. */
 static const uint8_t n_data[N_VERSIONS] = {19, 34, 55, 80, MAX_DATA};
 static const uint8_t n_correction[N_VERSIONS] = {7, 10, 15, 20, MAX_CORRECTION};
 
@@ -32,7 +32,7 @@ static void append(struct codewords *words, unsigned value, unsigned n_bits)
     }
 }
 
-/* In the field of 256 elements whose polynomial is 0x11d. */
+/* Multiply in GF(256) with the polynomial 0x11d. */
 static uint8_t multiply(uint8_t a, uint8_t b)
 {
     unsigned product = 0;
@@ -43,7 +43,7 @@ static uint8_t multiply(uint8_t a, uint8_t b)
     return (uint8_t)product;
 }
 
-/* Reed and Solomon's: the remainder of the data by the product of all (x - 2^i). */
+/* Reed-Solomon error correction: the data modulo the product of all (x - 2^i). */
 static void correct(const uint8_t data[], size_t n, uint8_t remainder[], size_t degree)
 {
     uint8_t divisor[MAX_CORRECTION] = {0}; /* without its leading 1 */
@@ -66,15 +66,15 @@ static void correct(const uint8_t data[], size_t n, uint8_t remainder[], size_t 
     }
 }
 
-/* The text as bytes, padded, then its correction. */
+/* Encode the text in byte mode, pad it, and append the error correction codewords. */
 static void encode(const char *text, size_t length, size_t version, struct codewords *words)
 {
-    append(words, 4, 4); /* "bytes follow" */
+    append(words, 4, 4); /* mode indicator: bytes */
     append(words, (unsigned)length, 8);
     for (size_t i = 0; i < length; i++) {
         append(words, (uint8_t)text[i], 8);
     }
-    append(words, 0, 4); /* the end; what is left of its byte is 0 */
+    append(words, 0, 4); /* terminator; the rest of its byte is 0 */
     size_t n = (words->n_bits + 7) / 8;
     for (uint8_t pad = 0xec; n < n_data[version]; pad ^= 0xec ^ 0x11) {
         words->bytes[n++] = pad;
@@ -89,18 +89,19 @@ static bool is_in(size_t row, size_t column, size_t top, size_t left, size_t sid
     return row >= top && row < top + side && column >= left && column < left + side;
 }
 
-/* Squares around a dark middle, dark ones and light ones in turn; rows and columns from it. */
+/* Whether a finder pattern's module is dark. `row` and `column` are relative to its centre. */
 static bool is_ring(int row, int column)
 {
     int ring = abs(row) > abs(column) ? abs(row) : abs(column);
     return ring != 2 && ring != 4;
 }
 
-/* What every code of this size has at a place. Returns whether that is no place for data. */
+/* Whether the module belongs to a function pattern rather than the data; `*dark` gets its
+ * colour. */
 static bool is_fixed(size_t side, size_t row, size_t column, bool *dark)
 {
     const size_t far = side - FINDER - 1; /* where a finder and its margin begin */
-    const size_t middle = side - FINDER;  /* of the alignment pattern, which version 1 has not */
+    const size_t middle = side - FINDER;  /* centre of the alignment pattern; none in version 1 */
     if (is_in(row, column, 0, 0, FINDER + 1) || is_in(row, column, 0, far, FINDER + 1) ||
         is_in(row, column, far, 0, FINDER + 1)) {
         int from_row = (int)row - (int)(row >= far ? side - 4 : 3);
@@ -156,7 +157,7 @@ bool ica_qr_code_make(const char *text, struct ica_qr_code *code)
     *code = (struct ica_qr_code){.side = 21 + 4 * version};
     size_t n_bits = 8 * (size_t)(n_data[version] + n_correction[version]);
     size_t bit = 0;
-    /* Up and down in strips of two columns, from the right; the column of the timing has none. */
+    /* Zigzag through two-column strips from the right, skipping the timing column. */
     for (size_t strip = 0; strip < code->side / 2; strip++) {
         size_t right = code->side - 1 - 2 * strip;
         right -= right <= TIMING;
@@ -166,7 +167,7 @@ bool ica_qr_code_make(const char *text, struct ica_qr_code *code)
             bool *dark = &code->dark[row][column];
             if (!is_fixed(code->side, row, column, dark)) {
                 *dark = bit < n_bits && words.bytes[bit / 8] >> (7 - bit % 8) & 1;
-                *dark ^= (row + column) % 2 == 0; /* mask 0: readers take any */
+                *dark ^= (row + column) % 2 == 0; /* mask 0: scanners accept any mask */
                 bit++;
             }
         }

@@ -9,8 +9,8 @@
 
 #define MAX_BYTES ((size_t)8 << 10)
 
-/* Leave the one line that says something. It becomes part of a header: visible ASCII, nothing that
- * could end the line. */
+/* Reduce `key` to its single content line. It goes into an HTTP header, so only visible ASCII is
+ * allowed. */
 static enum ica_status find_key(struct ica_buffer *key, struct ica_error *err)
 {
     struct ica_text_lines lines = {.rest = (char *)key->data};

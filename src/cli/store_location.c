@@ -27,7 +27,8 @@ static bool is_libpq_keyword(const char *word, size_t length)
     return false;
 }
 
-/* It may begin with a rare keyword, but has a common one somewhere. "year=2025" is a folder. */
+/* A libpq connection string may begin with a rare keyword, but contains a common one. "year=2025"
+ * is a folder. */
 static bool is_connection_string(const char *text)
 {
     text += strspn(text, SPACE);

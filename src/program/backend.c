@@ -8,14 +8,14 @@
 
 #include "base/log.h"
 
-/* The thread that waits for signals is to look. */
+/* Wake the thread that waits for signals. */
 static void wake(void *context)
 {
     (void)context;
     (void)kill(getpid(), SIGUSR1);
 }
 
-/* Models can be brought where there is a place for them. */
+/* Models can be installed and switched only if there is a model store. */
 static enum ica_status open_model_change(struct program *parts, const struct ica_settings *settings,
                                          struct ica_error *err)
 {
@@ -125,7 +125,7 @@ static enum ica_status switch_to(struct program *program, const char *model, str
     return ICA_OK;
 }
 
-/* The next start is to have the model, too. */
+/* Make the model the default for later starts. */
 static void save_default(const struct program *parts, const char *name)
 {
     struct ica_error error = {0};
@@ -149,7 +149,7 @@ enum ica_status ica_backend_follow_model_change(struct program *program, struct 
     bool keeps_model =
         change.only_installs ||
         ica_model_is_captioner(&ica_catalogue_find(old->parts.catalogue, change.name)->model);
-    /* Background work passes to the new backend at once: an interrupted job waits again. */
+    /* Background work passes to the new backend at once; an interrupted job is requeued. */
     ica_jobs_halt(old->parts.jobs);
     ica_library_halt(old->parts.library);
     if (switch_to(program, keeps_model ? old->settings.model : change.name, &failure)) {
@@ -173,7 +173,7 @@ enum ica_status ica_backend_follow_siglip(struct program *program, struct ica_er
         ica_model_change_read(old->parts.model_change, &change);
     }
     if (change.stage == ICA_MODEL_CHANGE_COMING || change.stage == ICA_MODEL_CHANGE_READY) {
-        return ICA_OK; /* that brings a new backend anyway */
+        return ICA_OK; /* the model change opens a new backend anyway */
     }
     ica_log(ICA_LOG_INFO, "serve", "SigLIP has been installed, and is used from now on");
     ica_jobs_halt(old->parts.jobs);

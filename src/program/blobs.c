@@ -44,7 +44,7 @@ static enum ica_status open_part(const char *place, const char *id, const char *
                                                 : ica_blob_folder_open)(out, path, err);
 }
 
-/* Check that it is the right place, and leave the database's marker there. */
+/* Check that the --blobs location belongs to this store, and leave the database's marker there. */
 static enum ica_status join_place(const struct ica_blobs_request *request, const char *id,
                                   struct ica_blob_store *markers, struct ica_error *err)
 {
@@ -87,8 +87,8 @@ static enum ica_status open_place(const struct ica_blobs_request *request, const
     return status;
 }
 
-/* The marker is written first, so a recorded id always has one. `id` gets the recorded one, which
- * is another process's if that was faster. */
+/* The marker is written first, so a recorded id always has one. `id` gets the recorded id, which is
+ * another process's if that won the race. */
 static enum ica_status claim_place(const struct ica_blobs_request *request,
                                    char id[ICA_RANDOM_ID_SIZE], struct ica_error *err)
 {

@@ -9,8 +9,7 @@
 #include "base/log.h"
 #include "program/program.h"
 
-/* The first model of the architecture that is installed, else the last that cannot be used, else
- * NULL. */
+/* The first installed model of the architecture, else the last unusable one, else NULL. */
 static const struct ica_catalogue_entry *find_captioner(const struct ica_model_catalogue *catalogue,
                                                         const char *architecture)
 {
@@ -26,7 +25,7 @@ static const struct ica_catalogue_entry *find_captioner(const struct ica_model_c
     return found;
 }
 
-/* What to do where there is none; `entry` is one that could be pulled, or NULL. */
+/* Report that no captioning model is installed. `entry` is one that could be pulled, or NULL. */
 static enum ica_status refuse(const char *describer, const struct ica_settings *settings,
                               const struct ica_catalogue_entry *entry, struct ica_error *err)
 {

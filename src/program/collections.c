@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Collections, where they are kept, and what works on them. */
+/* Opens the collections, their stores and their job runner. */
 #include "adapters/metadata/takeout/takeout_json.h"
 #include "adapters/metadata/xmp/xmp_sidecar.h"
 #include "adapters/network/remote_collections/remote_collections.h"
@@ -18,7 +18,7 @@
 #include "program/database.h"
 #include "program/program.h"
 
-/* The folder of a collection is read with all that is below it. */
+/* A collection's folder is always read recursively. */
 static enum ica_status open_folder(void *context, const char *path, struct ica_image_folder **out,
                                    struct ica_error *err)
 {
@@ -76,7 +76,7 @@ static enum ica_status open_in_database(struct program *program,
     return status ? status : open_blobs(program, program->database, settings->blobs, NULL, err);
 }
 
-/* Collections that the engine works on; it is copied. */
+/* Open the collections, which get a copy of `engine`. */
 static enum ica_status open_store(struct program *program, const struct ica_settings *settings,
                                   const struct ica_engine *engine, struct ica_error *err)
 {
@@ -89,14 +89,14 @@ static enum ica_status open_store(struct program *program, const struct ica_sett
         .offloads_previews = ica_blobs_are_in_s3(settings->blobs),
         .engine = engine,
         .background = settings->no_background_embedding ? NULL : ica_text_search_refiner(engine),
-        .grouping = ica_grouping_options_default(), /* the same whoever updates them */
+        .grouping = ica_grouping_options_default(), /* the same in every process */
         .max_file_bytes = (size_t)settings->max_file_size_bytes,
         .sidecar = &ica_xmp_sidecar,
         .takeout = ica_takeout_json_read,
         .open_folder = open_folder,
         .inspect_copies = ica_copies_inspect,
         .inspect_related = ica_related_files_inspect,
-        .context = (void *)(uintptr_t)settings, /* open_folder() does not change them */
+        .context = (void *)(uintptr_t)settings, /* open_folder() only reads the settings */
     };
     return status ? status : ica_collections_open(&program->collections, &config, err);
 }
@@ -117,14 +117,14 @@ enum ica_status ica_program_open_jobs(struct program *program, const struct ica_
         settings->command == ICA_COMMAND_WORKER) {
         return status;
     }
-    /* Nobody has asked for collections: whatever else the server does, it does without them. Where
-     * others can reach it, it mostly does not need any. */
+    /* Collections were not explicitly requested, so the server runs without them. One that is
+     * reachable from other machines rarely needs them. */
     ica_log(ica_is_loopback(settings->listen) ? ICA_LOG_WARNING : ICA_LOG_INFO, "collections", "%s",
             err->text);
     return ICA_OK;
 }
 
-/* Those of a server, which embeds images and opens folders itself. */
+/* Open the collections of --server, which embeds images and opens folders itself. */
 static enum ica_status open_remote(struct program *program, const struct ica_settings *settings,
                                    struct ica_error *err)
 {

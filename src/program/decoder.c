@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What decodes images: this process, or others in a sandbox. */
+/* Opens the image decoder, either in this process or in sandboxed workers. */
 #include "adapters/decoding/lcms/lcms_colour.h"
 #include "adapters/decoding/local_decoder/local_decoder.h"
 #include "adapters/decoding/sandboxed_decoder/sandboxed_decoder.h"
@@ -7,7 +7,7 @@
 #include "program/codecs/codecs.h"
 #include "program/program.h"
 
-#define MAX_SECONDS 60 /* of processor time for an image, as a raw photo has; photos take one */
+#define MAX_SECONDS 60 /* CPU time per image, as for raw files; a typical photo takes 1 s */
 
 #define NO_FILTER                                                                                  \
     "The kernel does not allow seccomp, which blocks the decoders' file and network access."

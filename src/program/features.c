@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What was found out about images, kept for the next run. */
+/* Opens the cache of embeddings and other image features. */
 #include <sys/stat.h>
 
 #include "adapters/stores/sqlite/feature_cache.h"
@@ -8,8 +8,8 @@
 #include "base/sha256.h"
 #include "program/program.h"
 
-/* Another build of the program, device, table of classes or graph may see something else in a
- * picture. */
+/* Hash what the cached features depend on: the program's build, the device, the class table and the
+ * graph. */
 static void name_maker(const struct program *program, const struct ica_settings *settings,
                        char maker[ICA_SHA256_TEXT_SIZE])
 {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The keys of those who may use the server. */
+/* Opens the store of API keys. */
 #include <unistd.h>
 
 #include "adapters/network/remote_collections/remote_keys.h"

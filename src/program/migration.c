@@ -17,7 +17,7 @@ struct store {
     struct ica_sql_store_parts parts;
     struct ica_sql_pool *pool; /* NULL: the store is a folder */
     struct ica_store_folder folder;
-    struct ica_database file; /* in the folder */
+    struct ica_database file; /* the folder's SQLite database */
 };
 
 static void close_store(struct store *store)
@@ -96,7 +96,7 @@ static enum ica_status open_keys(struct store *store, const struct ica_settings 
     return status ? status : ica_key_file_open(&store->parts.keys, path, err);
 }
 
-/* Otherwise the source's own lock would make the target look busy. */
+/* Reject a target that is the source, whose lock would otherwise make it look merely busy. */
 static enum ica_status check_different(const struct store *source, const char *target,
                                        struct ica_error *err)
 {

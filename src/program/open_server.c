@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The server with all that it needs. */
+/* Opens the server and its dependencies. */
 #include "adapters/network/fetch/curl_fetcher.h"
 #include "adapters/reports/json/json_report.h"
 #include "adapters/reports/json/json_search_report.h"
@@ -57,7 +57,7 @@ struct ica_http_config ica_program_server_config(const struct program *program,
     };
 }
 
-/* There are none for a user who has no home, unless a file is named. */
+/* A user without a home folder has no keys, unless --keys names a file. */
 static enum ica_status open_keys(struct program *program, const struct ica_settings *settings,
                                  struct ica_error *err)
 {
@@ -66,7 +66,7 @@ static enum ica_status open_keys(struct program *program, const struct ica_setti
     return status == ICA_EINVALID && !*settings->keys ? ICA_OK : status;
 }
 
-/* With a pool of its own: a port's thread must not queue for a connection behind uploads. */
+/* Uses a separate pool: a port's thread must not queue for a connection behind uploads. */
 static enum ica_status open_state_in_database(struct program *program,
                                               const struct ica_settings *settings,
                                               struct ica_error *err)
@@ -80,7 +80,8 @@ static enum ica_status open_state_in_database(struct program *program,
     return status;
 }
 
-/* What the servers of one store share. Without a store, the state is this server's alone. */
+/* Open the state shared by all servers of one store. Without a store, it is private to this
+ * server. */
 static enum ica_status open_shared_state(struct program *program,
                                          const struct ica_settings *settings, struct ica_error *err)
 {
@@ -96,7 +97,7 @@ static enum ica_status open_shared_state(struct program *program,
                                                  folder ? folder->state : NULL, NULL, err);
 }
 
-/* Images are fetched from where the settings say; from nowhere if they are silent. */
+/* Images are fetched only from --url-hosts; without that option, fetching is disabled. */
 static enum ica_status open_fetcher(struct program *program, const struct ica_settings *settings,
                                     struct ica_error *err)
 {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Telling users without SigLIP that it exists: once for each command. */
+/* Suggests SigLIP to users who lack it, once per command. */
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Traces are sent where OpenTelemetry's environment variables say so, and nowhere without them:
+/* Tracing is configured by OpenTelemetry's environment variables, and is off without them:
  * https://opentelemetry.io/docs/specs/otel/configuration/sdk-environment-variables/ */
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,7 +13,7 @@
 
 #define MAX_URL_BYTES 4096
 
-/* An empty variable is one that is not set. */
+/* An empty variable counts as unset. */
 static const char *variable(const char *name, const char *fallback)
 {
     const char *value = getenv(name);
@@ -27,7 +27,7 @@ static uint32_t milliseconds(const char *name, uint32_t fallback)
                                                                           : fallback;
 }
 
-/* The collector's address; "" = nobody wants traces. */
+/* The collector's URL; "" = tracing is off. */
 static void find_collector(char url[MAX_URL_BYTES])
 {
     const char *base = variable("OTEL_EXPORTER_OTLP_ENDPOINT", "");

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The command `collections`: what its arguments mean. */
+/* The `collections` command: dispatches its subcommands ("verbs") and resolves their arguments. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -14,12 +14,12 @@ typedef enum ica_status run_verb(const struct ica_collection_command *command,
                                  struct ica_error *err);
 
 enum need {
-    MODELS = 1, /* it looks at images */
-    HERE = 2,   /* vectors or files, which a server does not give away */
-    CLOSED = 4, /* it works on the store's files, without opening it */
-    /* Its --format is table, json or csv, unless: */
-    NO_LIST = 8,  /* it lists nothing */
-    REPORTS = 16, /* it has more formats, and checks them itself */
+    MODELS = 1, /* needs the image models */
+    HERE = 2,   /* needs local embeddings or files, so not with --server */
+    CLOSED = 4, /* works on the store's files without opening the store */
+    /* --format is table, json or csv, except with these flags: */
+    NO_LIST = 8,  /* lists nothing */
+    REPORTS = 16, /* has more formats, and checks them itself */
 };
 
 struct verb {
@@ -28,7 +28,7 @@ struct verb {
     unsigned needs;
     size_t min_arguments;
     size_t max_arguments;
-    const char *takes; /* for messages */
+    const char *takes; /* the expected arguments, for messages */
 };
 
 static const struct verb verbs[] = {
@@ -172,13 +172,13 @@ enum ica_status ica_collection_check_copies(const struct ica_collection_command 
         command, snapshot, *settings->link_to ? settings->link_to : settings->copy_to, err);
 }
 
-/* ---- Which collection ------------------------------------------------------------------------ */
+/* ---- Finding a collection -------------------------------------------------------------------- */
 
 struct search {
     const char *name;
-    char *folder; /* owned; the name as the path of a folder, absolute and without links; or NULL */
+    char *folder; /* owned; the name resolved as a canonical folder path, or NULL */
     char *id;
-    size_t n; /* found */
+    size_t n; /* number of matches */
 };
 
 static enum ica_status compare(void *context, const struct ica_collection *collection,

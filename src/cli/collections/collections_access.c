@@ -31,7 +31,7 @@ struct listing {
     const char *id;
     const struct ica_access_keys *keys;
     struct ica_buffer table;
-    json_t *rows; /* the same for JSON and CSV */
+    json_t *rows; /* the table's rows, for JSON and CSV */
 };
 
 static enum ica_status append_key(struct listing *listing, enum ica_role role, const char *id,

@@ -20,7 +20,7 @@ struct listing {
     struct ica_buffer text;
 };
 
-/* One file, with all that is said of it. */
+/* One file's row of output. */
 struct row {
     const struct ica_burst_file *file;
     const char *path; /* valid UTF-8 */
@@ -153,7 +153,7 @@ static json_t *last_of(const json_t *list)
     return json_array_get(list, json_array_size(list) - 1);
 }
 
-/* Whether it is in the list now, or need not be. */
+/* Append `text` if `condition` holds. False if that fails. */
 static bool add_if(json_t *list, bool condition, const char *text)
 {
     return !condition || json_array_append_new(list, json_string(text)) == 0;

@@ -142,7 +142,8 @@ static enum ica_status append_leaks(struct ica_buffer *out, const json_t *rows,
                                       n_sets, ica_plural(n_sets));
 }
 
-/* The member `key` of `object`. If there is none, `initial` becomes it; else that is released. */
+/* Get member `key` of `object`, inserting `initial` if it is missing. Takes ownership of
+ * `initial`. */
 static json_t *member_or(json_t *object, const char *key, json_t *initial)
 {
     if (json_object_get(object, key)) {

@@ -14,7 +14,7 @@
 
 #define MAX_TEXT_BYTES ((size_t)64 << 20)
 
-/* Why a copy stays that is not the best. */
+/* Reasons for keeping a copy other than the best. */
 static const char *const reasons[ICA_COPY_SPARE + 1] = {
     [ICA_COPY_CHOSEN] = "your choice",
     [ICA_COPY_VERSION] = "another version",
@@ -100,7 +100,7 @@ static enum ica_status append_rest(struct ica_buffer *out, const struct ica_coll
         }
         ica_confined_name(name, is_folder ? made->images[row]->path : made->result.images[row].id,
                           is_folder, 0);
-        if (strpbrk(name, "\r\n")) { /* its lines would name other files */
+        if (strpbrk(name, "\r\n")) { /* a script would read its lines as other paths */
             ica_complain("%s is not listed: its name has a line break", name);
         } else {
             status = ica_buffer_printf(out, err, "%s\n", name);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Decisions about the groups of a collection, as one types them. */
+/* The subcommands that edit a collection. Each edit is recorded as a "decision" and can be
+ * undone. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,9 +13,9 @@
 #include "domain/dataset/classes.h"
 #include "domain/places/photo_place.h"
 
-/* ---- What the arguments name ----------------------------------------------------------------- */
+/* ---- Resolving arguments --------------------------------------------------------------------- */
 
-/* A group by its number, or by a name that only it has. */
+/* Find a group by number or by unique name. */
 static enum ica_status find_group(const struct ica_snapshot *snapshot, size_t grouping,
                                   const char *name, int64_t *id, struct ica_error *err)
 {
@@ -40,7 +41,7 @@ static enum ica_status find_group(const struct ica_snapshot *snapshot, size_t gr
                      name, n ? "is ambiguous" : "not found");
 }
 
-/* The images at those paths. */
+/* Resolve `paths` to image numbers. */
 static enum ica_status find_images(const struct ica_snapshot *snapshot, char *const paths[],
                                    size_t n, int64_t out[], struct ica_error *err)
 {
@@ -144,8 +145,8 @@ enum ica_status ica_collections_merge_verb(const struct ica_collection_command *
     return status;
 }
 
-/* Gather the images that the arguments from `first` on name: in the group of the second argument,
- * or in a new one. */
+/* Move the images named by the arguments from `first` on into the second argument's group, or into
+ * a new group. */
 static enum ica_status gather(const struct ica_collection_command *command, size_t first,
                               struct ica_error *err)
 {

@@ -24,8 +24,8 @@ const char *ica_collection_grouping_name(const struct ica_grouping *grouping)
                                                  : ica_strategy_name(options.clustering.strategy);
 }
 
-/* How many groupings have that name; `*index` gets one of them. Names that users gave count first.
- */
+/* Count the groupings called `name`; `*index` gets one. User-given names take precedence over
+ * strategy names. */
 static size_t count_named(const struct ica_snapshot *snapshot, const char *name, size_t *index)
 {
     size_t n = 0;
@@ -200,7 +200,7 @@ static json_t *paths_json(const struct ica_snapshot *snapshot, const size_t imag
     return paths;
 }
 
-/* As the API's, with the groups' names, and paths in place of numbers. */
+/* Like the API's JSON, but with group names, and paths in place of image numbers. */
 static json_t *comparison_json(const struct ica_snapshot *snapshot,
                                const struct comparison *comparison)
 {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Groups that a collection brings along: from a list, or from its folders. */
+/* `collections import`: takes existing groups from a label list or from the folder structure. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,7 +12,7 @@
 #include "domain/file_names/taken_names.h"
 
 #define MAX_LIST_BYTES ((size_t)1 << 30)
-#define MAX_NAMED      10 /* of each kind of trouble */
+#define MAX_NAMED      10 /* warnings printed per kind of problem */
 
 struct listing {
     struct ica_grouping_import *import;
@@ -26,7 +26,7 @@ struct listing {
     size_t n_respelt;
 };
 
-/* "dog" and "Dog" may be a slip, but "a" and "A" two classes: both stay. */
+/* Only warns: "dog" and "Dog" may be a typo, but "a" and "A" may be two classes. */
 static enum ica_status check_spelling(struct listing *listing, const char *group,
                                       struct ica_error *err)
 {
@@ -126,7 +126,7 @@ static enum ica_status read_list(const struct ica_collection_command *command, c
     return status ? ica_error_prefix(err, status, "%.300s: ", path) : ICA_OK;
 }
 
-/* "labels" of "lists/labels.csv" */
+/* "lists/labels.csv" -> "labels" */
 static void name_after(const char *path, char out[ICA_MAX_COLLECTION_NAME])
 {
     const char *slash = strrchr(path, '/');

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a collection tells besides its groups. */
+/* `collections search` and `collections labels`. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -39,7 +39,7 @@ static enum ica_status append_line(struct ica_buffer *out, double number, const 
 
 /* ---- search ---------------------------------------------------------------------------------- */
 
-/* What is looked for: an image of the collection by its path, if there is one, else words. */
+/* Search by image if `wanted` is the path of one in the collection, otherwise by text. */
 static struct ica_collection_query make_query(const struct ica_snapshot *snapshot,
                                               const char *wanted, int64_t *image)
 {
@@ -73,7 +73,7 @@ static enum ica_status append_hits(struct ica_buffer *out, const struct ica_snap
     return status;
 }
 
-/* With the members of the command `search`. */
+/* Uses the same JSON members as the `search` command. */
 static json_t *hits_json(const struct ica_snapshot *snapshot,
                          const struct ica_collection_hits *hits)
 {
@@ -212,7 +212,7 @@ static void mention_junk(const struct ica_collection_command *command,
     }
 }
 
-/* Programs get every image, unless --limit is given. */
+/* Machine-readable output lists every image, unless --limit is given. */
 static json_t *labels_json(const struct ica_snapshot *snapshot,
                            const struct ica_folder_labels *labels,
                            const struct ica_settings *settings)

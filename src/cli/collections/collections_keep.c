@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Collections as a whole: listed, added, brought up to date, removed. */
+/* The subcommands that list, add, update, regroup and remove collections. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -25,8 +25,8 @@
 struct listing {
     struct ica_buffer *table;
     struct ica_access_keys keys;
-    json_t *rows;    /* instead of the table */
-    bool has_owners; /* without, the table has no column for them */
+    json_t *rows;    /* for JSON and CSV, instead of the table */
+    bool has_owners; /* whether the table has an owner column */
 };
 
 static enum ica_status note_owner(void *context, const struct ica_collection *collection,
@@ -158,7 +158,7 @@ enum ica_status ica_collections_list_verb(const struct ica_collection_command *c
                                         "There are no collections yet. Create one from a folder:\n "
                                         " image-cluster-ai collections add DIR\n",
                                         err);
-    } else if (!status && !*command->settings->server) { /* whose room is its own affair */
+    } else if (!status && !*command->settings->server) { /* disk use is shown only locally */
         status = append_room(&table, command->tools.collections, err);
     }
     if (!status) {
@@ -213,7 +213,7 @@ enum ica_status ica_collections_update_verb(const struct ica_collection_command 
 
 /* ---- add, regroup, remove -------------------------------------------------------------------- */
 
-/* The last part of a path: "Pictures" of "/home/anna/Pictures/". */
+/* The last component of a path: "/home/anna/Pictures/" -> "Pictures". */
 static const char *name_of_folder(char *path)
 {
     size_t end = strlen(path);
@@ -229,7 +229,8 @@ struct wanted_name {
     const char *folder; /* NULL: unknown */
 };
 
-/* A collection of the same folder is refused later, for that reason. */
+/* Skips a collection of the same folder, which a later check rejects with a more precise
+ * message. */
 static enum ica_status refuse_taken_name(void *context, const struct ica_collection *collection,
                                          struct ica_error *err)
 {

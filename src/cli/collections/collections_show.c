@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What is in a collection: its groups or themes as a table, or as everything that `cluster` can
- * write. */
+/* Prints a collection's groups or themes, as a table or in any output format of `cluster`. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -19,8 +18,8 @@
 
 #define MAX_TABLE_BYTES  ((size_t)64 << 20)
 #define MIN_NAME_COLUMNS 36
-#define MAX_NAME_COLUMNS 56 /* the title of an event with two towns and two months */
-#define LEFT_COLUMNS     22 /* what stands before the images' names, besides the group's */
+#define MAX_NAME_COLUMNS 56 /* fits an event title with two towns and two months */
+#define LEFT_COLUMNS     22 /* width before the image names, excluding the group's name */
 #define MAX_COMPLAINTS   10
 
 /* ---- The table of groups --------------------------------------------------------------------- */
@@ -376,7 +375,7 @@ enum ica_status ica_collections_themes_verb(const struct ica_collection_command 
     return status;
 }
 
-/* ---- All that `cluster` writes --------------------------------------------------------------- */
+/* ---- The output formats of `cluster` --------------------------------------------------------- */
 
 static enum ica_status write_result(const struct ica_collection_command *command,
                                     const struct ica_snapshot *snapshot, size_t grouping,

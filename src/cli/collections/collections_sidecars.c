@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The groups of a collection as keywords in XMP sidecars, in a folder of their own: the photos' own
- * folder is only read. People copy the result over their sidecars, so each file has all that the
- * photo and its sidecars say, or is not there. */
+/* Exports a collection's groups as keywords in XMP sidecars, to a separate folder; the photo folder
+ * is only read. Users copy the result over their own sidecars, so a file is written only if it
+ * preserves all metadata of the photo and its sidecars. */
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -15,14 +15,14 @@
 #include "exports/confined_path.h"
 
 #define TOP_KEYWORD "Groups"
-#define OUTDATED    ".outdated" /* behind the name of an earlier export that cannot be renewed */
+#define OUTDATED    ".outdated" /* suffix for an earlier export that cannot be refreshed */
 
 struct writing {
     const struct ica_collection_command *command;
     const struct ica_snapshot *snapshot;
     struct ica_companions companions;
     struct ica_target_folder target;
-    struct ica_taken_names stems; /* whose IMG.xmp is an earlier image's */
+    struct ica_taken_names stems; /* stems whose IMG.xmp an earlier image has claimed */
     size_t n_written;
     size_t n_failed;
     enum ica_status first_failure;
@@ -99,8 +99,9 @@ static struct corrections corrections_of(const struct writing *writing,
     return found;
 }
 
-/* The sidecar that will be replaced is changed in place; the others fill its gaps. An earlier
- * export counts least, and only while the photo has no sidecar and no undone correction. */
+/* Edit the content of the sidecar that will be replaced, and fill its gaps from the others. An
+ * earlier export has the lowest priority, and is used only if the photo has no sidecar and no
+ * undone correction. */
 static enum ica_status compose(const struct writing *writing,
                                const struct ica_collection_image *image, const char *group,
                                const struct ica_sidecar_sources *sources,
@@ -138,7 +139,7 @@ static enum ica_status compose(const struct writing *writing,
     return status;
 }
 
-/* Copying it to the photo would undo what has been done there since. */
+/* Rename a stale export: copying it next to the photo would undo later edits there. */
 static void retire(const char *target)
 {
     char *outdated = NULL;
@@ -233,7 +234,7 @@ static const char **name_groups(const struct ica_snapshot *snapshot, size_t grou
     return names;
 }
 
-/* Raw files come first, because IMG.xmp is theirs. */
+/* Raw files come first, so that they get the name IMG.xmp. */
 static enum ica_status export_all(struct writing *writing, const char *const groups[],
                                   struct ica_error *err)
 {

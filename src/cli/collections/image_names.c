@@ -96,7 +96,7 @@ void ica_image_names_clear(struct ica_image_names *names)
     *names = (struct ica_image_names){0};
 }
 
-/* The names that are `end`, or with `may_be_longer` also those that have folders before it. */
+/* Find the names equal to `end` or, with `may_be_longer`, to `end` preceded by folders. */
 static struct ica_named_images find_end(const struct ica_image_names *names, const char *end,
                                         bool may_be_longer)
 {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* `--move-back`. The journal is a file that anybody may have changed, so its paths are
- * confined like the names of uploads. */
+/* `--move-back`. Anyone may have edited the journal, so its paths are checked against directory
+ * traversal, like the names of uploads. */
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -62,7 +62,7 @@ static enum ica_status put_back(struct returning *returning, const struct ica_mo
     return status;
 }
 
-/* Whether the move is undone. */
+/* Move one file back. True on success. */
 static bool undo(struct returning *returning, const struct ica_move *move)
 {
     struct ica_error failure = {0};
@@ -80,7 +80,8 @@ static bool undo(struct returning *returning, const struct ica_move *move)
     return !status;
 }
 
-/* Undo the collection's moves; the others, and those that fail, end up first. Returns how many. */
+/* Undo this collection's moves. Failed moves and those of other collections are gathered at the
+ * front of `moves`; returns their count. */
 static size_t undo_all(struct returning *returning, struct ica_move moves[], size_t n,
                        size_t *n_own)
 {

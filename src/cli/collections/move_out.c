@@ -19,8 +19,8 @@
 struct moving {
     const struct ica_collection_command *command;
     const struct ica_snapshot *snapshot;
-    char *folder; /* owned; the collection's, without links */
-    char **paths; /* owned; of the snapshot's images */
+    char *folder; /* owned; the collection's folder, with links resolved */
+    char **paths; /* owned; one per image of the snapshot */
     struct ica_companions companions;
     struct ica_target_folder target;
     struct ica_move_journal journal;
@@ -41,7 +41,7 @@ static const struct ica_collection_image *image_of(const struct moving *moving, 
     return &moving->snapshot->images->items[image];
 }
 
-/* Earlier moves take time, so both files are read just before. */
+/* Verify the photo and the copy that stays right before the move, as earlier moves take time. */
 static enum ica_status check_pair(const struct moving *moving, struct ica_spare_photo spare,
                                   struct ica_error *err)
 {
@@ -66,7 +66,8 @@ static enum ica_status check_pair(const struct moving *moving, struct ica_spare_
     return ICA_OK;
 }
 
-/* The target may lie above the collection's folder or the store, and a path lead back into them. */
+/* The target may be a parent of the collection's folder or the store, so a path below it could lead
+ * into them. */
 static enum ica_status check_place(const struct moving *moving, const char *name,
                                    struct ica_error *err)
 {
@@ -101,7 +102,7 @@ static enum ica_status plan_file(struct moving *moving, struct plan *plan, const
     return ICA_OK;
 }
 
-/* Related file `i` is named after the photo, which may have got a number. */
+/* Related file `i` follows the photo's new name, which may have gained a number. */
 static enum ica_status plan_related(struct moving *moving, struct plan *plan,
                                     const struct ica_photo_set *set, size_t i,
                                     struct ica_error *err)

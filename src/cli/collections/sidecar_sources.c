@@ -7,7 +7,7 @@
 
 #include "base/file_io.h"
 
-/* `part` is the last part of the file's address in the API. */
+/* `part` is the last segment of the file's API URL. */
 static enum ica_status read_upload(const struct ica_collection_command *command,
                                    const struct ica_collection *collection,
                                    const struct ica_collection_image *image, const char *part,
@@ -28,7 +28,7 @@ static enum ica_status read_uploaded_sidecar(const struct ica_collection_command
                                              const struct ica_collection_image *image,
                                              struct ica_sidecar_sources *out, struct ica_error *err)
 {
-    bool is_remote = command->tools.fetch != NULL; /* whose lists do not say if there is one */
+    bool is_remote = command->tools.fetch != NULL; /* remote lists do not mention sidecars */
     enum ica_sidecar_naming naming = image->sidecar.naming;
     if (!is_remote && !*image->sidecar.sha256) {
         return ICA_OK;
@@ -43,7 +43,7 @@ static enum ica_status read_uploaded_sidecar(const struct ica_collection_command
     return out->names[naming] ? status : ica_error_nomem(err, "a path");
 }
 
-/* The sidecar of that naming among the files beside the photo, in any letter case. */
+/* Read the sidecar with the given naming scheme from beside the photo, ignoring letter case. */
 static enum ica_status read_beside(const struct ica_photo_set *set, size_t folder_length,
                                    enum ica_sidecar_naming naming, struct ica_sidecar_sources *out,
                                    struct ica_error *err)

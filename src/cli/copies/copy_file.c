@@ -17,14 +17,14 @@
 
 #define TEMPORARY   ".image-cluster-ai.part" /* one process at a time fills a folder */
 #define CHUNK_BYTES (64 * 1024)
-#define FAT_TIME_S  2 /* the steps in which FAT keeps times */
+#define FAT_TIME_S  2 /* FAT's timestamp resolution */
 
 static enum ica_status copy_bytes(int from, int to, struct ica_error *err)
 {
     uint8_t chunk[CHUNK_BYTES];
     enum ica_status status = ICA_OK;
     for (ssize_t got = 1; got > 0 && !status;) {
-        if (ica_interrupted()) { /* a film may take minutes */
+        if (ica_interrupted()) { /* a video may take minutes */
             return ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
         }
         got = read(from, chunk, sizeof chunk);
@@ -49,8 +49,7 @@ static int open_source(const char *path, struct stat *facts)
     return fd;
 }
 
-/* Write the content into the temporary file. Some file systems tell only at its closing that there
- * was no room. */
+/* Write the content to the temporary file. Some file systems report a full disk only on close(). */
 static enum ica_status write_temporary(int from, const struct stat *facts, int folder,
                                        struct ica_error *err)
 {
@@ -69,8 +68,8 @@ static enum ica_status write_temporary(int from, const struct stat *facts, int f
     return status;
 }
 
-/* Give the temporary file its name. Where the file system cannot refuse to replace another one, it
- * is looked for before. */
+/* Rename the temporary file. If the file system lacks RENAME_NOREPLACE, check first that the name
+ * is free. */
 static enum ica_status name_temporary(int folder, const char *name, struct ica_error *err)
 {
     if (renameat2(folder, TEMPORARY, folder, name, RENAME_NOREPLACE) == 0) {
@@ -158,7 +157,8 @@ static bool have_same_bytes(int a, int b)
     }
 }
 
-/* Size and date tell, as for other programs that copy; the bytes where the date is another one. */
+/* Equal size and modification time suffice, as in other copy tools. If the times differ, compare
+ * the bytes. */
 static bool is_same_file(const char *path, int folder, const char *name)
 {
     struct stat wanted;

@@ -37,7 +37,7 @@ void ica_copy_inspect(const char *path, const char *sha256, struct ica_copy_fact
 static enum ica_status hash_companions(const struct ica_photo_set *set, struct ica_copy_facts *out,
                                        struct ica_error *err)
 {
-    size_t n = set->n - 1 + (set->n > ICA_MAX_COMPANIONS); /* a full set may lack some */
+    size_t n = set->n - 1 + (set->n > ICA_MAX_COMPANIONS); /* a full set may be truncated */
     out->companions = ica_array_new(n, sizeof *out->companions);
     if (!out->companions) {
         return ica_error_nomem(err, "related files");
@@ -84,7 +84,7 @@ enum ica_status ica_copies_inspect(struct ica_result *result, const char *const 
 
 /* ---- Traits ---- */
 
-/* A sidecar that is not understood is taken for an editor's. */
+/* An unrecognised sidecar is assumed to come from a photo editor. */
 static unsigned traits_of_sidecar(const struct ica_fact_readers *readers, const char *path,
                                   const char *suffix)
 {

@@ -6,7 +6,7 @@
 
 #include "cli/console.h"
 
-#define MAX_TOLD       10 /* files that are named */
+#define MAX_TOLD       10 /* files listed by name */
 #define MAX_LINE_BYTES (3 * PATH_MAX)
 
 void ica_copy_report_init(struct ica_copy_report *report)
@@ -45,7 +45,7 @@ enum ica_status ica_copy_report_failure(struct ica_copy_report *report, const ch
                : ica_buffer_printf(&report->failed, err, "%s: %s%c", path, failure->text, 0);
 }
 
-/* Lines that end with a 0 byte: names may hold line ends. */
+/* Each of `lines` ends with a 0 byte, because file names may contain newlines. */
 static void tell_lines(const struct ica_buffer *lines, size_t n)
 {
     const char *text = ica_buffer_text(lines);

@@ -11,7 +11,7 @@
 #include "base/file_io.h"
 #include "cli/copies/copy_file.h"
 
-/* Wait until the file `name` of the open folder is on the disk, with its name. */
+/* fsync() the file `name` and its directory entry. */
 static enum ica_status sync_copy(int folder, const char *name, struct ica_error *err)
 {
     int fd = openat(folder, name, O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
@@ -19,11 +19,11 @@ static enum ica_status sync_copy(int folder, const char *name, struct ica_error 
     if (fd >= 0) {
         (void)close(fd);
     }
-    (void)fsync(folder); /* not every file system can */
+    (void)fsync(folder); /* not supported by every file system */
     return status;
 }
 
-/* By a copy, which is complete before the file goes. */
+/* Move across file systems: the original is deleted only once the copy is complete. */
 static enum ica_status move_across(const char *from, const char *folder, const char *name,
                                    struct ica_error *err)
 {

@@ -143,7 +143,7 @@ enum ica_status ica_move_journal_replace(const char *folder, const struct ica_mo
 
 /* ---- Opening ---- */
 
-/* What has to be appended to the content before a new line can be. */
+/* The text that completes a truncated header or last line, so that a new line can follow. */
 static const char *missing_end(const struct ica_buffer *text)
 {
     if (text->size < strlen(HEADER)) {

@@ -56,7 +56,7 @@ double ica_http_address_rates_take(struct ica_http_address_rates *rates,
         caller = is_better ? other : caller;
     }
     if (caller->address != number) {
-        *caller = (struct caller){.address = number}; /* in the place of the one who waits least */
+        *caller = (struct caller){.address = number}; /* evict the least throttled address */
     }
     double wait_s =
         ica_allowance_take(&caller->requests, max, MINUTE_S, ica_clock_now_s(rates->clock));

@@ -22,9 +22,9 @@
 #define MINUTE_S 60
 #define DAY_S    86400
 
-/* ---- Who it is ------------------------------------------------------------------------------- */
+/* ---- Authentication -------------------------------------------------------------------------- */
 
-/* What those may do who show no key. */
+/* The rights of an anonymous caller. */
 static struct ica_http_caller anybody(const struct ica_http_service *service)
 {
     const struct ica_http_config *config = &service->config;
@@ -72,7 +72,8 @@ static enum ica_status find_session(const struct ica_http_service *service, cons
                : ica_http_sessions_find(service->config.state.logins, token, sha256);
 }
 
-/* The session counts only for pages of this server: browsers send cookies whoever asks them to. */
+/* A session counts only for same-origin requests: browsers attach cookies to cross-site ones
+ * too. */
 static bool find_key(const struct ica_http_request *request, struct ica_access_key *key,
                      struct ica_http_caller *caller, const char **session)
 {
@@ -139,12 +140,12 @@ bool ica_http_caller_renew(const struct ica_http_service *service, struct ica_ht
         return true;
     }
     enum ica_status status = find_session(service, caller->session, sha256);
-    return status ? status == ICA_EBUSY : *sha256 != 0; /* an outage ends no log-in */
+    return status ? status == ICA_EBUSY : *sha256 != 0; /* sessions survive an outage */
 }
 
-/* ---- What it may do -------------------------------------------------------------------------- */
+/* ---- Authorisation --------------------------------------------------------------------------- */
 
-/* Refuse for now. */
+/* Refuse with 429 and Retry-After. */
 static void put_off(struct ica_http_request *request, double wait_s)
 {
     request->retry_after_s = (unsigned)ceil(wait_s);

@@ -11,7 +11,7 @@
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
 
-/* A cookie is not enough: it would turn a log-in, which ends, into a secret, which does not. */
+/* A cookie is not enough: it would turn an expiring session into a permanent secret. */
 static bool may_rotate(struct ica_http_request *request, bool is_own)
 {
     if (*request->caller.session) {
@@ -53,7 +53,7 @@ enum MHD_Result ica_http_key_rotate_reply(struct ica_http_request *request)
     if (rotate(request->service, is_own ? caller->key : given, &key, secret, &error)) {
         return ica_http_reply_failure(request, &error);
     }
-    /* The secret is stored, so it must be answered even if it takes effect only later. */
+    /* The new secret is already stored, so return it even if the refresh fails. */
     if (ica_http_keyring_refresh(request->service->keyring, &error)) {
         ica_log(ICA_LOG_WARNING, "http", "%s", error.text);
     }

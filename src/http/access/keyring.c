@@ -7,13 +7,13 @@
 
 struct ica_http_keyring {
     struct ica_key_store *store;
-    pthread_mutex_t refreshing; /* of the version; held while the store is read */
-    uint64_t version;           /* of the store, when it was read */
-    pthread_mutex_t mutex;      /* of all that follows */
+    pthread_mutex_t refreshing; /* guards `version`; held while the store is read */
+    uint64_t version;           /* the store's version at the last read */
+    pthread_mutex_t mutex;      /* guards the members below */
     struct ica_access_keys keys;
 };
 
-/* The place of the key with that id; the number of keys if there is none. */
+/* The index of key `id`; `keys->n` if there is none. */
 static size_t place_of(const struct ica_access_keys *keys, const char *id)
 {
     size_t i = 0;

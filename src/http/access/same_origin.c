@@ -25,7 +25,7 @@ static bool is_listed(const struct ica_http_request *request, const char *origin
     return ica_http_origins_have(request->service->config.origins, origin);
 }
 
-/* Whether "http://example.org:8001" is the server that was asked as "example.org:8001". */
+/* Whether an Origin, "http://example.org:8001", matches a Host, "example.org:8001". */
 static bool is_own(const char *origin, const char *authority)
 {
     const char *mark = strstr(origin, "://");

@@ -12,7 +12,7 @@
 
 #define MAX_KEY_BYTES 64
 
-/* Cookies are the same for all ports of a machine, where servers of two stores may run. */
+/* The name is specific to the store: cookies ignore ports, and one host may serve two stores. */
 static void write_cookie_name(const struct ica_http_request *request, char name[40])
 {
     (void)snprintf(name, 40, "image-cluster-ai-%s", request->service->config.state.logins->realm);
@@ -25,7 +25,7 @@ const char *ica_http_session_token(const struct ica_http_request *request)
     return MHD_lookup_connection_value(request->connection, MHD_COOKIE_KIND, name);
 }
 
-/* Pages that came encrypted keep the cookie to encrypted connections. */
+/* The cookie is marked Secure if the page was served over HTTPS. */
 static void set_cookie(struct ica_http_request *request, const char *token, unsigned seconds)
 {
     const char *origin = ica_http_header(request, MHD_HTTP_HEADER_ORIGIN);
@@ -39,7 +39,7 @@ static void set_cookie(struct ica_http_request *request, const char *token, unsi
                    is_encrypted ? "; Secure" : "");
 }
 
-/* Who the caller is, with or without a key. */
+/* Reply with the caller's name and rights. `key` may be NULL. */
 static enum MHD_Result reply_caller(struct ica_http_request *request,
                                     const struct ica_access_key *key)
 {
@@ -71,7 +71,7 @@ enum MHD_Result ica_http_session_begin_reply(struct ica_http_request *request)
     if (!ica_http_members_end(&members)) {
         return ica_http_reply_problem(request);
     }
-    /* Another server may have rotated the key; after a failure the known keys count. */
+    /* Another server may have rotated the key. If the refresh fails, use the cached keys. */
     (void)!ica_http_keyring_refresh(request->service->keyring, NULL);
     if (!ica_http_keyring_find(request->service->keyring, secret, &key)) {
         ica_http_refuse(request, MHD_HTTP_UNAUTHORIZED, 0, "Invalid API key.");

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Who is connected. libmicrohttpd closes a connection whose socket was shut down, and says so
- * before it closes the descriptor: that is how idle ones are ended from here. */
+/* Tracks connections and evicts idle ones by shutting down their sockets. libmicrohttpd then closes
+ * the connection, and notifies us before it closes the descriptor. */
 #include "http/capacity/connections.h"
 
 #include <pthread.h>
@@ -12,39 +12,39 @@
 #include "base/log.h"
 
 #define MAX_CONNECTIONS 4096
-/* One open file of so many is left to everything else, and never less than the program itself
- * needs: its libraries, the index, collections, a temporary file for each large upload. */
+/* 1/OTHERS_SHARE of the file descriptors, and at least MIN_OTHERS, are left for other uses:
+ * libraries, the index, collections, and a temporary file for each large upload. */
 #define OTHERS_SHARE 4
 #define MIN_OTHERS   96 /* an idle server with a store has 43 open, and each query two more */
-/* One place of so many is for those who ask whether the server is well. */
+/* 1/RESERVE_SHARE of the connection slots are reserved for health checks. */
 #define RESERVE_SHARE 8
 #define MAX_RESERVE   16
-#define FRESH_S       1 /* a new connection is given so much time for its first request */
+#define FRESH_S       1 /* grace period for a new connection's first request */
 
 struct client {
-    struct client *next; /* of the idle ones, the one that was idle for less long */
+    struct client *next; /* idle list, from the longest idle to the most recent */
     struct client *previous;
     int socket;
-    enum { IDLE, BUSY, TOLD_TO_END } state; /* those that are idle are in the list */
+    enum { IDLE, BUSY, TOLD_TO_END } state; /* only IDLE clients are in the list */
     bool is_new;                            /* there was no request yet */
-    double since;                           /* idle */
+    double since;                           /* when it became idle */
 };
 
 struct ica_http_connections {
     struct ica_http_upkeep *upkeep;
     struct ica_http_reminder reminder;
-    pthread_mutex_t mutex; /* of all that follows */
+    pthread_mutex_t mutex; /* guards the members below */
     size_t max;
     size_t max_busy;
-    size_t n;      /* less those that were told to end */
-    size_t n_busy; /* of them, with a request */
+    size_t n;      /* open connections, excluding TOLD_TO_END */
+    size_t n_busy; /* connections with a request in progress */
     struct client *oldest;
     struct client *newest;
     bool is_draining;
-    atomic_long told; /* that places are few */
+    atomic_long told; /* rate-limits the warning that slots are scarce */
 };
 
-/* ---- The list of idle ones ------------------------------------------------------------------- */
+/* ---- The idle list --------------------------------------------------------------------------- */
 
 static void append(struct ica_http_connections *connections, struct client *client)
 {
@@ -62,15 +62,14 @@ static void take_out(struct ica_http_connections *connections, struct client *cl
     *(client->next ? &client->next->previous : &connections->newest) = client->previous;
 }
 
-/* Whether there is something that libmicrohttpd has not read yet: 1, or 0 if it is the end of what
- * the client sends; -1 if not. */
+/* Peek at the socket: 1 if there is unread data, 0 at end of stream, otherwise -1. */
 static int look(const struct client *client)
 {
     char byte;
     return (int)recv(client->socket, &byte, 1, MSG_PEEK | MSG_DONTWAIT);
 }
 
-/* End an idle connection. Its client sees what it would see after the idle time. */
+/* Close an idle connection. To the client it looks like an idle timeout. */
 static void end(struct ica_http_connections *connections, struct client *client)
 {
     take_out(connections, client);
@@ -91,7 +90,7 @@ static void tell_that_places_are_few(struct ica_http_connections *connections)
     }
 }
 
-/* Make room where places get few. */
+/* Evict idle connections if slots are scarce. */
 static void make_room(struct ica_http_connections *connections)
 {
     if (connections->n > connections->max_busy) {
@@ -108,9 +107,9 @@ static void make_room(struct ica_http_connections *connections)
     }
 }
 
-/* After a short read libmicrohttpd waits for epoll's next edge, so it misses the end of a client's
- * bytes that came together with the last of them. Shutting down our reading makes that edge, and a
- * request that was whole is still answered. */
+/* After a short read libmicrohttpd waits for the next epoll edge, so it misses an end of stream
+ * that arrived with the last bytes. Shutting down our read side produces that edge, and a complete
+ * request is still answered. */
 static void wake_deserted(const struct ica_http_connections *connections)
 {
     for (const struct client *client = connections->oldest; client; client = client->next) {
@@ -126,7 +125,7 @@ static void tidy(void *context)
     struct ica_http_connections *connections = context;
     (void)pthread_mutex_lock(&connections->mutex);
     wake_deserted(connections);
-    make_room(connections); /* among those that were too new before */
+    make_room(connections); /* some grace periods may have ended */
     (void)pthread_mutex_unlock(&connections->mutex);
 }
 
@@ -176,7 +175,7 @@ void ica_http_on_connection(void *context, struct MHD_Connection *connection, vo
     (void)pthread_mutex_unlock(&connections->mutex);
 }
 
-/* NULL if memory was short when it began. */
+/* NULL if allocation failed when the connection was accepted. */
 static struct client *client_of(struct MHD_Connection *connection)
 {
     return MHD_get_connection_info(connection, MHD_CONNECTION_INFO_SOCKET_CONTEXT)->socket_context;
@@ -206,7 +205,7 @@ void ica_http_connections_end(struct ica_http_connections *connections,
     if (client && client->state == BUSY) {
         connections->n_busy--;
         append(connections, client);
-        /* libmicrohttpd may have missed that the client closed its side while it was at work. */
+        /* libmicrohttpd may have missed a half-close during the request. */
         if (connections->is_draining || look(client) == 0) {
             end(connections, client);
         }
@@ -226,13 +225,13 @@ void ica_http_connections_drain(struct ica_http_connections *connections)
 
 /* ---- Opening and closing --------------------------------------------------------------------- */
 
-/* How many files may be open, after asking for as many as there is use for. */
+/* Raise the open-file limit as far as is useful, and return it. */
 static size_t max_files(void)
 {
     const rlim_t wanted = MAX_CONNECTIONS + MAX_CONNECTIONS / (OTHERS_SHARE - 1);
     struct rlimit limit;
     if (getrlimit(RLIMIT_NOFILE, &limit)) {
-        return 1024; /* the usual one */
+        return 1024; /* the usual default */
     }
     if (limit.rlim_cur < wanted) {
         struct rlimit more = limit;

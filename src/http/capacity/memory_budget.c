@@ -25,7 +25,7 @@ void ica_http_memory_budget_join(struct ica_http_memory_budget *budget,
     (void)pthread_mutex_unlock(&budget->mutex);
 }
 
-/* Among the requests that are still receiving. */
+/* Whether `share` is the largest among the requests that are still receiving. */
 static bool is_largest(const struct ica_http_memory_budget *budget,
                        const struct ica_http_share *share)
 {

@@ -6,7 +6,7 @@
 
 #include "base/deadline.h"
 
-#define POLL_MS 200 /* between calls of `goes_on` */
+#define POLL_MS 200 /* interval between calls of `goes_on` */
 
 struct waiter {
     struct waiter *next;

@@ -12,12 +12,12 @@
 struct ica_http_thread_pool {
     size_t max_threads;
     size_t max_jobs;
-    pthread_mutex_t mutex; /* of all that follows */
+    pthread_mutex_t mutex; /* guards the members below */
     pthread_cond_t changed;
     pthread_t *threads;
     size_t n_threads;
     size_t n_jobs;              /* queued or running */
-    struct ica_http_job *first; /* of the queue; NULL: empty */
+    struct ica_http_job *first; /* head of the queue; NULL if empty */
     struct ica_http_job *last;
     bool is_stopping;
     atomic_bool is_crowded;
@@ -49,7 +49,7 @@ static void *work(void *argument)
     return NULL;
 }
 
-/* Start one thread more, if there may be one and the system gives it. */
+/* Try to start another thread, unless the pool is at its maximum. */
 static void grow(struct ica_http_thread_pool *pool)
 {
     pthread_attr_t attributes;

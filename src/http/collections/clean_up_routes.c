@@ -16,7 +16,7 @@ static const struct ica_choice trait_names[] = {
     {"series", ICA_TRAIT_SERIES}, {"video", ICA_TRAIT_VIDEO},         {0},
 };
 
-/* What one request works with. */
+/* The state of one request. */
 struct job {
     struct ica_snapshot *snapshot;
     struct ica_clean_up plan;

@@ -20,7 +20,7 @@
 #define SECOND_MS        1000
 #define MAX_FACET_VALUES 200
 
-/* Texts from outside as valid UTF-8. */
+/* Untrusted text as a JSON string of valid UTF-8. */
 static json_t *clean_text(const char *text)
 {
     char *clean = ica_text_copy_exact(text, strlen(text));
@@ -46,7 +46,7 @@ static json_t *time_json(int64_t seconds)
     return json_string(text);
 }
 
-/* ["birthday", "Anna"] of what people have noted in a photo. */
+/* The user's keywords in a photo's metadata: ["birthday", "Anna"]. */
 static json_t *keywords_json(const char *notes)
 {
     json_t *json = json_array();
@@ -173,7 +173,7 @@ json_t *ica_http_facets_json(const struct ica_facets *facets)
                      "countries", facet_json(&facets->countries));
 }
 
-/* ["dog", "outdoors"] of "dog, outdoors" */
+/* "dog, outdoors" -> ["dog", "outdoors"] */
 static json_t *tags_json(const char *tags)
 {
     json_t *json = json_array();
@@ -198,7 +198,7 @@ static json_t *colours_json(uint32_t colours)
     return json;
 }
 
-/* What the XMP file was called that was sent with the image. */
+/* The name of the XMP sidecar uploaded with the image, or null. */
 static json_t *sidecar_json(const struct ica_collection_image *image)
 {
     char *path =

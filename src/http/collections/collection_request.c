@@ -25,8 +25,8 @@ bool ica_http_has_collections(struct ica_http_request *request)
     return !request->problem.status;
 }
 
-/* Whether there is such a collection, and the caller's role in it is enough for the route. One
- * without a role cannot tell it from a missing one. */
+/* Check that the collection exists and the caller's role suffices for the route. To a caller
+ * without a role, it appears not to exist. */
 static enum ica_status look_up(struct ica_http_request *request, const char *id,
                                struct ica_error *err)
 {

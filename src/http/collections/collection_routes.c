@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Collections as a whole. */
+/* Routes that list, create, read, change, update and delete collections. */
 #include "http/collections/collection_routes.h"
 
 #include <stdio.h>
@@ -54,7 +54,7 @@ static enum ica_status append_cover(void *context, const struct ica_group *group
     return json_array_size(covers->list) < covers->limit ? ICA_OK : ICA_ECANCELLED;
 }
 
-/* The covers of the first groups that are shown. One that was removed meanwhile has none. */
+/* Cover images of the first `n` visible groups; none if the collection was just deleted. */
 static json_t *covers_json(const struct ica_http_request *request, const char *id, size_t n)
 {
     struct ica_collection_queries *queries = NULL;
@@ -98,7 +98,7 @@ enum MHD_Result ica_http_collections_reply(struct ica_http_request *request)
 
 /* ---- POST /v1/collections -------------------------------------------------------------------- */
 
-/* Reply with a job that was asked for. */
+/* Reply 202 with the queued job. */
 static enum MHD_Result reply_job(struct ica_http_request *request, const struct ica_job *job)
 {
     char location[64];
@@ -107,7 +107,7 @@ static enum MHD_Result reply_job(struct ica_http_request *request, const struct 
                                ica_http_job_json(request->service, job));
 }
 
-/* Otherwise the request is refused. */
+/* Only admins may name folders on the server; other callers' requests are refused. */
 static bool may_open_folders(struct ica_http_request *request)
 {
     bool may = request->caller.rights == ICA_RIGHTS_ADMIN;

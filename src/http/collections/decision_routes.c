@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What users decide about the groups of a collection. */
+/* Routes for decisions: the log of a user's edits to a collection, with undo and redo. */
 #include <stdlib.h>
 
 #include "application/collections/naming/group_names.h"
@@ -13,7 +13,7 @@
 #include "http/request/body_members.h"
 #include "http/request/validators.h"
 
-#define MAX_GROUPS 10000 /* of a merge */
+#define MAX_GROUPS 10000 /* groups in one merge */
 #define NEW_GROUP  "new"
 #define NO_GROUP   "none"
 
@@ -122,8 +122,8 @@ static bool read_body(struct ica_http_request *request, struct body *body)
     return ica_http_members_end(&members);
 }
 
-/* Quick texts now; a job brings better ones and sorts categories again. The change stands whatever
- * happens here. */
+/* Name the changed groups quickly now; a background job refines the names and reassigns categories.
+ * A failure here does not undo the edit. */
 static void name_changed_groups(const struct ica_http_config *config, const char *id,
                                 const struct ica_group_census *before)
 {

@@ -21,7 +21,7 @@ static const char no_group[] = "Group not found in this grouping.";
 struct groups_parameters {
     struct ica_http_page page;
     uint64_t grouping;
-    uint64_t members; /* of each group */
+    uint64_t members; /* images to list per group */
     int hidden;
     const char *theme; /* NULL: any */
 };
@@ -48,7 +48,7 @@ struct group_page {
     int64_t grouping;
     const struct groups_parameters *parameters;
     json_t *items;
-    size_t n_visited; /* also those that are left out */
+    size_t n_visited; /* includes groups that were filtered out */
 };
 
 static enum ica_status add_to_page(void *context, const struct ica_group *group,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The groupings of a collection. */
+/* Routes for groupings: the alternative clusterings of a collection. */
 #include <stdio.h>
 #include <string.h>
 
@@ -16,7 +16,7 @@
 
 static const char no_grouping[] = "Grouping not found in this collection.";
 
-/* Unless it failed, have the grouping filled, and tell where it is. */
+/* Unless `status` is an error, queue a job to compute the grouping and reply with its location. */
 static enum MHD_Result reply(struct ica_http_request *request, const char *id, int64_t grouping,
                              enum ica_status status, struct ica_error *error)
 {
@@ -33,7 +33,7 @@ static enum MHD_Result reply(struct ica_http_request *request, const char *id, i
                                                   ica_http_job_json(request->service, &job)));
 }
 
-/* Put a grouping, 0 for a new one, and have it filled. */
+/* Change a grouping, or create one if `grouping` is 0, and queue its computation. */
 static enum MHD_Result put_grouping(struct ica_http_request *request, int64_t grouping)
 {
     const struct ica_http_config *config = &request->service->config;
@@ -56,7 +56,7 @@ static enum MHD_Result put_grouping(struct ica_http_request *request, int64_t gr
     return reply(request, id, grouping, status, &error);
 }
 
-/* ---- Groups that the caller knows ------------------------------------------------------------ */
+/* ---- Groups supplied by the client ----------------------------------------------------------- */
 
 /* {"name": "boots", "images": [12, 15]} */
 static enum ica_status take_group(struct ica_grouping_import *import, const json_t *group,

@@ -6,8 +6,8 @@
 #include "base/deadline.h"
 #include "base/text.h"
 
-#define MAX_WAIT_S  5           /* of an image for others */
-#define MAX_STALL_S (12 * 3600) /* half the time after which files without an image are deleted */
+#define MAX_WAIT_S  5           /* how long an image waits for its batch to fill */
+#define MAX_STALL_S (12 * 3600) /* half the age at which unreferenced files are deleted */
 
 void ica_http_image_batch_init(struct ica_http_image_batch *batch,
                                struct ica_collections *collections, const char *id)
@@ -59,7 +59,7 @@ enum ica_status ica_http_image_batch_send_if_due(struct ica_http_image_batch *ba
     return is_due ? ica_http_image_batch_send(batch, err) : ICA_OK;
 }
 
-/* The name that is kept of the one given; NULL when memory is short. */
+/* Truncate and sanitise a client's file name; NULL if out of memory. */
 static char *clean_name(const char *given)
 {
     return ica_text_copy_utf8(given, ica_text_cut(given, ICA_MAX_COLLECTION_PATH / 4));

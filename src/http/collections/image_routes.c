@@ -80,8 +80,8 @@ static enum ica_status add_to_page(void *context, const struct ica_collection_im
     return page->items ? ICA_OK : ica_error_nomem(err, "the answer");
 }
 
-/* One page, by number; a position is the number of the last image. All that match are counted,
- * whatever the page. */
+/* List one page, ordered by image number; the cursor is the last number. The total counts the
+ * matches of all pages. */
 static enum ica_status list_images(struct ica_collection_queries *queries,
                                    const struct ica_image_query *query, bool has_facets,
                                    enum ica_language language, const char *list, json_t **answer,
@@ -94,7 +94,7 @@ static enum ica_status list_images(struct ica_collection_queries *queries,
     char next[32];
     enum ica_status status =
         queries->ops->count(queries, query, &n_found, has_facets ? &facets : NULL, err);
-    struct ica_image_query bounded = *query; /* no scan goes on after the last match */
+    struct ica_image_query bounded = *query; /* stops the scan after the last match */
     bounded.limit = ica_size_min(query->limit, n_found);
     status = status ? status : queries->ops->images(queries, &bounded, add_to_page, &page, err);
     *answer = json_pack("{s:I, s:I, s:o}", "total", (json_int_t)queries->reader.collection.n_images,
@@ -109,8 +109,8 @@ static enum ica_status list_images(struct ica_collection_queries *queries,
     return status;
 }
 
-/* Add how many of the images that the other filters match have each flag, and how many are not
- * measured yet. */
+/* Among the images that match the other filters, count those with each quality flag and those not
+ * yet measured. */
 static enum ica_status add_issue_counts(struct ica_collection_queries *queries,
                                         struct ica_image_query query, json_t *answer,
                                         struct ica_error *err)
@@ -194,7 +194,7 @@ enum MHD_Result ica_http_issues_reply(struct ica_http_request *request)
 
 /* ---- One image ------------------------------------------------------------------------------- */
 
-/* Visit the image of the address; false if the request is refused. */
+/* Visit the image named in the URL; false if the request is refused. */
 static bool visit_image(struct ica_http_request *request, struct ica_collection_queries *queries,
                         int64_t grouping, ica_visit_assigned_image *visit, void *context)
 {
@@ -262,7 +262,8 @@ static enum ica_status take_file(void *context, const struct ica_collection_imag
     return ICA_OK;
 }
 
-/* The image of the address, and the queries, to be closed; NULL if the request is refused. */
+/* Find the image named in the URL. Returns the queries, which the caller closes, or NULL if the
+ * request is refused. */
 static struct ica_collection_queries *find_file(struct ica_http_request *request,
                                                 struct image_file *file)
 {
@@ -278,8 +279,7 @@ static struct ica_collection_queries *find_file(struct ica_http_request *request
     return NULL;
 }
 
-/* Whether the client has what was made of the image's file; with another content it is another one.
- */
+/* Whether the client's cached copy is current. The ETag derives from the file's SHA-256. */
 static bool is_known(struct ica_http_request *request, const struct ica_collection_image *image)
 {
     return ica_http_is_known(request,
@@ -299,7 +299,7 @@ static enum MHD_Result reply_bytes(struct ica_http_request *request, struct ica_
     request->reply_bytes = bytes->size;
     *bytes = (struct ica_buffer){0};
     (void)MHD_add_response_header(response, MHD_HTTP_HEADER_CONTENT_TYPE, type);
-    /* Whatever the file is, it is an image or nothing to the browser. */
+    /* Whatever the file contains, the browser must not run it. */
     (void)MHD_add_response_header(response, "Content-Security-Policy", "sandbox");
     (void)MHD_add_response_header(response, MHD_HTTP_HEADER_CACHE_CONTROL, "private, no-cache");
     return ica_http_reply(request, MHD_HTTP_OK, response);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* POST /v1/collections/{id}/images: images that are to be kept, see image_batch.h. */
+/* POST /v1/collections/{id}/images: uploads to a collection, stored in batches (image_batch.h). */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -22,22 +22,22 @@
 
 #define FIELD        "files"
 #define URL_FIELD    "url"
-#define XMP_FIELD    "sidecars" /* each before the image that it belongs to */
+#define XMP_FIELD    "sidecars" /* each sidecar precedes its image */
 #define UNNAMED      "image"    /* as in POST /v1/cluster */
-#define ASK_AGAIN_MS 50         /* whether there is memory again */
+#define ASK_AGAIN_MS 50         /* polling interval while waiting for memory */
 
 struct ica_http_image_upload {
     struct ica_http_request *request;
     struct ica_multipart parser;
-    struct ica_http_share share; /* of the memory for images */
-    bool is_file;                /* the part at hand */
-    bool is_url;                 /* likewise; its text is `name` */
-    bool is_sidecar;             /* likewise */
+    struct ica_http_share share; /* share of the image memory budget */
+    bool is_file;                /* the current part is a file */
+    bool is_url;                 /* the current part is a URL, collected in `name` */
+    bool is_sidecar;             /* the current part is an XMP sidecar */
     bool is_too_large;
-    size_t n_images; /* files and addresses so far */
+    size_t n_images; /* files and URLs so far */
     struct ica_buffer name;
     struct ica_buffer content;
-    struct ica_sent_sidecar sidecar; /* of the next image */
+    struct ica_sent_sidecar sidecar; /* belongs to the next image */
     struct ica_http_image_batch batch;
     struct ica_http_urls urls;
 };
@@ -67,7 +67,7 @@ static enum ica_status part_begin(void *context, const struct ica_multipart_part
                : ica_buffer_append(&upload->name, part->file_name.bytes, part->file_name.size, err);
 }
 
-/* Bytes of the part at hand. */
+/* The size limit of the current part, in bytes. */
 static size_t limit_of(const struct ica_http_image_upload *upload)
 {
     size_t limit = upload->request->service->config.max_file_bytes;
@@ -127,7 +127,7 @@ static enum ica_status part_end(void *context, struct ica_error *err)
                                  err);
     }
     if (!upload->is_file || (upload->name.size == 0 && upload->content.size == 0)) {
-        return ICA_OK; /* a form's field in which no file was chosen */
+        return ICA_OK; /* a file input that was left empty */
     }
     const char *name = upload->name.size ? ica_buffer_text(&upload->name) : UNNAMED;
     enum ica_status status =
@@ -141,7 +141,7 @@ static const struct ica_multipart_events parts = {
 
 /* ---- The body -------------------------------------------------------------------------------- */
 
-/* Wait until there is memory for more than these bytes. False if the client is gone. */
+/* Report `bytes` as held, and wait until the budget allows more. False if the client is gone. */
 static bool wait_for_memory(struct ica_http_image_upload *upload, size_t bytes)
 {
     const struct timespec pause = {.tv_nsec = ASK_AGAIN_MS * 1000000L};
@@ -161,7 +161,7 @@ static bool may_go_on(void *context, size_t bytes)
     return wait_for_memory(context, bytes);
 }
 
-/* What stands behind a question mark may be a key: it is not kept. */
+/* The URL's query string may contain a secret, so it is not stored. */
 static enum ica_status take_fetched(void *context, const char *url, struct ica_buffer *content,
                                     const struct ica_error *failure, struct ica_error *err)
 {
@@ -221,7 +221,7 @@ static enum ica_status read_body(struct ica_http_image_upload *upload, struct ic
     }
     struct ica_error sending = {0};
     enum ica_status sent =
-        ica_http_image_batch_send(&upload->batch, &sending); /* also what came before a fault */
+        ica_http_image_batch_send(&upload->batch, &sending); /* flush even after an error */
     if (!status && sent) {
         status = ica_error_set(err, sent, "%s", sending.text);
     }
@@ -259,13 +259,13 @@ enum MHD_Result ica_http_images_send_reply(struct ica_http_request *request)
     if (!read_body(request->images, &error)) {
         return reply(request->images);
     }
-    /* What came before the fault, or before the client vanished, is looked at all the same. */
+    /* Images received before an error or a disconnect are still processed. */
     struct ica_job job;
     struct ica_error failure = {0};
     if (json_array_size(request->images->batch.images) > 0 &&
         ica_jobs_request(request->service->config.jobs, request->images->batch.id, false, &job,
                          &failure)) {
-        ica_log(ICA_LOG_WARNING, "http", "%s", failure.text); /* the next start sees to them */
+        ica_log(ICA_LOG_WARNING, "http", "%s", failure.text); /* retried at the next start */
     }
     request->problem.taken = request->images->batch.taken;
     return ica_http_reply_collection_failure(request, &error);

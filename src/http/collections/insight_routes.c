@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a collection tells besides its groups: labels, comparisons, the map. */
+/* Analysis routes of a collection: label errors, comparison of groupings, and the 2D map. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -24,7 +24,7 @@ static const char no_grouping[] = "Grouping not found in this collection.";
 
 struct labels_parameters {
     uint64_t grouping;
-    uint64_t limit; /* of doubtful images */
+    uint64_t limit; /* possibly mislabelled images to list */
 };
 
 #define INTO(member) .offset = offsetof(struct labels_parameters, member)
@@ -199,7 +199,7 @@ enum MHD_Result ica_http_comparison_reply(struct ica_http_request *request)
 struct map_list {
     json_t *places;
     struct ica_number_list images; /* ascending */
-    struct ica_number_list groups; /* of these */
+    struct ica_number_list groups; /* the group of each image */
 };
 
 static enum ica_status note_group(void *context, const struct ica_assignment *assignment,

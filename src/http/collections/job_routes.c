@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Work on collections that goes on in the background. */
+/* Routes for the background jobs of collections. */
 #include "application/jobs/jobs.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
@@ -9,10 +9,10 @@
 
 static const struct ica_option collection_option = {.name = "collection", .type = ICA_OPTION_TEXT};
 
-/* Jobs of the collections that the caller knows. */
+/* Jobs of the collections that the caller may see. */
 struct listing {
     const struct ica_http_request *request;
-    json_t *known; /* the ids of these collections, as members of an object */
+    json_t *known; /* set of visible collection ids, as an object's keys */
     json_t *jobs;
 };
 

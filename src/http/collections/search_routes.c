@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Images of a collection by how much they are like something: words, others, their own groups. */
+/* Similarity routes of a collection: search by text, images or embedding, and outliers. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -19,14 +19,14 @@
 #define N_ROWS(table) (sizeof(table) / sizeof *(table))
 #define MAX_HITS      10000
 #define MAX_FILTER    1024  /* bytes in a JSON body */
-#define MAX_NUMBERS   65536 /* of a vector */
+#define MAX_NUMBERS   65536 /* dimensions of a query vector */
 
 static const char bad_images[] =
     "\"images\" must list up to 100 image numbers from this collection, such as 12,15.";
 
-/* ---- What is like something ------------------------------------------------------------------ */
+/* ---- Search results -------------------------------------------------------------------------- */
 
-/* Add the score to an image as in other lists, which may be NULL. */
+/* Add the score to an image's JSON, which may be NULL. */
 static json_t *with_score(json_t *json, double score)
 {
     if (json) {
@@ -160,7 +160,7 @@ static enum MHD_Result reply_hits(struct ica_http_request *request, const char *
 
 /* clang-format off */
 static const struct ica_option search_options[] = {
-    /* A search by embedding takes only the first; the others are in its body. */
+    /* A search by embedding uses only the first row; its other parameters are in the body. */
     {.name = "offset", .type = ICA_OPTION_NUMBER, INTO(offset), .fallback = "0", .min = 0, .max = ICA_MAX_SEARCH_OFFSET},
     {.name = "text", .type = ICA_OPTION_TEXT, INTO(query.words)},
     {.name = "weaker", .type = ICA_OPTION_CHOICE, INTO(query.reach), .fallback = "false", .choices = ica_search_reaches},
@@ -202,7 +202,7 @@ enum MHD_Result ica_http_collection_search_reply(struct ica_http_request *reques
 
 /* ---- POST /v1/collections/{id}/search -------------------------------------------------------- */
 
-/* The numbers of a list; NULL if the request is refused. */
+/* Read the member "vector" as floats; NULL if the request is refused. */
 static float *read_vector(struct ica_http_members *members, size_t *n)
 {
     const json_t *list = ica_http_member_list(members, "vector");

@@ -14,9 +14,9 @@
 #include "http/request/validators.h"
 
 struct timeline_parameters {
-    int date_length; /* of "2025-07-14", "2025-07" or "2025" */
+    int date_length; /* length of "2025-07-14", "2025-07" or "2025" */
     uint64_t grouping;
-    uint64_t members; /* of each period */
+    uint64_t members; /* images to list per period */
     int hidden;
     int language;
 };
@@ -44,8 +44,8 @@ struct timeline {
     const struct timeline_parameters *wanted;
     json_t *periods;
     size_t total;
-    struct ica_number_list aside;   /* left out */
-    struct ica_dated_image *images; /* owned: those of the period being read */
+    struct ica_number_list aside;   /* set-aside images, which are omitted */
+    struct ica_dated_image *images; /* owned: images of the current period */
     size_t n;
     size_t capacity;
 };

@@ -10,23 +10,23 @@
 #include "base/memory.h"
 #include "base/text.h"
 
-#define ENOUGH_BYTES ((size_t)64 << 10) /* for a client at a time */
+#define ENOUGH_BYTES ((size_t)64 << 10) /* buffered per client at a time */
 
 struct event {
     char topic[ICA_MAX_FEED_TOPIC];
     struct ica_buffer text;
 };
 
-/* A client. What it is about to get is a copy, for the list may move on in the meantime. */
+/* A subscriber. Its pending events are copies, because the shared list may drop them meanwhile. */
 struct listener {
     struct ica_http_feed *feed;
     struct ica_http_request *request;
     char topic[ICA_MAX_FEED_TOPIC];
-    uint64_t serial; /* no two have the same */
+    uint64_t serial; /* unique per listener */
     bool is_cut_off;
     uint64_t next_id;
     struct ica_buffer pending;
-    double spoke_s; /* when it got something */
+    double spoke_s; /* time of its last output */
     struct listener *next;
     struct listener *previous;
 };
@@ -35,18 +35,18 @@ struct ica_http_feed {
     struct ica_http_upkeep *upkeep;
     struct ica_clock *clock;
     struct ica_http_reminder reminder;
-    pthread_mutex_t mutex; /* of all that follows, and of the listeners */
+    pthread_mutex_t mutex; /* guards the members below and the listeners */
     struct event *events[ICA_MAX_FEED_EVENTS];
     size_t n;
     size_t n_bytes;
-    uint64_t first_id; /* of the first event; the others follow */
+    uint64_t first_id; /* id of the oldest event; ids are consecutive */
     struct listener *first;
     uint64_t n_begun;
     bool is_over;
 };
 
 /* ---- The list ---------------------------------------------------------------------------------
- * The mutex is locked in what follows. */
+ * The static functions here need the mutex held. */
 
 static void drop_first(struct ica_http_feed *feed)
 {
@@ -92,7 +92,7 @@ static enum ica_status add(struct ica_http_feed *feed, const char *topic, const 
     return ICA_OK;
 }
 
-/* Wake those who listen to `topic`; NULL = all. */
+/* Wake the listeners of `topic`; NULL = all. */
 static void wake(const struct ica_http_feed *feed, const char *topic)
 {
     for (const struct listener *one = feed->first; one; one = one->next) {
@@ -121,7 +121,7 @@ enum ica_status ica_http_feed_add(struct ica_http_feed *feed, uint64_t id, const
 
 /* ---- A client -------------------------------------------------------------------------------- */
 
-/* Where the list does not reach back, or the id is none of ours, say so. */
+/* Send "missed" if the listener's next id is no longer retained, or is unknown. */
 static enum ica_status catch_up(struct listener *listener)
 {
     const struct ica_http_feed *feed = listener->feed;
@@ -182,8 +182,8 @@ static void close_listener(void *context)
     free(listener);
 }
 
-/* Begin after the last event that the client has. If it has none, tell it where it begins, so that
- * it can go on from there. The mutex is locked. */
+/* Resume after the client's last event. A new client is sent its starting id, so that it can resume
+ * later. The caller holds the mutex. */
 static enum ica_status begin(struct listener *listener, const char *last_id)
 {
     struct ica_http_feed *feed = listener->feed;
@@ -229,7 +229,7 @@ enum MHD_Result ica_http_feed_reply(struct ica_http_feed *feed, struct ica_http_
 }
 
 /* ---- Access that has ended --------------------------------------------------------------------
- * The check may wait, and the ports' threads need the mutex: so it works on copies. */
+ * The access check may block while I/O threads need the mutex, so it works on copies. */
 
 struct review {
     uint64_t serial;
@@ -282,7 +282,7 @@ void ica_http_feed_review(struct ica_http_feed *feed, ica_http_may_listen *may_l
 
 /* ---- Opening and closing --------------------------------------------------------------------- */
 
-/* Called every second. */
+/* Send the keep-alives that are due. Called every second. */
 static void show_life(void *context)
 {
     struct ica_http_feed *feed = context;

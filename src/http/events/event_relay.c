@@ -15,11 +15,11 @@ struct ica_http_relay {
     struct ica_http_shared *shared;
     struct ica_event_log *log;
     struct ica_scheduler *scheduler;
-    pthread_mutex_t mutex;            /* of all that follows */
+    pthread_mutex_t mutex;            /* guards the members below */
     struct ica_http_service *service; /* acquired for one read */
-    bool is_live;                     /* the events from before the start are copied */
-    bool has_failed;                  /* the last read did; that is logged once */
-    uint64_t last_id;                 /* that was copied */
+    bool is_live;                     /* the backlog from before start-up has been copied */
+    bool has_failed;                  /* the last read failed; logged only once */
+    uint64_t last_id;                 /* id of the last event copied */
 };
 
 static bool is_over(const struct ica_job *job)

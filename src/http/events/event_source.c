@@ -32,7 +32,7 @@ enum MHD_Result ica_http_reply_events(struct ica_http_request *request,
         (void)MHD_add_response_header(response, MHD_HTTP_HEADER_CONTENT_TYPE,
                                       ICA_HTTP_EVENT_STREAM);
         (void)MHD_add_response_header(response, MHD_HTTP_HEADER_CACHE_CONTROL, "no-store");
-        /* A proxy that collects the answer first would defeat the purpose. */
+        /* A buffering proxy would hold the events back. */
         (void)MHD_add_response_header(response, "X-Accel-Buffering", "no");
     }
     return ica_http_reply(request, MHD_HTTP_OK, response);

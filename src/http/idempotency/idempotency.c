@@ -45,7 +45,8 @@ static bool hash_request(const struct ica_http_request *request, char text[ICA_S
     return true;
 }
 
-/* Two callers may have the same idea of a key, and neither is to get the other's answer. */
+/* Scope the idempotency key by API key, so that callers who pick the same one do not get each
+ * other's replies. */
 static void name_answer(const struct ica_http_request *request, const char *given,
                         char key[ICA_SHA256_TEXT_SIZE])
 {

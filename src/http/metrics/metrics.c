@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Labels have few values: a route is named by its pattern, never by what was asked for. */
+/* To keep label cardinality low, a route is labelled by its pattern, never by the requested
+ * path. */
 #include "http/metrics/metrics.h"
 
 #include <stdatomic.h>
@@ -15,7 +16,7 @@
 #define PREFIX            ICA_METRICS_PREFIX
 #define MAX_METRICS_BYTES ((size_t)1 << 20)
 
-/* Those that the API answers with; all others are counted as the last. */
+/* The status codes that the API uses; any other is counted under the final 0. */
 static const unsigned codes[] = {200, 201, 202, 204, 304, 400, 401,
                                  403, 404, 405, 409, 412, 413, 415,
                                  422, 428, 429, 500, 503, 507, ICA_HTTP_CLIENT_GONE,
@@ -30,14 +31,14 @@ static const char *const stages[N_STAGES] = {"embedding", "clustering", "describ
 
 struct route_counts {
     atomic_uint_fast64_t by_code[N_CODES];
-    atomic_uint_fast64_t by_bucket[N_BUCKETS + 1]; /* each without the ones before it */
+    atomic_uint_fast64_t by_bucket[N_BUCKETS + 1]; /* not cumulative */
     atomic_uint_fast64_t total_us;
 };
 
 struct ica_http_metrics {
     const struct ica_http_route *routes;
     size_t n_routes;
-    struct route_counts *counts; /* owned, n_routes + 1: the last is of what has no route */
+    struct route_counts *counts; /* owned, n_routes + 1: the last is for unrouted requests */
     atomic_uint_fast64_t n_grouped;
     atomic_uint_fast64_t n_unreadable;
     atomic_uint_fast64_t stage_us[N_STAGES];
@@ -107,7 +108,7 @@ void ica_http_metrics_count_result(struct ica_http_metrics *metrics,
     add_seconds(&metrics->stage_us[DESCRIBING], result->timings.describe_s);
 }
 
-/* ---- Telling --------------------------------------------------------------------------------- */
+/* ---- Output ---------------------------------------------------------------------------------- */
 
 static const char *method_of(const struct ica_http_metrics *metrics, size_t i)
 {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Answering when something failed. */
+/* Maps errors to HTTP replies. */
 #include "http/replies/failure.h"
 
 #include "base/log.h"

@@ -24,7 +24,7 @@ static bool is_known(const struct ica_http_members *members, const char *name)
     return i < members->n_names;
 }
 
-/* Whether the member is to be read. */
+/* Mark the member as known. True if it is present and the request is not yet refused. */
 static bool ask(struct ica_http_members *members, const char *name)
 {
     if (!is_known(members, name)) {
@@ -49,7 +49,7 @@ void ica_http_members_need(struct ica_http_members *members, const char *name)
     }
 }
 
-/* The value was read, or `error` says why not. */
+/* Refuse the request with `error` if `status` is a failure. True on success. */
 static bool take(struct ica_http_members *members, const char *name, enum ica_status status,
                  const struct ica_error *error)
 {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Bodies that are JSON. */
+/* Receives and parses JSON request bodies within a shared memory budget. */
 #include "http/request/json_body.h"
 
 #include <malloc.h>
@@ -11,7 +11,8 @@
 
 #define TREE_FACTOR 4 /* a parsed body may take this many times the route's limit on bytes */
 #define SMALL_BYTES ((size_t)64 << 10) /* always allowed, and not counted */
-#define TRIM_BYTES  ((size_t)8 << 20)  /* from here on, freed memory goes back to the system */
+/* after a body this large, return freed memory to the system */
+#define TRIM_BYTES ((size_t)8 << 20)
 
 static size_t max_bytes(const struct ica_http_request *request)
 {
@@ -56,8 +57,8 @@ static bool refuse_memory(struct ica_http_request *request)
     return false;
 }
 
-/* Count `bytes` in all for this request. False if that exceeds the budget of all requests, unless
- * this is the only one. */
+/* Raise this request's reservation to `bytes`. False if that exceeds the shared budget, unless no
+ * other request holds any. */
 static bool reserve(struct ica_http_request *request, size_t bytes)
 {
     struct ica_http_service *service = request->service;
@@ -131,7 +132,7 @@ bool ica_http_json_read(struct ica_http_request *request)
     }
     bool good = false;
     if (status == ICA_ETOOLARGE) {
-        refuse_size(request); /* it was not announced */
+        refuse_size(request); /* no Content-Length announced the size */
     } else if (status) {
         (void)refuse_memory(request);
     } else if (!ica_http_exchange_is_whole(&request->exchange)) {

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A cursor is the beginning of a hash over list and position, then the position, all hexadecimal.
- */
+/* A cursor is a truncated hash of list and position, followed by the position, all in hex. */
 #include "http/request/pages.h"
 
 #include <assert.h>
@@ -33,7 +32,7 @@ static int digit(char c)
     return found ? (int)(found - digits) : -1;
 }
 
-/* The position that a cursor has, if it is one. */
+/* Decode the cursor's position. False if it is malformed. */
 static bool read_position(const char *cursor, char position[ICA_MAX_HTTP_POSITION])
 {
     size_t size = strlen(cursor);

@@ -12,7 +12,7 @@ struct reader {
     const struct ica_option *table;
     size_t n;
     char *out;
-    unsigned given; /* bit i: row i was there */
+    unsigned given; /* bit i: parameter i was sent */
     bool is_refused;
 };
 
@@ -53,7 +53,7 @@ static bool take(struct reader *reader, const struct ica_option *row, const char
     return false;
 }
 
-/* MHD_KeyValueIterator; the first one that is wrong ends the reading. */
+/* MHD_KeyValueIterator; stops at the first invalid parameter. */
 static enum MHD_Result read_one(void *context, enum MHD_ValueKind kind, const char *name,
                                 const char *value)
 {

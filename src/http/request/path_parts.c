@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-/* One part of a pattern and of a path, without their slashes. */
+/* Corresponding segments of a pattern and a path, without their slashes. */
 struct pair {
     const char *pattern;
     const char *path;
@@ -11,7 +11,7 @@ struct pair {
     size_t path_size;
 };
 
-/* Go on to the next part of both. False if one has no more. */
+/* Advance both to their next segment. False if either has none. */
 static bool next(struct pair *pair)
 {
     pair->pattern += pair->pattern_size;

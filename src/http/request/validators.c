@@ -12,7 +12,7 @@ static void format_etag(uint64_t revision, char out[ICA_HTTP_ETAG_SIZE])
     (void)snprintf(out, ICA_HTTP_ETAG_SIZE, "\"%016" PRIx64 "\"", revision);
 }
 
-/* Whether a list of tags has this one; a weak one, W/"...", is no proof where bytes matter. */
+/* Whether `list` contains `etag`. A weak tag, W/"...", matches only if `may_be_weak`. */
 static bool has_etag(const char *list, const char *etag, bool may_be_weak)
 {
     if (strcmp(list, "*") == 0) {

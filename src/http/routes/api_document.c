@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What api/openapi.json says itself stays; what it leaves out of a field of the form, or of a
- * member of an answer that repeats one, comes from the option of that name. */
+/* Completes the template api/openapi.json. What it omits about a form field, or a reply member that
+ * echoes one, is filled in from the option of that name. */
 #include "http/routes/api_document.h"
 
 #include <ctype.h>
@@ -14,7 +14,7 @@
 #define TEMPLATE  "openapi.json"
 #define MAX_TEXT  2000
 #define MAX_NAMES 128
-#define DIGITS    15 /* of numbers */
+#define DIGITS    15 /* precision of real numbers */
 
 static json_t *choices(const struct ica_option *option)
 {
@@ -110,7 +110,7 @@ json_t *ica_http_options_schema(const struct ica_grouping_options *defaults)
     return all;
 }
 
-/* The fields of the form; what the document says of one itself comes first. */
+/* Add the form's fields. The template's own values take precedence. */
 static int add_fields(json_t *properties, json_t *options)
 {
     int failures = 0;
@@ -119,7 +119,7 @@ static int add_fields(json_t *properties, json_t *options)
     json_object_foreach(options, name, option)
     {
         json_t *own = json_incref(json_object_get(properties, name));
-        (void)json_object_del(properties, name); /* they come in the order of the options */
+        (void)json_object_del(properties, name); /* re-added in the order of the options */
         failures += own && json_object_update(option, own);
         failures += json_object_set(properties, name, option);
         json_decref(own);
@@ -127,7 +127,7 @@ static int add_fields(json_t *properties, json_t *options)
     return failures;
 }
 
-/* Members of an answer that say nothing of their type are what the option of that name is. */
+/* Give untyped reply members the type of the option with the same name. */
 static int add_types(json_t *properties, const json_t *options)
 {
     static const char *const keys[] = {"type", "enum", "minimum", "maximum"};
@@ -146,8 +146,7 @@ static int add_types(json_t *properties, const json_t *options)
     return failures;
 }
 
-/* The forms that bring images: these come as files, and may be named by address where the server
- * fetches them. */
+/* Adjust the upload forms: images may be given by URL only if the server fetches them. */
 static void settle_urls(json_t *schemas, bool are_fetched)
 {
     static const char *const forms[] = {"ClusterForm", "CollectionForm"};

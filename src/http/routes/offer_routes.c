@@ -21,7 +21,7 @@ static json_t *describe(const struct ica_catalogue_entry *entry)
         "untested", (int)package->is_untested);
 }
 
-/* Whether the server works with it already. */
+/* Whether the server already uses this model. */
 static bool is_in_use(const struct ica_http_service *service,
                       const struct ica_catalogue_entry *entry)
 {
@@ -69,7 +69,7 @@ bool ica_http_add_offers(const struct ica_http_request *request, json_t *models)
             json_object_set_new(models, "change", describe_change(change)) == 0);
 }
 
-/* Where nobody can have the server take up a model; the request is refused. */
+/* Whether the server can change its models; if not, refuses the request. */
 static bool has_offers(struct ica_http_request *request)
 {
     if (!request->service->config.model_change) {

@@ -8,8 +8,8 @@
 
 #include "http/replies/reply.h"
 
-/* Add the offers to the list `models`, if the caller may change the model. False if out of
- * memory. */
+/* Add the members "offered" and "change" to the reply object `models`, if the caller may change the
+ * model. False if out of memory. */
 bool ica_http_add_offers(const struct ica_http_request *request, json_t *models);
 
 enum MHD_Result ica_http_model_use_reply(struct ica_http_request *request);

@@ -7,8 +7,8 @@
 
 #define MAX_CHAIN 16
 
-/* Never changed once it is shown. Handshakes may still use older ones, so all are kept: they are
- * small, and renewed every few weeks. */
+/* A certificate chain and its key; immutable once in use. Handshakes may still use older ones, so
+ * all are retained: they are small, and renewed only every few weeks. */
 struct identity {
     struct identity *older;
     gnutls_pcert_st chain[MAX_CHAIN];
@@ -29,7 +29,8 @@ static void destroy(struct identity *identity)
     free(identity);
 }
 
-/* Take what was read over. Returns an error of GnuTLS, 0 = none. */
+/* Import the chain and key from the credentials `read`. Returns a GnuTLS error code; 0 =
+ * success. */
 static int take(struct identity *identity, gnutls_certificate_credentials_t read)
 {
     gnutls_x509_crt_t *chain = NULL;

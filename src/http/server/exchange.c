@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Where the thread of a port and the thread that works on a request meet. Lock order: ours, then
- * libmicrohttpd's, which calls nobody while it holds its own. */
+/* The exchange: the channel between a port's I/O thread and a request's worker thread. Lock order:
+ * ours, then libmicrohttpd's, which runs no callbacks while it holds its own. */
 #include "http/server/exchange.h"
 
 #include <poll.h>
@@ -9,9 +9,9 @@
 #include "base/deadline.h"
 #include "base/log.h"
 
-#define LOOK_AGAIN_MS 1000 /* at a client that sends nothing */
-/* So much of a body waits for the worker before the client has to; what libmicrohttpd has read
- * already still comes. */
+#define LOOK_AGAIN_MS 1000 /* polling interval while a client is silent */
+/* Body bytes queued for the worker before the connection is suspended. Data that libmicrohttpd has
+ * already read still arrives. */
 #define ENOUGH_BYTES ((size_t)128 << 10)
 #define MAX_BYTES    ((size_t)1 << 20)
 
@@ -43,7 +43,7 @@ void ica_http_exchange_clear(struct ica_http_exchange *exchange)
     (void)pthread_mutex_destroy(&exchange->mutex);
 }
 
-/* The mutex is locked here and below. */
+/* suspend() and resume() need the mutex held. */
 static void suspend(struct ica_http_exchange *exchange)
 {
     if (!exchange->is_suspended) {
@@ -76,9 +76,10 @@ bool ica_http_exchange_add(struct ica_http_exchange *exchange, const char *bytes
     return good;
 }
 
-/* libmicrohttpd does after a pause what it was about to do before. Right after the last byte of a
- * request that is to read on, and a client that has closed its side, as it may, would be taken for
- * gone. Once it was told to wait it only asks again, which it does at once. */
+/* Suspends only from the second call on. On resuming, libmicrohttpd continues with the step it was
+ * about to take. Right after a request's last byte that step is a read, so a client that has
+ * half-closed would be taken for gone. After one call without a reply, it only calls again, at
+ * once. */
 bool ica_http_exchange_has_reply(struct ica_http_exchange *exchange)
 {
     (void)pthread_mutex_lock(&exchange->mutex);
@@ -130,7 +131,7 @@ static bool is_waiting(const struct ica_http_exchange *exchange)
     return exchange->arrived.size == 0 && !exchange->is_whole && !exchange->is_gone;
 }
 
-/* How long the client may have kept us waiting by now. */
+/* The total waiting time allowed for the bytes received so far. */
 static double allowed_s(const struct ica_http_exchange *exchange)
 {
     double n = (double)exchange->n_received;
@@ -139,13 +140,14 @@ static double allowed_s(const struct ica_http_exchange *exchange)
                : exchange->patience_s + n / ICA_MIN_UPLOAD_SPEED;
 }
 
-/* Wait for a piece, or the end. libmicrohttpd itself closes a connection that is silent for long,
- * and one whose socket was shut down. */
+/* Wait for a chunk or the end of the body. libmicrohttpd itself closes a connection that is silent
+ * for long or whose socket was shut down. */
 static void wait_for_client(struct ica_http_exchange *exchange)
 {
     static const char too_slow[] = "the upload is too slow";
     const char *reason = NULL;
-    /* As if we had waited in one go; a client that has sent nothing was silent from the start. */
+    /* Backdate the start by all earlier waits. If nothing has arrived, count from the request's
+     * start. */
     double since_s = exchange->n_received ? ica_now_s() - exchange->waited_s : exchange->began_s;
     while (is_waiting(exchange) && !reason) {
         const struct timespec deadline = ica_deadline_after(LOOK_AGAIN_MS);

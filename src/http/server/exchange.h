@@ -53,8 +53,7 @@ void ica_http_exchange_clear(struct ica_http_exchange *exchange);
 /* Queue a chunk of the body. False if out of memory: the connection must be closed. */
 bool ica_http_exchange_add(struct ica_http_exchange *exchange, const char *bytes, size_t size);
 
-/* Mark the body as complete. True if the reply is ready; else suspends the connection until it
- * is. */
+/* Mark the body as complete. True if the reply is ready; otherwise the connection waits for it. */
 bool ica_http_exchange_has_reply(struct ica_http_exchange *exchange);
 
 /* Suspend the connection until ica_http_exchange_wake(). False if a wake-up is already pending. */

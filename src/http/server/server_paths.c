@@ -4,7 +4,7 @@
 #include <string.h>
 
 #define HIDDEN_PATH "(a file of the server)"
-#define HIDDEN_URL  "(address hidden)" /* of a database */
+#define HIDDEN_URL  "(address hidden)" /* replaces a database URL */
 #define API_PREFIX  "/v1/"
 #define MAX_QUOTED  200 /* bytes of a path that messages quote */
 
@@ -30,7 +30,7 @@ static size_t match_path(const struct ica_http_service *service, enum ica_http_h
                     strncmp(text, API_PREFIX, strlen(API_PREFIX)) == 0)) {
         return 0;
     }
-    /* A path may have spaces: it ends with the word of its last slash before a reason. */
+    /* A path may contain spaces, so it extends through the word with the last slash before ": ". */
     const char *reason = strstr(text + length, ": ");
     const char *slash = memrchr(text + length, '/',
                                 reason ? (size_t)(reason - text) - length : strlen(text + length));

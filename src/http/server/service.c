@@ -21,19 +21,19 @@
 #include "http/server/store_monitor.h"
 #include "http/server/upkeep.h"
 
-/* Requests that bring images have a thread each while these come and are looked at. */
+/* An image upload occupies a thread while its images are received and embedded. */
 #define MAX_UPLOAD_THREADS  128
 #define MAX_WAITING_UPLOADS 384
-/* Requests that bring JSON too, so that slow clients keep nobody from searching. */
+/* Requests with a JSON body have their own pool, so that slow clients do not block searches. */
 #define MAX_JSON_THREADS     32
 #define MAX_WAITING_JSON     256
 #define MAX_LONG_THREADS     4
 #define MAX_WAITING_LONG     256
 #define MAX_REQUEST_THREADS  8
 #define MAX_WAITING_REQUESTS 1024
-#define IMAGE_MEMORY_BYTES   ((uint64_t)512 << 20) /* of all requests, or */
-#define IMAGE_MEMORY_SHARE   4                     /* this part of what the process may use */
-#define JSON_MEMORY_BYTES    ((uint64_t)192 << 20) /* likewise for JSON bodies */
+#define IMAGE_MEMORY_BYTES   ((uint64_t)512 << 20) /* image budget of all requests */
+#define IMAGE_MEMORY_SHARE   4                     /* capped at 1/N of the process's memory limit */
+#define JSON_MEMORY_BYTES    ((uint64_t)192 << 20) /* JSON body budget of all requests */
 #define JSON_MEMORY_SHARE    8
 
 static enum ica_status check_config(const struct ica_http_config *config, struct ica_error *err)
@@ -56,7 +56,7 @@ static void set_limits(struct ica_http_service *service, const struct ica_http_c
     atomic_store(&limits->max_requests, config->max_requests);
 }
 
-/* What tells callers apart. */
+/* Open the API key cache and the per-address rate limiter. */
 static enum ica_status open_access(struct ica_http_service *service, struct ica_error *err)
 {
     struct ica_clock *clock = service->engine.clock;
@@ -133,7 +133,7 @@ static void renew_claims(void *context)
     }
 }
 
-/* What the config leaves open gets its default. */
+/* Copy the config and fill in defaults. */
 static void set_config(struct ica_http_service *service, const struct ica_http_config *config)
 {
     service->config = *config;
@@ -206,7 +206,7 @@ bool ica_http_service_is_using(struct ica_http_shared *shared, unsigned number)
 
 /* ---- Opening and closing ---- */
 
-/* The first backend, and what runs in the background. */
+/* Install the first backend and start the background tasks. */
 static enum ica_status start(struct ica_http_service *service, struct ica_error *err)
 {
     const struct ica_http_config *config = &service->config;

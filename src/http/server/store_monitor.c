@@ -13,7 +13,7 @@
 struct ica_http_store_monitor {
     struct ica_http_shared *shared;
     struct ica_scheduler *scheduler;
-    pthread_mutex_t mutex; /* of what follows */
+    pthread_mutex_t mutex; /* guards the members below */
     struct ica_http_store_state state;
     double measured_s;
 };

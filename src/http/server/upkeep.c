@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What has to be done now and then, in one thread. */
+/* The housekeeping thread: periodic callbacks ("reminders") and lingering closes. */
 #include "http/server/upkeep.h"
 
 #include <fcntl.h>
@@ -16,22 +16,23 @@
 
 #define PERIOD_MS   1000
 #define STACK_BYTES ((size_t)256 << 10)
-/* Kindness to clients that read the reply only when all is sent, if it comes early: */
-#define MAX_LINGERING  64                   /* others are just closed */
-#define LINGER_BYTES   ((uint64_t)64 << 20) /* thrown away at most */
-#define LINGER_IDLE_S  2                    /* silence that ends it */
+/* Limits of the lingering close, for clients that read an early reply only after sending
+ * everything. */
+#define MAX_LINGERING  64                   /* further sockets are closed at once */
+#define LINGER_BYTES   ((uint64_t)64 << 20) /* most bytes to discard */
+#define LINGER_IDLE_S  2                    /* idle timeout */
 #define LINGER_TOTAL_S 20
 
 struct lingering {
     int socket;
     uint64_t n_read;
     double began;
-    double heard; /* of the client */
+    double heard; /* when the client last sent data */
 };
 
 struct ica_http_upkeep {
     pthread_t thread;
-    int bell; /* eventfd: something changed */
+    int bell; /* eventfd that wakes the thread */
     /* Guarded by the mutex */
     pthread_mutex_t mutex;
     bool is_closing;
@@ -48,7 +49,7 @@ static void ring(struct ica_http_upkeep *upkeep)
 
 /* ---- Connections that linger ----------------------------------------------------------------- */
 
-/* Throw away what came. False when it is enough. */
+/* Discard incoming data. False when the socket should be closed. */
 static bool read_on(struct lingering *lingering, bool has_come)
 {
     char waste[16384];
@@ -78,7 +79,7 @@ void ica_http_upkeep_linger(struct ica_http_upkeep *upkeep, int socket)
 
 /* ---- The thread ------------------------------------------------------------------------------ */
 
-/* Those of the first `n` that are done are closed; others may have come meanwhile. */
+/* Close the finished sockets among the `n` that were polled; more may have been added since. */
 static void look_after_lingering(struct ica_http_upkeep *upkeep, const struct pollfd *polled,
                                  size_t n)
 {

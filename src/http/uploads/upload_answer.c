@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* From the end of an upload to its answer, or to what its client is told instead. */
+/* Finishes an upload and produces its answer or its problem details. */
 #include <microhttpd.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,7 +10,7 @@
 #include "http/replies/size_text.h"
 #include "http/uploads/upload_state.h"
 
-/* /health tells what became of the last run that reached the model. */
+/* /health reports the outcome of the last run that reached the model. */
 static void note_health(struct ica_http_service *service, enum ica_status status)
 {
     if (status == ICA_OK || status == ICA_EMODEL) {
@@ -18,7 +18,7 @@ static void note_health(struct ica_http_service *service, enum ica_status status
     }
 }
 
-/* They follow one another, and the last is just over. */
+/* Record a span for each stage. The stages are consecutive, and the last has just ended. */
 static void trace_stages(struct ica_tracer *tracer, const struct ica_timings *timings)
 {
     const struct {

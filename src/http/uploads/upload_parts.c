@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The parts of an upload's form: each one named `files` is collected up to the limit, and handed on
- * as soon as it is complete; each `url` is noted. The others are options, or are read over. */
+/* Handles the parts of an upload's form. Each `files` part is buffered up to the limit and passed
+ * to the run once complete; each `url` is recorded. Other parts are options or are ignored. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -13,7 +13,7 @@
 #define URL_FIELD "url"
 #define MAX_SHOWN 40 /* bytes of an unknown field's name */
 
-/* One more image comes, as this kind of part. */
+/* Count another image; `part` says whether it is a file or a URL. */
 static enum ica_status begin_image(struct ica_http_upload *upload, enum ica_http_part part,
                                    struct ica_error *err)
 {
@@ -142,8 +142,8 @@ static enum ica_status end_option(struct ica_http_upload *upload, struct ica_err
     return status;
 }
 
-/* Each file of the run has its place among the kept ones, a refused one without content. That it
- * cannot be kept does not end the request: whoever wants to look at it says so in the answer. */
+/* Every file gets a spool entry, which is empty for a rejected one. A spool failure does not end
+ * the request: the step that later needs the file reports it in the answer. */
 static void keep_file(struct ica_http_upload *upload)
 {
     struct ica_error error = {0};
@@ -159,7 +159,7 @@ enum ica_status ica_http_upload_add_file(struct ica_http_upload *upload, struct 
 {
     const char *name = ica_buffer_text(&upload->name);
     if (upload->name.size == 0 && upload->file.size == 0 && !upload->refusal.status) {
-        return ICA_OK; /* a form's field in which no file was chosen */
+        return ICA_OK; /* a file input that was left empty */
     }
     keep_file(upload);
     if (upload->refusal.status) {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Images of an upload that are fetched from their addresses once the form is complete. */
+/* Downloads the images that an upload lists by URL, once the form is complete. */
 #include "http/replies/size_text.h"
 #include "http/uploads/upload_state.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The answer to POST /v1/embed. An image's numbers are written as soon as they are known, and freed
- * then: as JSON values, those of thousands of images would take many times the room. */
+/* The answer to POST /v1/embed. Each embedding is written as text and freed as soon as it is ready:
+ * as JSON values, thousands of them would take many times the memory. */
 #include <jansson.h>
 #include <stdlib.h>
 
@@ -14,7 +14,7 @@ struct writer {
     struct ica_error first_failure;
 };
 
-/* Append `before` and then a value, which is taken; NULL stands for a lack of memory. */
+/* Append `before`, then `value`, taking ownership of it. NULL is treated as out of memory. */
 static enum ica_status write_value(struct ica_buffer *answer, const char *before, json_t *value,
                                    struct ica_error *err)
 {
@@ -30,7 +30,7 @@ static enum ica_status write_vector(struct ica_buffer *answer, const float *vect
                                     struct ica_error *err)
 {
     enum ica_status status = ica_buffer_append_text(answer, ",\"embedding\":", err);
-    for (size_t i = 0; i < dim && !status; i++) { /* nine digits bring the same float back */
+    for (size_t i = 0; i < dim && !status; i++) { /* nine digits round-trip a float */
         status = ica_buffer_printf(answer, err, "%c%.9g", i ? ',' : '[', (double)vector[i]);
     }
     return status ? status : ica_buffer_append_text(answer, "]", err);

@@ -37,7 +37,7 @@ static const struct ica_codec *find_codec(const uint8_t *bytes, size_t size)
     return NULL;
 }
 
-/* XMP is made to be found by scanning where a format is not understood: in CR3, RAF or GIF. */
+/* XMP is designed to be found by a byte scan in formats that are not parsed: CR3, RAF, GIF. */
 static void scan_for_xmp(const uint8_t *bytes, size_t size, struct ica_buffer *packet)
 {
     static const char begin[] = "<x:xmpmeta";
@@ -50,7 +50,7 @@ static void scan_for_xmp(const uint8_t *bytes, size_t size, struct ica_buffer *p
     }
 }
 
-/* JPEG XL may compress it, so that only its decoder finds it. */
+/* JPEG XL may compress the XMP packet, so only its decoder can find it. */
 static void unwrap_xmp(const struct ica_codec *codec, const uint8_t *bytes, size_t size,
                        struct ica_buffer *packet)
 {

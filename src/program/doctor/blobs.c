@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The place that --blobs names, and whether it is the store's. */
+/* Checks the --blobs location, and that it belongs to the store. */
 #include "program/blobs.h"
 
 #include <stdio.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A store in PostgreSQL. */
+/* Checks a store in PostgreSQL. */
 #include "program/database.h"
 
 #include "program/doctor/checks.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What reads images. */
+/* Checks the image decoders and their sandbox. */
 #include <stdio.h>
 
 #include "adapters/codecs/jpeg/jpeg_encoder.h"
@@ -46,7 +46,7 @@ static void check_helpers(struct ica_checkup *checkup)
     }
 }
 
-/* A small JPEG that no file is needed for. */
+/* Generate a small test JPEG in memory. */
 static enum ica_status make_jpeg(struct ica_buffer *jpeg, struct ica_error *err)
 {
     struct ica_pixels picture = {0};
@@ -59,7 +59,7 @@ static enum ica_status make_jpeg(struct ica_buffer *jpeg, struct ica_error *err)
     return status;
 }
 
-/* Let a decoder in the sandbox decode a picture. `*closed`: it can reach nothing else. */
+/* Decode a test image in the sandbox. `*closed` is set if the decoder is fully isolated. */
 static enum ica_status try_sandbox(bool *closed, struct ica_error *err)
 {
     static const struct ica_sandbox_config config = {
@@ -89,7 +89,7 @@ static enum ica_status try_sandbox(bool *closed, struct ica_error *err)
     return status;
 }
 
-/* A server that must have it does not start without. */
+/* A missing sandbox is a problem only if it is required: the server would not start. */
 static void check_sandbox(const struct ica_settings *settings, struct ica_checkup *checkup)
 {
     struct ica_error err = {0};

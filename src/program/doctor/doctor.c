@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the command `doctor` looks at. */
+/* Runs all checks of the `doctor` command. */
 #include "program/doctor/checks.h"
 
 void ica_program_examine(struct ica_program *self, const struct ica_settings *settings,

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What there is to compute with. */
+/* Checks processors and memory. */
 #include "adapters/system/threads/thread_executor.h"
 #include "base/memory_limit.h"
 #include "program/doctor/checks.h"
 
 #define GIB (1024.0 * 1024 * 1024)
 
-#define ENOUGH_GIB 2.0 /* a decoder at its limit, 1.5, and the images of requests */
+#define ENOUGH_GIB 2.0 /* 1.5 for a decoder at its limit, plus the images of requests */
 
 static void check_processors(struct ica_checkup *checkup)
 {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What looks at images. */
+/* Checks the inference engine and the default model. */
 #include "program/doctor/checks.h"
 
 static void check_engine(struct program *program, struct ica_checkup *checkup)
@@ -20,7 +20,7 @@ static void check_engine(struct program *program, struct ica_checkup *checkup)
     }
 }
 
-/* Whoever loads a model lets it look at a known picture. */
+/* Loading a model also tests it on a known image. */
 static void check_default(struct program *program, const struct ica_settings *settings,
                           struct ica_checkup *checkup)
 {

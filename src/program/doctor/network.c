@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Who reaches the server, and whom it reaches. */
+/* Checks ports, API keys and certificates. */
 #include <unistd.h>
 
 #include "base/loopback.h"
@@ -9,7 +9,7 @@
 #include "program/doctor/checks.h"
 #include "support/curl/authorities.h"
 
-/* A port is as good if this very server has it already. */
+/* A port in use is fine if our own server is listening on it. */
 static void check_port(const struct ica_settings *settings, uint64_t port, const char *option,
                        struct ica_checkup *checkup)
 {
@@ -41,7 +41,7 @@ static void check_keys(struct program *program, const struct ica_settings *setti
         return;
     }
     if (ica_program_open_keys(&program->base, settings, &store, &err)) {
-        return; /* nobody has a home: there are none */
+        return; /* no home folder, so no keys */
     }
     if (store->ops->load(store, &keys, &err)) {
         ica_checkup_add(checkup, "keys", ICA_CHECK_PROBLEM,
@@ -59,7 +59,7 @@ static void check_keys(struct program *program, const struct ica_settings *setti
     ica_access_keys_clear(&keys);
 }
 
-/* Without the file that the environment names, no other server is trusted. */
+/* If the CA bundle named by the environment is unreadable, no HTTPS server is trusted. */
 static void check_authorities(struct ica_checkup *checkup)
 {
     const char *file = ica_curl_authorities();

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Where things are kept. */
+/* Checks the storage folders and their databases. */
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -14,7 +14,7 @@
 #include "program/doctor/checks.h"
 
 #define GB        1e9
-#define LITTLE_GB 1.0 /* free on a disk */
+#define LITTLE_GB 1.0 /* threshold for low disk space */
 
 static bool is_folder(const char *path)
 {
@@ -22,7 +22,7 @@ static bool is_folder(const char *path)
     return stat(path, &facts) == 0 && S_ISDIR(facts.st_mode);
 }
 
-/* Cut `path` to the folder itself, or the next one above it that is there. */
+/* Shorten `path` to the nearest existing folder, which may be `path` itself. */
 static void find_folder(char path[ICA_MAX_PATH])
 {
     while (!is_folder(path)) {
@@ -61,7 +61,7 @@ static void check_place(const char *part, const char *path, const char *option,
     }
 }
 
-/* It is made when there is something to keep. */
+/* The search index is created on first use, so it may not exist yet. */
 static void check_index(const struct ica_settings *settings, struct ica_checkup *checkup)
 {
     char path[ICA_MAX_PATH];
@@ -117,7 +117,7 @@ static void check_collections(const struct ica_settings *settings, struct ica_ch
     }
 }
 
-/* Without one, each start compiles the model anew. */
+/* Without a cache folder, every start recompiles the model. */
 static void check_cache(const struct ica_settings *settings, struct ica_checkup *checkup)
 {
     char path[ICA_MAX_PATH];
@@ -153,7 +153,7 @@ void ica_check_storage(const struct ica_settings *settings, struct ica_checkup *
 {
     char store[ICA_MAX_PATH];
     struct ica_error err = {0};
-    /* Such a server often has a read-only root, with its models in the image. */
+    /* A server on PostgreSQL often has a read-only root, with its models in the container image. */
     const bool is_stateless = ica_is_database_url(settings->collections);
     if (ica_path_model_store(store, settings->models_dir, &err)) {
         ica_checkup_add(checkup, "user", ICA_CHECK_NOTE,

@@ -13,8 +13,10 @@
 #include "support/files/system_folder.h"
 #include "support/files/walk.h"
 
-#define COUNTING_S 1.0  /* about as long as anyone waits for a dialog */
-#define SURE_STEPS 2000 /* taken even after that, so that small trees are always counted whole */
+#define COUNTING_S 1.0 /* about as long as anyone waits for a dialog */
+#define SURE_STEPS                                                                                 \
+    2000 /* steps allowed even past the deadline, so small trees are counted fully                 \
+          */
 
 struct budget {
     double until_s;

@@ -24,13 +24,13 @@ static const char *const names[] = {
     ".Trash",
     ".Trashes",
     "Network Trash Folder",
-    /* Snapshots, which have all files once more */
+    /* Snapshots, which duplicate every file */
     "#snapshot",
     "@Recently-Snapshot",
     ".snapshot",
     ".snapshots",
     ".zfs",
-    /* What file systems and archivers keep for themselves */
+    /* Internal folders of file systems and archivers */
     "lost+found",
     "System Volume Information",
     "__MACOSX",

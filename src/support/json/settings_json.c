@@ -34,7 +34,7 @@ static bool write_list(const json_t *array, char text[ICA_MAX_OPTION_LIST])
     return used < ICA_MAX_OPTION_LIST;
 }
 
-/* The value as one would type it, which may be written to `room`; NULL if it has no such form. */
+/* The value as option text, using `room` as storage if needed; NULL if it has no text form. */
 static const char *value_text(const json_t *value, char room[ICA_MAX_OPTION_LIST])
 {
     if (json_is_array(value)) {

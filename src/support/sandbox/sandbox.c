@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The filter of system calls (seccomp) is what holds; where the kernel has Landlock, that stands
- * behind it, and keeps what is read to the system's own folders. */
+/* The seccomp system call filter is the main barrier. Where the kernel has Landlock, that is a
+ * second layer and confines reads to system folders. */
 #include "support/sandbox/sandbox.h"
 
 #include <errno.h>
@@ -23,7 +23,7 @@
 #define ARCHITECTURE AUDIT_ARCH_AARCH64
 #endif
 
-/* A call that is allowed; where `mask` is not 0, only if these bits of an argument are `wanted`. */
+/* An allowed system call. A non-zero `mask` also requires (args[argument] & mask) == wanted. */
 struct rule {
     uint32_t call;
     uint32_t argument;
@@ -40,13 +40,13 @@ struct rule {
         SYS_##name, position, bits, wanted                                                         \
     }
 
-/* Memory, time, threads, and what is open. */
+/* Memory, time, threads, and I/O on open descriptors. */
 static const struct rule computing[] = {
     ANY(read),
     ANY(write),
     ANY(readv),
     ANY(writev),
-    ANY(sendto), /* without socket() and connect() only to whoever is connected */
+    ANY(sendto), /* socket() and connect() are blocked, so only to existing peers */
     ANY(lseek),
     ANY(fstat),
     ANY(close),
@@ -82,10 +82,10 @@ static const struct rule computing[] = {
 
 #define WRITING (O_ACCMODE | O_CREAT | O_TRUNC)
 
-/* Files to be read, and libraries that are loaded when they are needed. */
+/* Reading files, and loading libraries on demand. */
 static const struct rule reading[] = {
     IF(openat, 2, WRITING, O_RDONLY),
-#ifdef SYS_open /* and the like: only older architectures have them */
+#ifdef SYS_open /* only older architectures have these calls */
     IF(open, 1, WRITING, O_RDONLY),
     ANY(stat),
     ANY(lstat),
@@ -113,7 +113,7 @@ static const struct rule reading[] = {
 #define RETURN(action)      (struct sock_filter) BPF_STMT(BPF_RET | BPF_K, action)
 #define REFUSE              (SECCOMP_RET_ERRNO | ENOSYS)
 
-/* Append the instructions for a rule to the `n` that are there; returns how many there are then. */
+/* Append a rule's BPF instructions after the first `n`. Returns the new count. */
 static size_t add_rule(struct sock_filter *program, size_t n, const struct rule *rule)
 {
     if (!rule->mask) {
@@ -121,7 +121,7 @@ static size_t add_rule(struct sock_filter *program, size_t n, const struct rule 
         program[n++] = RETURN(SECCOMP_RET_ALLOW);
         return n;
     }
-    /* The lower half of the argument: both architectures keep it first. */
+    /* The argument's low 32 bits come first: both architectures are little-endian. */
     size_t argument = offsetof(struct seccomp_data, args) +
                       rule->argument * sizeof(((struct seccomp_data *)0)->args[0]);
     program[n++] = UNLESS(rule->call, 5);
@@ -172,7 +172,7 @@ static void allow_system_files(int ruleset)
                                                   .parent_fd = folder};
         if (folder >= 0 &&
             syscall(SYS_landlock_add_rule, ruleset, LANDLOCK_RULE_PATH_BENEATH, &rule, 0)) {
-            rule.allowed_access = READ_FILE; /* it is no folder */
+            rule.allowed_access = READ_FILE; /* a file, not a folder */
             (void)syscall(SYS_landlock_add_rule, ruleset, LANDLOCK_RULE_PATH_BENEATH, &rule, 0);
         }
         if (folder >= 0) {
@@ -181,14 +181,14 @@ static void allow_system_files(int ruleset)
     }
 }
 
-/* All that the first version of Landlock knows is forbidden but for what is allowed. */
+/* Deny every access right of Landlock ABI 1 that is not explicitly allowed. */
 static void fence_files(enum ica_sandbox_files files)
 {
     const struct landlock_ruleset_attr all = {.handled_access_fs =
                                                   (LANDLOCK_ACCESS_FS_MAKE_SYM << 1) - 1};
     int ruleset = (int)syscall(SYS_landlock_create_ruleset, &all, sizeof all, 0);
     if (ruleset < 0) {
-        return; /* this kernel has none */
+        return; /* the kernel lacks Landlock */
     }
     if (files == ICA_SANDBOX_SYSTEM_FILES) {
         allow_system_files(ruleset);

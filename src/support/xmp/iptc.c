@@ -24,7 +24,7 @@ struct span {
     size_t size;
 };
 
-/* Big-endian; 0 if it lies outside. */
+/* Read a big-endian integer; 0 if out of bounds. */
 static size_t number_at(struct span span, size_t offset, size_t n_bytes)
 {
     const struct ica_tiff_block block = {span.at, span.size, true};
@@ -32,7 +32,7 @@ static size_t number_at(struct span span, size_t offset, size_t n_bytes)
     return ica_tiff_block_uint(&block, offset, n_bytes, &number) ? number : 0;
 }
 
-/* As much of it as there is. */
+/* A subspan, clamped to the bounds of `span`. */
 static struct span part(struct span span, size_t offset, size_t size)
 {
     offset = offset < span.size ? offset : span.size;
@@ -49,7 +49,7 @@ static bool begins_with(struct span span, const char *text, size_t size)
 static struct span find_in_resources(struct span rest)
 {
     while (begins_with(rest, "8BIM", 4)) {
-        size_t size_at = 6 + ((number_at(rest, 6, 1) + 2) & ~(size_t)1); /* behind a padded name */
+        size_t size_at = 6 + ((number_at(rest, 6, 1) + 2) & ~(size_t)1); /* after a padded name */
         size_t size = number_at(rest, size_at, 4);
         if (number_at(rest, 4, 2) == RESOURCE_IPTC) {
             return part(rest, size_at + 4, size);
@@ -109,7 +109,7 @@ static struct span find_in_psd(struct span file)
 
 /* ---- Writing XMP ---- */
 
-/* Files rarely say their encoding truly: what is not UTF-8 is taken for Windows' Latin-1. */
+/* The declared encoding is unreliable, so text that is not UTF-8 is read as Windows-1252. */
 static enum ica_status append_item(struct ica_buffer *out, const char *attributes,
                                    struct span value, struct ica_error *err)
 {

@@ -4,7 +4,7 @@
 #include <stdbool.h>
 #include <string.h>
 
-/* The bytes that `text` begins with if they are a character that XML forbids; else 0. */
+/* The length in bytes of the first character if XML forbids it; else 0. */
 static size_t forbidden_length(const char *text)
 {
     if (strncmp(text, "\xef\xbf\xbe", 3) == 0 || strncmp(text, "\xef\xbf\xbf", 3) == 0) {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Gathers what the properties say, then makes facts of it: a camera's maker and model, for example,
- * are properties of their own. */
+/* Collects XMP properties first and then combines them: a camera's make and model, for example, are
+ * separate properties. */
 #include "support/xmp/xmp_facts.h"
 
 #include <ctype.h>
@@ -22,7 +22,7 @@ struct findings {
     double longitude;
     char title[ICA_MAX_NOTE_BYTES];
     struct ica_note_lines lines;
-    struct ica_note_lines own_keywords; /* those that this program added */
+    struct ica_note_lines own_keywords; /* keywords that this program added */
 };
 
 #define ADOBE         "http://ns.adobe.com/"
@@ -110,7 +110,7 @@ static void read_rating(struct findings *found, const char *text, size_t size)
     }
 }
 
-/* A day without a time is taken at its word, unless it is 1 January. */
+/* A date without a time is trusted, unless it is 1 January, which may be a placeholder. */
 static void read_date(struct ica_image_info *info, enum ica_date_kind kind, const char *text,
                       size_t size)
 {
@@ -200,7 +200,7 @@ static void on_value(void *context, const char *name, const char *text, size_t s
     }
 }
 
-/* The group names that this program exports are no sign that a person cared. */
+/* Group names exported by this program do not count as a user's description. */
 static bool is_described(const struct findings *found)
 {
     return *found->title || strcmp(found->lines.text, found->own_keywords.text) != 0;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Properties stand directly in the rdf:Descriptions of rdf:RDF, as elements or attributes; what is
- * deeper belongs to lists, whose items are texts, or to structures, which only `value` sees. */
+/* Properties are the child elements or attributes of each rdf:Description in rdf:RDF. Deeper nodes
+ * belong to lists, whose items are texts, or to structures, which only the `value` callback
+ * sees. */
 #include "support/xmp/xmp_visit.h"
 
 #include <ctype.h>
@@ -9,15 +10,15 @@
 
 #include <expat.h>
 
-#define SEPARATOR ' ' /* between a namespace and a name; stands in no namespace */
+#define SEPARATOR ' ' /* between namespace and name; never occurs in a namespace */
 #define RDF       "http://www.w3.org/1999/02/22-rdf-syntax-ns#"
 #define EXIF      "http://ns.adobe.com/exif/1.0/"
 #define TIFF      "http://ns.adobe.com/tiff/1.0/"
 #define DC        "http://purl.org/dc/elements/1.1/"
 
-#define UTF16_MARK 0xfe /* or one more: the first byte of such a text */
+#define UTF16_MARK 0xfe /* a UTF-16 byte order mark begins with 0xfe or 0xff */
 
-/* How deep elements stand below rdf:RDF. */
+/* Nesting depth below rdf:RDF. */
 enum depth { DESCRIPTION = 1, PROPERTY, LIST, ITEM };
 
 static const struct {
@@ -47,13 +48,13 @@ static const struct {
 struct walk {
     XML_Parser parser;
     const struct ica_xmp_visitor *visitor;
-    size_t begin;     /* of the XML within the packet */
-    size_t insert_at; /* as in the result */
-    int depth;        /* below rdf:RDF; 0 = that itself */
-    bool is_inside;   /* of rdf:RDF */
+    size_t begin;     /* offset of the XML within the packet */
+    size_t insert_at; /* offset at which to insert an rdf:Description */
+    int depth;        /* nesting depth; 0 = rdf:RDF itself */
+    bool is_inside;   /* inside rdf:RDF */
     bool is_utf8;
-    bool has_references; /* a known property stands elsewhere, as some old programs write it */
-    enum ica_xmp_property property; /* whose element is open */
+    bool has_references; /* a known property refers to another node, as some old programs write */
+    enum ica_xmp_property property; /* the property whose element is open */
     size_t property_at;
     bool has_children;
     char text[ICA_MAX_XMP_TEXT_BYTES];
@@ -72,7 +73,7 @@ const char *ica_xmp_name(enum ica_xmp_property property)
     return known[property].name;
 }
 
-/* Whether an expanded name is that of the namespace. */
+/* Whether an expanded name equals `name` in the namespace `space`. */
 static bool is_name(const char *expanded, const char *space, const char *name)
 {
     size_t length = strlen(space);
@@ -176,7 +177,7 @@ static void on_end(void *context, const char *name)
     if (!walk->is_inside) {
         return;
     }
-    if (walk->depth == 0) { /* an rdf:RDF without an end tag of its own has no room */
+    if (walk->depth == 0) { /* nothing can be inserted into a self-closing rdf:RDF */
         walk->is_inside = false;
         walk->insert_at = XML_GetCurrentByteCount(walk->parser) > 0 ? position(walk) : 0;
         return;
@@ -213,7 +214,7 @@ static void on_declaration(void *context, const char *version, const char *encod
     walk->is_utf8 &= !encoding || strcasecmp(encoding, "UTF-8") == 0;
 }
 
-/* Files are often filled up with blanks or zeros. */
+/* Packets are often padded with blanks or zeros. */
 static bool is_filler(uint8_t byte)
 {
     return byte == 0 || isspace(byte);
