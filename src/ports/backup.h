@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: backup. Copies a whole store of collections to a folder and back. A copy is complete or
- * visibly not, wherever the process is killed. */
+/* Port: backup. Copies a whole store of collections to a folder and back. If the process is killed,
+ * a partial copy is always recognisable as such. */
 #ifndef ICA_PORTS_BACKUP_H
 #define ICA_PORTS_BACKUP_H
 
@@ -12,7 +12,7 @@
 #include "domain/collection/collection.h"
 
 struct ica_backup_request {
-    const char *folder; /* of the backup */
+    const char *folder; /* location of the backup */
     /* Backing up: replace the earlier backup there. Restoring: accept one that fails its checksum
      * or lacks files. */
     bool force;
@@ -23,8 +23,8 @@ struct ica_backup_summary {
     bool is_written; /* the copy is in place; it may lack files if the call failed nevertheless */
     size_t n_collections;
     size_t n_images;
-    size_t n_files;   /* uploaded files that the copy has */
-    size_t n_missing; /* missing or damaged ones; each is named in the log */
+    size_t n_files;   /* uploaded files in the copy */
+    size_t n_missing; /* missing or damaged files; each is logged */
     uint64_t bytes;
     char replaced[ICA_MAX_COLLECTION_PATH]; /* where a restore kept the previous store; or "" */
 };

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: blob store. Keeps files by their content, each once, however often and by whatever names
- * they come. What a call that returned has put outlives the process. Thread-safe.
- * A store on another machine also fails with ICA_EBUSY while it is unreachable or refuses us. */
+/* Port: blob store. Content-addressed, deduplicated file storage. A completed put survives a crash
+ * of the process. Thread-safe. A remote store also fails with ICA_EBUSY while it is unreachable or
+ * denies access. */
 #ifndef ICA_PORTS_BLOB_STORE_H
 #define ICA_PORTS_BLOB_STORE_H
 
@@ -15,21 +15,21 @@
 
 struct ica_blob_store;
 
-/* What is visited is borrowed for the call; what it returns but ICA_OK ends the visit. */
+/* Arguments are borrowed for the call. A status other than ICA_OK ends the visit. */
 typedef enum ica_status ica_visit_blob(void *context, const char *sha256, uint64_t size_bytes,
                                        int64_t put_s, struct ica_error *err);
 
 struct ica_blob_store_ops {
-    /* Keep the bytes, and write their SHA-256. A file that was damaged is whole again. ICA_EFULL
-     * (no room left), ICA_EIO, ICA_EDENIED. */
+    /* Store the bytes and return their SHA-256. Repairs a damaged copy. Fails with ICA_EFULL (no
+     * room left), ICA_EIO, ICA_EDENIED. */
     enum ica_status (*put)(struct ica_blob_store *self, const void *bytes, size_t size,
                            char sha256[ICA_SHA256_TEXT_SIZE], struct ica_error *err);
 
-    /* Have all that was put outlive a loss of power, too: one wait for the disk for many files.
+    /* Make all earlier puts survive a power failure, with one disk flush for many files. Fails with
      * ICA_EFULL, ICA_EIO. */
     enum ica_status (*sync)(struct ica_blob_store *self, struct ica_error *err);
 
-    /* Append the content to `out`. ICA_ENOTFOUND, ICA_ECORRUPT (the file is not what it was),
+    /* Append the content to `out`. Fails with ICA_ENOTFOUND, ICA_ECORRUPT (hash mismatch),
      * ICA_ETOOLARGE, ICA_EIO, ICA_ENOMEM. */
     enum ica_status (*read)(struct ica_blob_store *self, const char *sha256, struct ica_buffer *out,
                             struct ica_error *err);
@@ -38,22 +38,22 @@ struct ica_blob_store_ops {
     enum ica_status (*size)(struct ica_blob_store *self, const char *sha256, uint64_t *size_bytes,
                             struct ica_error *err);
 
-    /* The path of the file that has the content, for copying it or linking to it; it is only to be
-     * read, and may be missing or damaged. Owned; NULL when memory is short. A store without
-     * local files lacks this operation. */
+    /* The blob's local path, for copying or linking. The file must not be modified, and may be
+     * missing or damaged. The caller frees the path; NULL if out of memory. A store without local
+     * files lacks this operation. */
     char *(*locate)(struct ica_blob_store *self, const char *sha256);
 
-    /* All of them, in any order; they may be read and removed meanwhile. */
+    /* Visit all blobs, in any order. They may be read and removed during the visit. */
     enum ica_status (*list)(struct ica_blob_store *self, ica_visit_blob *visit, void *context,
                             struct ica_error *err);
 
-    /* Remove a file unless it was put, once more perhaps, after `until_s`, since the epoch. ICA_OK
-     * also where there is none. A put that overlaps the call is never undone, however long either
-     * is paused. ICA_EIO, ICA_EDENIED. */
+    /* Remove a blob unless its latest put was after `until_s` (Unix time). A missing blob is not an
+     * error. A put that overlaps the call is never undone, however long either is paused. Fails
+     * with ICA_EIO, ICA_EDENIED. */
     enum ica_status (*remove)(struct ica_blob_store *self, const char *sha256, int64_t until_s,
                               struct ica_error *err);
 
-    /* The room that is left for more files; UINT64_MAX if it is not known. */
+    /* Free space; UINT64_MAX if unknown. */
     uint64_t (*free_bytes)(struct ica_blob_store *self);
 
     /* Whether the latest request found the whole store unusable. Does not wait. Optional. */

@@ -5,13 +5,13 @@
 #include <stdatomic.h>
 #include <stdbool.h>
 
-/* How often a cache was asked for what it knew, and for what it did not. */
+/* Hit and miss counters of a cache. */
 struct ica_cache_counts {
     atomic_ullong n_hits;
     atomic_ullong n_misses;
 };
 
-/* Count whether something was `found`, and return that. */
+/* Count a hit or a miss. Returns `found`. */
 static inline bool ica_cache_count(struct ica_cache_counts *counts, bool found)
 {
     atomic_fetch_add(found ? &counts->n_hits : &counts->n_misses, 1);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: captioner. Says in a sentence what a picture shows. Thread-safe: one call at a time has the
- * model, the others wait their turn. */
+/* Port: captioner. Generates a one-sentence caption for an image. Thread-safe: calls are
+ * serialised. */
 #ifndef ICA_PORTS_CAPTIONER_H
 #define ICA_PORTS_CAPTIONER_H
 
@@ -17,20 +17,19 @@
 #include "ports/inference.h"
 #include "ports/tokenizer.h"
 
-/* Which model, and how its graphs are computed. Everything is borrowed as long as the captioner
- * lives. */
+/* The model and its inference settings. Pointers are borrowed for the captioner's lifetime. */
 struct ica_captioner_config {
     struct ica_inference *engine;
     const struct ica_model *model; /* ica_model_is_captioner() */
     const struct ica_model_package *package;
-    const char *folder; /* that holds its files */
+    const char *folder; /* holds the model's files */
     ica_open_tokenizer *open_tokenizer;
-    const char *cache_dir; /* compiled graphs are kept here; NULL = nowhere */
-    const char *device;    /* as struct ica_network_config has it */
+    const char *cache_dir; /* cache of compiled graphs; NULL = none */
+    const char *device;    /* as in struct ica_network_config */
     size_t n_threads;      /* > 0 */
-    size_t max_pictures;   /* of one call, > 0 */
+    size_t max_pictures;   /* batch size limit, > 0 */
     enum ica_precision precision;
-    bool is_detailed; /* all that is seen instead of the most striking, if the model can */
+    bool is_detailed; /* detailed captions, if the model supports them */
 };
 
 /* The int8 version of the package's `graph`; NULL if there is none or it is not to be used. */
@@ -57,10 +56,10 @@ struct ica_captioner_ops {
 
     /* Fill `out` with one caption for each of the `n` pictures, RGB of the model's size and at most
      * max_pictures of them (the wrapper below has checked that, ICA_EINVALID). `n_beams` is 1
-     * (greedy) to ICA_MAX_BEAMS. `monitor` hears of the stage "describing" after each picture, with
-     * `n` as the total, and while the call waits and words are found. All or nothing.
+     * (greedy) to ICA_MAX_BEAMS. `monitor` receives the stage "describing" after each picture, with
+     * `n` as the total, and while the call waits or generates tokens. All or nothing. Fails with
      * ICA_ECANCELLED, ICA_EMODEL (the model cannot be used or is damaged), ICA_ENOTFOUND (its files
-     * are gone), ICA_EINVALID (its vocabulary is none), ICA_ENOMEM. */
+     * are gone), ICA_EINVALID (invalid vocabulary), ICA_ENOMEM. */
     enum ica_status (*caption)(struct ica_captioner *self, size_t n,
                                const struct ica_pixels pictures[], size_t n_beams,
                                const struct ica_monitor *monitor, struct ica_caption out[],
@@ -74,7 +73,7 @@ struct ica_captioner_ops {
 struct ica_captioner {
     const struct ica_captioner_ops *ops;
     struct ica_crop crop; /* resize rule; a picture is crop.size x crop.size */
-    size_t max_pictures;  /* of one call; as many at once are the fastest */
+    size_t max_pictures;  /* batch size limit; full batches are fastest */
 };
 
 static inline enum ica_status ica_captioner_caption(struct ica_captioner *self, size_t n,

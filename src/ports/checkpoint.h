@@ -15,7 +15,8 @@
 #define ICA_CHECKPOINT_WEIGHTS      "model.safetensors"
 #define ICA_CHECKPOINT_TOKENIZER    "tokenizer.json"
 #define ICA_CHECKPOINT_PREPROCESSOR "preprocessor_config.json"
-#define ICA_CHECKPOINT_PROCESSOR    "processor_config.json" /* where transformers 5 saves the same */
+/* replaces the file above in transformers 5 */
+#define ICA_CHECKPOINT_PROCESSOR "processor_config.json"
 
 struct ica_checkpoint_kind {
     const char *architecture; /* static: "siglip" */

@@ -4,7 +4,7 @@
 #define ICA_PORTS_CLOCK_H
 
 struct ica_clock {
-    /* Seconds since some fixed moment; never goes back. */
+    /* Monotonic time in seconds. */
     double (*now_s)(struct ica_clock *self);
 };
 

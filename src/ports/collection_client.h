@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Port: the commands and queries that the command line has for collections, whether these are in a
- * local store or on a server. They mean what application/collections/collections.h says, and fail
- * alike. A `revision` of 0 stands for any. */
+ * local store or on a server. Semantics and errors are those of
+ * application/collections/collections.h. A `revision` of 0 stands for any. */
 #ifndef ICA_PORTS_COLLECTION_CLIENT_H
 #define ICA_PORTS_COLLECTION_CLIENT_H
 
@@ -10,31 +10,31 @@
 #include "ports/collection_reader.h"
 #include "ports/collection_search.h"
 
-/* As GET /v1/collections/{id}/outliers has them. */
+/* The parameters of GET /v1/collections/{id}/outliers. */
 struct ica_outlier_request {
     int64_t grouping; /* an id */
-    double threshold; /* the least score */
+    double threshold; /* minimum score */
     size_t limit;
 };
 
 struct ica_outlier_hit {
     int64_t image;
     double score;
-    int64_t nearest; /* group, or ICA_NO_CLUSTER */
+    int64_t nearest; /* nearest other group, or ICA_NO_CLUSTER */
 };
 
 struct ica_collection_client;
 
 struct ica_collection_client_ops {
-    /* The oldest first. */
+    /* Visit all collections, oldest first. */
     enum ica_status (*list)(struct ica_collection_client *self, ica_visit_collection *visit,
                             void *context, struct ica_error *err);
 
-    /* `*out` is to be closed. */
+    /* Open a reader, which the caller closes. */
     enum ica_status (*read)(struct ica_collection_client *self, const char *id,
                             struct ica_collection_reader **out, struct ica_error *err);
 
-    /* A collection of a folder; `id` gets its id. */
+    /* Create a collection from a folder, and return its id in `id`. */
     enum ica_status (*create)(struct ica_collection_client *self, const char *name,
                               const char *folder, const char *settings,
                               char id[ICA_COLLECTION_ID_SIZE], struct ica_error *err);
@@ -45,30 +45,30 @@ struct ica_collection_client_ops {
     enum ica_status (*remove)(struct ica_collection_client *self, const char *id,
                               struct ica_error *err);
 
-    /* Bring it up to date, and wait for that. `*n_missing` gets how many images were kept although
-     * their files are gone, if that is known. */
+    /* Update the collection and wait until that is done. `*n_missing` gets how many images were
+     * kept although their files are gone, if that is known. */
     enum ica_status (*update)(struct ica_collection_client *self, const char *id,
                               bool forgets_missing, const struct ica_monitor *monitor,
                               size_t *n_missing, struct ica_error *err);
 
-    /* A new one if `*grouping` is 0. `name` may be NULL. */
+    /* Change a grouping, or create one if `*grouping` is 0. `name` may be NULL. */
     enum ica_status (*put_grouping)(struct ica_collection_client *self, const char *id,
                                     int64_t *grouping, const char *name, const char *settings,
                                     struct ica_error *err);
 
-    /* By words or images, into the all-zero `hits`, to be cleared whatever is returned. A local
-     * store embeds the best candidates first, watched by `monitor`; a server answers at once. */
+    /* Search by text or by image, into the all-zero `hits`, to be cleared even on failure. A local
+     * store embeds the best candidates first, reporting to `monitor`; a server answers at once. */
     enum ica_status (*search)(struct ica_collection_client *self, const char *id,
                               const struct ica_collection_query *query,
                               const struct ica_monitor *monitor, struct ica_collection_hits *hits,
                               struct ica_error *err);
 
-    /* Into the all-zero `out`, whose files are to be freed whatever is returned. */
+    /* Fill the all-zero `out` with the bursts. Free its files even on failure. */
     enum ica_status (*bursts)(struct ica_collection_client *self, const char *id,
                               const struct ica_monitor *monitor, struct ica_bursts *out,
                               struct ica_error *err);
 
-    /* The worst first; `out` has room for the limit. */
+    /* List outliers, worst first. `out` must hold `request->limit` items. */
     enum ica_status (*outliers)(struct ica_collection_client *self, const char *id,
                                 const struct ica_outlier_request *request,
                                 struct ica_outlier_hit out[], size_t *n, struct ica_error *err);

@@ -17,12 +17,12 @@ struct ica_image_filter {
     const int64_t *except; /* ascending: images that do not match */
     size_t n_except;
     const int64_t *group; /* an id or ICA_NO_CLUSTER */
-    const char *theme;    /* of its group */
+    const char *theme;    /* theme of the image's group */
     const char *tag;
     const char *colour;
     const char *camera;
     const char *name;   /* a part of the path, ignoring case and accents */
-    const char *folder; /* with its subfolders */
+    const char *folder; /* includes subfolders */
     const char *sha256;
     const char *taken_from; /* "2024" or "2024-05-01T10:20:30", or anything between */
     const char *taken_to;   /* inclusive */
@@ -61,12 +61,12 @@ struct ica_group_count {
     size_t n_images;
 };
 
-/* Numbers; 0 where there is none. */
+/* Image and decision numbers; 0 if there is none. */
 struct ica_collection_history {
     int64_t last_image;
     int64_t last_decision;
     int64_t undoable;       /* the last decision that is not undone */
-    int64_t last_gathering; /* likewise, of the kind ICA_DECISION_GATHER */
+    int64_t last_gathering; /* the last merge, split or move that is not undone */
     int64_t redoable;       /* the first undone one that no decision has followed */
 };
 
@@ -98,7 +98,7 @@ typedef enum ica_status ica_visit_map_place(void *context, const struct ica_map_
 struct ica_collection_queries;
 
 struct ica_collection_queries_ops {
-    /* One page, by number. */
+    /* Visit one page of images, ordered by number. */
     enum ica_status (*images)(struct ica_collection_queries *self,
                               const struct ica_image_query *query, ica_visit_assigned_image *visit,
                               void *context, struct ica_error *err);
@@ -114,13 +114,13 @@ struct ica_collection_queries_ops {
                                bool with_hidden, ica_visit_dated_image *visit, void *context,
                                struct ica_error *err);
 
-    /* By id. */
+    /* Visit the groupings, ordered by id. */
     enum ica_status (*groupings)(struct ica_collection_queries *self,
                                  ica_visit_grouping_summary *visit, void *context,
                                  struct ica_error *err);
 
-    /* In the reader's order, from the offset on, until the visitor returns ICA_ECANCELLED, which is
-     * not an error here. */
+    /* Visit groups in the reader's order, from the offset on, until the visitor returns
+     * ICA_ECANCELLED, which is not an error here. */
     enum ica_status (*groups)(struct ica_collection_queries *self,
                               const struct ica_group_query *query, ica_visit_group *visit,
                               void *context, struct ica_error *err);

@@ -14,14 +14,14 @@
 struct ica_group {
     int64_t id;
     size_t n_images;         /* > 0 */
-    size_t n_flagged;        /* the last so many have a quality flag */
+    size_t n_flagged;        /* images with a quality flag; they come last */
     int64_t cover;           /* the number of an image */
-    const char *name;        /* the user's; NULL without */
-    const char *description; /* likewise */
-    const char *text;        /* the program's name for it; NULL without */
-    double score;            /* of the text */
+    const char *name;        /* given by the user, or NULL */
+    const char *description; /* given by the user, or NULL */
+    const char *text;        /* generated name, or NULL */
+    double score;            /* score of the generated name */
     const char *theme;       /* after decisions; NULL if the grouping has no themes */
-    /* As ica_image_date() writes them; "" = unknown. Of an event, its period (events/period.h). */
+    /* Formatted by ica_image_date(); "" = unknown. For an event, its period (events/period.h). */
     char first_taken_at[ICA_TAKEN_AT_SIZE];
     char last_taken_at[ICA_TAKEN_AT_SIZE];
     bool is_hidden;
@@ -44,15 +44,15 @@ typedef enum ica_status ica_visit_decision(void *context, const struct ica_decis
 struct ica_collection_reader;
 
 struct ica_collection_reader_ops {
-    /* By number, without missing files and files that are not images. */
+    /* Ordered by number, without missing files and files that are not images. */
     enum ica_status (*images)(struct ica_collection_reader *self, ica_visit_image *visit,
                               void *context, struct ica_error *err);
 
-    /* By id. Only a store knows the assignments and texts that the strategy found. */
+    /* Ordered by id. Only a store knows the assignments and texts that the strategy found. */
     enum ica_status (*groupings)(struct ica_collection_reader *self, ica_visit_grouping *visit,
                                  void *context, struct ica_error *err);
 
-    /* Pinned groups first, then larger ones (of events: older ones), then by id. */
+    /* Pinned groups first, then larger ones (for events: older ones), then by id. */
     enum ica_status (*groups)(struct ica_collection_reader *self, int64_t grouping,
                               ica_visit_group *visit, void *context, struct ica_error *err);
 
@@ -61,7 +61,7 @@ struct ica_collection_reader_ops {
                                    ica_visit_assignment *visit, void *context,
                                    struct ica_error *err);
 
-    /* By number. */
+    /* Ordered by number. */
     enum ica_status (*decisions)(struct ica_collection_reader *self, ica_visit_decision *visit,
                                  void *context, struct ica_error *err);
 

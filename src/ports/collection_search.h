@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a search in a collection is asked and what it answers, locally and on a server. */
+/* Query and results of a search in a local or remote collection. */
 #ifndef ICA_PORTS_COLLECTION_SEARCH_H
 #define ICA_PORTS_COLLECTION_SEARCH_H
 
@@ -10,20 +10,20 @@
 #include "ports/collection_queries.h"
 #include "ports/vector_store.h"
 
-/* What is looked for: words, what is like a vector, or what is like images of the collection, all
- * of them together. All borrowed. */
+/* Searches by text, by embedding, or by similarity to a set of the collection's images. Pointers
+ * are borrowed. */
 struct ica_collection_query {
-    const char *words;          /* NULL: something else is */
-    enum ica_language language; /* decides where the words fit several */
-    const float *vector;        /* of the engine's model; NULL: images are */
-    size_t n_vector;            /* its numbers */
-    const int64_t *images;      /* numbers */
+    const char *words;          /* NULL: search by `vector` or `images` */
+    enum ica_language language; /* used if the text's language is ambiguous */
+    const float *vector;        /* embedding by the engine's model; NULL: use `images` */
+    size_t n_vector;            /* dimension of `vector` */
+    const int64_t *images;      /* image numbers */
     size_t n_images;
     const char *filter; /* dates and places that results must have; not with words; may be NULL */
     const struct ica_image_query *among; /* only images that match its filter; may be NULL */
     enum ica_search_reach reach;
     size_t limit;
-    double threshold; /* the least score; -1: any, or for words, the search's own cut-off */
+    double threshold; /* minimum score; -1: none, or the default cut-off of a text search */
 };
 
 /* Starts all zero. */
@@ -31,10 +31,10 @@ struct ica_collection_hits {
     struct ica_vector_hit *items; /* owned; best first, equal scores by number; or by date */
     enum ica_match *matches;      /* owned; per item; NULL in a search by image */
     size_t n;
-    bool has_more; /* as in struct ica_search_answer */
+    bool has_more; /* a higher limit gives more results */
     bool has_weaker;
     struct ica_search_filters filters;
-    char **unknown_words; /* owned, each too; as in struct ica_text_query */
+    char **unknown_words; /* words not in the vocabulary; array and strings are owned */
     size_t n_unknown_words;
     size_t n_pending; /* candidates whose score is an estimate until the background pass has them */
 };

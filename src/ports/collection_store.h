@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: collection store. Keeps collections: their images with all that models have seen in them,
- * groupings, and what users decided.
+/* Port: collection store. Persists collections: their images and features, groupings, and users'
+ * decisions.
  *
- * Whatever a call changes is changed whole or not at all, and outlives the process once the call
- * has returned. Several processes may use one store. Thread-safe; a visitor that is called back
- * must not call the store. */
+ * Every change is atomic, and survives a crash of the process once the call has returned.
+ * Several processes may use one store. Thread-safe; a visitor must not call the store. */
 #ifndef ICA_PORTS_COLLECTION_STORE_H
 #define ICA_PORTS_COLLECTION_STORE_H
 
@@ -23,15 +22,15 @@
 #include "ports/feature_cache.h"
 #include "ports/vector_store.h"
 
-/* An image as it is put: what is known of its file, and what a model has seen. All borrowed. */
+/* An image to store: its file metadata and its features. Pointers are borrowed. */
 struct ica_image_entry {
     struct ica_collection_image image;
-    /* With miniature, colours and `model`'s numbers; NULL: the embeddings stay, unless the image
-     * has other content or a problem now. Other models' embeddings stay unless the content differs.
-     */
+    /* Miniature (the tiny copy that near-duplicate detection compares), colours and the output of
+     * `model`. NULL: the embeddings stay, unless the image has other content or a problem now.
+     * Other models' embeddings stay unless the content differs. */
     const struct ica_image_features *features;
-    const struct ica_buffer *preview; /* a small JPEG; likewise */
-    bool is_new;                      /* there is none of its number yet; 0 takes the next one */
+    const struct ica_buffer *preview; /* a small JPEG; NULL is treated as for `features` */
+    bool is_new; /* its number is not in use yet; number 0 takes the next free one */
 };
 
 struct ica_image_quality {
@@ -45,42 +44,42 @@ struct ica_batch_report {
     int64_t batch;
     size_t n_embedded;
     size_t n_failed;
-    const char *failure; /* the first one; "" without */
+    const char *failure; /* the first error message, or "" */
 };
 
-/* Changes of one collection, made at a stroke. */
+/* Changes to one collection, applied in one transaction. */
 struct ica_collection_change {
-    const char *name;   /* NULL: as it is */
-    const char *folder; /* likewise; ICA_EINVALID if another collection has it */
+    const char *name;   /* NULL: unchanged */
+    const char *folder; /* NULL: unchanged; ICA_EINVALID if another collection has it */
     /* A key's new role; NULL: none. A new owner replaces the old one, who keeps no role.
      * ICA_EINVALID: too many grants. */
     const struct ica_grant *grant;
-    const struct ica_model *model;        /* of the features below */
-    const struct ica_image_entry *images; /* put, or replaced by number */
+    const struct ica_model *model;        /* the model that computed the images' features */
+    const struct ica_image_entry *images; /* inserted, or replaced by number */
     size_t n_images;
     const struct ica_image_quality *qualities; /* replaced; unknown numbers are ignored */
     size_t n_qualities;
     const struct ica_batch_report *batch; /* NULL: none */
-    const int64_t *gone;                  /* numbers of images that are forgotten */
+    const int64_t *gone;                  /* numbers of the images to delete */
     size_t n_gone;
-    const struct ica_grouping *grouping;          /* put, or replaced by id; NULL: none */
+    const struct ica_grouping *grouping;          /* inserted, or replaced by id; NULL: none */
     const struct ica_grouping *grouping_settings; /* only its name, settings and is_due change */
-    /* Only its texts are put, each in place of one for the same group and decision; nothing else
-     * may change with it. Those who saw the revision before may still make their changes. */
+    /* Store only this grouping's texts, replacing those for the same group and decision. Cannot be
+     * combined with other changes. Changes based on the previous revision remain valid. */
     const struct ica_grouping *grouping_texts;
-    /* `grouping` only moves images between the categories that it had. Here too, those who saw the
-     * revision before may still make their changes. */
+    /* `grouping` only moves images between its existing categories. Changes based on the previous
+     * revision remain valid. */
     bool keeps_groups;
     int64_t removed_grouping;            /* 0: none */
-    const struct ica_decision *decision; /* a new one; those that are undone now are past */
-    int64_t toggled_decision; /* the number of one that is undone, or redone if it was; 0: none */
-    const struct ica_map_place *map; /* all places, ascending by image; NULL: as it is */
+    const struct ica_decision *decision; /* a new decision; clears the redo history */
+    int64_t toggled_decision; /* number of a decision to undo, or to redo if undone; 0: none */
+    const struct ica_map_place *map; /* all 2D map positions, ascending by image; NULL: unchanged */
     size_t n_map;
-    int64_t next_image; /* 0: as it is */
-    int64_t next_group; /* 0: as it is */
-    bool is_quiet;      /* images are only on their way: the revision stays, as readers need not
-                           look again yet, */
-    bool ends_quiet;    /* but now they should */
+    int64_t next_image; /* 0: unchanged */
+    int64_t next_group; /* 0: unchanged */
+    /* an import is in progress: keep the revision, so that readers do not reload yet */
+    bool is_quiet;
+    bool ends_quiet; /* announce the earlier quiet changes to readers */
 };
 
 /* An unused file is kept this long after its upload, and after its collection's removal. */
@@ -89,38 +88,39 @@ struct ica_collection_change {
 struct ica_collection_store;
 
 /* Visitors are as in collection_reader.h. */
-/* The numbers are borrowed too; the miniature's samples are on a shelf of the store's. */
+/* `features` and its numbers are borrowed. The miniature's pixels are read from the store on
+ * demand. */
 typedef enum ica_status ica_visit_features(void *context, int64_t image,
                                            const struct ica_image_features *features,
                                            struct ica_error *err);
 
 /* All fail with ICA_EBUSY (another process keeps the store locked), ICA_ECORRUPT, ICA_EFULL (no
- * room left), ICA_EIO, ICA_ENOMEM, and what is named; those that change something with ICA_EDENIED
- * where the store is read only. */
+ * room left), ICA_EIO, ICA_ENOMEM, and the errors listed below. Writes fail with ICA_EDENIED if the
+ * store is read only. */
 struct ica_collection_store_ops {
-    /* All, the oldest first; or only that of `id` unless it is NULL. */
+    /* Visit all collections, oldest first, or only `id` if it is not NULL. */
     enum ica_status (*list)(struct ica_collection_store *self, const char *id,
                             ica_visit_collection *visit, void *context, struct ica_error *err);
 
-    /* Of the new collection id, name, folder, owner and the time count; it has the one grouping,
-     * and the revision 1. ICA_EINVALID: there is one of that id or folder. */
+    /* Create a collection at revision 1 with one grouping. Uses only the id, name, folder, owner
+     * and time of `collection`. Fails with ICA_EINVALID if the id or folder is taken. */
     enum ica_status (*create)(struct ica_collection_store *self,
                               const struct ica_collection *collection,
                               const struct ica_grouping *grouping, struct ica_error *err);
 
-    /* ICA_ENOTFOUND. */
+    /* Fails with ICA_ENOTFOUND. */
     enum ica_status (*remove)(struct ica_collection_store *self, const char *id,
                               struct ica_error *err);
 
-    /* By number. Whether `model` has seen them is said, or any at all for NULL. */
+    /* Visit the images, ordered by number. `is_embedded` refers to `model`, or to any model if
+     * NULL. */
     enum ica_status (*images)(struct ica_collection_store *self, const char *id,
                               const struct ica_model *model, ica_visit_image *visit, void *context,
                               struct ica_error *err);
 
-    /* What `model` has seen, by number; only of the `n` images `which`, ascending, unless that is
-     * NULL. Features of another length than the model has now are left out. Without a
-     * model: the miniatures of the images `which`, whichever model has seen them, and no numbers.
-     */
+    /* Visit the features computed by `model`, ordered by image number: for the `n` images `which`
+     * (ascending), or for all if NULL. Skips features whose length does not match the model. If
+     * `model` is NULL, gives only the miniatures of `which`, from any model. */
     enum ica_status (*features)(struct ica_collection_store *self, const char *id,
                                 const struct ica_model *model, const int64_t which[], size_t n,
                                 ica_visit_features *visit, void *context, struct ica_error *err);
@@ -133,12 +133,12 @@ struct ica_collection_store_ops {
     enum ica_status (*query)(struct ica_collection_store *self, const char *id,
                              struct ica_collection_queries **out, struct ica_error *err);
 
-    /* By image. */
+    /* Visit the 2D map positions, ordered by image. */
     enum ica_status (*map)(struct ica_collection_store *self, const char *id,
                            ica_visit_map_place *visit, void *context, struct ica_error *err);
 
-    /* Make the changes if the collection still has the `revision`, unless that is 0; `*now`, which
-     * may be NULL, gets the new one. ICA_ECONFLICT (it has another), ICA_ENOTFOUND. */
+    /* Apply the change if the collection is still at `revision` (0: any). `*now`, which may be
+     * NULL, gets the new revision. Fails with ICA_ECONFLICT (revision mismatch), ICA_ENOTFOUND. */
     enum ica_status (*change)(struct ica_collection_store *self, const char *id, int64_t revision,
                               const struct ica_collection_change *change, int64_t *now,
                               struct ica_error *err);
@@ -162,10 +162,10 @@ struct ica_collection_store_ops {
 
 struct ica_collection_store {
     const struct ica_collection_store_ops *ops;
-    const char *path;                  /* of the store itself, as its messages have it */
+    const char *path;                  /* the store's location, for messages */
     struct ica_vector_store *vectors;  /* the embeddings of its images */
-    struct ica_embedding_queue *queue; /* those that are yet to be computed */
-    struct ica_derived_store *derived; /* what was computed from them */
+    struct ica_embedding_queue *queue; /* embeddings yet to be computed */
+    struct ica_derived_store *derived; /* cached results, such as duplicate sets */
 };
 
 static inline void ica_collection_store_destroy(struct ica_collection_store *self)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: concept store. Keeps the concepts that the user has taught. Thread-safe. */
+/* Port: concept store. Persists the few-shot concepts that the user has taught. Thread-safe. */
 #ifndef ICA_PORTS_CONCEPT_STORE_H
 #define ICA_PORTS_CONCEPT_STORE_H
 
@@ -9,14 +9,13 @@
 struct ica_concept_store;
 
 struct ica_concept_store_ops {
-    /* Fill the all-zero `out`, which the caller owns, with what is kept; nothing, if nothing is.
-     * ICA_ECORRUPT (what is kept cannot be understood), ICA_EUNAVAILABLE (a newer
-     * program has written it), ICA_EIO, ICA_ENOMEM. */
+    /* Fill the all-zero `out`, which the caller owns, with the stored concepts, if any. Fails with
+     * ICA_ECORRUPT (unparsable data), ICA_EUNAVAILABLE (written by a newer version), ICA_EIO,
+     * ICA_ENOMEM. */
     enum ica_status (*load)(struct ica_concept_store *self, struct ica_own_concepts *out,
                             struct ica_error *err);
 
-    /* Keep `concepts` in the place of what was kept, or, on failure, leave it as it was. ICA_EIO,
-     * ICA_ENOMEM. */
+    /* Replace the stored concepts atomically. Fails with ICA_EIO, ICA_ENOMEM. */
     enum ica_status (*save)(struct ica_concept_store *self, const struct ica_own_concepts *concepts,
                             struct ica_error *err);
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: decoder. Bytes of any image file in; only bounded things out, so that an implementation may
- * live in a process of its own. Thread-safe. */
+/* Port: decoder. Decodes any supported image file. All outputs have a bounded size, so that an
+ * implementation can run in a separate process. Thread-safe. */
 #ifndef ICA_PORTS_DECODER_H
 #define ICA_PORTS_DECODER_H
 
@@ -27,23 +27,26 @@ struct ica_decode_limits {
 struct ica_decode_request {
     const uint8_t *bytes; /* borrowed for the call */
     size_t size_bytes;
-    bool header_only; /* fill `info` alone, without XMP, of raw photos and drawings just the format;
-                         the file's beginning may be enough for that */
-    bool metadata_only;        /* fill `info` and `notes` from the whole file, without its pixels */
-    struct ica_crop crop;      /* the model's resize rule */
-    bool exact;                /* decode at full size and resize once, as PyTorch's transforms do;
-                                  else what is large may be shrunk while it is read, in less time */
-    bool main_image_only;      /* no embedded preview may stand in for it; `exact` implies this */
-    uint32_t thumbnail_side;   /* longer side of the thumbnail; 0 = none wanted */
-    bool thumbnail_is_cut;     /* people see its middle alone: that of a long picture is longer */
-    bool foreign_only;         /* no thumbnail of what browsers show as it is */
-    uint32_t miniature_pixels; /* 0 = no miniature wanted */
+    /* fill only `info`, without XMP (for raw photos and SVG, only the format); the start of the
+     * file may suffice */
+    bool header_only;
+    bool metadata_only;   /* fill `info` and `notes` from the whole file, without its pixels */
+    struct ica_crop crop; /* the model's resize rule */
+    /* decode at full size and resize once, as PyTorch's transforms do; otherwise large images may
+     * be downscaled while decoding, which is faster */
+    bool exact;
+    bool main_image_only;    /* never use an embedded preview; implied by `exact` */
+    uint32_t thumbnail_side; /* longer side of the thumbnail; 0 = none wanted */
+    /* the thumbnail is shown centre-cropped, so an elongated image gets a larger one */
+    bool thumbnail_is_cut;
+    bool foreign_only;         /* make thumbnails only for formats that browsers cannot show */
+    uint32_t miniature_pixels; /* size of the tiny copy for near-duplicate detection; 0 = none */
     bool assesses_quality;
     bool
         defers_blur; /* give ICA_DEFERRED_BLUR rather than decode a slow main image for the score */
 };
 
-/* The highest blur score that is no flag. */
+/* The highest blur score that does not flag an image. */
 #define ICA_DEFERRED_BLUR (ICA_FLAG_SCORE - 1)
 
 /* Whether decoding without `defers_blur` may give other scores. */
@@ -56,12 +59,12 @@ static inline bool ica_blur_is_deferred(const struct ica_image_info *info,
 /* Owned by the caller: clear it after use, whatever decode returned. */
 struct ica_decoded {
     struct ica_image_info info;
-    /* Upright sRGB, crop.size x crop.size; of a long picture several such squares, one below the
-     * other (long_picture.h). */
+    /* The model's input: upright sRGB, crop.size x crop.size. An elongated image gives several such
+     * crops, stacked vertically (long_picture.h). */
     struct ica_pixels model;
     struct ica_pixels thumbnail;    /* upright sRGB, or empty */
-    struct ica_miniature miniature; /* of the upright picture, or empty */
-    char *notes;                    /* domain/image/photo_notes.h */
+    struct ica_miniature miniature; /* upright, or empty */
+    char *notes;                    /* title and keywords: domain/image/photo_notes.h */
     struct ica_quality quality;     /* unknown unless asked for */
     bool is_from_preview;           /* an embedded preview stood in for the main image */
 };

@@ -14,8 +14,8 @@
 
 struct ica_derived_key {
     const char *collection; /* its id */
-    const char *name;       /* of the result */
-    const char *inputs;     /* identifies what it was computed from */
+    const char *name;
+    const char *inputs; /* identifies what it was computed from */
 };
 
 struct ica_derived_store;

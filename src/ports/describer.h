@@ -20,7 +20,7 @@
 #include "domain/model.h"
 #include "ports/pictures.h"
 
-/* The names of those there are, as users select them. */
+/* Describer names, as users select them. */
 #define ICA_CONCEPTS_DESCRIBER  "concepts"
 #define ICA_CASCADE_DESCRIBER   "cascade"
 #define ICA_ZERO_SHOT_DESCRIBER "zero-shot"
@@ -31,21 +31,21 @@
 
 /* Borrowed for the call. */
 struct ica_describe_request {
-    const struct ica_model *model; /* whose embeddings the features are */
+    const struct ica_model *model; /* the model that computed the features */
     const struct ica_features *features;
-    const struct ica_colour_shares *colours;     /* one per row of features */
-    const struct ica_clustering *clustering;     /* its clusters count, not the memberships */
+    const struct ica_colour_shares *colours; /* one per row of features */
+    const struct ica_clustering *clustering; /* only its clusters are used, not the memberships */
     const struct ica_own_concepts *own_concepts; /* the user's; may be NULL */
     enum ica_language language;
-    struct ica_pictures *pictures; /* of the rows; NULL: they cannot be had */
-    struct ica_scored_rows scored; /* all zero if nothing is known */
-    /* As the proof of concept wrote: the captions of the first three members, joined by " / " */
+    struct ica_pictures *pictures; /* pixels for each row; NULL if unavailable */
+    struct ica_scored_rows scored; /* zero-shot scores; all zero if there are none */
+    /* Join the captions of the first three members with " / ", as the proof of concept did. */
     bool joined_captions;
 };
 
 struct ica_describer;
 
-/* What a describer does for all clusters of a request, with one description each. */
+/* An operation on all clusters of a request; `out` has one description per cluster. */
 typedef enum ica_status ica_describe(struct ica_describer *self,
                                      const struct ica_describe_request *request,
                                      const struct ica_monitor *monitor, struct ica_description *out,
@@ -54,31 +54,30 @@ typedef enum ica_status ica_describe(struct ica_describer *self,
 struct ica_describer_ops {
     const char *name; /* as the user selects it, one of those above */
 
-    /* Whether it looks at pictures, which takes seconds where the others take milliseconds. */
+    /* Whether it needs pixels. Such describers take seconds, the others milliseconds. */
     bool looks_at_pictures;
 
-    /* Whether it needs no classes of the images, because their model's text tower reads words. */
+    /* Whether it uses the model's text encoder instead of class probabilities. */
     bool reads_words;
 
     /* Whether a cluster's text depends on the other clusters, so that it cannot be cached alone. */
     bool compares_clusters;
 
-    /* Whether its texts are captions in English, which another one can check. */
+    /* Whether it writes English captions, which another describer can check. */
     bool writes_captions;
 
     /* Fill `out`, one description per cluster of the request, in their order; it comes in all zero.
-     * A describer that looks at pictures may leave the text of a cluster empty and say in its note
-     * why: the cluster is then described by other means. So it is where one that reads words fails.
-     * ICA_ECANCELLED, ICA_ENOMEM, ICA_EMODEL,
-     * ICA_EUNAVAILABLE. */
+     * A describer that needs pixels may leave a cluster's text empty and give the reason in its
+     * note; a fallback then describes the cluster. The fallback also takes over if a text-encoder
+     * describer fails. Fails with ICA_ECANCELLED, ICA_ENOMEM, ICA_EMODEL, ICA_EUNAVAILABLE. */
     ica_describe *describe;
 
-    /* Cut from the captions in `out` what the classes of the images do not support; where nothing
-     * is left, the note says so. NULL where it has no words for classes. */
+    /* Remove from the captions in `out` what the images' class probabilities do not support. If
+     * nothing remains, the note says so. NULL if the describer has no class names. */
     ica_describe *check;
 
     /* Fill `out` with the tags of each row of `features`, which have classes; their names live as
-     * long as the describer. NULL where it has no words for classes. */
+     * long as the describer. NULL if the describer has no class names. */
     enum ica_status (*tag)(struct ica_describer *self, const struct ica_features *features,
                            struct ica_image_tags *out, struct ica_error *err);
 

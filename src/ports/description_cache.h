@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: description cache. Remembers the descriptions that took long to make. Thread-safe. */
+/* Port: cache of descriptions that are slow to generate. Thread-safe. */
 #ifndef ICA_PORTS_DESCRIPTION_CACHE_H
 #define ICA_PORTS_DESCRIPTION_CACHE_H
 
@@ -9,7 +9,7 @@
 #include "domain/description/description.h"
 #include "ports/cache_counts.h"
 
-/* What a description depends on, hashed. */
+/* A hash of a description's inputs. */
 struct ica_description_key {
     char text[ICA_SHA256_TEXT_SIZE];
 };
@@ -17,11 +17,11 @@ struct ica_description_key {
 struct ica_description_cache;
 
 struct ica_description_cache_ops {
-    /* Copy what is remembered under `key` to `out`; false if nothing is. */
+    /* Copy the entry for `key` to `out`; false on a miss. */
     bool (*find)(struct ica_description_cache *self, const struct ica_description_key *key,
                  struct ica_description *out);
 
-    /* Remember `description` under `key`; others may be forgotten for it. */
+    /* Store `description` under `key`. May evict other entries. */
     void (*keep)(struct ica_description_cache *self, const struct ica_description_key *key,
                  const struct ica_description *description);
 

@@ -24,12 +24,12 @@
 struct ica_queue_progress {
     size_t total;  /* images of the collection */
     size_t done;   /* those that do not wait for their first attempt */
-    size_t failed; /* of these, the ones that could not be read again */
+    size_t failed; /* those of `done` that could not be read again */
 };
 
 struct ica_queue_batch {
     char collection[ICA_COLLECTION_ID_SIZE];
-    int64_t images[ICA_MAX_QUEUE_BATCH]; /* numbers */
+    int64_t images[ICA_MAX_QUEUE_BATCH]; /* image numbers */
     size_t n;                            /* 0: there is nothing to do now */
     bool is_promoted;                    /* a search waits for some of them */
 };

@@ -21,10 +21,10 @@ struct ica_event {
     uint64_t id; /* consecutive from 1, in commit order */
     enum ica_event_kind kind;
     char collection[ICA_COLLECTION_ID_SIZE];
-    int64_t revision;   /* of the collection; 0 for a job */
+    int64_t revision;   /* the collection's revision; 0 for a job event */
     struct ica_job job; /* id, collection, state, progress, message and times; else all zero */
-    char model[ICA_MAX_MODEL_NAME];     /* of a background event, and */
-    struct ica_queue_progress progress; /* how far it is */
+    char model[ICA_MAX_MODEL_NAME];     /* background events only */
+    struct ica_queue_progress progress; /* background events only */
 };
 
 struct ica_event_log;

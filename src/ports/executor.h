@@ -17,18 +17,18 @@
 struct ica_executor;
 struct ica_task_queue;
 
-/* Work to be done: memory of the caller's, who leaves it alone from submit until the task runs. */
+/* A task is owned by the caller, who must not touch it between submitting it and its start. */
 struct ica_task {
     void (*run)(void *argument);
     void *argument;
-    size_t cost;           /* how much of its queue it takes, > 0 */
+    size_t cost;           /* queue capacity that it uses, > 0 */
     bool is_background;    /* it starts only when no other task waits */
-    struct ica_task *next; /* the executor's own */
+    struct ica_task *next; /* private to the executor */
 };
 
 struct ica_executor_ops {
-    /* Open a queue whose waiting tasks, which are those that no worker has begun, may cost
-     * `max_queued_cost` together. ICA_ENOMEM. */
+    /* Open a queue. `max_queued_cost` limits the total cost of its tasks that have not started.
+     * Fails with ICA_ENOMEM. */
     enum ica_status (*queue_open)(struct ica_executor *self, size_t max_queued_cost,
                                   struct ica_task_queue **out, struct ica_error *err);
 
@@ -52,7 +52,7 @@ struct ica_executor_ops {
 
 struct ica_executor {
     const struct ica_executor_ops *ops;
-    struct ica_parallel parallel; /* loops on the same workers */
+    struct ica_parallel parallel; /* parallel loops on the same workers */
 };
 
 static inline enum ica_status ica_executor_queue_open(struct ica_executor *self,

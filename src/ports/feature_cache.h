@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: feature cache. Remembers what a run found out about images, so that no file is decoded and
- * embedded twice. What is lost costs time only. Thread-safe. */
+/* Port: feature cache. Caches embeddings and image metadata, so that no file is decoded and
+ * embedded twice. Losing an entry only costs time. Thread-safe. */
 #ifndef ICA_PORTS_FEATURE_CACHE_H
 #define ICA_PORTS_FEATURE_CACHE_H
 
@@ -21,32 +21,31 @@ struct ica_feature_key {
 
 struct ica_image_features {
     struct ica_image_info info;
-    char *notes; /* domain/image/photo_notes.h */
+    char *notes; /* title and keywords: domain/image/photo_notes.h */
     uint64_t file_bytes;
-    char sha256[ICA_SHA256_TEXT_SIZE]; /* of the file */
+    char sha256[ICA_SHA256_TEXT_SIZE]; /* hash of the file */
     double sharpness;
     struct ica_quality quality;
     struct ica_colour_shares colours;
     struct ica_miniature miniature;
-    size_t n_numbers; /* embedding and class probabilities */
+    size_t n_numbers; /* length of `numbers`: the embedding, then class probabilities */
     float *numbers;
 };
 
 struct ica_feature_cache;
 
 struct ica_feature_cache_ops {
-    /* Fill the all-zero `out` with what is remembered under `key`, if that has `n_numbers`; false
-     * if nothing is. Notes and numbers are the caller's, to be freed; the miniature lies on a
-     * shelf of the cache's. */
+    /* Fill the all-zero `out` with the entry for `key`, if it has `n_numbers`; false on a miss. The
+     * caller frees notes and numbers. The pixels of the miniature (the tiny copy for near-duplicate
+     * detection) are read from the cache on demand. */
     bool (*find)(struct ica_feature_cache *self, const struct ica_feature_key *key,
                  size_t n_numbers, struct ica_image_features *out);
 
-    /* Remember a copy of `features`, with the miniature's samples at hand. Others may be forgotten
-     * for it. */
+    /* Store a copy of `features`, whose miniature must be in memory. May evict other entries. */
     void (*keep)(struct ica_feature_cache *self, const struct ica_feature_key *key,
                  const struct ica_image_features *features);
 
-    /* Make what was kept so far findable, also by other processes. */
+    /* Make the entries stored so far visible to lookups, including those of other processes. */
     void (*flush)(struct ica_feature_cache *self);
 
     /* Releases everything, `self` included. */
@@ -56,7 +55,7 @@ struct ica_feature_cache_ops {
 struct ica_feature_cache {
     const struct ica_feature_cache_ops *ops;
     struct ica_cache_counts counts;
-    /* What else the features depend on: the program's own file, the device, ... */
+    /* Hash of the features' other inputs: the executable, the device, ... */
     char maker[ICA_SHA256_TEXT_SIZE];
 };
 

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: fetcher. Brings images from addresses that strangers name, and from nowhere else than where
- * it was allowed to. Thread-safe. */
+/* Port: fetcher. Downloads images from untrusted URLs, and only from allowed hosts. Thread-safe. */
 #ifndef ICA_PORTS_FETCHER_H
 #define ICA_PORTS_FETCHER_H
 
@@ -10,21 +9,21 @@
 #include "base/buffer.h"
 #include "base/error.h"
 
-#define ICA_MAX_URL 4096 /* bytes of an address */
+#define ICA_MAX_URL 4096 /* bytes */
 
-/* What is to be fetched, and who takes it. */
+/* The URLs to fetch, and the callbacks that receive them. */
 struct ica_fetch {
     char *const *urls;
     size_t n_urls;
-    size_t max_bytes; /* of one image */
+    size_t max_bytes; /* limit per image */
     void *context;
 
-    /* Asked again and again with the bytes that are held; it may wait until there is memory. False
-     * cancels. */
+    /* Backpressure: polled with the number of buffered bytes, and may block until memory is
+     * available. False cancels. */
     bool (*may_go_on)(void *context, size_t bytes);
 
-    /* What became of the next address, in their order: its content, which may be moved out, or a
-     * `failure` with the reason. What is returned but ICA_OK ends it all. */
+    /* Called for each URL, in order, with its content, which may be moved out, or with a `failure`.
+     * A status other than ICA_OK aborts the fetch. */
     enum ica_status (*take)(void *context, const char *url, struct ica_buffer *content,
                             const struct ica_error *failure, struct ica_error *err);
 };
@@ -32,9 +31,9 @@ struct ica_fetch {
 struct ica_fetcher;
 
 struct ica_fetcher_ops {
-    /* Several at once. That an image cannot be had is told to `take` alone: ICA_EINVALID (no
-     * address that may be used, or nothing there), ICA_ETOOLARGE. ICA_ECANCELLED, ICA_ENOMEM, or
-     * what `take` returned. */
+    /* Fetch several URLs concurrently. Errors of a single image go only to `take`: ICA_EINVALID
+     * (URL not allowed, or not found), ICA_ETOOLARGE. Fails with ICA_ECANCELLED, ICA_ENOMEM, or the
+     * status of `take`. */
     enum ica_status (*fetch)(struct ica_fetcher *self, const struct ica_fetch *fetch,
                              struct ica_error *err);
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: file source. Gives the content of a run's files once more, to whoever must look at some of
- * the pictures after all of them were read. Thread-safe. */
+/* Port: file source. Reads a run's files again, for steps that need pixels after all images are
+ * embedded. Thread-safe. */
 #ifndef ICA_PORTS_FILE_SOURCE_H
 #define ICA_PORTS_FILE_SOURCE_H
 
@@ -10,8 +10,8 @@
 #include "base/error.h"
 
 struct ica_file_source {
-    /* Append the content of the file that was added to the run as number `file`, from 0 on, to the
-     * empty `out`. ICA_ENOTFOUND, ICA_EIO, ICA_ETOOLARGE, ICA_ENOMEM. */
+    /* Append the content of the run's file with the zero-based index `file` to the empty `out`.
+     * Fails with ICA_ENOTFOUND, ICA_EIO, ICA_ETOOLARGE, ICA_ENOMEM. */
     enum ica_status (*read)(struct ica_file_source *self, size_t file, struct ica_buffer *out,
                             struct ica_error *err);
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: graph files. Which further files a graph's file needs, the weights that it keeps elsewhere;
- * and parts of a graph as files of their own. Thread-safe. */
+/* Port: graph files. Lists the external weight files of a model graph, and extracts subgraphs into
+ * separate files. Thread-safe. */
 #ifndef ICA_PORTS_GRAPH_FILES_H
 #define ICA_PORTS_GRAPH_FILES_H
 
@@ -12,36 +12,35 @@
 
 #define ICA_MAX_GRAPH_FILES 24
 
-/* All lie in the graph's own folder. */
+/* File names within the graph's folder. */
 struct ica_graph_files {
     size_t n_names;
     char names[ICA_MAX_GRAPH_FILES][ICA_MAX_MODEL_FILE_NAME];
 };
 
-/* A part of a graph: what makes some of its outputs. */
+/* The subgraph that computes some of the outputs. */
 struct ica_graph_part {
-    /* "then_branch" or "else_branch": of a graph that chooses between two, only that one, whose
-     * outputs have the same names; NULL = all */
+    /* "then_branch" or "else_branch": keep only this branch of an If node, with the same output
+     * names. NULL = the whole graph. */
     const char *branch;
     size_t n_outputs;
-    const char *const *outputs; /* their names */
-    /* Multiply weights of 8 bits with numbers as they are, not rounded to 8 bits: engines that have
-     * no such sums keep these weights small then, instead of making floats of them */
+    const char *const *outputs; /* output names */
+    /* Weight-only quantization: multiply 8-bit weights by unquantized activations. Engines without
+     * the integer operation then keep the weights in 8 bits instead of expanding them to floats. */
     bool is_widened;
 };
 
 struct ica_graph_reader {
-    /* Fill `out` with what the graph at `path` needs beside itself; each is there and large enough.
-     * ICA_ENOTFOUND (the graph or one of them is missing: it is named), ICA_EMODEL (no graph of a
-     * known format, or a damaged one), ICA_EINVALID (one of them lies elsewhere, or is too short),
+    /* List the external files of the graph at `path`, and check that each exists and is large
+     * enough. Fails with ICA_ENOTFOUND (the message names the missing file), ICA_EMODEL (unknown
+     * format or damaged graph), ICA_EINVALID (a file is outside the folder, or too short),
      * ICA_ETOOLARGE (more than ICA_MAX_GRAPH_FILES). */
     enum ica_status (*list)(struct ica_graph_reader *self, const char *path,
                             struct ica_graph_files *out, struct ica_error *err);
 
-    /* Write to `out` a graph that has only the outputs of `part` out of the one at `path`, and only
-     * the inputs that they need; weights in files beside are shared. ICA_ENOTFOUND, ICA_EMODEL (no
-     * ONNX, a damaged one, or one without such an output), ICA_ETOOLARGE (2 GiB), ICA_EIO,
-     * ICA_ENOMEM. */
+    /* Write the subgraph `part` of the graph at `path` to `out`, with only the inputs that it
+     * needs. External weight files are shared. Fails with ICA_ENOTFOUND, ICA_EMODEL (not ONNX,
+     * damaged, or no such output), ICA_ETOOLARGE (2 GiB), ICA_EIO, ICA_ENOMEM. */
     enum ica_status (*cut)(struct ica_graph_reader *self, const char *path,
                            const struct ica_graph_part *part, const char *out,
                            struct ica_error *err);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: lists of images in groups, as this program and others write them. */
+/* Port: reader of files that assign images to groups, written by this or other programs. */
 #ifndef ICA_PORTS_GROUP_LIST_H
 #define ICA_PORTS_GROUP_LIST_H
 
@@ -8,25 +8,25 @@
 
 /* Borrowed, in UTF-8 or whatever bytes the list has. */
 struct ica_listed_image {
-    const char *path;  /* maybe of another machine, or without its suffix */
-    const char *group; /* what tells its group from the others; "": it is in none */
-    const char *name;  /* of that group */
+    const char *path;  /* may be from another machine, or lack its extension */
+    const char *group; /* unique key of its group; "": ungrouped */
+    const char *name;  /* display name of the group */
 };
 
-/* What it returns but ICA_OK ends the visit and is returned. */
+/* A status other than ICA_OK ends the visit and is returned. */
 typedef enum ica_status ica_visit_listed_image(void *context, const struct ica_listed_image *image,
                                                struct ica_error *err);
 
 struct ica_list_reading {
-    const char *path_column; /* their titles; NULL or "": one of the usual ones */
+    const char *path_column; /* column headers; NULL or "": try the usual ones */
     const char *label_column;
     ica_visit_listed_image *visit;
     void *context;
 };
 
 struct ica_group_list {
-    /* Visit the images of a list, whose text (ica_text_file_read()) is written to. ICA_EINVALID:
-     * it is no list that is known; the message says what it lacks. ICA_ENOMEM. */
+    /* Visit the images of a list. `text` comes from ica_text_file_read() and is modified in place.
+     * Fails with ICA_EINVALID (unknown format; the message says what is missing), ICA_ENOMEM. */
     enum ica_status (*read)(struct ica_buffer *text, const struct ica_list_reading *reading,
                             struct ica_error *err);
 };

@@ -16,35 +16,34 @@
 struct ica_folder_file {
     char *path; /* owned; relative to the folder */
     uint64_t size_bytes;
-    int64_t mtime_ns; /* since the epoch */
-    int64_t ctime_ns; /* likewise; also changes when the file is renamed */
-    bool named;       /* its name says that it is an image: a failure is to be told */
-    struct ica_error
-        *failure; /* owned; why it, or the folder that it is, cannot be read; or NULL */
+    int64_t mtime_ns;          /* since the epoch */
+    int64_t ctime_ns;          /* since the epoch; also changes on a rename */
+    bool named;                /* has an image extension, so failures are reported */
+    struct ica_error *failure; /* owned; why this file or folder is unreadable, or NULL */
 };
 
 /* Zero-initialised is empty. */
 struct ica_folder_files {
-    struct ica_folder_file *items; /* by the bytes of their paths */
+    struct ica_folder_file *items; /* sorted bytewise by path */
     size_t n_items;
     size_t capacity;
 };
 
 struct ica_image_folder {
-    const char *path;      /* absolute and without links, so that a folder has one name */
-    const char *given;     /* the same as its user calls it, for messages */
-    bool recursive;        /* with the folders in it; else only the files directly in it */
-    size_t max_file_bytes; /* larger files are not read */
+    const char *path;                         /* canonical: absolute, with links resolved */
+    const char *given;                        /* the path as the user gave it, for messages */
+    bool recursive;                           /* include subfolders */
+    size_t max_file_bytes;                    /* larger files are not read */
     const struct ica_path_patterns *excluded; /* not listed; borrowed; NULL: none */
 
-    /* What the last listing passed over */
-    size_t n_folders;     /* folders in it, where it is not recursive */
-    size_t n_left_out;    /* those that hold no photos of the user's own */
-    const char *left_out; /* the first of these */
+    /* Skipped by the last listing: */
+    size_t n_folders;     /* subfolders, if not recursive */
+    size_t n_left_out;    /* folders that hold none of the user's own photos */
+    const char *left_out; /* the first such folder */
 
-    /* Fill the all-zero `out`, to be cleared by the caller whatever is returned. The whole fails
-     * only where the folder itself cannot be read: ICA_ENOTFOUND, ICA_EDENIED, ICA_EIO,
-     * ICA_EINVALID (too many files), ICA_ECANCELLED (the monitor asks to stop), ICA_ENOMEM. */
+    /* Fill the all-zero `out`, to be cleared by the caller even on failure. Fails only if the
+     * folder itself cannot be read: ICA_ENOTFOUND, ICA_EDENIED, ICA_EIO, ICA_EINVALID (too many
+     * files), ICA_ECANCELLED (the monitor asks to stop), ICA_ENOMEM. */
     enum ica_status (*list)(struct ica_image_folder *self, const struct ica_monitor *monitor,
                             struct ica_folder_files *out, struct ica_error *err);
 

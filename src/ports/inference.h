@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: inference. An engine that computes neural networks: it opens a graph as a file holds it and
- * maps named tensors to named tensors. What the numbers mean - pixels, tokens, embeddings - is
- * known to its callers only, so that another engine is one more folder of adapters/. Thread-safe.
- */
+/* Port: inference engine. Loads a neural network from a graph file and maps named input tensors to
+ * named output tensors. Only callers interpret the tensors (pixels, tokens, embeddings), so a new
+ * engine is just another folder in adapters/. Thread-safe. */
 #ifndef ICA_PORTS_INFERENCE_H
 #define ICA_PORTS_INFERENCE_H
 
@@ -21,7 +20,7 @@
 #define ICA_DYNAMIC          (-1) /* a dimension that the graph leaves open */
 
 enum ica_element {
-    ICA_ELEMENT_OTHER, /* a type that the port does not carry */
+    ICA_ELEMENT_OTHER, /* an unsupported type */
     ICA_ELEMENT_U8,
     ICA_ELEMENT_F32,
     ICA_ELEMENT_I32,
@@ -30,7 +29,7 @@ enum ica_element {
 
 /* An input or output as the graph declares it. */
 struct ica_graph_value {
-    char name[ICA_MAX_TENSOR_NAME]; /* a longer one is no name of ours: "" */
+    char name[ICA_MAX_TENSOR_NAME]; /* "" if the name is too long */
     enum ica_element element;
     size_t rank;
     int64_t shape[ICA_MAX_TENSOR_RANK]; /* > 0, or ICA_DYNAMIC */
@@ -43,8 +42,7 @@ struct ica_graph_info {
     struct ica_graph_value outputs[ICA_MAX_GRAPH_VALUES];
 };
 
-/* Memory of the caller that holds the values of one input or output, dense, last dimension fastest.
- */
+/* An input or output in the caller's memory: dense, row-major. */
 struct ica_tensor {
     const char *name;
     enum ica_element element;
@@ -74,17 +72,17 @@ static inline bool ica_precision_prefers_int8(enum ica_precision precision, cons
 }
 
 struct ica_network_config {
-    const char *graph_path;      /* a format that the engine reads: ONNX for each of them */
-    const char *int8_graph_path; /* the same, quantized to 8 bits; or NULL */
-    const char *cache_dir;       /* compiled graphs are kept here; NULL = nowhere */
-    /* What the graph came in, and where that lies: nothing is computed with files of other hashes.
-     * NULL = nobody knows them */
+    const char *graph_path;      /* any format that the engine reads; all engines read ONNX */
+    const char *int8_graph_path; /* the graph quantized to 8 bits, or NULL */
+    const char *cache_dir;       /* cache of compiled graphs; NULL = none */
+    /* The graph's package and its folder. Files that do not match the package's hashes are refused.
+     * NULL = hashes unknown. */
     const struct ica_model_package *package;
     const char *folder;
     const char *device; /* one of ica_inference_devices() */
     enum ica_precision precision;
-    size_t n_streams; /* runs at once; > 0 */
-    size_t n_threads; /* of all streams together; > 0 */
+    size_t n_streams; /* concurrent runs; > 0 */
+    size_t n_threads; /* total over all streams; > 0 */
     bool is_growing;  /* each run has larger inputs than the one before */
 };
 
@@ -92,9 +90,9 @@ struct ica_network;
 struct ica_network_run;
 
 struct ica_network_ops {
-    /* Begin to compute `outputs` from all `inputs` of the graph: memory of the caller, which stays
-     * until the run is ended, as do the two lists. Waits while n_streams runs are under way. `*out`
-     * must be ended. ICA_EMODEL (the graph has no such tensor, or refuses its type or shape),
+    /* Begin to compute `outputs` from all `inputs` of the graph. The tensors and both arrays must
+     * stay valid until the run is ended. Waits while n_streams runs are under way. `*out` must be
+     * ended. Fails with ICA_EMODEL (the graph has no such tensor, or refuses its type or shape),
      * ICA_ENOMEM. */
     enum ica_status (*begin)(struct ica_network *self, size_t n_inputs,
                              const struct ica_tensor inputs[], size_t n_outputs,
@@ -105,8 +103,8 @@ struct ica_network_ops {
     enum ica_status (*end)(struct ica_network *self, struct ica_network_run *run,
                            struct ica_error *err);
 
-    /* Compute once and tell the shape of output `name`, which a graph with dynamic dimensions does
-     * not say beforehand. Waits as begin does. ICA_EMODEL, ICA_ENOMEM. */
+    /* Run once to find the shape of output `name`, which a graph with dynamic dimensions does not
+     * declare. Waits as begin does. Fails with ICA_EMODEL, ICA_ENOMEM. */
     enum ica_status (*measure)(struct ica_network *self, size_t n_inputs,
                                const struct ica_tensor inputs[], const char *name, size_t *rank,
                                size_t shape[], struct ica_error *err);
@@ -119,7 +117,7 @@ struct ica_network {
     const struct ica_network_ops *ops;
 };
 
-/* A device as people name it. */
+/* A compute device, with the names that users see. */
 struct ica_device {
     char name[32];   /* "cpu", "gpu", "gpu.1" */
     char title[128]; /* "AMD EPYC" */
@@ -134,14 +132,15 @@ struct ica_inference_ops {
     enum ica_status (*devices)(struct ica_inference *self, struct ica_device devices[],
                                size_t *n_devices, struct ica_error *err);
 
-    /* Read the graph at `path` without compiling it, and say what goes in and out. ICA_ENOTFOUND,
-     * ICA_EMODEL (no graph, or damaged; the message says what is wrong with it), ICA_ENOMEM. */
+    /* Read the graph at `path` without compiling it, and list its inputs and outputs. Fails with
+     * ICA_ENOTFOUND, ICA_EMODEL (not a graph, or damaged; the message says what is wrong with it),
+     * ICA_ENOMEM. */
     enum ica_status (*inspect)(struct ica_inference *self, const char *path,
                                struct ica_graph_info *out, struct ica_error *err);
 
-    /* Read and compile a graph. It lives until it is destroyed, also when the engine is not.
-     * ICA_ENOTFOUND, ICA_EINVALID (no such device), ICA_EMODEL (also where a file of the package is
-     * damaged), ICA_ENOMEM. */
+    /* Read and compile a graph. The network may outlive the engine. Fails with ICA_ENOTFOUND,
+     * ICA_EINVALID (no such device), ICA_EMODEL (also if a file of the package is damaged),
+     * ICA_ENOMEM. */
     enum ica_status (*open)(struct ica_inference *self, const struct ica_network_config *config,
                             struct ica_network **out, struct ica_error *err);
 

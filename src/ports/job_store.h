@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: job store, a task queue that outlives processes. A job brings one collection up to date;
- * whoever takes it has it for a while and says now and then that it goes on. One that nobody speaks
- * for any more is taken by somebody else, and goes on where it was. Thread-safe.
+/* Port: job store, a persistent task queue. A job brings one collection up to date. A worker
+ * leases it and renews the lease with heartbeats. If the lease expires, another worker takes the
+ * job and resumes it. Thread-safe.
  *
  * A job's owner can publish its embedding work as batches, which any process can take. They are
  * internal, and disappear when the job stops running or is taken again. */
@@ -25,14 +25,14 @@ struct ica_job {
     char id[ICA_COLLECTION_ID_SIZE];
     char collection[ICA_COLLECTION_ID_SIZE];
     enum ica_job_state state;
-    char owner[ICA_MAX_JOB_OWNER]; /* who has it, or had it last; "" before */
-    bool forgets_missing;          /* see collection_update.h */
+    char owner[ICA_MAX_JOB_OWNER]; /* current or last lease holder; "" if never taken */
+    bool forgets_missing;          /* drop images whose files are missing, even if nearly all are */
     int64_t created_ms;            /* since the epoch */
     int64_t changed_ms;
     char stage[ICA_MAX_JOB_STAGE]; /* domain/stages.h; "" before the first */
-    size_t done;                   /* of the stage; of 0: not known yet */
+    size_t done;                   /* progress within the stage; `total` is 0 while unknown */
     size_t total;
-    char message[ICA_MAX_ERROR_TEXT]; /* why it failed, or what there is to know */
+    char message[ICA_MAX_ERROR_TEXT]; /* error message or notice */
 };
 
 /* The right to write for a job. Texts are borrowed. */
@@ -54,16 +54,16 @@ struct ica_batch_request {
     const char *owner;
     unsigned lease_ms;
     const struct ica_model *model; /* only batches for this model */
-    const char *job;               /* only of this job; NULL: of any */
+    const char *job;               /* only this job's batches; NULL: any */
     const char *except_job;        /* may be NULL */
 };
 
 /* The batches of one job, summed up. */
 struct ica_batch_totals {
-    size_t n_done; /* tasks of the finished ones */
+    size_t n_done; /* tasks in finished batches */
     size_t n_embedded;
     size_t n_failed;
-    char failure[ICA_MAX_ERROR_TEXT]; /* the first one */
+    char failure[ICA_MAX_ERROR_TEXT]; /* the first error message */
 };
 
 /* A batch to be published. */
@@ -87,18 +87,19 @@ typedef enum ica_status ica_visit_job(void *context, const struct ica_job *job,
 
 /* All fail like the collection store. */
 struct ica_job_store_ops {
-    /* Add a job for `collection`, or find the one that waits already; what is asked for then holds
-     * for it, too. ICA_EBUSY (`max_waiting` others wait), ICA_ENOTFOUND (no such collection). */
+    /* Add a job for `collection`, or merge the request into the job that is already waiting. Fails
+     * with ICA_EBUSY (`max_waiting` others wait), ICA_ENOTFOUND (no such collection). */
     enum ica_status (*add)(struct ica_job_store *self, const char *collection, bool forgets_missing,
                            size_t max_waiting, struct ica_job *out, struct ica_error *err);
 
-    /* Take the job that waits longest, of collections that nobody works on, for `lease_ms`; only
-     * one for `collection` unless that is NULL. `out->id` is "" if there is none. */
+    /* Lease the longest-waiting job for `lease_ms`, skipping collections that are being worked on.
+     * Restricted to `collection` if it is not NULL. `out->id` is "" if there is no job. */
     enum ica_status (*take)(struct ica_job_store *self, const char *owner, unsigned lease_ms,
                             const char *collection, struct ica_job *out, struct ica_error *err);
 
-    /* Write state, stage, numbers and message of a job that `owner` has, and keep it for another
-     * `lease_ms`. `*lost` if it was cancelled, or is another owner's meanwhile. */
+    /* Heartbeat: store the state, stage, progress and message of a job that `owner` holds, and
+     * renew its lease for `lease_ms`. Sets `*lost` if the job was cancelled or has another
+     * owner. */
     enum ica_status (*report)(struct ica_job_store *self, const char *owner, unsigned lease_ms,
                               const struct ica_job *job, bool *lost, struct ica_error *err);
 
@@ -132,14 +133,14 @@ struct ica_job_store_ops {
                             unsigned lease_ms, char holder[ICA_MAX_JOB_OWNER],
                             struct ica_error *err);
 
-    /* Let the jobs that `owner` has wait again, and free its locks: it has ended. */
+    /* Requeue the jobs and free the locks of an `owner` that has exited. */
     enum ica_status (*release)(struct ica_job_store *self, const char *owner,
                                struct ica_error *err);
 
-    /* Nothing happens to a job that is over. ICA_ENOTFOUND. */
+    /* Does nothing if the job has ended. Fails with ICA_ENOTFOUND. */
     enum ica_status (*cancel)(struct ica_job_store *self, const char *id, struct ica_error *err);
 
-    /* The newest first; only those of `collection`, and only that of `id`, unless they are NULL. */
+    /* Visit jobs, newest first, filtered by `collection` and `id` unless these are NULL. */
     enum ica_status (*list)(struct ica_job_store *self, const char *collection, const char *id,
                             ica_visit_job *visit, void *context, struct ica_error *err);
 

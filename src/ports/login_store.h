@@ -22,7 +22,7 @@ struct ica_login_store_ops {
     enum ica_status (*find)(struct ica_login_store *self, const char *token_hash,
                             char key_hash[ICA_SHA256_TEXT_SIZE], struct ica_error *err);
 
-    /* An unknown log-in is no error. Also ICA_EFULL. */
+    /* An unknown log-in is not an error. Can also fail with ICA_EFULL. */
     enum ica_status (*remove)(struct ica_login_store *self, const char *token_hash,
                               struct ica_error *err);
 

@@ -27,7 +27,7 @@ struct ica_migration_summary {
     size_t n_collections;
     size_t n_images;
     size_t n_keys;
-    size_t n_files;   /* that the target has */
+    size_t n_files;   /* files in the target */
     size_t n_missing; /* missing or damaged in the source; each is named in the log */
     uint64_t file_bytes;
 };

@@ -14,26 +14,26 @@
 struct ica_catalogue_entry {
     struct ica_model model;
     struct ica_model_package package;
-    /* Owned by the catalogue; a file is where it lies or, if it is missing, where it should. */
+    /* Owned by the catalogue. For a missing file, the path is its expected location. */
     char *manifest_path;
-    char *folder;          /* that holds the files */
+    char *folder;          /* holds the model's files */
     char *graph_path;      /* the file that the engine reads; NULL for a checkpoint to be pulled */
-    char *int8_graph_path; /* the same, quantized to 8 bits; NULL unless all of it is there */
+    char *int8_graph_path; /* the 8-bit graph; NULL unless all its files exist */
     char *text_graph_path; /* NULL without a text tower */
-    char *int8_text_graph_path; /* as int8_graph_path */
+    char *int8_text_graph_path; /* the 8-bit text graph; NULL unless all its files exist */
     char *tokenizer_path;       /* NULL without a text tower */
     char *problem;              /* why a manifest of the store cannot be used, or NULL */
-    bool in_store;              /* its manifest is one of the store, else one of the program */
-    bool installed;             /* complete, and all files are there with the sizes it gives */
-    bool is_outdated;           /* the program now builds faster graphs from its checkpoint */
+    bool in_store;    /* the manifest is from the model store, not shipped with the program */
+    bool installed;   /* complete, and all files are there with the sizes it gives */
+    bool is_outdated; /* the program now builds faster graphs from its checkpoint */
 };
 
 struct ica_model_catalogue {
-    struct ica_catalogue_entry *entries; /* by name */
+    struct ica_catalogue_entry *entries; /* sorted by name */
     size_t n_entries;
 };
 
-/* Whether the model can look at images here: it is installed, and no captioner. */
+/* Whether the model is installed and embeds images, unlike a captioner. */
 static inline bool ica_catalogue_can_embed(const struct ica_catalogue_entry *entry)
 {
     return entry->installed && !ica_model_is_captioner(&entry->model);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: model store. Keeps the models that the user has brought. What is put in is staged first,
- * out of sight, and shown whole at the end or never; one process writes at a time. Monitors are
- * told of bytes. Used from one thread. */
+/* Port: model store. Holds the models that the user has installed. A model is assembled in a hidden
+ * staging folder and committed atomically; one process writes at a time. Monitors receive progress
+ * in bytes. Used from one thread. */
 #ifndef ICA_PORTS_MODEL_STORE_H
 #define ICA_PORTS_MODEL_STORE_H
 
@@ -12,15 +12,15 @@
 #include "domain/model.h"
 #include "domain/model_package.h"
 
-/* A model that is being put in; owned by the store. */
+/* An installation in progress; owned by the store. */
 struct ica_staging {
     char name[ICA_MAX_MODEL_NAME];
-    char *folder; /* where its files are to be; shown as the model's own at the end */
+    char *folder; /* receives the files; becomes the model's folder on commit */
 };
 
 enum ica_staging_kind {
-    ICA_STAGING_NEW,    /* an empty folder; gone when it is not committed */
-    ICA_STAGING_RESUME, /* what an earlier one of this kind has left is still there, and stays */
+    ICA_STAGING_NEW,    /* an empty folder, deleted unless committed */
+    ICA_STAGING_RESUME, /* reuses the files of an earlier attempt, and keeps them for the next */
     ICA_STAGING_PLACED, /* the model's own folder, in which the user has put the files by hand */
     ICA_STAGING_REPLACEMENT, /* as NEW, for an installed model, which stays until the commit */
 };
@@ -28,8 +28,8 @@ enum ica_staging_kind {
 struct ica_model_store;
 
 struct ica_model_store_ops {
-    /* Lock the store until end(), clear away what others have left unfinished, and open a folder
-     * for the model. ICA_EBUSY (another process writes to the store), ICA_EINVALID (there is such a
+    /* Lock the store until end(), remove abandoned installations, and open a folder for the model.
+     * Fails with ICA_EBUSY (another process writes to the store), ICA_EINVALID (there is such a
      * model already, or nothing was placed), ICA_ENOTFOUND (none to replace), ICA_EDENIED, ICA_EIO,
      * ICA_ENOMEM. */
     enum ica_status (*begin)(struct ica_model_store *self, const char *name,
@@ -43,12 +43,12 @@ struct ica_model_store_ops {
                            const char *path, struct ica_model_file *file,
                            const struct ica_monitor *monitor, struct ica_error *err);
 
-    /* Remove a file of the staging that the model does not need; one that is not there is no
-     * error. ICA_EIO, ICA_ENOMEM. */
+    /* Remove an unneeded file from the staging folder, if it exists. Fails with ICA_EIO,
+     * ICA_ENOMEM. */
     enum ica_status (*drop)(struct ica_model_store *self, struct ica_staging *staging,
                             const char *name, struct ica_error *err);
 
-    /* Write the manifest and show the model. ICA_EIO, ICA_ENOMEM. */
+    /* Write the manifest and publish the model. Fails with ICA_EIO, ICA_ENOMEM. */
     enum ica_status (*commit)(struct ica_model_store *self, struct ica_staging *staging,
                               const struct ica_model *model,
                               const struct ica_model_package *package, struct ica_error *err);
@@ -56,8 +56,8 @@ struct ica_model_store_ops {
     /* Unlock the store and free `staging`, which may be NULL. */
     void (*end)(struct ica_model_store *self, struct ica_staging *staging);
 
-    /* Fill in size and hash of a file, which may lie anywhere. ICA_ENOTFOUND, ICA_EINVALID,
-     * ICA_EIO, ICA_ECANCELLED. */
+    /* Fill in size and hash of a file at any path. Fails with ICA_ENOTFOUND, ICA_EINVALID, ICA_EIO,
+     * ICA_ECANCELLED. */
     enum ica_status (*hash)(struct ica_model_store *self, const char *path,
                             struct ica_model_file *file, const struct ica_monitor *monitor,
                             struct ica_error *err);
@@ -66,11 +66,11 @@ struct ica_model_store_ops {
     enum ica_status (*remove)(struct ica_model_store *self, const char *name,
                               struct ica_error *err);
 
-    /* The name that was set last; "" when none was. ICA_EIO. */
+    /* Read the default model's name; "" if unset. Fails with ICA_EIO. */
     enum ica_status (*load_default)(struct ica_model_store *self, char name[ICA_MAX_MODEL_NAME],
                                     struct ica_error *err);
 
-    /* Keep the name; "" forgets it. ICA_EDENIED, ICA_EIO. */
+    /* Set the default model's name; "" unsets it. Fails with ICA_EDENIED, ICA_EIO. */
     enum ica_status (*save_default)(struct ica_model_store *self, const char *name,
                                     struct ica_error *err);
 
@@ -80,7 +80,7 @@ struct ica_model_store_ops {
 
 struct ica_model_store {
     const struct ica_model_store_ops *ops;
-    const char *folder; /* for people; constant after open */
+    const char *folder; /* for messages; constant after open */
 };
 
 static inline enum ica_status ica_model_store_begin(struct ica_model_store *self, const char *name,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: pictures. Gives a describer the pictures of the images that it describes, each in the size
- * that it wants, one at a time. Thread-safe. */
+/* Port: pictures. Gives a describer the pixels of one image at a time, at the requested size.
+ * Thread-safe. */
 #ifndef ICA_PORTS_PICTURES_H
 #define ICA_PORTS_PICTURES_H
 
@@ -11,16 +11,17 @@
 #include "domain/image/pixels.h"
 #include "domain/image/resize.h"
 
-/* One of the two: a model's resize rule, by which a long picture becomes several squares
- * (long_picture.h), or (crop.size == 0) the longest side. */
+/* Either a model's resize rule, which turns an elongated image into several square crops
+ * (long_picture.h), or, if crop.size is 0, a limit on the longer side. */
 struct ica_picture_size {
     struct ica_crop crop;
-    uint32_t max_side; /* a smaller picture stays as it is */
+    uint32_t max_side; /* smaller images are not enlarged */
 };
 
 struct ica_pictures {
     /* Put the picture of row `row` of the features, upright sRGB, into the empty `out`, which the
-     * caller owns. ICA_EUNAVAILABLE (the file is not there any more), or as decoding fails. */
+     * caller owns. Fails with ICA_EUNAVAILABLE (the file is not there any more), or a decoder
+     * error. */
     enum ica_status (*get)(struct ica_pictures *self, size_t row,
                            const struct ica_picture_size *size, struct ica_pixels *out,
                            struct ica_error *err);

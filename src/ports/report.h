@@ -12,10 +12,10 @@
 
 struct ica_report_options {
     bool name_is_text; /* clusters[].name is the short text instead of the number */
-    bool hierarchy;    /* with what lies above and below the clusters, where the format has it */
+    bool hierarchy;    /* include the levels above and below the clusters, if the format can */
     bool thumbnails;   /* images[].thumbnail, where there is one and the format has it */
-    /* Of formats for datasets, whose names are relative to a folder: where that is on this machine,
-     * NULL if unknown; and the bytes at the start of each id that spell it. */
+    /* For dataset formats, whose file names are relative to a folder: its local path (NULL if
+     * unknown), and the length of the folder prefix in each image id. */
     const char *folder;
     size_t folder_length;
     /* The gallery lists these paths, each of which ends with a zero byte. May be NULL. */
@@ -31,7 +31,7 @@ struct ica_report {
                              struct ica_error *err);
 };
 
-/* The one of that name among `reports`, which NULL ends; NULL if there is none. */
+/* Find a report by name in the NULL-terminated `reports`; NULL if there is none. */
 static inline const struct ica_report *ica_report_find(const struct ica_report *const reports[],
                                                        const char *name)
 {

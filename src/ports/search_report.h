@@ -21,17 +21,17 @@ struct ica_search_result {
 /* Borrowed for the call. */
 struct ica_search_answer {
     const struct ica_model *model;
-    const char *words; /* that were looked for, valid UTF-8; NULL: an image was */
-    const char *image; /* its name, valid UTF-8; NULL: words were */
-    /* Of a text search: */
-    const char *english; /* what the words were taken to mean; NULL in other searches */
+    const char *words; /* query text, valid UTF-8; NULL in a search by image */
+    const char *image; /* name of the query image, valid UTF-8; NULL in a text search */
+    /* Text searches only: */
+    const char *english; /* the query as interpreted in English; NULL in other searches */
     const struct ica_search_filters *filters; /* may be NULL */
     char *const *unknown_words;               /* valid UTF-8 */
     size_t n_unknown_words;
-    const struct ica_model *refiner; /* that re-ranks the results; may be NULL */
-    size_t n_pending;                /* candidates that it has yet to embed */
+    const struct ica_model *refiner; /* the re-ranking model; may be NULL */
+    size_t n_pending;                /* candidates that the refiner has yet to embed */
     bool has_more;                   /* a higher limit or offset gives further results */
-    bool has_weaker;                 /* so may asking for weaker matches */
+    bool has_weaker;                 /* asking for weaker matches may give further results */
     size_t n_searched;               /* images that were compared */
     size_t n_results;
     const struct ica_search_result *results; /* the best first */

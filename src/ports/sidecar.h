@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: sidecar. A small file beside a photo in which programs for photos keep what people say of
- * it; the photo itself stays as it is. domain/image/sidecar_name.h tells what it is called. Without
- * state: all functions are thread-safe. */
+/* Port: XMP sidecars, the files in which photo managers store metadata without changing the photo.
+ * For their names, see domain/image/sidecar_name.h. Stateless and thread-safe. */
 #ifndef ICA_PORTS_SIDECAR_H
 #define ICA_PORTS_SIDECAR_H
 
@@ -16,19 +15,19 @@
 #define ICA_MAX_KEYWORD_LEVELS 8
 #define ICA_MAX_SIDECAR_BYTES  ((size_t)16 << 20)
 
-/* A keyword with those above it, the highest first: {"animals", "dogs"}. Any text; NULL after the
- * last if there are fewer. */
+/* A hierarchical keyword, root first: {"animals", "dogs"}. Levels are arbitrary text;
+ * NULL-terminated unless all are used. */
 struct ica_keyword {
     const char *levels[ICA_MAX_KEYWORD_LEVELS];
 };
 
-/* What is to be noted of a photo. */
+/* The metadata to write for a photo. */
 struct ica_keyword_change {
-    /* To be there, in the place of those that an earlier change added; borrowed */
+    /* Borrowed. They replace the keywords that an earlier change added. */
     const struct ica_keyword *keywords;
     size_t n_keywords;
-    /* Earlier versions did not record what they added: in a file that is still as they wrote it,
-     * all below this highest level is theirs. May be NULL. */
+    /* Earlier versions did not record which keywords they added. In an unmodified file of theirs,
+     * all keywords under this root count as added. May be NULL. */
     const char *top;
     /* XMP packets, some perhaps empty, that give their keywords and each property that the sidecar
      * and the packets before them lack */
@@ -41,17 +40,15 @@ struct ica_keyword_change {
 };
 
 struct ica_sidecar {
-    /* Let the date, the facts and the notes (photo_notes.h; owned, NULL for none) of a photo be
-     * what the sidecar says, where it says something. One that is damaged says what stands before
-     * the fault. */
+    /* Override a photo's date, metadata and notes (photo_notes.h; owned, NULL for none) with the
+     * values that the sidecar has. A damaged sidecar is read up to the error. */
     void (*read)(const uint8_t *bytes, size_t size, struct ica_image_info *info, char **notes);
 
-    /* Append a sidecar with the keywords to the empty `out`: that of `size` bytes, in which
-     * everything else stays as it is, byte for byte; or a new one if `size` is 0. `image` is the
-     * file name of the photo. Programs that find a sidecar may overlook keywords that the photo
-     * itself has: give those as a source. ICA_ECORRUPT (it or a source is damaged),
-     * ICA_EUNAVAILABLE (in UTF-16, or its keywords are written in an unusual way), ICA_ETOOLARGE,
-     * ICA_ENOMEM. */
+    /* Append a sidecar with the keywords to the empty `out`: a copy of `bytes` that is otherwise
+     * unchanged, byte for byte, or a new one if `size` is 0. `image` is the file name of the photo.
+     * Programs that find a sidecar may overlook keywords that the photo itself has: give those as a
+     * source. Fails with ICA_ECORRUPT (it or a source is damaged), ICA_EUNAVAILABLE (in UTF-16, or
+     * its keywords are written in an unusual way), ICA_ETOOLARGE, ICA_ENOMEM. */
     enum ica_status (*write)(const char *image, const uint8_t *bytes, size_t size,
                              const struct ica_keyword_change *change, struct ica_buffer *out,
                              struct ica_error *err);

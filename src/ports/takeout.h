@@ -15,13 +15,13 @@ struct ica_takeout_facts {
     int64_t taken_s; /* since the epoch; 0: unknown */
     double latitude; /* 0, 0: unknown */
     double longitude;
-    char file_name[ICA_MAX_NOTE_BYTES]; /* of the photo, before Takeout shortened it */
+    char file_name[ICA_MAX_NOTE_BYTES]; /* the photo's name before Takeout shortened it */
     char description[ICA_MAX_NOTE_BYTES];
     struct ica_note_lines people; /* their names, as remarks */
     unsigned traits;              /* enum ica_photo_trait */
 };
 
-/* False if the bytes are too many, no JSON, or do not describe a photo. */
+/* False if the input is too large, is not JSON, or does not describe a photo. */
 typedef bool ica_takeout_read(const uint8_t *bytes, size_t size, struct ica_takeout_facts *out);
 
 #endif

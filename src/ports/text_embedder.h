@@ -12,9 +12,10 @@
 struct ica_text_embedder;
 
 struct ica_text_embedder_ops {
-    /* Fill `vectors` with n rows of model.dim floats, not normalised. `texts` end with 0; what is
-     * longer than the model reads is cut. A row depends on its own text only. All or nothing.
-     * ICA_EMODEL, ICA_ETOOLARGE (a text of more than ICA_MAX_TOKEN_TEXT bytes), ICA_ENOMEM. */
+    /* Fill `vectors` with n rows of model.dim floats, not normalised. `texts` are NUL-terminated,
+     * and are truncated to the model's context length. A row depends on its own text only. All or
+     * nothing. Fails with ICA_EMODEL, ICA_ETOOLARGE (a text of more than ICA_MAX_TOKEN_TEXT bytes),
+     * ICA_ENOMEM. */
     enum ica_status (*embed)(struct ica_text_embedder *self, size_t n, const char *const texts[],
                              float *vectors, struct ica_error *err);
 

@@ -16,16 +16,14 @@
 struct ica_tokenizer;
 
 struct ica_tokenizer_ops {
-    /* Write the ids of `text` (`size` bytes, at most ICA_MAX_TOKEN_TEXT; what is no UTF-8 is read
-     * as U+FFFD) with the model's own marks of begin and end to `ids` and their number to `*n_ids`.
-     * Of a text that is too long the first `max_ids` (2 to ICA_MAX_CONTEXT) are kept, the last of
-     * them still the mark of the end. ICA_ETOOLARGE, ICA_ENOMEM. */
+    /* Tokenize `text` into `ids`, including the model's start and end tokens, and set `*n_ids`.
+     * `size` is at most ICA_MAX_TOKEN_TEXT; invalid UTF-8 is read as U+FFFD. Truncates to `max_ids`
+     * (2 to ICA_MAX_CONTEXT), keeping the end token. Fails with ICA_ETOOLARGE, ICA_ENOMEM. */
     enum ica_status (*encode)(struct ica_tokenizer *self, const char *text, size_t size,
                               size_t max_ids, int64_t ids[], size_t *n_ids, struct ica_error *err);
 
-    /* Write what the ids say to the `size` > 0 bytes at `text`; what does not fit is cut off, ids
-     * that are no piece of text are left out. ICA_EUNAVAILABLE (its pieces are not made of bytes),
-     * ICA_ENOMEM. */
+    /* Convert ids to text, truncated to `size` > 0 bytes. Ids that stand for no text are skipped.
+     * Fails with ICA_EUNAVAILABLE (not a byte-level tokenizer), ICA_ENOMEM. */
     enum ica_status (*decode)(struct ica_tokenizer *self, const uint32_t ids[], size_t n_ids,
                               char text[], size_t size, struct ica_error *err);
 
@@ -33,8 +31,8 @@ struct ica_tokenizer_ops {
     void (*destroy)(struct ica_tokenizer *self);
 };
 
-/* Opens the tokenizer at `path`, with what `tower` wants beyond it. ICA_ENOTFOUND, ICA_EINVALID,
- * ICA_EUNAVAILABLE (a kind that is not known), ICA_ETOOLARGE, ICA_ENOMEM. */
+/* Opens the tokenizer at `path`, with the additional settings of `tower`. Fails with ICA_ENOTFOUND,
+ * ICA_EINVALID, ICA_EUNAVAILABLE (a kind that is not known), ICA_ETOOLARGE, ICA_ENOMEM. */
 typedef enum ica_status ica_open_tokenizer(struct ica_tokenizer **out, const char *path,
                                            const struct ica_text_tower *tower,
                                            struct ica_error *err);

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: tracer. Takes note of what was done when, for those who follow a request over several
- * machines. Thread-safe; never waits for anybody. */
+/* Port: tracer. Records spans for distributed tracing. Thread-safe; never blocks. */
 #ifndef ICA_PORTS_TRACER_H
 #define ICA_PORTS_TRACER_H
 
@@ -8,15 +7,15 @@
 
 #include "base/trace.h"
 
-/* A request that was answered, or a stage of it. Texts hold nothing from outside. */
+/* A completed request, or one stage of it. The strings contain no client input. */
 struct ica_span {
-    const struct ica_trace *trace; /* of the request */
-    const char *stage;             /* NULL: the request itself, of which the following is known */
+    const struct ica_trace *trace; /* the request's trace context */
+    const char *stage;             /* NULL: the whole request, with method, route and status */
     const char *method;
     const char *route;
     unsigned status;
     double began_s; /* seconds before now */
-    double ended_s; /* likewise */
+    double ended_s; /* seconds before now */
 };
 
 struct ica_tracer;
@@ -24,7 +23,7 @@ struct ica_tracer;
 struct ica_tracer_ops {
     void (*record)(struct ica_tracer *self, const struct ica_span *span);
 
-    /* Hands on what is left, for a moment, and releases everything, `self` included. */
+    /* Briefly tries to flush pending spans, then releases everything, `self` included. */
     void (*destroy)(struct ica_tracer *self);
 };
 
@@ -32,7 +31,7 @@ struct ica_tracer {
     const struct ica_tracer_ops *ops;
 };
 
-/* Record it if there is a tracer and the trace is one to be recorded. */
+/* Record the span if there is a tracer and the trace is sampled. */
 static inline void ica_tracer_record(struct ica_tracer *self, const struct ica_span *span)
 {
     if (self && span->trace && span->trace->is_sampled) {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: vector cache. Rows of numbers that can be computed again but take long: a text tower needs
- * minutes for a vocabulary. What is lost costs time only. Thread-safe. */
+/* Port: cache of embeddings that are slow to compute: a text encoder needs minutes for a
+ * vocabulary. Losing an entry only costs time. Thread-safe. */
 #ifndef ICA_PORTS_VECTOR_CACHE_H
 #define ICA_PORTS_VECTOR_CACHE_H
 
@@ -23,12 +23,12 @@ struct ica_text_rows {
 struct ica_vector_cache;
 
 struct ica_vector_cache_ops {
-    /* Fill `out` with the n x dim floats kept under `key`, the SHA-256 of all they depend on.
-     * ICA_ENOTFOUND (there are none, or not whole, or not so many), ICA_ENOMEM. */
+    /* Fill `out` with the n x dim floats cached under `key`, the SHA-256 of all they depend on.
+     * Fails with ICA_ENOTFOUND (missing, incomplete or of another size), ICA_ENOMEM. */
     enum ica_status (*load)(struct ica_vector_cache *self, const char key[ICA_SHA256_TEXT_SIZE],
                             size_t n, size_t dim, float *out, struct ica_error *err);
 
-    /* Keep them. ICA_EIO and the like: nothing is kept. */
+    /* Store the rows under `key`. After a failure, such as ICA_EIO, nothing is stored. */
     enum ica_status (*save)(struct ica_vector_cache *self, const char key[ICA_SHA256_TEXT_SIZE],
                             size_t n, size_t dim, const float *rows, struct ica_error *err);
 

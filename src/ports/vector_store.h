@@ -23,7 +23,7 @@ struct ica_vector_entry {
 };
 
 struct ica_vector_query {
-    const float *vector; /* model.dim numbers, of length one */
+    const float *vector; /* unit vector of model.dim floats */
     size_t limit;
     double threshold;     /* the lowest score, -1 to 1 */
     const int64_t *among; /* the filter: numbers of images, ascending; NULL: all images */

@@ -15,12 +15,12 @@ struct ica_vocabulary_source_ops {
     enum ica_status (*get)(struct ica_vocabulary_source *self, const struct ica_vocabulary **out,
                            struct ica_error *err);
 
-    /* The same for the tables of text search, which refer to the vocabulary's entries. */
+    /* Like `get`, for the text search tables, which refer to the vocabulary's entries. */
     enum ica_status (*get_search_tables)(struct ica_vocabulary_source *self,
                                          const struct ica_search_tables **out,
                                          struct ica_error *err);
 
-    /* The same for the names that groups can get. */
+    /* Like `get`, for the hierarchy of possible group names. */
     enum ica_status (*get_name_tree)(struct ica_vocabulary_source *self,
                                      const struct ica_name_tree **out, struct ica_error *err);
 
