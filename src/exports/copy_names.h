@@ -19,11 +19,12 @@ struct ica_copy_folder {
     bool (*is_copy_of)(const char *path, bool link, int folder, const char *name);
 };
 
-/* What becomes of the files of a set. */
+/* The target names of a photo and its related files. */
 struct ica_copy_names {
     char names[1 + ICA_MAX_COMPANIONS][ICA_NAME_SIZE];
-    bool is_there[1 + ICA_MAX_COMPANIONS]; /* put by an earlier run, or with another photo */
-    size_t n_of_before;                    /* by an earlier run */
+    /* already written by an earlier run, or with another photo */
+    bool is_there[1 + ICA_MAX_COMPANIONS];
+    size_t n_of_before; /* files written by an earlier run */
 };
 
 /* Find names for a set: its own where they are free, or all with the same number behind the stem,

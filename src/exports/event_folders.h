@@ -23,7 +23,7 @@ enum ica_status ica_event_folders_name(const struct ica_result *result,
                                        struct ica_event_folder out[],
                                        struct ica_error *err) ICA_MUST_CHECK;
 
-/* Whether this can be such a name. */
+/* Whether `name` has the form of an event folder's name. */
 bool ica_is_event_folder_name(const char *name);
 
 #endif

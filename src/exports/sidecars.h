@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What people have noted beside their photos, not in them. */
+/* Reads the metadata in sidecar files for the images of a run. */
 #ifndef ICA_EXPORTS_SIDECARS_H
 #define ICA_EXPORTS_SIDECARS_H
 
@@ -11,7 +11,8 @@ struct ica_sidecars {
     const char *const *names; /* the paths that the run was given */
 };
 
-/* Add to the facts and notes of each image what the files beside names[source] say. ICA_ENOMEM. */
+/* Add to each image the metadata and notes from the sidecars of names[source]. Fails with
+ * ICA_ENOMEM. */
 enum ica_status ica_sidecars_read(const struct ica_sidecars *sidecars,
                                   struct ica_result_image images[], size_t n,
                                   struct ica_error *err) ICA_MUST_CHECK;

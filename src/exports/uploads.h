@@ -18,7 +18,7 @@ struct ica_upload {
 /* A blob as a local file: the store's own, or a download that lasts until it is closed. */
 struct ica_upload_file {
     char *path; /* owned */
-    int fd;     /* of the download, or -1 */
+    int fd;     /* the downloaded file, or -1 */
 };
 
 struct ica_upload_files {

@@ -10,9 +10,9 @@
 
 /* The images of a collection that are not copied. Their videos are not copied either. */
 struct ica_withheld_images {
-    char **paths; /* of those that are hidden or set aside */
+    char **paths; /* images that are hidden or set aside */
     size_t n;
-    struct ica_capture *hidden; /* of those in hidden groups */
+    struct ica_capture *hidden; /* capture times and places of the images in hidden groups */
     size_t n_hidden;
 };
 
@@ -21,7 +21,7 @@ struct ica_video_files {
     struct ica_video_file {
         const char *path; /* borrowed from the list of found files */
         size_t event;     /* a cluster, or ICA_NO_EVENT */
-    } * items;            /* by event, then by path */
+    } * items;            /* sorted by event, then by path */
     size_t n;
 };
 
@@ -30,13 +30,14 @@ enum ica_status ica_video_files_find(struct ica_video_files *videos,
                                      const struct ica_found_list *found,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* Before matching: drop those that belong to one of the images, as that of a Live Photo does. */
+/* Call before matching: drop videos that belong to an image, such as a Live Photo's. */
 void ica_video_files_drop_companions(struct ica_video_files *videos,
                                      const struct ica_companions *companions,
                                      const char *const images[], size_t n_images);
 
-/* Read their dates and give them their events. The date is Takeout's, else the one in the file,
- * else that in its name, else its modification time. ICA_ECANCELLED, ICA_ENOMEM. */
+/* Read the videos' dates and assign them to events. The date is Takeout's, else the one in the
+ * file, else that in its name, else its modification time. Fails with ICA_ECANCELLED,
+ * ICA_ENOMEM. */
 enum ica_status ica_video_files_match(struct ica_video_files *videos,
                                       const struct ica_event_photos *photos,
                                       ica_takeout_read *takeout, const struct ica_monitor *monitor,

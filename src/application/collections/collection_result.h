@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A grouping of a collection as the result of a run, which all reports, galleries and copies are
- * made of. */
+/* Converts a collection's grouping to a struct ica_result, the input of all reports, galleries and
+ * exports. */
 #ifndef ICA_APPLICATION_COLLECTIONS_COLLECTION_RESULT_H
 #define ICA_APPLICATION_COLLECTIONS_COLLECTION_RESULT_H
 
@@ -9,24 +9,24 @@
 
 struct ica_collection_result {
     struct ica_result result;
-    const struct ica_collection_image **images; /* owned; of each image of the result, borrowed from
-                                                   the snapshot */
+    /* owned array, per image of the result; the images are borrowed from the snapshot */
+    const struct ica_collection_image **images;
     bool *is_decided; /* owned; per set of near-duplicates: a user has chosen which copies stay */
-    struct ica_copy_fate *fates; /* owned; per image of such a set, by the files as they are now */
+    struct ica_copy_fate *fates; /* owned; per image of such a set, based on the current files */
 };
 
-/* Fill the all-zero `out` with the groups as their users decided, under their names; hidden ones
- * and images that are set aside are left out. Near-duplicates are looked for if `finds_duplicates`;
- * images that were said to be distinct are none. With `previews` each image has its thumbnail.
- * ICA_ENOTFOUND (no image can be read), ICA_ECANCELLED, ICA_ENOMEM, and what the store fails with.
- */
+/* Options of ica_collection_result_make(), which fills the all-zero `out` with the groups and names
+ * after users' decisions. By default, hidden groups and set-aside images are left out. Images
+ * marked as distinct are never near-duplicates. With `previews`, each image has its thumbnail.
+ * Fails with ICA_ENOTFOUND (no readable image), ICA_ECANCELLED, ICA_ENOMEM, or an error of the
+ * store. */
 struct ica_result_wish {
     size_t grouping; /* index in the snapshot */
     bool finds_duplicates;
     bool only_duplicates; /* only images with a near-duplicate, as one group; may leave none */
-    bool with_aside;      /* also those that are set aside, as spare copies */
-    bool with_hidden;     /* also hidden groups */
-    bool trusts_stamps;   /* see ica_copies_trust_stamps() */
+    bool with_aside;      /* include set-aside images, as spare copies */
+    bool with_hidden;     /* include hidden groups */
+    bool trusts_stamps;   /* do not read files whose size and times are unchanged */
     bool only_names;      /* evidence and covers are not needed, which saves most of the time */
     bool previews;
     const struct ica_monitor *monitor;
@@ -37,8 +37,9 @@ enum ica_status ica_collection_result_make(struct ica_collection_result *out,
                                            const struct ica_result_wish *wish,
                                            struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same with only the images, groups, names and themes, which needs no embeddings. It has no
- * scores, tags, near-duplicates or previews, and may have no images. */
+/* Like ica_collection_result_make(), but with only the images, groups, names and themes, which
+ * needs no embeddings. It has no scores, tags, near-duplicates or previews, and may have no
+ * images. */
 enum ica_status ica_collection_result_outline(struct ica_collection_result *out,
                                               struct ica_collections *collections,
                                               const struct ica_snapshot *snapshot,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A run over images of a collection that a model has seen already: nothing is decoded again. */
+/* A clustering run over a collection's stored embeddings; no image is decoded again. */
 #ifndef ICA_APPLICATION_COLLECTIONS_COLLECTION_RUN_H
 #define ICA_APPLICATION_COLLECTIONS_COLLECTION_RUN_H
 
@@ -9,12 +9,12 @@
 struct ica_collection_run {
     struct ica_run *run;
     const struct ica_snapshot *snapshot;
-    struct ica_original_files files;            /* for describers that look at pictures */
-    const struct ica_collection_image **images; /* owned: of each row of the result */
+    struct ica_original_files files;            /* for describers that need pixels */
+    const struct ica_collection_image **images; /* owned array, per row of the result */
     size_t n;
     size_t capacity;
-    float **siglip;  /* owned, as each is: the stored SigLIP embedding of a row, or NULL */
-    size_t n_siglip; /* rows that have one */
+    float **siglip;  /* per row, its stored SigLIP embedding or NULL; all owned */
+    size_t n_siglip; /* rows with a SigLIP embedding */
 };
 
 /* Open a run and put all images of the snapshot into it, or only the `n` that `which` names,

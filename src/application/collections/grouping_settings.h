@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The options of a grouping as one text, "strategy=kmeans&clusters=12": what is kept of them. The
- * names are those of form fields, and "embeddings": the model whose embeddings are grouped. */
+/* A grouping's options in their stored form, "strategy=kmeans&clusters=12". The names are those of
+ * form fields, and "embeddings": the model whose embeddings are grouped. */
 #ifndef ICA_APPLICATION_COLLECTIONS_GROUPING_SETTINGS_H
 #define ICA_APPLICATION_COLLECTIONS_GROUPING_SETTINGS_H
 
@@ -9,17 +9,17 @@
 #include "domain/collection/settings_text.h"
 #include "domain/model.h"
 
-/* Options as a text says, and by `defaults` else. The describer's name is static. ICA_EINVALID: the
- * message names the option and what is allowed. */
+/* Parse `settings`, taking missing options from `defaults`. The describer's name is static.
+ * ICA_EINVALID: the message names the option and what is allowed. */
 enum ica_status ica_grouping_settings_read(const char *settings,
                                            const struct ica_grouping_options *defaults,
                                            struct ica_grouping_options *out,
                                            struct ica_error *err) ICA_MUST_CHECK;
 
-/* The value of "embeddings" in valid settings; "" without. */
+/* The value of "embeddings" in valid settings; "" if absent. */
 void ica_grouping_settings_model(const char *settings, char model[ICA_MAX_MODEL_NAME]);
 
-/* The text for those options that their user gave (`given`), and for `model` unless it is "". */
+/* Serialise the options that the user set (`given`), and `model` unless it is "". */
 void ica_grouping_settings_write(const struct ica_grouping_options *options, const char *model,
                                  char settings[ICA_MAX_GROUPING_SETTINGS + 1]);
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Common questions to the queries of a collection. All fail like these. */
+/* Helpers for common queries about a collection. All return the store's errors. */
 #ifndef ICA_APPLICATION_COLLECTIONS_LOOKUPS_H
 #define ICA_APPLICATION_COLLECTIONS_LOOKUPS_H
 
@@ -19,8 +19,8 @@ struct ica_found_grouping {
     int64_t id; /* 0: there is no such grouping */
     size_t n_groups;
     int64_t scope;      /* ica_grouping_scope() */
-    size_t n_groupings; /* of the collection */
-    int64_t last_id;    /* of its groupings */
+    size_t n_groupings; /* groupings in the collection */
+    int64_t last_id;    /* highest grouping id */
 };
 
 /* Find the grouping with that id, or the first one for 0. */

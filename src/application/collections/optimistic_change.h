@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Changing a collection by what it is now: what somebody else has changed meanwhile is never
- * overwritten. */
+/* Optimistic concurrency for collections: a change is computed from the current state, and never
+ * overwrites a concurrent one. */
 #ifndef ICA_APPLICATION_COLLECTIONS_OPTIMISTIC_CHANGE_H
 #define ICA_APPLICATION_COLLECTIONS_OPTIMISTIC_CHANGE_H
 
 #include "application/collections/collections.h"
 
-/* The first member of what makes a change. */
+/* Callbacks that compute a change. Embed this as the first member of their context. */
 struct ica_change_maker {
     /* Fill the all-zero change, which may borrow from the maker. Called again if
      * the collection has changed. */
@@ -15,8 +15,8 @@ struct ica_change_maker {
     void (*clear)(struct ica_change_maker *maker); /* after each call of make; may be NULL */
 };
 
-/* Make a change of the collection `id` as it is now, or fail with ICA_ECONFLICT if it has not the
- * `revision` that the caller saw (0: any). Fails like the maker and the store. */
+/* Compute and apply a change to the collection `id`. Fails with ICA_ECONFLICT if it is no longer at
+ * `revision` (0: any), or with an error of the maker or the store. */
 enum ica_status ica_optimistic_change(struct ica_collections *self, const char *id,
                                       int64_t revision, struct ica_change_maker *maker,
                                       struct ica_error *err) ICA_MUST_CHECK;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The files of a collection's images, wherever they are. */
+/* Reads a collection's original image files from its folder or from the blob store. */
 #ifndef ICA_APPLICATION_COLLECTIONS_ORIGINAL_FILES_H
 #define ICA_APPLICATION_COLLECTIONS_ORIGINAL_FILES_H
 
@@ -9,11 +9,11 @@
 struct ica_original_files {
     struct ica_file_source base; /* file i is that of images[i] */
     const struct ica_collections_config *config;
-    struct ica_image_folder *folder;                  /* owned; NULL: images were sent */
+    struct ica_image_folder *folder;                  /* owned; NULL for uploads */
     const struct ica_collection_image *const *images; /* borrowed; may be set later */
 };
 
-/* Open the folder of `collection`, if it has one. Fails as that does. */
+/* Open the folder of `collection`, if it has one. Returns the error of `open_folder`. */
 enum ica_status ica_original_files_open(struct ica_original_files *files,
                                         const struct ica_collections *collections,
                                         const struct ica_collection *collection,

@@ -17,7 +17,7 @@ enum ica_status ica_previews_offload(struct ica_blob_store *blobs,
 enum ica_status ica_preview_resolve(struct ica_blob_store *blobs, struct ica_buffer *preview,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same for many, several at a time. */
+/* Resolve `n` previews, several at a time. */
 enum ica_status ica_previews_resolve(struct ica_blob_store *blobs,
                                      struct ica_buffer *const previews[], size_t n,
                                      struct ica_error *err) ICA_MUST_CHECK;

@@ -6,11 +6,11 @@
 #include "application/collections/collection_result.h"
 #include "application/collections/collection_run.h"
 
-/* Which images are shown, and the group of each as a number from 0 on. */
+/* The included images, each with a zero-based group label. */
 struct ica_shown_images {
     int64_t *numbers; /* owned */
     int32_t *labels;  /* owned */
-    int32_t *sets;    /* owned: of near-duplicates; NULL: they are not wanted */
+    int32_t *sets;    /* owned; near-duplicate set per image; NULL if not requested */
     size_t n;
     bool is_narrowed; /* there were images, and only the near-duplicates were kept */
 };
@@ -23,7 +23,7 @@ enum ica_status ica_shown_images_find(struct ica_shown_images *shown,
                                       const struct ica_result_wish *wish,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
-/* Leave out what the run does not have: the model has not seen it yet. */
+/* Drop the images that the run lacks because they are not embedded yet. */
 void ica_shown_images_match(struct ica_shown_images *shown, const struct ica_collection_run *run);
 
 void ica_shown_images_clear(struct ica_shown_images *shown);

@@ -16,14 +16,14 @@ struct ica_snapshot_images {
     size_t n;
     size_t capacity;
     struct ica_collection_image *items; /* owned with their texts; ascending by number */
-    int64_t *numbers;                   /* owned: those of the items */
+    int64_t *numbers;                   /* owned; the image number of each item */
     bool has_all;
 };
 
 struct ica_snapshot_groupings {
     size_t n;
     size_t capacity;
-    struct ica_grouping *items; /* owned with all that is in them; by id */
+    struct ica_grouping *items; /* owned with their contents; sorted by id */
 };
 
 struct ica_snapshot {
@@ -36,7 +36,7 @@ struct ica_snapshot {
         *groups; /* owned with their texts, and without `holds`; per grouping */
 };
 
-/* A collection without what is in it. ICA_ENOTFOUND, and what the store fails with. */
+/* Read only a collection's metadata. Fails with ICA_ENOTFOUND, or an error of the store. */
 enum ica_status ica_collection_read(struct ica_collection_store *store, const char *id,
                                     struct ica_collection *out,
                                     struct ica_error *err) ICA_MUST_CHECK;
@@ -75,7 +75,7 @@ size_t ica_snapshot_find_image(const struct ica_snapshot *snapshot, int64_t numb
 /* What was decided about an image while cleaning up; nothing if there is no such image. */
 struct ica_cull_mark ica_snapshot_mark(const struct ica_snapshot *snapshot, int64_t number);
 
-/* What a group is called: by its user, or else by the program; "" if by neither. */
+/* The user's name for a group, else its generated name, else "". */
 const char *ica_snapshot_group_name(const struct ica_decided_group *group);
 
 #endif

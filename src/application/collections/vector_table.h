@@ -13,7 +13,7 @@ struct ica_vector_table {
     size_t dim;
     size_t n;
     size_t *images;    /* owned, n, ascending: index of each row's image in the snapshot */
-    const float *rows; /* n x dim, of length one; in `matrix` */
+    const float *rows; /* n x dim unit vectors; points into `matrix` */
     struct ica_vector_matrix *matrix;
 };
 

@@ -6,10 +6,9 @@
 #include "ports/describer.h"
 #include "ports/description_cache.h"
 
-/* As ica_describer_describe(). A description is that of the same members, known by what the model
- * at hand sees in them, in the same language, by the same describer; after a merge or a split it is
- * made anew. What a describer could not describe is not remembered. Its texts may not depend on the
- * other clusters of a request. */
+/* Like ica_describer_describe(). The cache key covers the members' embeddings, the language and the
+ * describer, so a merged or split cluster is described again. Failures are not cached. The
+ * describer's texts must not depend on the other clusters of a request. */
 enum ica_status ica_describe_cached(struct ica_description_cache *cache,
                                     struct ica_describer *describer,
                                     const struct ica_describe_request *request,

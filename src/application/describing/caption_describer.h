@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The describer that looks at some pictures of each cluster and says what the captions of these
- * have in common. It has the name of its captioner. */
+/* A describer that captions a few images of each cluster and reports what the captions have in
+ * common. It is named after its captioner. */
 #ifndef ICA_APPLICATION_DESCRIBING_CAPTION_DESCRIBER_H
 #define ICA_APPLICATION_DESCRIBING_CAPTION_DESCRIBER_H
 
@@ -15,7 +15,7 @@
 
 struct ica_caption_describer_options {
     size_t pictures_per_cluster; /* 1 to ICA_MAX_CAPTIONED_PICTURES */
-    size_t n_beams;              /* see ports/captioner.h */
+    size_t n_beams;              /* beam search width; 1 is greedy */
     /* Caption the most central members and write the noun phrase that their captions share,
      * instead of choosing one caption of the representatives. */
     bool shared_phrase;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The describer `cascade`: `concepts`, for a run that has let SigLIP look at its images first
- * (runs/run_scores.h). Callers keep the files for it, as for any that looks at pictures. */
+/* The describer `cascade`: the same as `concepts`, after the run has embedded images with SigLIP
+ * (runs/run_scores.h). Callers keep the files available, as for any describer that needs pixels. */
 #ifndef ICA_APPLICATION_DESCRIBING_CASCADE_DESCRIBER_H
 #define ICA_APPLICATION_DESCRIBING_CASCADE_DESCRIBER_H
 

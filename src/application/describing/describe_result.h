@@ -13,19 +13,19 @@
 
 /* How to describe; all borrowed. */
 struct ica_describe_means {
-    const struct ica_model *model;   /* whose embeddings the features are */
+    const struct ica_model *model;   /* the model that computed the features */
     struct ica_describer *describer; /* NULL: all texts stay empty */
-    /* Looks at no pictures. Describes what `describer` cannot, and, if that one looks at pictures
-     * or fails, all levels of the hierarchy but the chosen one. */
+    /* Needs no pixels. Describes what `describer` cannot. If `describer` needs pixels or fails,
+     * this also describes all hierarchy levels except the chosen one. */
     struct ica_describer *fallback;
     struct ica_pictures *pictures; /* may be NULL */
-    /* Looks at the representatives where the features have no classes; NULL: nobody does. */
+    /* Classifies the representatives if the features have no class probabilities; may be NULL. */
     struct ica_embedder *classifier;
-    struct ica_description_cache *cache; /* of a describer that looks at pictures; may be NULL */
+    struct ica_description_cache *cache; /* for a describer that needs pixels; may be NULL */
     const struct ica_own_concepts *own_concepts; /* may be NULL */
-    struct ica_scored_rows scored;               /* all zero if nothing is known */
+    struct ica_scored_rows scored;               /* zero-shot scores; all zero if there are none */
     enum ica_language language;
-    bool joined_captions; /* see ports/describer.h */
+    bool joined_captions; /* join the first three members' captions with " / " */
 };
 
 /* Fill the descriptions of a result that is clustered, and the describer's name. No two clusters

@@ -13,19 +13,19 @@
 #include "ports/vector_cache.h"
 
 #define ICA_DEFAULT_PROMPT                                                                         \
-    "a photo of a {}" /* the words that CLIP was measured with (Radford 2021) */
+    "a photo of a {}" /* the prompt that CLIP was evaluated with (Radford 2021) */
 
 struct ica_phrase_vectors;
 
-/* Of `phrases`. Both are borrowed; `cache` may be NULL. ICA_ENOMEM. */
+/* `phrases` and `cache` are borrowed; `cache` may be NULL. Fails with ICA_ENOMEM. */
 enum ica_status ica_phrase_vectors_open(struct ica_phrase_vectors **out,
                                         const struct ica_phrases *phrases,
                                         struct ica_vector_cache *cache,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* Point `*out` to a row of length 1 per phrase, of text->model.dim numbers, which stay until the
- * vectors are closed. `monitor` hears of ICA_STAGE_PHRASES and may cancel. ICA_ECANCELLED,
- * ICA_ENOMEM, what the text embedder fails with. */
+/* Point `*out` to one unit vector of text->model.dim floats per phrase, valid until `vectors` is
+ * closed. `monitor` receives ICA_STAGE_PHRASES and may cancel. Fails with ICA_ECANCELLED,
+ * ICA_ENOMEM, or an error of the text embedder. */
 enum ica_status ica_phrase_vectors_get(struct ica_phrase_vectors *vectors,
                                        struct ica_text_embedder *text,
                                        const struct ica_monitor *monitor, const float **out,

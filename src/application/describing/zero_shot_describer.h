@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The describer "zero-shot": names what images show in the words that their model's own text tower
- * reads. Without phrases of the user it reads the names of the classes that the describer of
- * concepts knows, and lets that one find the words: so texts come in all languages, with colours,
- * and tell groups apart. With phrases it gives each group the one that fits best. */
+/* The describer "zero-shot": classifies images with their model's own text encoder. By default it
+ * scores the class names of the `concepts` describer and leaves the wording to it, so texts come in
+ * all languages, include colours, and distinguish groups. With the user's phrases, it gives each
+ * group the best match. */
 #ifndef ICA_APPLICATION_DESCRIBING_ZERO_SHOT_DESCRIBER_H
 #define ICA_APPLICATION_DESCRIBING_ZERO_SHOT_DESCRIBER_H
 
@@ -14,11 +14,11 @@
 
 /* All borrowed until the describer is destroyed. */
 struct ica_zero_shot_config {
-    struct ica_model_set *models;             /* their text towers */
-    struct ica_describer *concepts;           /* names classes */
+    struct ica_model_set *models;             /* provides the text encoders */
+    struct ica_describer *concepts;           /* turns class scores into text */
     const struct ica_phrases *classes;        /* in the order in which `concepts` knows them */
     const struct ica_phrases *phrases;        /* the user's, instead of the classes; n = 0: none */
-    struct ica_vocabulary_source *vocabulary; /* that of `concepts`; may be NULL */
+    struct ica_vocabulary_source *vocabulary; /* the one that `concepts` uses; may be NULL */
     struct ica_vector_cache *cache;           /* may be NULL */
 };
 

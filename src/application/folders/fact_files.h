@@ -15,10 +15,10 @@ struct ica_fact_files {
     bool has_json;
 };
 
-/* Those of one photo; NULL where there is none. */
+/* The sidecars of one photo; NULL where there is none. */
 struct ica_photo_files {
     const struct ica_folder_file *json;
-    const struct ica_folder_file *xmp[2]; /* IMG.xmp, then IMG.JPG.xmp, which counts more */
+    const struct ica_folder_file *xmp[2]; /* IMG.xmp, then IMG.JPG.xmp, which takes precedence */
     /* Bytes of the photo's name that the JSON file's title must begin with, because its own name is
      * too short to tell whose it is; or 0. */
     size_t title_bytes;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Facts about a photo from outside its file: its name, Takeout's JSON and XMP sidecars. `cluster`
- * and collections both use this. A file that cannot be read says nothing. */
+ * and collections both use this. Unreadable files are ignored. */
 #ifndef ICA_APPLICATION_FOLDERS_OUTSIDE_FACTS_H
 #define ICA_APPLICATION_FOLDERS_OUTSIDE_FACTS_H
 
@@ -22,7 +22,8 @@ void ica_outside_facts_read(const struct ica_fact_readers *readers, struct ica_i
                             const char *path, const struct ica_photo_files *files,
                             struct ica_image_info *info, char **notes);
 
-/* Override them by the content of an XMP sidecar; a date in UTC becomes local time. */
+/* Override the metadata and notes with those of an XMP sidecar; a date in UTC becomes local
+ * time. */
 void ica_outside_facts_take_xmp(const struct ica_sidecar *sidecar, const struct ica_buffer *content,
                                 struct ica_image_info *info, char **notes);
 

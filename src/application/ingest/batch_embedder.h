@@ -9,15 +9,16 @@
 #include "ports/blob_store.h"
 #include "ports/image_folder.h"
 
-/* At most. A killed process loses one batch: a few seconds of work. */
+/* Maximum batch size. A killed process loses one batch: a few seconds of work. */
 #define ICA_BATCH_FILES 128
 
 /* All borrowed. */
 struct ica_batch_item {
-    const struct ica_folder_file *file; /* NULL for an upload, which has: */
+    /* NULL for an upload, which has `name` and `sha256` instead */
+    const struct ica_folder_file *file;
     const char *name;
     const char *sha256;
-    void *tag; /* the sink's own */
+    void *tag; /* for the sink's use */
 };
 
 enum ica_batch_outcome {
@@ -40,20 +41,20 @@ struct ica_batch_result {
     const struct ica_image_features *features; /* if embedded */
     const struct ica_buffer *preview;          /* if embedded; empty unless asked for */
     const struct ica_error *failure;           /* if unreadable or failed */
-    const struct ica_format *format;           /* if no image; NULL: unknown */
+    const struct ica_format *format;           /* if not an image; NULL: unknown */
 };
 
 /* All borrowed. */
 struct ica_batch {
     const struct ica_engine *engine;
-    struct ica_image_folder *folder; /* of items with a file */
-    struct ica_blob_store *blobs;    /* of uploads */
+    struct ica_image_folder *folder; /* source of the items with a `file` */
+    struct ica_blob_store *blobs;    /* source of uploads */
     size_t max_upload_bytes;
     uint32_t preview_side; /* 0: neither previews nor miniatures are wanted */
-    bool is_background;    /* as in struct ica_run_options */
+    bool is_background;    /* yield to all other runs */
 
     const struct ica_monitor *monitor; /* may be NULL */
-    size_t done;                       /* of the whole update, before this batch */
+    size_t done;                       /* progress of the whole update before this batch */
     size_t total;
 
     /* Called once per item, in no fixed order. A failure ends the batch. */

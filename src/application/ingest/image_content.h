@@ -9,8 +9,8 @@
 
 #include "application/runs/cluster_images.h"
 
-/* Whether a file that begins with `size` bytes at `head` (ICA_CODEC_SNIFF_BYTES are enough) is of a
- * format that the engine's decoder does not know; then `why`, if wanted, says so. */
+/* Whether the decoder does not recognise the file that starts with `head` (ICA_CODEC_SNIFF_BYTES
+ * are enough). If so, `why`, which may be NULL, gets the error. */
 bool ica_is_no_image(const struct ica_engine *engine, const uint8_t *head, size_t size,
                      struct ica_error *why);
 

@@ -13,8 +13,8 @@
 struct ica_background_pass {
     struct ica_collections *collections; /* borrowed */
     unsigned lease_ms;
-    double resume_s; /* after a failure; starts as 0 */
-    bool has_warned; /* of the failures since the last success */
+    double resume_s; /* when to retry after a failure; initially 0 */
+    bool has_warned; /* a failure was logged since the last success */
 };
 
 enum ica_background_step {

@@ -10,10 +10,10 @@
 struct ica_indexer {
     struct ica_collections *collections; /* borrowed */
     struct ica_scheduler *scheduler;     /* to be stopped by the owner; NULL: there is no index */
-    bool has_warned;                     /* of the failures since the last success */
+    bool has_warned;                     /* a failure was logged since the last success */
 };
 
-/* ICA_ENOMEM. */
+/* Fails with ICA_ENOMEM. */
 enum ica_status ica_indexer_start(struct ica_indexer *indexer, struct ica_collections *collections,
                                   struct ica_error *err) ICA_MUST_CHECK;
 

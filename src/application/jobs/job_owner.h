@@ -10,8 +10,8 @@
 /* The name of this process: "HOST/SCOPE PID START". SCOPE stands for boot and PID namespace. */
 void ica_job_owner_name(char name[ICA_MAX_JOB_OWNER]);
 
-/* Whether the process of that name ran in this scope and has ended. Of others only the lease tells.
- */
+/* Whether the process of that name ran in this scope and has ended. For other scopes, only lease
+ * expiry can show that. */
 bool ica_job_owner_is_gone(const char *name);
 
 #endif

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Work on collections that nobody waits for: a thread takes one job after the other, and looks for
- * new images in the folders of collections from time to time. When there is no job, it runs the
- * background pass (background_pass.h). */
+/* Asynchronous work on collections: a thread runs jobs one at a time, and periodically scans the
+ * collections' folders for new images. When there is no job, it runs the background pass
+ * (background_pass.h). */
 #ifndef ICA_APPLICATION_JOBS_JOBS_H
 #define ICA_APPLICATION_JOBS_JOBS_H
 
@@ -15,30 +15,31 @@
 struct ica_jobs_config {
     struct ica_collections *collections;
     struct ica_job_store *store;
-    unsigned interval_s; /* between two looks at the folders; 0 = only when it is asked for */
-    unsigned lease_s;    /* after which others take over from a silent process; 0 = the default */
+    unsigned interval_s; /* between folder scans; 0 = only on request */
+    unsigned lease_s;    /* time without a heartbeat until others take over; 0 = the default */
     bool only_queues;    /* run no jobs: other processes do */
 };
 
 struct ica_jobs;
 
-/* Begin to work, first on what another process has left undone. ICA_ENOMEM. */
+/* Start the worker, beginning with jobs that another process left unfinished. Fails with
+ * ICA_ENOMEM. */
 enum ica_status ica_jobs_open(struct ica_jobs **out, const struct ica_jobs_config *config,
                               struct ica_error *err) ICA_MUST_CHECK;
 
-/* Have the collection brought up to date soon. Thread-safe. Fails like the store's add. */
+/* Queue an update of the collection. Thread-safe. Fails like the store's add. */
 enum ica_status ica_jobs_request(struct ica_jobs *jobs, const char *collection,
                                  bool forgets_missing, struct ica_job *out,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same for every collection; a failure is logged. Accepts NULL. */
+/* Queue an update of every collection; a failure is logged. Accepts NULL. */
 void ica_jobs_request_all(struct ica_jobs *jobs);
 
 /* A job as it is at this moment. Thread-safe. ICA_ENOTFOUND. */
 enum ica_status ica_jobs_find(struct ica_jobs *jobs, const char *id, struct ica_job *out,
                               struct ica_error *err) ICA_MUST_CHECK;
 
-/* The newest first; only those of `collection` unless it is NULL. Thread-safe. */
+/* Visit jobs, newest first; only those of `collection` unless it is NULL. Thread-safe. */
 enum ica_status ica_jobs_list(struct ica_jobs *jobs, const char *collection, ica_visit_job *visit,
                               void *context, struct ica_error *err) ICA_MUST_CHECK;
 
@@ -53,7 +54,7 @@ enum ica_status ica_jobs_cancel(struct ica_jobs *jobs, const char *id,
 /* End the background work for good; all other calls still work. Accepts NULL. */
 void ica_jobs_halt(struct ica_jobs *jobs);
 
-/* End the job at hand, which goes on after the next start, and the thread. `jobs` may be NULL. */
+/* Stop the thread. The current job resumes after the next start. `jobs` may be NULL. */
 void ica_jobs_close(struct ica_jobs *jobs);
 
 /* Bring a collection up to date now, in this thread, for a user who waits. If another process does

@@ -23,7 +23,8 @@ struct ica_batch_worker {
     struct ica_job_store *store;
     const char *owner;
     unsigned lease_ms;
-    char failed_job[ICA_COLLECTION_ID_SIZE]; /* which this process cannot help with; starts "" */
+    /* a job that this process cannot help with; initially "" */
+    char failed_job[ICA_COLLECTION_ID_SIZE];
 };
 
 /* Run one batch of another process's job; false if there was none, or the store is unavailable.

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Care for what is kept of images that were sent: their files, and images that
- * nobody has looked at because a process was killed. */
+/* Maintenance of uploads: garbage collection of their files, and recovery of images that a killed
+ * process left unembedded. */
 #ifndef ICA_APPLICATION_JOBS_UPKEEP_H
 #define ICA_APPLICATION_JOBS_UPKEEP_H
 
@@ -9,23 +9,23 @@
 #include "application/collections/collections.h"
 #include "ports/job_store.h"
 
-/* How much room the files take. */
+/* Space used in the blob store. */
 struct ica_files_room {
     size_t n;
     uint64_t bytes;
-    size_t n_unused; /* files of them that no image needs any more */
+    size_t n_unused; /* files that no image refers to */
     uint64_t unused_bytes;
 };
 
-/* Measure the files, and remove those that no image needs, unless they were sent or their
- * collection was removed after `until_s`; 0 removes none. Ends with ICA_ECANCELLED once
- * `is_over` is true; it may be NULL. Fails like both stores. */
+/* Measure the files, and remove those that no image needs, unless they were uploaded or their
+ * collection was removed after `until_s`; 0 removes none. Ends with ICA_ECANCELLED once `is_over`
+ * is true; it may be NULL. Fails like both stores. */
 enum ica_status ica_upkeep_sweep(struct ica_collections *collections, int64_t until_s,
                                  const atomic_bool *is_over, struct ica_files_room *room,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* Ask for an update of each collection with images that were sent and that nobody has looked at,
- * if no job does. Fails like both stores. */
+/* Queue an update of each collection that has unprocessed uploads and no active job. Fails like
+ * both stores. */
 enum ica_status ica_upkeep_resume(struct ica_collections *collections, struct ica_job_store *jobs,
                                   struct ica_error *err) ICA_MUST_CHECK;
 

@@ -7,8 +7,8 @@
 #include "application/models/add_model.h"
 
 /* As ica_add_model(), with a folder as `request->graph`. Name, version, title and licence are the
- * manifest's where the request gives none; what else a request may say is refused. ICA_EINVALID
- * also for a file that is not the one in the manifest. */
+ * manifest's where the request gives none; other request options are refused. ICA_EINVALID also for
+ * a file that does not match the manifest. */
 enum ica_status ica_add_folder(const struct ica_model_tools *tools,
                                const struct ica_add_request *request,
                                const struct ica_monitor *monitor, struct ica_model *model,

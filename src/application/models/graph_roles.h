@@ -10,12 +10,12 @@
 #include "ports/inference.h"
 
 /* Fill in how `model` feeds the graph and what it reads: input, crop, outputs, dimension. The image
- * is the one input of four sides, one of them 3; open sides take the size that `model->crop` holds
- * or else the preset's. The embedding is the output `model->embedding_output` if that is not "",
- * else the first of: one with a known name (image_embeds, image_features, embedding,
- * sentence_embedding, pooler_output, ... , in this order), the first [n, dim], the first [n,
- * tokens, dim] (whose first token is taken). A dimension that the graph leaves open is
- * `model->dim`'s. ICA_EMODEL: the message says what the graph has instead. */
+ * is the only input of rank 4 with a dimension of 3; dynamic dimensions take the size that
+ * `model->crop` holds or else the preset's. The embedding is the output `model->embedding_output`
+ * if that is not "", else the first of: one with a known name (image_embeds, image_features,
+ * embedding, sentence_embedding, pooler_output, ... , in this order), the first [n, dim], the first
+ * [n, tokens, dim] (whose first token is taken). A dynamic embedding dimension is taken from
+ * `model->dim`. ICA_EMODEL: the message says what the graph has instead. */
 enum ica_status ica_graph_find_image(const struct ica_graph_info *info,
                                      const struct ica_model_preset *preset, struct ica_model *model,
                                      struct ica_error *err) ICA_MUST_CHECK;

@@ -11,7 +11,7 @@
 /* The files of `package`, with sizes and hashes, are in the staging folder. Fill in what `model`
  * and `package` lack, test the model, write its manifest and commit. If `model` gives a dimension,
  * the graph must have the same. `preset` is needed if the model has a graph but does not name its
- * input. A package without a graph is a checkpoint: `monitor` hears of its conversion.
+ * input. A package without a graph is a checkpoint: `monitor` follows its conversion. Fails with
  * ICA_EMODEL, ICA_EINVALID (the graph needs a file that the package does not have), and the
  * statuses of ica_model_store_commit(). */
 enum ica_status ica_install_model(const struct ica_model_tools *tools, struct ica_staging *staging,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The two towers of a model as residents: their networks are opened when they are first used. Both
- * are parts of a model set. */
+/* A model's image and text encoders as entries (residents) of a model set's LRU cache. Their
+ * networks are loaded on first use. */
 #ifndef ICA_APPLICATION_MODELS_LAZY_EMBEDDER_H
 #define ICA_APPLICATION_MODELS_LAZY_EMBEDDER_H
 
@@ -13,7 +13,7 @@ struct ica_lazy_embedder {
     struct ica_residents *residents;
     const struct ica_model_set_config *config;
     const struct ica_catalogue_entry *entry;
-    struct ica_embedder *loaded; /* while it is resident */
+    struct ica_embedder *loaded; /* set while the network is in memory */
 };
 
 struct ica_lazy_text_embedder {
@@ -22,18 +22,18 @@ struct ica_lazy_text_embedder {
     struct ica_residents *residents;
     const struct ica_model_set_config *config;
     const struct ica_catalogue_entry *entry;
-    struct ica_text_embedder *loaded; /* while it is resident */
+    struct ica_text_embedder *loaded; /* set while the network is in memory */
 };
 
-/* Let the all-zero `*embedder` stand for the model of `entry` and join `residents`. All is borrowed
- * until it is closed. */
+/* Initialise the all-zero `*embedder` as a proxy for the model of `entry`, and register it with
+ * `residents`. Arguments are borrowed until it is closed. */
 void ica_lazy_embedder_open(struct ica_lazy_embedder *embedder, struct ica_residents *residents,
                             const struct ica_model_set_config *config,
                             const struct ica_catalogue_entry *entry);
 
 void ica_lazy_embedder_close(struct ica_lazy_embedder *embedder);
 
-/* The same for its text tower. */
+/* Like ica_lazy_embedder_open(), for the text encoder. */
 void ica_lazy_text_embedder_open(struct ica_lazy_text_embedder *embedder,
                                  struct ica_residents *residents,
                                  const struct ica_model_set_config *config,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Use case: a server takes up another model. A thread brings what is missing of it while the server
- * goes on; then whoever runs the server is told, to switch to the model. Thread-safe. */
+/* Use case: switch a server to another model. A thread downloads the missing files while the server
+ * keeps running, then a callback asks for the switch. Thread-safe. */
 #ifndef ICA_APPLICATION_MODELS_MODEL_CHANGE_H
 #define ICA_APPLICATION_MODELS_MODEL_CHANGE_H
 
@@ -12,9 +12,9 @@
 #include "ports/model_catalogue.h"
 
 enum ica_model_change_stage {
-    ICA_MODEL_CHANGE_NONE,   /* nobody wants another model, or not any more */
-    ICA_MODEL_CHANGE_COMING, /* its files are brought */
-    ICA_MODEL_CHANGE_READY,  /* it is there, and the server is about to switch */
+    ICA_MODEL_CHANGE_NONE,   /* not requested, or cancelled */
+    ICA_MODEL_CHANGE_COMING, /* downloading */
+    ICA_MODEL_CHANGE_READY,  /* installed; the server is about to switch */
     ICA_MODEL_CHANGE_FAILED,
 };
 
@@ -22,21 +22,21 @@ struct ica_model_change_state {
     enum ica_model_change_stage stage;
     char name[ICA_MAX_MODEL_NAME];
     bool only_installs;   /* the server keeps grouping with the model that it has */
-    uint64_t done_bytes;  /* of its files */
-    uint64_t total_bytes; /* as far as they are known */
+    uint64_t done_bytes;  /* download progress */
+    uint64_t total_bytes; /* sum of the known file sizes */
     struct ica_error failure;
 };
 
 struct ica_model_change_config {
     const struct ica_model_catalogue *catalogue; /* borrowed */
     struct ica_model_tools tools;                /* used by the thread alone from now on */
-    void (*tell_ready)(void *context);           /* from the thread */
+    void (*tell_ready)(void *context);           /* called from the download thread */
     void *context;
 };
 
 struct ica_model_change;
 
-/* ICA_ENOMEM. */
+/* Fails with ICA_ENOMEM. */
 enum ica_status ica_model_change_open(struct ica_model_change **out,
                                       const struct ica_model_change_config *config,
                                       struct ica_error *err) ICA_MUST_CHECK;
@@ -44,19 +44,18 @@ enum ica_status ica_model_change_open(struct ica_model_change **out,
 /* The models that were known at the start. */
 const struct ica_model_catalogue *ica_model_change_catalogue(const struct ica_model_change *change);
 
-/* Whether a server may take the model up: it is there, or can be had with contents that are known.
- */
+/* Whether a server may switch to the model: it is installed, or downloadable with known hashes. */
 bool ica_model_change_offers(const struct ica_catalogue_entry *entry);
 
-/* Begin to take up the model of that name. ICA_ENOTFOUND (it is not offered), ICA_EBUSY (another
- * one is on its way), ICA_ENOMEM. */
+/* Start switching to the model of that name. Fails with ICA_ENOTFOUND (it is not offered),
+ * ICA_EBUSY (another change is in progress), ICA_ENOMEM. */
 enum ica_status ica_model_change_begin(struct ica_model_change *change, const char *name,
                                        bool only_installs, struct ica_error *err) ICA_MUST_CHECK;
 
-/* How far it is. */
+/* Get the current stage and progress. */
 void ica_model_change_read(struct ica_model_change *change, struct ica_model_change_state *out);
 
-/* Let the model be, unless it is ready; what came of it is kept for the next time. */
+/* Cancel the change, unless it is ready. Partial downloads are kept for the next attempt. */
 void ica_model_change_cancel(struct ica_model_change *change);
 
 /* Cancel, and release everything. `change` may be NULL. */

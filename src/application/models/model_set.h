@@ -27,15 +27,16 @@ struct ica_model_set_config {
     struct ica_inference *engine;
     ica_open_tokenizer *open_tokenizer;
     struct ica_clock *clock;
-    const char *cache_dir; /* compiled graphs are kept here; NULL = nowhere */
-    const char *device;    /* as struct ica_network_config has it */
+    const char *cache_dir; /* cache of compiled graphs; NULL = none */
+    const char *device;    /* as in struct ica_network_config */
     enum ica_precision precision;
     size_t n_streams;   /* images or texts computed at once by a model, one thread each; > 0 */
-    uint64_t max_bytes; /* of the files of all loaded models together; 0 = no limit */
-    double idle_s;      /* unload what was not used for so long; 0 = never */
-    /* Classes that the model they were learnt for has beside its own; NULL = none. */
+    uint64_t max_bytes; /* limit on the total file size of loaded models; 0 = none */
+    double idle_s;      /* idle time before unloading; 0 = never */
+    /* Extra classifier rows, added to the model that they were trained for; NULL = none. */
     const struct ica_weight_rows *everyday;
-    /* The metric of the model that it was learnt for (struct ica_model); NULL = none. */
+    /* A learnt metric (struct ica_model), used by the model that it was trained for; NULL =
+     * none. */
     const struct ica_weight_rows *metric;
 };
 
@@ -44,26 +45,25 @@ enum ica_status ica_model_set_open(struct ica_model_set **out,
                                    const struct ica_model_set_config *config,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
-/* The installed model called `name`, which may be NAME or NAME@VERSION, or NULL. It fails as its
- * parts do when it is used: ICA_EMODEL, ICA_ENOTFOUND, ICA_ETOOLARGE (max_bytes). */
+/* The installed model called `name`, which may be NAME or NAME@VERSION, or NULL. Loading is lazy,
+ * so using it can fail with ICA_EMODEL, ICA_ENOTFOUND, ICA_ETOOLARGE (max_bytes). */
 struct ica_embedder *ica_model_set_embedder(struct ica_model_set *set, const char *name);
 
 /* The text tower of the installed model `model`, the same name, version and weights, or NULL. */
 struct ica_text_embedder *ica_model_set_text(struct ica_model_set *set,
                                              const struct ica_model *model);
 
-/* The everyday classes of the configuration. */
+/* The configuration's extra classifier rows. */
 const struct ica_weight_rows *ica_model_set_everyday(const struct ica_model_set *set);
 
-/* Load it now, so that nobody waits for it later and what is wrong with it shows. */
+/* Load the model now, to avoid a later delay and to surface errors early. */
 enum ica_status ica_model_set_load(struct ica_model_set *set, struct ica_embedder *embedder,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
 /* The installed models in the order of their names: the `index`-th, or NULL. */
 struct ica_embedder *ica_model_set_at(struct ica_model_set *set, size_t index);
 
-/* The installed model number `index` that writes captions, which is no embedder; NULL after the
- * last. */
+/* The `index`-th installed captioning model; NULL after the last. These are not embedders. */
 const struct ica_model *ica_model_set_captioner_at(const struct ica_model_set *set, size_t index);
 
 /* Open a captioner that shares the set's memory limit and idle time (lazy_captioner.h). Destroy it
@@ -76,10 +76,10 @@ enum ica_status ica_model_set_open_captioner(struct ica_model_set *set, ica_open
 /* Whether its image tower is in memory at the moment. */
 bool ica_model_set_is_loaded(struct ica_model_set *set, const struct ica_embedder *embedder);
 
-/* Unload what was idle for too long; to be called now and then. */
+/* Unload models that have been idle too long. Call periodically. */
 void ica_model_set_unload_idle(struct ica_model_set *set);
 
-/* Nobody may use any of its embedders. `set` may be NULL. */
+/* No embedder of the set may be in use. `set` may be NULL. */
 void ica_model_set_close(struct ica_model_set *set);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What bringing a model takes. */
+/* The ports needed to install a model. */
 #ifndef ICA_APPLICATION_MODELS_MODEL_TOOLS_H
 #define ICA_APPLICATION_MODELS_MODEL_TOOLS_H
 

@@ -7,10 +7,10 @@
 #include "ports/embedder.h"
 #include "ports/inference.h"
 
-/* Open the graph that `config` names as `model` (copied) says, and compute one grey picture with
- * it: that proves that inputs and outputs are the manifest's, and makes the engine ready before the
- * first user waits for it. `engine` is needed only here. ICA_ENOTFOUND, ICA_EINVALID (no such
- * device), ICA_EMODEL (the message says what differs), ICA_ENOMEM. */
+/* Open the graph that `config` names for `model` (copied), and embed one grey image, which checks
+ * inputs and outputs against the manifest and warms up the engine. `engine` is needed only here.
+ * Fails with ICA_ENOTFOUND, ICA_EINVALID (no such device), ICA_EMODEL (the message says what
+ * differs), ICA_ENOMEM. */
 enum ica_status ica_network_embedder_open(struct ica_embedder **out, struct ica_inference *engine,
                                           const struct ica_model *model,
                                           const struct ica_network_config *config,

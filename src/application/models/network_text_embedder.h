@@ -7,9 +7,10 @@
 #include "ports/text_embedder.h"
 #include "ports/tokenizer.h"
 
-/* Open the graph that `config` names as `model` (copied) says of its text tower, and read one word
- * with it. Takes `tokenizer`, also where it fails; `engine` is needed only here. ICA_ENOTFOUND,
- * ICA_EINVALID (the model has no text tower, or no such device), ICA_EMODEL, ICA_ENOMEM. */
+/* Open the graph that `config` names as the text tower of `model` (copied), and embed one word as a
+ * test. Takes ownership of `tokenizer`, even on failure; `engine` is needed only here. Fails with
+ * ICA_ENOTFOUND, ICA_EINVALID (the model has no text tower, or no such device), ICA_EMODEL,
+ * ICA_ENOMEM. */
 enum ica_status ica_network_text_embedder_open(struct ica_text_embedder **out,
                                                struct ica_inference *engine,
                                                struct ica_tokenizer *tokenizer,

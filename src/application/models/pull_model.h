@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Use cases: a model of the catalogue is brought from the network, or made of files that the user
- * has put into the store by hand; and whether the files of a model are still what they were. */
+/* Use cases: download a model of the catalogue, install it from files that the user placed in the
+ * store, and verify a model's files. */
 #ifndef ICA_APPLICATION_MODELS_PULL_MODEL_H
 #define ICA_APPLICATION_MODELS_PULL_MODEL_H
 
@@ -13,28 +13,29 @@
 
 struct ica_pull_request {
     const struct ica_catalogue_entry *entry;
-    uint64_t max_bytes; /* of a file whose size the entry does not know */
+    uint64_t max_bytes; /* limit for a file whose size the entry does not give */
 
     /* Called before a file is fetched. */
     void (*begin_file)(void *context, const struct ica_model_file *file);
 
-    /* Whether to trust a file whose hash nobody had written down; it has come, and `file` tells its
-     * size and hash. */
+    /* Whether to trust a downloaded file that has no recorded hash. `file` has its actual size and
+     * hash. */
     bool (*trust)(void *context, const struct ica_model_file *file);
 
     void *context;
     const struct ica_monitor *monitor;
 };
 
-/* Fetch the entry's files, or what is still missing of them, try the model and show it.
- * ICA_EINVALID (the entry has no addresses, or is there already: the message says what to do),
- * ICA_ECANCELLED (a file is not trusted; it is kept), ICA_EMODEL, and the statuses of the ports. */
+/* Download the entry's missing files, test the model and commit it. Fails with ICA_EINVALID (the
+ * entry has no URLs, or is already installed: the message says what to do), ICA_ECANCELLED (a file
+ * is not trusted; it is kept), ICA_EMODEL, and the statuses of the ports. */
 enum ica_status ica_pull_model(const struct ica_model_tools *tools,
                                const struct ica_pull_request *request,
                                struct ica_error *err) ICA_MUST_CHECK;
 
-/* Make the entry's model of files that lie in its folder of the store. What the entry knows of them
- * must be so. ICA_ENOTFOUND (one is missing), ICA_EMODEL (one differs). */
+/* Install the entry's model from files already in its store folder. They must match the entry's
+ * sizes and hashes, where known. Fails with ICA_ENOTFOUND (one is missing), ICA_EMODEL (one
+ * differs). */
 enum ica_status ica_adopt_model(const struct ica_model_tools *tools,
                                 const struct ica_pull_request *request,
                                 struct ica_error *err) ICA_MUST_CHECK;
@@ -51,10 +52,11 @@ enum ica_file_state {
     ICA_FILE_MISSING,
     ICA_FILE_UNREADABLE,
     ICA_FILE_WRONG_SIZE,
-    ICA_FILE_DIFFERS, /* of the right size */
+    ICA_FILE_DIFFERS, /* right size, wrong hash */
 };
 
-/* Read a file of the entry and compare; `*found` is what it is. ICA_ECANCELLED. */
+/* Check file `i` against the entry; `*found` gets its actual size and hash. Fails with
+ * ICA_ECANCELLED. */
 enum ica_status ica_verify_file(struct ica_model_store *store,
                                 const struct ica_catalogue_entry *entry, size_t i,
                                 const struct ica_monitor *monitor, enum ica_file_state *state,

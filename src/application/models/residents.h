@@ -16,16 +16,17 @@ struct ica_residents;
 
 enum ica_residence {
     ICA_RESIDENCE_ABSENT,
-    ICA_RESIDENCE_LOADING, /* by a thread that does not hold the lock */
+    ICA_RESIDENCE_LOADING, /* the loading thread does not hold the lock */
     ICA_RESIDENCE_PRESENT,
 };
 
-/* Something that can be loaded: embedded in the caller's struct. The caller sets the first part
- * before it joins, the rest is the residents' own. */
+/* A cache entry, embedded in the caller's struct. The caller sets the members up to `unload` before
+ * joining; the rest are private to the cache. */
 struct ica_resident {
     const char *name; /* for messages; borrowed */
-    uint64_t bytes;   /* of memory that it takes while it is loaded, about */
-    /* One thread at a time, and never while somebody uses it. A failed load leaves it absent. */
+    uint64_t bytes;   /* approximate memory use while loaded */
+    /* Called by one thread at a time, never while the entry is in use. A failed load leaves it
+     * absent. */
     enum ica_status (*load)(struct ica_resident *self, struct ica_error *err);
     void (*unload)(struct ica_resident *self);
 
@@ -36,39 +37,39 @@ struct ica_resident {
 };
 
 struct ica_residents_config {
-    uint64_t max_bytes; /* of all that are loaded together; 0 = no limit */
-    double idle_s;      /* unload what nobody used for so long; 0 = never */
+    uint64_t max_bytes; /* limit for all loaded entries together; 0 = none */
+    double idle_s;      /* idle time before unloading; 0 = never */
     struct ica_clock *clock;
 };
 
-/* ICA_ENOMEM. */
+/* Fails with ICA_ENOMEM. */
 enum ica_status ica_residents_open(struct ica_residents **out,
                                    const struct ica_residents_config *config,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
-/* Let `resident` be one of them; it must stay where it is until it leaves. */
+/* Register an entry. Its address must not change until it leaves. */
 void ica_residents_join(struct ica_residents *residents, struct ica_resident *resident);
 
-/* Unload it, and forget it. Nobody may use it. */
+/* Unload and unregister an entry, which must not be in use. */
 void ica_residents_leave(struct ica_residents *residents, struct ica_resident *resident);
 
-/* Load `resident` unless it is there, and keep it until it is released; waits while another thread
- * loads it, or until there is room: what was used in the last half second is spared for 5 s. A
- * thread may hold one at a time: one that waits for room with another in its hands could wait for
- * itself. What load fails with, or ICA_ETOOLARGE (it is larger than all may be). */
+/* Load `resident` if needed, and pin it until it is released. Waits while another thread loads it,
+ * or until there is room: entries used in the last half second are spared from eviction for 5 s. A
+ * thread may hold only one entry at a time, or it could deadlock waiting for room. Fails with
+ * ICA_ETOOLARGE (the entry alone exceeds max_bytes), or the error of `load`. */
 enum ica_status ica_residents_acquire(struct ica_residents *residents,
                                       struct ica_resident *resident,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
 void ica_residents_release(struct ica_residents *residents, struct ica_resident *resident);
 
-/* Unload what has been idle for too long; to be called now and then. */
+/* Unload entries that have been idle too long. Call periodically. */
 void ica_residents_unload_idle(struct ica_residents *residents);
 
 /* Whether it is in memory now; it may not be a moment later. */
 bool ica_residents_is_loaded(struct ica_residents *residents, const struct ica_resident *resident);
 
-/* All must have left. `residents` may be NULL. */
+/* All entries must be unregistered first. `residents` may be NULL. */
 void ica_residents_close(struct ica_residents *residents);
 
 #endif

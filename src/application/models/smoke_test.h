@@ -11,9 +11,9 @@
 
 /* Embed a grey and a patterned picture with the graph at `graph_path` and, unless `tokenizer` is
  * NULL, two texts with the one at `text_path`. The shapes must match the model, the numbers must be
- * finite, and the two results of a pair must differ. Stores the model's proof (model_proof.h).
- * Takes ownership of `tokenizer`, even on failure. ICA_EMODEL (the message says which check
- * failed), ICA_ENOTFOUND, ICA_ENOMEM. */
+ * finite, and the two results of a pair must differ. Stores the model's fingerprint
+ * (model_proof.h). Takes ownership of `tokenizer`, even on failure. Fails with ICA_EMODEL (the
+ * message says which check failed), ICA_ENOTFOUND, ICA_ENOMEM. */
 enum ica_status ica_model_smoke_test(struct ica_inference *engine, struct ica_model *model,
                                      const char *graph_path, const char *text_path,
                                      struct ica_tokenizer *tokenizer,

@@ -14,15 +14,15 @@ struct ica_graph_cut {
     struct ica_graph_part part;
 };
 
-/* Write one part of the graph at path `graph` into the folder, and fill in what its file is then.
- * It may take the place of the graph. ICA_EMODEL (it does not have such outputs), ICA_ETOOLARGE,
- * ICA_EIO, ICA_ENOMEM. */
+/* Write one part of the graph at path `graph` into the folder, and describe the new file in `file`.
+ * It may overwrite the source graph. Fails with ICA_EMODEL (it does not have such outputs),
+ * ICA_ETOOLARGE, ICA_EIO, ICA_ENOMEM. */
 enum ica_status ica_cut_graph(const struct ica_model_tools *tools, const char *folder,
                               const char *graph, const struct ica_graph_cut *part,
                               struct ica_model_file *file, struct ica_error *err) ICA_MUST_CHECK;
 
-/* Cut the package's file `whole`, which lies in the staging, into two files there, and put these
- * into the package instead. The whole itself stays where it is. ICA_EMODEL (it does not have such
+/* Cut the package's file `whole` in the staging folder into two files there, and put these into the
+ * package instead. The original file is not removed. Fails with ICA_EMODEL (it does not have such
  * outputs), ICA_EINVALID (a file has one of these names), ICA_ETOOLARGE, ICA_EIO, ICA_ENOMEM. */
 enum ica_status ica_split_graph(const struct ica_model_tools *tools, struct ica_staging *staging,
                                 const char *whole, const struct ica_graph_cut cuts[2],

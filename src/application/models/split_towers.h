@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Some exports hold both towers of a model in one graph, which wants a picture and a text at once.
- * Each becomes a graph of its own, so that a picture costs nothing of the text tower. */
+/* Some exports have both towers of a model in one graph, which needs an image and a text at once.
+ * Splitting it lets an image be embedded without running the text tower. */
 #ifndef ICA_APPLICATION_MODELS_SPLIT_TOWERS_H
 #define ICA_APPLICATION_MODELS_SPLIT_TOWERS_H
 

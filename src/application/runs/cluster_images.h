@@ -40,61 +40,63 @@
 /* The ports that runs work with; all borrowed, all thread-safe. */
 struct ica_engine {
     struct ica_decoder *decoder;
-    struct ica_embedder *embedder; /* of runs that choose no other */
-    struct ica_model_set *models;  /* what they may choose from; NULL: nothing */
+    struct ica_embedder *embedder; /* the default model */
+    struct ica_model_set *models;  /* models that a run may choose; NULL: none */
     struct ica_executor *executor;
     struct ica_clock *clock;
     const struct ica_encoder *encoder;
-    /* NULL after the last. The first looks at no pictures: it describes what the others cannot. */
+    /* NULL-terminated. The first needs no pixels, and is the fallback for the others. */
     struct ica_describer *const *describers;
-    /* Looks at images for models without classes; NULL: they are described by their colours. */
+    /* Classifies images for models without classes; NULL: they are described by their colours. */
     struct ica_embedder *classifier;
-    struct ica_description_cache *descriptions; /* NULL: nothing is remembered */
-    struct ica_concept_store *own_concepts;     /* NULL: the user can teach none */
-    struct ica_feature_cache *features;         /* NULL: each image is looked at anew */
-    struct ica_vocabulary_source *vocabulary;   /* NULL: none */
-    struct ica_second_embedder *siglip;         /* NULL: it is not installed */
+    struct ica_description_cache *descriptions; /* NULL: no caching */
+    struct ica_concept_store *own_concepts;   /* the user's few-shot concepts; NULL: unsupported */
+    struct ica_feature_cache *features;       /* NULL: no caching */
+    struct ica_vocabulary_source *vocabulary; /* NULL: none */
+    struct ica_second_embedder *siglip;       /* NULL: it is not installed */
 };
 
 #define ICA_MAX_IMAGES 1000000
 
 enum ica_thumbnails {
-    ICA_THUMBNAILS_UNSET, /* none */
+    ICA_THUMBNAILS_UNSET, /* treated as NONE */
     ICA_THUMBNAILS_NONE,
-    ICA_THUMBNAILS_FOREIGN, /* of formats that browsers do not show */
+    ICA_THUMBNAILS_FOREIGN, /* only for formats that browsers cannot show */
     ICA_THUMBNAILS_ALL,
 };
 
 /* What a run must know before its first file. */
 struct ica_run_options {
     size_t max_images; /* 1 to ICA_MAX_IMAGES */
-    /* Files that no worker has begun may take so much memory before add waits, one of them whatever
-     * its size; 0 = there may be two per worker. */
+    /* Adding a file blocks once queued files take this much memory, but one file always fits. 0 =
+     * queue up to two files per worker. */
     size_t max_waiting_bytes;
-    uint32_t miniature_pixels; /* of what is kept of each image to tell near-duplicates by; 0 =
-                                  their vectors alone tell */
-    bool ids_are_lines;        /* without control characters: domain/image/image_id.h */
-    bool exact_pixels;    /* models see what PyTorch's transforms would make, see ports/decoder.h */
+    /* size of the tiny copy kept of each image to confirm near-duplicates; 0 = use embeddings
+     * alone */
+    uint32_t miniature_pixels;
+    bool ids_are_lines;   /* ids have no control characters: domain/image/image_id.h */
+    bool exact_pixels;    /* preprocess exactly as PyTorch's transforms do: ports/decoder.h */
     bool skips_embedding; /* for ica_run_embed(): findings need have only `info` and `quality` */
     bool is_background;   /* the files of all other runs go first */
-    bool rescores_foreign; /* known images do not bring that score along: it depends on the set */
+    /* recompute known images' foreign (out-of-distribution) score, which depends on the set */
+    bool rescores_foreign;
     enum ica_thumbnails thumbnails;
-    uint32_t thumbnail_side; /* the longer one */
-    bool thumbnails_are_cut; /* as in the decoder's request */
-    /* For describers that look at pictures; borrowed. NULL: the files are gone once they are read,
-     * and such a describer can describe nothing. */
+    uint32_t thumbnail_side; /* length of the longer side */
+    bool thumbnails_are_cut; /* thumbnails will be shown centre-cropped */
+    /* Rereads files for describers that need pixels; borrowed. If NULL, such describers produce
+     * nothing. */
     struct ica_file_source *files;
 };
 
-/* How far a run is with its files; those that cannot be read count as well. */
+/* A run's progress in files, including unreadable ones. */
 struct ica_run_counts {
     size_t received;
     size_t decoded;
     size_t embedded;
-    size_t bytes; /* of memory that the files and what is kept of them take */
+    size_t bytes; /* memory used by the files and their features */
 };
 
-/* Which file it is; one that is changed is another. */
+/* Identifies a file in the cache; modifying the file changes its identity. */
 struct ica_file_identity {
     const char *path; /* absolute */
     uint64_t size_bytes;
@@ -104,7 +106,7 @@ struct ica_file_identity {
 struct ica_run;
 
 /* The engine's describer of that name for images of `model`; `*out` is NULL for ICA_NO_DESCRIBER.
- * ICA_EINVALID (there is none, or it needs a model that reads words). */
+ * Fails with ICA_EINVALID (there is none, or it needs a model with a text encoder). */
 enum ica_status ica_engine_find_describer(const struct ica_engine *engine,
                                           const struct ica_model *model, const char *name,
                                           struct ica_describer **out,
@@ -120,16 +122,16 @@ enum ica_status ica_engine_settle_options(const struct ica_engine *engine,
                                           struct ica_describer **describer,
                                           struct ica_error *err) ICA_MUST_CHECK;
 
-/* Open a run. `monitor` may be NULL; it hears of each of the stages "embedding", "clustering" and
- * "describing", in this order, from within add and finish, and may cancel there. ICA_EBUSY (too
- * many runs at once), ICA_ENOMEM. `*out` must be closed. */
+/* Open a run. `monitor` may be NULL; it receives the stages "embedding", "clustering" and
+ * "describing", in this order, from within add and finish, and may cancel there. Fails with
+ * ICA_EBUSY (too many runs at once), ICA_ENOMEM. `*out` must be closed. */
 enum ica_status ica_run_open(struct ica_run **out, const struct ica_engine *engine,
                              const struct ica_run_options *options,
                              const struct ica_monitor *monitor,
                              struct ica_error *err) ICA_MUST_CHECK;
 
-/* Let `embedder`, one of the engine's models, look at the files. ICA_EINVALID (there were files
- * already). */
+/* Choose one of the engine's models for the run. Fails with ICA_EINVALID if files were already
+ * added. */
 enum ica_status ica_run_set_embedder(struct ica_run *run, struct ica_embedder *embedder,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
@@ -144,36 +146,36 @@ enum ica_status ica_run_load_model(struct ica_run *run, struct ica_error *err) I
 enum ica_status ica_run_add(struct ica_run *run, const char *name, size_t name_size,
                             struct ica_buffer *file, struct ica_error *err) ICA_MUST_CHECK;
 
-/* Add a file without its content, if an earlier run has looked at it: `*known`. If not, its content
- * is to come with the next call, an add, which remembers what it finds. Fails like add. */
+/* Add a file from the feature cache; `*known` says whether it was there. On a miss, the next call
+ * must be ica_run_add() with its content, which fills the cache. Fails like ica_run_add(). */
 enum ica_status ica_run_add_cached(struct ica_run *run, const char *name, size_t name_size,
                                    const struct ica_file_identity *file, bool *known,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
-/* Add an image of which everything is known; numbers and notes move out of `*features`, the rest is
+/* Add an image with precomputed features; numbers and notes move out of `*features`, the rest is
  * copied. Fails like add. */
 enum ica_status ica_run_add_known(struct ica_run *run, const char *name, size_t name_size,
                                   struct ica_image_features *features,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* Record a file whose content could not be had, for the `reason` given. Fails like add. */
+/* Record a file that could not be read, for the `reason` given. Fails like add. */
 enum ica_status ica_run_reject(struct ica_run *run, const char *name, size_t name_size,
                                const struct ica_error *reason,
                                struct ica_error *err) ICA_MUST_CHECK;
 
-/* Want fewer thumbnails than before: files that are not decoded yet are spared the work, and what
- * was made already is left out of the result. */
+/* Reduce which images get thumbnails. Files not decoded yet skip the work, and surplus thumbnails
+ * are left out of the result. */
 void ica_run_limit_thumbnails(struct ica_run *run, enum ica_thumbnails thumbnails);
 
-/* Is shown a result with the quick describer's texts, from within finish. A failure ends the run.
- */
+/* A callback that ica_run_finish() gives a preliminary result with the quick describer's texts. A
+ * failure ends the run. */
 struct ica_run_preview {
     enum ica_status (*show)(void *context, const struct ica_result *result, struct ica_error *err);
     void *context;
 };
 
-/* Ask for a preview. There is one only if a describer that looks at pictures is still to come once
- * the groups are settled. */
+/* Ask for a preview. There is one only if a describer that needs pixels is still to come once the
+ * groups are settled. */
 void ica_run_set_preview(struct ica_run *run, struct ica_run_preview preview);
 
 /* Adds facts from outside the files to the images of a result, from within finish and before they
@@ -193,7 +195,7 @@ void ica_run_set_examples(struct ica_run *run, const char *const texts[]);
  * added. They are borrowed until it is closed. */
 void ica_run_set_siglip_embeddings(struct ica_run *run, const float *const embeddings[]);
 
-/* To be asked by the thread to which the run belongs, also from within its monitor. */
+/* Call only from the run's thread, which includes its monitor. */
 struct ica_run_counts ica_run_counts(const struct ica_run *run);
 
 /* Wait for all files, group and describe them, and put the result into the all-zero `*result`,
@@ -203,9 +205,9 @@ struct ica_run_counts ica_run_counts(const struct ica_run *run);
 enum ica_status ica_run_finish(struct ica_run *run, const struct ica_grouping_options *options,
                                struct ica_result *result, struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same where the groups are known: see ica_clustering_of_groups(). `groups` has one for each
- * file that was added, readable or not. `duplicate_sets`, which may be NULL, are
- * those of struct ica_features. */
+/* Like ica_run_finish(), with given groups: see ica_clustering_of_groups(). `groups` has one for
+ * each file that was added, readable or not. `duplicate_sets`, which may be NULL, are those of
+ * struct ica_features. */
 enum ica_status ica_run_finish_groups(struct ica_run *run, const int32_t groups[], size_t n_groups,
                                       const int32_t duplicate_sets[],
                                       const struct ica_grouping_options *options,
@@ -224,35 +226,35 @@ enum ica_status ica_run_score(struct ica_run *run, const struct ica_grouping_opt
                               ica_visit_scores *visit, void *context,
                               struct ica_error *err) ICA_MUST_CHECK;
 
-/* Wait for all files and learn from those that can be read the all-zero `*concept`, owned by the
- * caller. `*result` gets their images and errors, without groups. With no readable image at all it
- * fails like finish. ICA_EINVALID (too few images, a bad name), ICA_ECANCELLED, ICA_ENOMEM. To be
- * called once, instead of finish. */
+/* Wait for all files and learn a few-shot concept from the readable ones into the all-zero
+ * `*concept`, owned by the caller. `*result` gets their images and errors, without groups. With no
+ * readable image at all it fails like finish. ICA_EINVALID (too few images, a bad name),
+ * ICA_ECANCELLED, ICA_ENOMEM. To be called once, instead of finish. */
 enum ica_status ica_run_learn(struct ica_run *run, const char *name,
                               struct ica_own_concept *concept, struct ica_result *result,
                               struct ica_error *err) ICA_MUST_CHECK;
 
-/* What became of a file. All is borrowed. */
+/* The outcome for one file. Pointers are borrowed. */
 struct ica_run_finding {
-    size_t file; /* that was added or rejected as this number, from 0 on */
+    size_t file; /* zero-based index among the added and rejected files */
     const char *id;
-    const struct ica_image_features *features; /* NULL: */
-    const struct ica_error *failure;           /* the reason */
+    const struct ica_image_features *features; /* NULL if the file failed */
+    const struct ica_error *failure;           /* set if `features` is NULL */
     const struct ica_buffer *thumbnail;        /* empty unless asked for */
 };
 
-/* What is returned but ICA_OK ends the visit. */
+/* A status other than ICA_OK ends the visit. */
 typedef enum ica_status ica_run_visit(void *context, const struct ica_run_finding *finding,
                                       struct ica_error *err);
 
-/* Show the `visit` the files that are ready, in order, up to the first that is not; each is shown
- * once, and freed then. To be called between files, as often as one likes; the run cannot be
- * finished then, only embedded. Returns what the visit returns. */
+/* Visit finished files in order, up to the first unfinished one. Each is visited once and then
+ * freed. May be called any number of times between files; the run must then end with
+ * ica_run_embed(), not ica_run_finish(). Returns the visitor's status. */
 enum ica_status ica_run_embed_ready(struct ica_run *run, ica_run_visit *visit, void *context,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* Show the `visit` all files that it has not seen, waiting for each; none is grouped.
- * ICA_ECANCELLED, or what the visit returns. To be called once, instead of finish. */
+/* Visit all remaining files, waiting for each; none is grouped. Fails with ICA_ECANCELLED, or what
+ * the visit returns. To be called once, instead of finish. */
 enum ica_status ica_run_embed(struct ica_run *run, ica_run_visit *visit, void *context,
                               struct ica_error *err) ICA_MUST_CHECK;
 

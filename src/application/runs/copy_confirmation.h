@@ -9,7 +9,7 @@
 /* A file whose thumbnail shows its main image. Has no padding, so that it can be stored. */
 struct ica_confirmed_copy {
     char sha256[ICA_SHA256_TEXT_SIZE - 1];
-    double sharpness; /* of the main image */
+    double sharpness; /* measured on the main image */
 };
 
 /* Starts all zero. */
@@ -19,8 +19,9 @@ struct ica_confirmed_copies {
 };
 
 /* Give such near-duplicates the sharpness of their main image. One whose main image looks different
- * or cannot be read gets a look of its own, and so is kept. `files` may be NULL. Files in `known`
- * are not decoded, and newly confirmed ones are added to it. ICA_ECANCELLED, ICA_ENOMEM. */
+ * or cannot be read counts as visually distinct, and so is kept. `files` may be NULL. Files in
+ * `known` are not decoded, and newly confirmed ones are added to it. Fails with ICA_ECANCELLED,
+ * ICA_ENOMEM. */
 enum ica_status ica_copies_confirm(struct ica_result *result, const struct ica_engine *engine,
                                    struct ica_file_source *files,
                                    struct ica_confirmed_copies *known,

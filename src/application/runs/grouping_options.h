@@ -7,13 +7,14 @@
 #include "domain/clustering/clustering_options.h"
 #include "domain/description/words/language.h"
 
-/* As a describer's name: */
-#define ICA_NO_DESCRIBER   "none" /* leave the groups without a text */
-#define ICA_AUTO_DESCRIBER "auto" /* the model's own words where it reads any, else the first */
+/* Special describer names: */
+#define ICA_NO_DESCRIBER "none" /* leave the groups without a text */
+/* zero-shot if the model has a text encoder, else the first describer */
+#define ICA_AUTO_DESCRIBER "auto"
 
 /* How many images SigLIP embeds, if it is installed. */
 enum ica_effort {
-    ICA_EFFORT_AUTO, /* normal if the describer looks at pictures, else quick */
+    ICA_EFFORT_AUTO, /* normal if the describer needs pixels, else quick */
     ICA_EFFORT_QUICK,
     ICA_EFFORT_NORMAL,
     ICA_EFFORT_BEST,
@@ -21,17 +22,18 @@ enum ica_effort {
 
 enum ica_themes { ICA_THEMES_AUTO, ICA_THEMES_ON, ICA_THEMES_OFF };
 
-/* Begins a struct that holds further options, so that the rows below set its members too. */
+/* Can be the first member of a larger options struct; the option table's offsets then apply to that
+ * too. */
 struct ica_grouping_options {
     struct ica_clustering_options clustering;
-    const char *describer; /* name of one of the engine's, or one of the above; borrowed */
+    const char *describer; /* an engine describer's name, or a special name above; borrowed */
     enum ica_effort effort;
     enum ica_themes themes;
     char by[ICA_MAX_OPTION_NAME];   /* a list of aspects */
     char into[ICA_MAX_OPTION_LIST]; /* a list of the user's own categories */
-    enum ica_language language;     /* of the descriptions and the reason */
+    enum ica_language language;     /* for the descriptions and the explanation of the grouping */
     int name_is_text;               /* bool: documents call a group by its text, not its number */
-    unsigned given; /* bit i: the user gave option i, and wants to know if in vain */
+    unsigned given; /* bit i: the user set option i, and is warned if it has no effect */
 };
 
 /* The codes of enum ica_language. */
@@ -44,7 +46,6 @@ size_t ica_n_grouping_options(void);
 /* Whether the groups are the user's own categories, or the values of an aspect such as colour. */
 bool ica_grouping_has_categories(const struct ica_grouping_options *grouping);
 
-/* All at their defaults. */
 struct ica_grouping_options ica_grouping_options_default(void);
 
 #endif

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The miniatures of a large run, in a temporary file without a name instead of in memory: few of
- * them are ever looked at. */
+/* Spills a large run's miniatures (tiny copies for confirming near-duplicates) to an unlinked
+ * temporary file, since few are ever read. */
 #ifndef ICA_APPLICATION_RUNS_MINIATURE_FILE_H
 #define ICA_APPLICATION_RUNS_MINIATURE_FILE_H
 
@@ -15,10 +15,10 @@ struct ica_miniature_file {
     atomic_ullong size;
 };
 
-/* Open it where temporary files are. Where that fails, miniatures stay in memory. */
+/* Create the temporary file. If that fails, miniatures stay in memory. */
 void ica_miniature_file_open(struct ica_miniature_file *file);
 
-/* Put the samples of a miniature there, if there is room. Thread-safe. */
+/* Move a miniature's pixels to the file, if there is room. Thread-safe. */
 void ica_miniature_file_put(struct ica_miniature_file *file, struct ica_miniature *miniature);
 
 /* Close it and return to all zero. */

@@ -16,7 +16,7 @@ struct ica_run_features {
     struct ica_miniature *miniatures; /* NULL if the run makes none */
     struct ica_capture *captures;     /* NULL until they are added */
     struct ica_scratch memory;        /* holds the captures and their albums */
-    struct ica_features view;         /* of the two matrices */
+    struct ica_features view;         /* points to `embeddings` and `probabilities` */
 };
 
 /* Move what the `n_items` processed items hold into the all-zero `features` and into the images and

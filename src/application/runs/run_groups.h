@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Finding a run's groups and themes. The strategy `auto` keeps the groups of a small or cleanly
- * separated set, and sorts any other by names (domain/themes/sorting.h). */
+ * separated set, and assigns the images of any other to names by zero-shot classification
+ * (domain/themes/sorting.h). */
 #ifndef ICA_APPLICATION_RUNS_RUN_GROUPS_H
 #define ICA_APPLICATION_RUNS_RUN_GROUPS_H
 
@@ -23,7 +24,7 @@ enum ica_status ica_run_find_groups(const struct ica_run_grouping *grouping,
                                     struct ica_clustering *out,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* Let SigLIP look at the members that the effort allows for naming groups which are settled. */
+/* Embed as many members with SigLIP as the effort allows, to name groups that are already final. */
 enum ica_status ica_run_check_groups(const struct ica_run_grouping *grouping,
                                      const struct ica_clustering *clustering,
                                      struct ica_error *err) ICA_MUST_CHECK;

@@ -13,11 +13,11 @@ struct ica_run_pictures {
     struct ica_pictures base;
     struct ica_decoder *decoder;
     struct ica_file_source *files;
-    const struct ica_result *result; /* tells which file each row is */
-    bool exact;                      /* as in the decoder's request, of a model's pictures */
+    const struct ica_result *result; /* maps rows to files */
+    bool exact;                      /* preprocess model inputs exactly as PyTorch does */
 };
 
-/* Borrows everything, until the pictures are not used any more; nothing is to be released. */
+/* The arguments must outlive `pictures`, which needs no cleanup. */
 void ica_run_pictures_init(struct ica_run_pictures *pictures, struct ica_decoder *decoder,
                            struct ica_file_source *files, const struct ica_result *result,
                            bool exact);

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a run's quality flags need of, and do to, the whole set. */
+/* The quality steps that involve a run's whole image set: outlier scores and the choice of
+ * covers. */
 #ifndef ICA_APPLICATION_RUNS_RUN_QUALITY_H
 #define ICA_APPLICATION_RUNS_RUN_QUALITY_H
 
 #include "domain/description/concept_text.h"
 #include "domain/result.h"
 
-/* Score how foreign each image is; the rows of `features` are the result's images. ICA_ECANCELLED,
- * ICA_ENOMEM. */
+/* Score how foreign (unlike the rest) each image is; the rows of `features` are the result's
+ * images. Fails with ICA_ECANCELLED, ICA_ENOMEM. */
 enum ica_status ica_run_find_foreign(const struct ica_features *features, struct ica_work work,
                                      struct ica_result *result,
                                      struct ica_error *err) ICA_MUST_CHECK;

@@ -11,7 +11,7 @@
 /* Starts all zero. */
 struct ica_run_scores {
     struct ica_scored_rows rows; /* without scores until they are computed, or if none can be */
-    /* Whether SigLIP may be asked, and why it was given up if that has failed. */
+    /* Whether SigLIP can be used, and the error that disabled it, if any. */
     bool can_embed;
     struct ica_error failure;
     bool is_default_model;
@@ -23,7 +23,7 @@ struct ica_run_scores {
     struct ica_scratch scratch;
     struct ica_name_scores *scores;
     const float **siglip; /* per row, its embedding or NULL */
-    float **computed;     /* per row; those of the embeddings that are owned */
+    float **computed;     /* per row; the SigLIP embeddings that this struct owns */
     bool is_stale;        /* embeddings were added since the scores were computed */
 };
 
@@ -48,17 +48,18 @@ struct ica_scoring ica_run_scores_images(const struct ica_run_scores *self);
 enum ica_status ica_run_scores_embed_all(struct ica_run_scores *self,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* Let it embed a spread of each group, up to `per_group` and within the budget, in which the images
- * that it has seen count too. labels[row] is below `n_labels`. */
+/* Embed a spread-out sample of each group with SigLIP, up to `per_group` and within the budget.
+ * Images that are already embedded count too. labels[row] is below `n_labels`. */
 enum ica_status ica_run_scores_embed_spread(struct ica_run_scores *self, const int32_t labels[],
                                             size_t n_labels, size_t per_group,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
-/* Bring the scores up to date with what SigLIP has seen. */
+/* Recompute the scores with the SigLIP embeddings added since. */
 enum ica_status ica_run_scores_update(struct ica_run_scores *self,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
-/* The features by SigLIP, if it has seen every image as the second model; else those of the run. */
+/* The features by SigLIP, if it has embedded every image as the second model; else those of the
+ * run. */
 enum ica_status ica_run_scores_best_features(struct ica_run_scores *self, struct ica_features *out,
                                              struct ica_error *err) ICA_MUST_CHECK;
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Indexed folders as the source of a text search. The refiner's embeddings are a generation of the
- * same index, which stays incomplete until an update fills it. */
+/* Indexed folders as the source of a text search. The embeddings of the refiner (the re-ranking
+ * model) are a generation (snapshot) of the same index, which stays incomplete until an update
+ * fills it. */
 #ifndef ICA_APPLICATION_SEARCH_FOLDER_SEARCH_H
 #define ICA_APPLICATION_SEARCH_FOLDER_SEARCH_H
 
@@ -27,7 +28,7 @@ enum ica_status ica_index_view_read(struct ica_index_view **out,
                                     const struct ica_search_options *options, bool packed,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* Relative to its folder. */
+/* The path of a row's image, relative to its folder. */
 const char *ica_index_view_path(const struct ica_index_view *view, size_t row);
 
 /* Run `search`, which needs no source or engine, and copy its hits into the all-zero `hits`. With a

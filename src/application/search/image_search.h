@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Use case: which images of an index are nearest to some words or to an image.
+/* Use case: find the indexed images nearest to a text or an image.
  *
- * The vectors pass by one after the other and the best are kept, so that memory depends on how many
- * are wanted and not on how many there are. Scores are cosines in double, added in a fixed order:
- * the same on every machine. */
+ * A streaming top-k scan, so memory depends on the limit, not on the size of the index. Scores
+ * are cosines in double precision, summed in a fixed order, and so equal on every machine. */
 #ifndef ICA_APPLICATION_SEARCH_IMAGE_SEARCH_H
 #define ICA_APPLICATION_SEARCH_IMAGE_SEARCH_H
 
@@ -18,21 +17,21 @@
 
 #define ICA_MAX_SEARCH_HITS 10000
 
-/* What is looked for: a vector and the model that made it. */
+/* A query embedding and the model that computed it. */
 struct ica_search_query {
     struct ica_model model;
-    float *vector; /* owned; model.dim floats of length one */
+    float *vector; /* owned; unit vector of model.dim floats */
 };
 
 struct ica_search_options {
     size_t limit;     /* 1 to ICA_MAX_SEARCH_HITS */
-    double threshold; /* the least score; -1: any, or the cut-off of a text */
-    bool recursive;   /* also what lies in the folders of the folder */
-    const struct ica_path_patterns *excluded; /* is left out; NULL: nothing */
+    double threshold; /* minimum score; -1: none, or the default cut-off of a text search */
+    bool recursive;   /* include subfolders */
+    const struct ica_path_patterns *excluded; /* paths to skip; may be NULL */
 };
 
 struct ica_search_hit {
-    size_t folder; /* as it was numbered by the caller */
+    size_t folder; /* the caller's number for the folder */
     char *path;    /* owned; relative to the folder */
     double score;  /* cosine, -1 to 1; or as ica_text_query_score() */
     enum ica_match match;
@@ -46,31 +45,30 @@ struct ica_search_hits {
     size_t n_searched; /* images that were compared */
 };
 
-/* Fill the all-zero `out`, to be cleared by the caller, with what the model makes of the words.
+/* Fill the all-zero `out`, to be cleared by the caller, with the embedding of `words`. Fails with
  * ICA_EINVALID (no words), ICA_EMODEL, ICA_ETOOLARGE, ICA_ENOMEM. */
 enum ica_status ica_search_query_words(struct ica_search_query *out, struct ica_text_embedder *text,
                                        const char *words, struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same of an image, whose content moves out of `*file`; `name` is for messages. Fails like the
- * decoder where it cannot be read. */
+/* Build a query from an image, whose content moves out of `*file`; `name` is for messages. Fails
+ * like the decoder if it cannot be read. */
 enum ica_status ica_search_query_image(struct ica_search_query *out,
                                        const struct ica_engine *engine, const char *name,
                                        struct ica_buffer *file,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same of an image that a generation of the index has, which is called `path` there.
- * ICA_ENOTFOUND, and what the index fails with. */
+/* Build a query from the stored embedding of `path` in a generation (snapshot) of the index. Fails
+ * with ICA_ENOTFOUND, or an error of the index. */
 enum ica_status ica_search_query_stored(struct ica_search_query *out, struct ica_image_index *index,
                                         const struct ica_index_generation *generation,
                                         const char *path, struct ica_error *err) ICA_MUST_CHECK;
 
 void ica_search_query_clear(struct ica_search_query *query);
 
-/* Add the images of `folder` that are nearest to `hits`, where they are from folder number
- * `number`; those that are not among the best of all folders so far are dropped. ICA_ENOTFOUND (the
- * folder is not indexed with a model of that name), ICA_EINVALID (it is with another version of it:
- * vectors of different models are never compared), ICA_ECORRUPT, ICA_ENOMEM, and what the index
- * fails with. */
+/* Merge the nearest images of `folder` into `hits`, tagged with `number`, keeping only the best of
+ * all folders so far. Fails with ICA_ENOTFOUND (the folder is not indexed with a model of that
+ * name), ICA_EINVALID (it is indexed with another version: vectors of different models are never
+ * compared), ICA_ECORRUPT, ICA_ENOMEM, or an error of the index. */
 enum ica_status ica_search_folder(const struct ica_search_query *query,
                                   const struct ica_search_options *options,
                                   struct ica_image_index *index, const char *folder, size_t number,

@@ -12,9 +12,9 @@
 
 /* What is out of date about a file that has not changed, and has a vector. */
 struct ica_index_staleness {
-    bool has_old_vector; /* by an older reading */
+    bool has_old_vector; /* computed with older preprocessing */
     bool has_old_facts;  /* its sidecars have changed */
-    bool lacks_facts;    /* it was indexed before dates and positions were */
+    bool lacks_facts;    /* indexed by a version that stored no dates or positions */
 };
 
 static inline bool ica_index_is_stale(struct ica_index_staleness stale)
@@ -24,19 +24,19 @@ static inline bool ica_index_is_stale(struct ica_index_staleness stale)
 
 /* Starts all zero. */
 struct ica_index_changes {
-    bool *is_kept; /* owned; per file of the folder: the index has it as it is */
+    bool *is_kept; /* owned; per file of the folder: unchanged since it was indexed */
     struct ica_index_staleness *stale; /* owned; per file */
     struct ica_fact_files sidecars;
     size_t n_kept;
-    char **gone; /* owned, as are the paths: what the index has and the folder has not */
+    char **gone; /* indexed paths that the folder no longer has; all owned */
     size_t n_gone;
     size_t capacity;
     size_t n_there; /* files of the index that the folder still has, changed ones too */
 };
 
-/* Fill the all-zero `out` for `files`, which are those that `folder` has listed. What it would not
- * have listed, as it lies deeper or is excluded, is not gone, nor what is below a folder that
- * cannot be read. To be cleared whatever is returned. ICA_ENOMEM, and what the index fails with. */
+/* Fill the all-zero `out` for `files`, the listing of `folder`. Files that are too deep, excluded
+ * or below an unreadable folder do not count as gone. To be cleared even on failure. Fails with
+ * ICA_ENOMEM, or an error of the index. */
 enum ica_status ica_index_changes_find(struct ica_index_changes *out, struct ica_image_index *index,
                                        int64_t generation, const struct ica_folder_files *files,
                                        const struct ica_image_folder *folder,

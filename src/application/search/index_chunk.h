@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Some files of a folder on their way into its index: embedded together, written at a stroke. */
+/* Indexes a chunk of a folder's files: embedded together, written in one transaction. */
 #ifndef ICA_APPLICATION_SEARCH_INDEX_CHUNK_H
 #define ICA_APPLICATION_SEARCH_INDEX_CHUNK_H
 

@@ -5,21 +5,21 @@
 
 #include "ports/image_index.h"
 
-/* The current generation of `folder` whose model has the name of `model`, be it the same or not;
- * with id 0 if there is none. Fails like the index. */
+/* The current generation of `folder` whose model has the name of `model`, in any version; id 0 if
+ * there is none. Fails like the index. */
 enum ica_status ica_index_find_current(struct ica_image_index *index, const char *folder,
                                        const struct ica_model *model,
                                        struct ica_index_generation *out,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same, but it must be of this very model: ICA_ENOTFOUND (there is none), ICA_EINVALID (it is
- * of another version). */
+/* The current generation of exactly this model. Fails with ICA_ENOTFOUND (there is none),
+ * ICA_EINVALID (it has another version). */
 enum ica_status ica_index_require_current(struct ica_image_index *index, const char *folder,
                                           const struct ica_model *model,
                                           struct ica_index_generation *out,
                                           struct ica_error *err) ICA_MUST_CHECK;
 
-/* The generation of this very model: the current one, else the incomplete one, else id 0. */
+/* The generation of exactly this model: the current one, else the incomplete one, else id 0. */
 enum ica_status ica_index_find_any(struct ica_image_index *index, const char *folder,
                                    const struct ica_model *model, struct ica_index_generation *out,
                                    struct ica_error *err) ICA_MUST_CHECK;

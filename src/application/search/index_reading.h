@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What an older version of the program has put into an index, and whether it still holds. */
+/* Decides whether index entries written by an older release are still valid. A "reading" is a
+ * version of the decoding and preprocessing. */
 #ifndef ICA_APPLICATION_SEARCH_INDEX_READING_H
 #define ICA_APPLICATION_SEARCH_INDEX_READING_H
 
@@ -7,15 +8,14 @@
 
 #include "application/search/index_update.h"
 
-/* The way in which pictures are looked at. To be raised when a release makes another vector of some
- * files: ica_old_vector_holds() has to tell which are kept.
- * 1: the middle of every picture.
- * 2: long pictures as a whole; white art on dark ground; GIF, BMP, TIFF and raw photos put right.
- */
+/* The current preprocessing version. Increase it when a release changes the embeddings of some
+ * files, and make ica_old_vector_holds() identify the unaffected ones. 1: centre crop. 2:
+ * multi-crop for elongated images; white artwork on a dark background; fixes for GIF, BMP, TIFF and
+ * raw photos. */
 #define ICA_INDEX_READING 2
 
-/* By which reading a file is known that could not be read, or was no image: another number for each
- * version of the program or of libheif, set of formats and set of helpers, as they may read it. */
+/* The version stored for unreadable files and non-images. It changes with the program's version,
+ * libheif's, the formats and the helpers, since any of these may make a file readable. */
 int ica_reading_of_failures(void);
 
 /* Read the date, position and notes of a file whose vector stays, into the all-zero `out`, which
@@ -24,8 +24,8 @@ int ica_reading_of_failures(void);
 bool ica_index_read_facts(const struct ica_index_update *update, const char *path,
                           bool tries_header, struct ica_decoded *out);
 
-/* Whether the vector that an older reading made of the file at `path` is what would be made of it
- * now. At most the file's header is looked at. */
+/* Whether the current preprocessing would reproduce the old embedding of the file at `path`. Reads
+ * at most its header. */
 bool ica_old_vector_holds(const struct ica_index_update *update, const char *path);
 
 #endif

@@ -11,9 +11,10 @@
 struct ica_library_text {
     const struct ica_library_config *config; /* borrowed */
     struct ica_urgent_paths urgent;
-    pthread_rwlock_t lock;         /* only the library's thread writes: */
-    struct ica_index_view *packed; /* NULL: searches read the index */
-    struct ica_index_generation generations[ICA_N_SEARCH_PASSES]; /* as they were packed */
+    pthread_rwlock_t lock;         /* guards the members below; only the library's thread writes */
+    struct ica_index_view *packed; /* int8 embeddings in memory; NULL: searches read the index */
+    /* the index snapshots in `packed` */
+    struct ica_index_generation generations[ICA_N_SEARCH_PASSES];
 };
 
 void ica_library_text_init(struct ica_library_text *text, const struct ica_library_config *config);

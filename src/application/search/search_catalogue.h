@@ -37,7 +37,7 @@ struct ica_label_query {
     bool is_for_filters;
 };
 
-/* As in struct ica_text_candidate. */
+/* Bits of the terms that match labels from users (given) and generated labels (inferred). */
 struct ica_label_match {
     uint32_t given;
     uint32_t inferred;

@@ -20,7 +20,7 @@ struct ica_text_query {
     char *english;        /* what the text encoder is given */
     char **unknown_words; /* as typed, valid UTF-8; they match labels only, unless they are typos */
     size_t n_unknown_words;
-    uint32_t wanted_terms; /* a bit each */
+    uint32_t wanted_terms; /* one bit per term */
     uint32_t excluded_terms;
 
     /* Unit vector in the space of the engine's model. NULL if that model cannot be searched for
@@ -30,20 +30,20 @@ struct ica_text_query {
      * `first_pass`, labels add nothing, and there is no refiner and no cut-off. */
     bool is_direct;
 
-    struct ica_embedder *refiner; /* SigLIP; NULL if it is not installed */
+    struct ica_embedder *refiner; /* the re-ranking model, SigLIP; NULL if it is not installed */
     float *refined;               /* unit vector in the refiner's space; NULL without one */
     bool is_foreign; /* only the refiner understands the text, so it has to embed every image */
 
     struct ica_text_scoring *scoring; /* private */
 };
 
-/* What is known of an image. Embeddings may have any length. */
+/* The evidence for scoring one image. Embeddings need not be normalised. */
 struct ica_text_candidate {
-    const float *embedding; /* by the engine's model; may be NULL */
-    const float *refined;   /* by the refiner; may be NULL */
-    /* Results of ica_text_query_match_label(), combined with `|`, for labels that ... */
-    uint32_t given_labels;    /* ... people gave: path, keywords, names of groups */
-    uint32_t inferred_labels; /* ... the program gave: names of groups, themes, events */
+    const float *embedding; /* from the engine's model; may be NULL */
+    const float *refined;   /* from the refiner; may be NULL */
+    /* Results of ica_text_query_match_label(), combined with `|`: */
+    uint32_t given_labels;    /* users' labels: path, keywords, names of groups */
+    uint32_t inferred_labels; /* generated labels: names of groups, themes, events */
 };
 
 /* The model that re-ranks the results of the engine's model: SigLIP 2 or else SigLIP, if it is
@@ -53,8 +53,8 @@ struct ica_embedder *ica_text_search_refiner(const struct ica_engine *engine);
 /* Whether images embedded by the engine's model can be searched by text. */
 bool ica_text_search_is_supported(const struct ica_engine *engine);
 
-/* ICA_EINVALID unless they can without the refiner's embeddings; ICA_EMODEL (the vocabulary is
- * damaged), ICA_ENOMEM. */
+/* Fails with ICA_EINVALID unless text search works without the refiner's embeddings; also with
+ * ICA_EMODEL (the vocabulary is damaged), ICA_ENOMEM. */
 enum ica_status ica_text_search_require_first_pass(const struct ica_engine *engine,
                                                    struct ica_error *err) ICA_MUST_CHECK;
 

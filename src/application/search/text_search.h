@@ -15,7 +15,7 @@
 /* Which embeddings are meant. */
 enum ica_search_pass {
     ICA_FIRST_PASS, /* those of the engine's model */
-    ICA_REFINED,    /* those of ica_text_search_refiner(), which some images lack */
+    ICA_REFINED,    /* those of the re-ranking model (the refiner), which some images lack */
     ICA_N_SEARCH_PASSES,
 };
 
@@ -50,7 +50,7 @@ struct ica_text_search {
     struct ica_search_source *source;
     const struct ica_engine *engine;
     const char *text;
-    enum ica_language language; /* decides where the words fit several */
+    enum ica_language language; /* used if the text's language is ambiguous */
     enum ica_search_reach reach;
     size_t limit;
     double threshold; /* above -1, it replaces the cut-off of confident matches */
@@ -68,13 +68,13 @@ struct ica_text_results {
     struct ica_text_query query; /* all zero if the text has only dates and places */
     struct ica_text_hit *hits;   /* by match, then by score or date, then by row */
     size_t n_hits;
-    bool has_more;                   /* beyond the limit, within the reach */
+    bool has_more;                   /* a higher limit would give more hits */
     bool has_weaker;                 /* there may be hits beyond the reach */
     size_t pending[ICA_MAX_PENDING]; /* rows that the refiner should embed, most urgent first */
     size_t n_pending;
 };
 
-/* Fail now for what would fail whatever the images are. `out` is then passed to the search. */
+/* Report early the errors that do not depend on the images. `out` is then passed to the search. */
 enum ica_status ica_text_search_check(const struct ica_text_search *search,
                                       struct ica_text_results *out,
                                       struct ica_error *err) ICA_MUST_CHECK;

@@ -34,7 +34,7 @@ struct ica_question {
 struct ica_clean_up {
     struct ica_collections *collections; /* borrowed */
     const struct ica_snapshot *snapshot; /* borrowed */
-    struct ica_question *questions;      /* by section */
+    struct ica_question *questions;      /* sorted by section */
     size_t n_questions;
     struct ica_question_file *files; /* an image may appear in several questions */
     size_t n_files;
@@ -58,7 +58,7 @@ enum ica_status ica_clean_up_plan(struct ica_clean_up *out, struct ica_collectio
 enum ica_status ica_clean_up_verify(struct ica_clean_up *plan, const struct ica_monitor *monitor,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* ICA_ENOMEM. */
+/* Fails with ICA_ENOMEM. */
 enum ica_status ica_clean_up_summarize(const struct ica_clean_up *plan,
                                        struct ica_clean_up_summary *out,
                                        struct ica_error *err) ICA_MUST_CHECK;

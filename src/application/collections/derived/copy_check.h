@@ -13,8 +13,8 @@ enum ica_status ica_copies_check(const struct ica_collections_config *config,
                                  const struct ica_collection_image *const images[],
                                  struct ica_result *result, struct ica_error *err) ICA_MUST_CHECK;
 
-/* Before that: mark the near-duplicates whose files have the stored size and times, which spares
- * reading them. Enough for a listing, but not for moving files. */
+/* Call before ica_copies_check() to mark the near-duplicates whose files have the stored size and
+ * times, which spares reading them. Enough for a listing, but not for moving files. */
 void ica_copies_trust_stamps(const struct ica_collections_config *config,
                              const struct ica_collection *collection,
                              const struct ica_collection_image *const images[],
@@ -32,7 +32,7 @@ enum ica_status ica_current_traits(const struct ica_collections *collections,
                                    const struct ica_snapshot *snapshot, const bool is_wanted[],
                                    unsigned traits[], struct ica_error *err) ICA_MUST_CHECK;
 
-/* Where the image's file is, or "" if it is in a bucket; owned. NULL when memory is short. */
+/* The image's path, or "" if it is in a bucket. The caller frees it; NULL if out of memory. */
 char *ica_copy_path(const struct ica_collections_config *config,
                     const struct ica_collection *collection,
                     const struct ica_collection_image *image);

@@ -13,11 +13,11 @@ struct ica_derived_result {
     struct ica_sha256 inputs; /* callers may add to it */
 };
 
-/* The result called `name` of the engine's model, which is its first input. */
+/* A handle for the result `name`, with the engine's model as its first input. */
 struct ica_derived_result ica_derived_result_of(struct ica_collections *collections, const char *id,
                                                 const char *name);
 
-/* The same for what depends on the snapshot's images and on the groups of one grouping. */
+/* A handle whose inputs also include the snapshot's images and the groups of one grouping. */
 struct ica_derived_result ica_derived_result_of_groups(struct ica_collections *collections,
                                                        const struct ica_snapshot *snapshot,
                                                        size_t grouping, const char *name);

@@ -10,7 +10,7 @@
 struct ica_listed_copy {
     int64_t image;
     int64_t instead;  /* the copy that makes this one spare, or 0 */
-    uint16_t because; /* of the best copy: a bit per enum ica_merit */
+    uint16_t because; /* why the best copy won: a bit per enum ica_merit */
     bool begins_set;
     bool is_best;
     bool is_kept;      /* a user has decided on the set, and this copy stays */
@@ -22,7 +22,7 @@ struct ica_listed_copy {
 struct ica_duplicate_list {
     struct ica_listed_copy *copies; /* owned; set after set */
     size_t n;
-    int64_t revision; /* of the collection */
+    int64_t revision; /* the collection's revision */
 };
 
 /* The list for the first grouping; to be freed whatever is returned. ICA_ENOTFOUND, ICA_ECANCELLED,

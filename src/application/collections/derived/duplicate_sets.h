@@ -13,7 +13,7 @@ enum ica_status ica_duplicate_sets_refresh(struct ica_collections *collections, 
 
 /* `*sets` (to be freed) gets for each image of the snapshot a number that it shares with its
  * near-duplicates, or ICA_NOISE. Images in hidden groups of the grouping (an index) count as
- * removed. The stored sets are refreshed if need be; fails like that. */
+ * removed. The stored sets are refreshed if needed; fails like ica_duplicate_sets_refresh(). */
 enum ica_status ica_duplicate_sets_find(struct ica_collections *collections,
                                         const struct ica_snapshot *snapshot, size_t grouping,
                                         const struct ica_monitor *monitor, int32_t **sets,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The folders that images lie in as labels: how far the groups agree with them, and which images
- * are rather in the wrong folder. */
+/* Treats folders as class labels: measures how well the groups agree with them, and finds likely
+ * label errors, called doubts. */
 #ifndef ICA_APPLICATION_COLLECTIONS_DERIVED_FOLDER_LABELS_H
 #define ICA_APPLICATION_COLLECTIONS_DERIVED_FOLDER_LABELS_H
 
@@ -27,7 +27,8 @@ enum ica_status ica_folder_labels_find(struct ica_folder_labels *out,
                                        const struct ica_monitor *monitor,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
-/* Only the dataset with its corrected labels, which borrows from the snapshot. Fails likewise. */
+/* Only the dataset with its corrected labels, which borrows from the snapshot. Fails like
+ * ica_folder_labels_find(). */
 enum ica_status ica_corrected_labels_find(struct ica_dataset *out,
                                           struct ica_collections *collections,
                                           const struct ica_snapshot *snapshot,

@@ -11,7 +11,7 @@ struct ica_group_census {
     struct ica_group_count *counts; /* owned; sorted */
     size_t n;
     size_t capacity;
-    int64_t images_revision; /* A corrected date or place changes it. */
+    int64_t images_revision; /* changes when a date or place is corrected */
 };
 
 /* To be cleared. After a failure it lacks groups, which then count as touched. */

@@ -14,9 +14,9 @@ enum ica_status ica_group_names_refresh(struct ica_collections *collections, con
                                         const struct ica_group_census *before, bool *can_refine,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* Replace quick texts with those of the grouping's describer, if that looks at pictures. The
- * largest groups come first and are stored in batches, so what is done outlasts a cancellation.
- * `monitor`, which may be NULL, hears of the stage "describing". Fails like a run and the store. */
+/* Replace quick texts with those of the grouping's describer, if that needs pixels. The largest
+ * groups come first and are stored in batches, so what is done outlasts a cancellation. `monitor`,
+ * which may be NULL, receives the stage "describing". Fails like a run and the store. */
 enum ica_status ica_group_names_refine(struct ica_collections *collections, const char *id,
                                        const struct ica_monitor *monitor,
                                        struct ica_error *err) ICA_MUST_CHECK;

@@ -14,8 +14,8 @@ struct ica_surveyed_group {
     struct ica_description description; /* its text and score */
     enum ica_text_origin origin;
     bool is_outdated; /* it has no text, or has changed much since it got it */
-    /* A new text is stored for this decision, and with `members` unless they are about those that
-     * the strategy found: struct ica_group_text. */
+    /* A new text (struct ica_group_text) is stored for this decision. `members` is stored with it
+     * unless the group is still roughly as the strategy found it. */
     int64_t decision;
     bool is_as_found;
 };
@@ -23,9 +23,9 @@ struct ica_surveyed_group {
 /* Starts all zero. */
 struct ica_group_survey {
     char settings[ICA_MAX_GROUPING_SETTINGS + 1];
-    int64_t last_gathering;            /* struct ica_collection_history */
+    int64_t last_gathering; /* number of the last merge, split or move that is not undone */
     struct ica_surveyed_group *groups; /* owned; the largest first */
-    size_t n;                          /* 0 also if the grouping is due, or is not there */
+    size_t n; /* also 0 if the grouping is missing or awaits recomputation */
 };
 
 /* Only the members of groups that differ from `before` are read; the others count as up to date.

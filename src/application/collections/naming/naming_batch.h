@@ -11,7 +11,7 @@
 
 struct ica_naming {
     struct ica_sample_run run;
-    enum ica_text_origin origin; /* of the texts that the run's describer writes */
+    enum ica_text_origin origin; /* recorded with the texts that the run's describer writes */
     int64_t grouping;
     struct ica_group_survey survey;
     struct ica_event_titles *titles; /* NULL unless the groups are events */

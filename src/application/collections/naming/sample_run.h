@@ -7,7 +7,7 @@
 
 struct ica_sample_run {
     struct ica_collections *collections;
-    const char *id; /* of the collection */
+    const char *id; /* collection id */
     struct ica_grouping_options options;
     const struct ica_monitor *monitor; /* may be NULL */
 };

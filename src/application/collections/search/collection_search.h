@@ -6,7 +6,7 @@
 #include "application/collections/collections.h"
 #include "ports/collection_search.h"
 
-/* Of a caller who waits while the best candidates of a text search are embedded with SigLIP. */
+/* Passed by a caller that waits while SigLIP embeds the best candidates of a text search. */
 struct ica_search_patience {
     const struct ica_monitor *monitor; /* may be NULL */
 };

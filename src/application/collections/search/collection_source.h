@@ -19,7 +19,7 @@ void ica_shared_catalogue_release(struct ica_shared_catalogue *catalogue);
 
 struct ica_collection_source {
     struct ica_search_source base;
-    const int64_t *numbers; /* per row, ascending */
+    const int64_t *numbers; /* image number per row, ascending */
     /* Set by the caller; borrowed: */
     struct ica_collections *collections;
     const char *id;

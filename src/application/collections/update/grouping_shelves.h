@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Keeping up a grouping that was sorted by names (domain/themes/sorting.h). Its themes and groups
- * keep their names and ids; new ones are added when enough images ask for them. */
+/* Maintains a grouping that was "sorted by names": assigned to labels by zero-shot classification
+ * (domain/themes/sorting.h). A shelf is such a label, a theme and a name. Themes and groups keep
+ * their names and ids; new ones are added when enough images match them. */
 #ifndef ICA_APPLICATION_COLLECTIONS_UPDATE_GROUPING_SHELVES_H
 #define ICA_APPLICATION_COLLECTIONS_UPDATE_GROUPING_SHELVES_H
 
@@ -8,7 +9,7 @@
 
 bool ica_grouping_is_sorted(const struct ica_grouping *grouping);
 
-/* File the images that the snapshot's grouping of that index lacks. No other image moves. Fails
+/* Assign the images that the snapshot's grouping of that index lacks. No other image moves. Fails
  * like a run, and like ica_grouping_put(). */
 enum ica_status ica_grouping_shelve_new(struct ica_collections *collections,
                                         const struct ica_snapshot *snapshot, size_t grouping,

@@ -6,9 +6,9 @@
 #include "application/collections/collections.h"
 
 /* Regroup all images if the grouping is due; groups that persist keep their ids. Else put new
- * images into the groups that there are, or found new ones; see also event_growth.h and
+ * images into the existing groups, or create new ones; see also event_growth.h and
  * category_examples.h. Nothing is decoded unless the grouping has its own model (grouping_model.h).
- * ICA_ENOTFOUND, ICA_ECANCELLED, ICA_ENOMEM, and what the store fails with. */
+ * Fails with ICA_ENOTFOUND, ICA_ECANCELLED, ICA_ENOMEM, or an error of the store. */
 enum ica_status ica_grouping_update(struct ica_collections *collections, const char *id,
                                     int64_t grouping, const struct ica_monitor *monitor,
                                     struct ica_error *err) ICA_MUST_CHECK;

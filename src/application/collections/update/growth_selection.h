@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The images of a large collection whose features its growth has to read. */
+/* Selects the images of a large collection whose features incremental clustering (growth) has to
+ * read. */
 #ifndef ICA_APPLICATION_COLLECTIONS_UPDATE_GROWTH_SELECTION_H
 #define ICA_APPLICATION_COLLECTIONS_UPDATE_GROWTH_SELECTION_H
 

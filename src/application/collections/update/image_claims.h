@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Claims of files to known images: the evidence that image_identity.c weighs. */
+/* A claim is a candidate match between a file and a stored image; image_identity.c chooses among
+ * them. */
 #ifndef ICA_APPLICATION_COLLECTIONS_UPDATE_IMAGE_CLAIMS_H
 #define ICA_APPLICATION_COLLECTIONS_UPDATE_IMAGE_CLAIMS_H
 
@@ -14,7 +15,7 @@ enum ica_claim_kind {
 
 struct ica_claim {
     enum ica_claim_kind kind;
-    double distance; /* between the pictures */
+    double distance; /* perceptual distance between the two */
     struct ica_image_task *task;
     const struct ica_collection_image *image;
 };
@@ -34,7 +35,7 @@ struct ica_unmatched {
     size_t n_images;
 };
 
-/* ICA_ENOMEM. */
+/* Fails with ICA_ENOMEM. */
 enum ica_status ica_claims_add(struct ica_claims *claims, const struct ica_claim *claim,
                                struct ica_error *err) ICA_MUST_CHECK;
 

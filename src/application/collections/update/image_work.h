@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Which images of a collection have to be looked at: those that are new, have changed, or were seen
- * by another model. */
+/* Finds the images of a collection that need processing: new, changed, or embedded only by another
+ * model. */
 #ifndef ICA_APPLICATION_COLLECTIONS_UPDATE_IMAGE_WORK_H
 #define ICA_APPLICATION_COLLECTIONS_UPDATE_IMAGE_WORK_H
 
@@ -10,10 +10,10 @@
 
 struct ica_image_task {
     const struct ica_collection_image *known; /* NULL: the file is new */
-    const struct ica_folder_file *file;       /* NULL: the image was sent */
+    const struct ica_folder_file *file;       /* NULL for an upload */
     bool is_same;                             /* the file has the bytes of `known` */
     struct ica_photo_files beside;
-    int64_t facts_stamp; /* what the image's is to be */
+    int64_t facts_stamp; /* the image's new hash of file name date and sidecars */
 };
 
 /* Starts all zero. Borrows from images and files. */
@@ -26,7 +26,7 @@ struct ica_image_work {
     size_t n_there; /* known images whose files are there */
 };
 
-/* Whether it is an image that users see, unlike sidecars, films and what is gone. */
+/* Whether users see this image, unlike sidecars, videos and missing files. */
 static inline bool ica_image_counts(const struct ica_collection_image *image)
 {
     return !image->is_gone && (!image->problem || *image->problem);
@@ -35,8 +35,8 @@ static inline bool ica_image_counts(const struct ica_collection_image *image)
 /* Whether its file could not be read, and is not tried again until it changes. */
 bool ica_image_is_given_up(const struct ica_collection_image *image);
 
-/* Compare all `images` of a collection with the `files` of its `folder`, by their paths; NULL for
- * both: images were sent. To be cleared whatever is returned. ICA_ENOMEM. */
+/* Compare all `images` of a collection with the `files` of its `folder`, by their paths; both are
+ * NULL for uploads. To be cleared even on failure. Fails with ICA_ENOMEM. */
 enum ica_status ica_image_work_find(struct ica_image_work *work,
                                     const struct ica_snapshot_images *images,
                                     const struct ica_image_folder *folder,

@@ -20,8 +20,8 @@ enum ica_status ica_quality_update(struct ica_collections *collections,
                                    const struct ica_monitor *monitor,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
-/* Score how foreign each image is, if images have changed. A large collection waits until its size
- * has changed by 5 %. Fails likewise. */
+/* Score how foreign (unlike the rest) each image is, if images have changed. A large collection
+ * waits until its size has changed by 5 %. Fails like ica_quality_update(). */
 enum ica_status ica_quality_update_foreign(struct ica_collections *collections, const char *id,
                                            const struct ica_monitor *monitor,
                                            struct ica_error *err) ICA_MUST_CHECK;

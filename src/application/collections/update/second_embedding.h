@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Embeds images that a collection has already with a further model. */
+/* Embeds a collection's existing images with an additional model. */
 #ifndef ICA_APPLICATION_COLLECTIONS_UPDATE_SECOND_EMBEDDING_H
 #define ICA_APPLICATION_COLLECTIONS_UPDATE_SECOND_EMBEDDING_H
 
@@ -11,7 +11,7 @@ struct ica_second_embedding {
     struct ica_collections *collections;
     const char *id;
     struct ica_embedder *embedder;     /* one of the engine's models */
-    bool is_background;                /* as in struct ica_run_options */
+    bool is_background;                /* yield to all other runs */
     const struct ica_monitor *monitor; /* may be NULL */
 };
 
@@ -24,7 +24,7 @@ enum ica_status ica_second_embedding_run(const struct ica_second_embedding *work
                                          struct ica_number_list *failed,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same for all images that the model has not embedded. */
+/* Embed and store all images that the model has not embedded yet. */
 enum ica_status ica_second_embedding_complete(const struct ica_second_embedding *work,
                                               struct ica_error *err) ICA_MUST_CHECK;
 
