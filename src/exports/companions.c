@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What belongs to a photo and lies beside it: all such files of all folders in one sorted list. */
+/* Companions are a photo's related files, such as sidecars. Those of all folders are held in one
+ * sorted list. */
 #include "exports/companions.h"
 
 #include <dirent.h>
@@ -58,7 +59,7 @@ static bool may_belong(const char *path)
            (format && strcmp(format->name, "raw") == 0);
 }
 
-/* Takes `path`, which may be NULL for lack of memory. */
+/* Takes ownership of `path`, which is NULL if its allocation failed. */
 static enum ica_status add(struct ica_companions *companions, char *path, bool is_image,
                            struct ica_error *err)
 {
@@ -96,7 +97,7 @@ static int by_text(const void *a, const void *b)
     return strcmp(*(char *const *)a, *(char *const *)b);
 }
 
-/* Each folder once, as it stands before the names of its files. */
+/* Scan each distinct folder once, spelt as in `paths`. */
 static enum ica_status add_folders(struct ica_companions *companions, const char *const paths[],
                                    size_t n, struct ica_error *err)
 {
@@ -227,7 +228,8 @@ static void add_to_set(struct ica_photo_set *set, const char *path, const char *
     }
 }
 
-/* Add what belongs to the photo of the files in which `next`, which may be 0, follows its stem. */
+/* Add the photo's companions among the files whose name continues its stem with `next`, which may
+ * be 0. */
 static void add_with_stem(const struct ica_companions *companions, struct ica_photo_set *set,
                           char next)
 {
@@ -250,7 +252,7 @@ static void add_with_stem(const struct ica_companions *companions, struct ica_ph
     }
 }
 
-/* IMG_O0001.AAE of IMG_0001.HEIC. */
+/* Add IMG_O0001.AAE for IMG_0001.HEIC. */
 static void add_apple_original(const struct ica_companions *companions, struct ica_photo_set *set)
 {
     const char *name = name_of(set->name);

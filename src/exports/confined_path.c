@@ -14,7 +14,7 @@
 
 #define MAX_EXTENSION_BYTES 32
 #define MAX_NUMBER_BYTES    24
-#define MAX_UPLOADED_BYTES  1024 /* of the path made of an upload's name */
+#define MAX_UPLOADED_BYTES  1024 /* limit for a path built from an upload's name */
 
 /* ---- Names ---- */
 
@@ -127,7 +127,7 @@ static enum ica_status claim(struct ica_target_folder *target, const char *path,
     return *is_free ? ica_taken_names_add(&target->names, path, &taken, err) : status;
 }
 
-/* `plain` with a number above 1 before its extension, and the suffix. NULL without memory. */
+/* `plain` with a number above 1 before its extension, and the suffix. NULL if out of memory. */
 static char *numbered(const char *plain, size_t number, const char *suffix)
 {
     const char *name = strrchr(plain, '/') + 1;

@@ -10,14 +10,14 @@
 
 #define MAX_NUMBER_BYTES 24 /* " (12345)" */
 
-/* How the files of a set are called without a number: what they share, and what follows that. */
+/* The unnumbered names of a photo and its related files: a shared stem, and a suffix each. */
 struct parts {
     char stem[ICA_NAME_SIZE + 1];
     char suffixes[1 + ICA_MAX_COMPANIONS][ICA_NAME_SIZE + 1];
-    size_t longest; /* of the suffixes */
+    size_t longest; /* length of the longest suffix */
 };
 
-/* ".JPG", or "_.JPG" where that is taken for the same as an earlier one. */
+/* ".JPG", or "_.JPG" if that would collide with an earlier suffix. */
 static void add_suffix(struct parts *parts, size_t i, const char *suffix)
 {
     char *out = parts->suffixes[i];
@@ -41,7 +41,7 @@ static void split(const struct ica_photo_set *set, struct parts *parts)
     for (size_t i = 0; i < set->n; i++) {
         add_suffix(parts, i, set->suffixes[i]);
     }
-    if (parts->longest == 0) { /* nothing follows that would keep what is at the end */
+    if (parts->longest == 0) { /* no suffix follows, so trim the end of the stem */
         length = ica_name_length(name, length);
     }
     bool is_device = ica_is_device_name(name);
@@ -52,14 +52,14 @@ static void split(const struct ica_photo_set *set, struct parts *parts)
     }
 }
 
-/* "IMG_1", or "IMG_1 (2)" for the number 2, as much as leaves room for the suffixes. */
+/* "IMG_1", or "IMG_1 (2)" for the number 2, truncated to leave room for the suffixes. */
 static void number_stem(const struct parts *parts, size_t number, char out[ICA_NAME_SIZE])
 {
     char behind[MAX_NUMBER_BYTES] = "";
     if (number > 1) {
         (void)snprintf(behind, sizeof behind, " (%zu)", number);
     }
-    size_t used = parts->longest + strlen(behind) + 1; /* a dot stands for a stem's own name */
+    size_t used = parts->longest + strlen(behind) + 1; /* a stem is reserved with a trailing dot */
     size_t room = used < ICA_NAME_SIZE ? ICA_NAME_SIZE - used : 0;
     (void)snprintf(out, ICA_NAME_SIZE, "%.*s%s", (int)ica_text_cut(parts->stem, room), parts->stem,
                    behind);
@@ -84,10 +84,10 @@ static bool has_same_stem(const struct ica_taken_name *taken, const struct ica_p
 {
     return taken->source && taken->stem == set->stem &&
            strncmp(taken->source, set->name, set->stem) == 0 &&
-           set->name == set->paths[0]; /* uploads of one name have nothing to do with each other */
+           set->name == set->paths[0]; /* uploads with the same name are unrelated */
 }
 
-/* What belongs to one photo must not seem to belong to another. */
+/* Unrelated photos must not share a stem, or their related files would be confused. */
 static enum ica_status is_stem_free(const struct ica_copy_folder *folder,
                                     const struct ica_photo_set *set, const char *stem, bool *out,
                                     struct ica_error *err)

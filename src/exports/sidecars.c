@@ -12,7 +12,7 @@
 
 struct photo {
     const char *path;
-    size_t name; /* where it begins in the path */
+    size_t name; /* offset of the file name in the path */
     struct ica_result_image *image;
 };
 
@@ -59,7 +59,7 @@ static enum ica_status read_listed(const struct ica_fact_readers *readers, const
     return status;
 }
 
-/* The photos are in one folder. One that cannot be listed has no sidecars. */
+/* The photos share one folder. If it cannot be listed, they have no sidecars. */
 static enum ica_status read_folder(const struct ica_fact_readers *readers,
                                    const struct photo photos[], size_t n, struct ica_error *err)
 {

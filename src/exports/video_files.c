@@ -16,7 +16,7 @@
 #include "domain/image/mp4_date.h"
 #include "exports/sidecars.h"
 
-#define COMPANION 0 /* in place of an event, while the list is made */
+#define COMPANION 0 /* temporary `event` of a video that belongs to a photo */
 
 static int by_path(const void *a, const void *b)
 {

@@ -22,7 +22,7 @@
 #include "domain/reason.h"
 #include "domain/themes/contents.h"
 
-/* ---- Names, previews and duplicates as users decided ----------------------------------------- */
+/* ---- Applying decisions to names, previews and duplicates ------------------------------------ */
 
 static void put_text(char *out, size_t size, const char *text)
 {
@@ -93,7 +93,7 @@ static enum ica_status add_previews(struct ica_collection_result *out,
     return status;
 }
 
-/* Of the images that a decision tells apart, leave only the first in the set. */
+/* If a decision marks images as distinct, leave only the first of them in the set. */
 static void tell_apart(struct ica_collection_result *out, size_t s,
                        const struct ica_decision *decision)
 {
@@ -112,7 +112,8 @@ static void tell_apart(struct ica_collection_result *out, size_t s,
     set->n_members = n;
 }
 
-/* The number of the last cull about set `s`, if culls have named all its copies and left one. */
+/* The number of the last cull (a keep or set-aside decision) about set `s`, if culls have covered
+ * all its copies and left one. */
 static int64_t find_cull(const struct ica_collection_result *out,
                          const struct ica_snapshot *snapshot, size_t s)
 {
@@ -130,7 +131,7 @@ static int64_t find_cull(const struct ica_collection_result *out,
     return names_all && leaves_one ? last : 0;
 }
 
-/* In a set that is still open, nothing may go in favour of a copy that is set aside. */
+/* In an undecided set, no copy may be removed in favour of one that is set aside. */
 static void drop_aside(struct ica_collection_result *out, const struct ica_snapshot *snapshot,
                        size_t s)
 {
@@ -146,7 +147,7 @@ static void drop_aside(struct ica_collection_result *out, const struct ica_snaps
     set->n_members = n;
 }
 
-/* Drop sets of one image; those behind them get other numbers. */
+/* Drop sets of one image, and renumber the rest. */
 static void drop_singles(struct ica_clustering *clustering)
 {
     struct ica_near_duplicates *found = &clustering->near_duplicates;
@@ -224,7 +225,7 @@ static enum ica_status choose_copies(struct ica_collection_result *out,
     return has_room ? ICA_OK : ica_error_nomem(err, "near-duplicates");
 }
 
-/* A file is decoded for this only once. */
+/* Confirmations are stored, so that each file is decoded only once. */
 static enum ica_status confirm_copies(struct ica_collection_result *out,
                                       struct ica_collections *collections,
                                       const struct ica_collection *collection,
@@ -252,7 +253,7 @@ static enum ica_status confirm_copies(struct ica_collection_result *out,
     return status;
 }
 
-/* ---- All of it ------------------------------------------------------------------------------- */
+/* ---- Building the result --------------------------------------------------------------------- */
 
 /* Whether the groups are those that the strategy found: no user has moved an image. */
 static bool is_as_found(const struct ica_snapshot *snapshot, size_t grouping)
@@ -269,7 +270,7 @@ static bool is_as_found(const struct ica_snapshot *snapshot, size_t grouping)
     return true;
 }
 
-/* The groups have stored names, so the quick describer stands in for one that looks at pictures. */
+/* The groups have stored names, so the quick describer stands in for one that needs pixels. */
 static enum ica_status finish_groups(struct ica_result *result, const struct ica_engine *engine,
                                      struct ica_run *run, const struct ica_shown_images *shown,
                                      size_t n_groups, struct ica_grouping_options options,
@@ -341,7 +342,7 @@ static enum ica_status compute_scores(struct ica_collection_result *out,
     if (wish->only_duplicates) {
         options.describer = ICA_NO_DESCRIBER;
         options.clustering.hierarchy = false;
-        /* One group for all: rating each copy against each group would take quadratic time. */
+        /* One group for all: scoring each copy against each group would take quadratic time. */
         memset(shown->labels, 0, shown->n * sizeof *shown->labels);
         n_groups = 1;
     }
@@ -362,7 +363,7 @@ static enum ica_status compute_scores(struct ica_collection_result *out,
     return status;
 }
 
-/* Rating every image against every group is slow, so it is done once for the same groups. */
+/* Scoring every image against every group is slow, so it is done once for the same groups. */
 static enum ica_status
 find_scores(struct ica_collection_result *out, struct ica_collections *collections,
             const struct ica_snapshot *snapshot, const struct ica_result_wish *wish,

@@ -13,7 +13,7 @@ static enum ica_status add(void *context, int64_t number, const struct ica_image
     struct ica_collection_run *run = context;
     size_t index = ica_snapshot_find_image(run->snapshot, number);
     if (index == SIZE_MAX) {
-        return ICA_OK; /* it came or went meanwhile */
+        return ICA_OK; /* added or removed since the snapshot */
     }
     const struct ica_collection_image *image = &run->snapshot->images->items[index];
     struct ica_image_features features = *seen;

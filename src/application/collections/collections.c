@@ -113,7 +113,7 @@ enum ica_status ica_collections_check_settings(const struct ica_collections *sel
     return status ? status : ica_categories_check(&engine, &options, err);
 }
 
-/* The folder's one name, absolute and without links; whoever has the folder knows it. */
+/* Open the folder to get its canonical path: absolute, with links resolved. */
 static enum ica_status find_folder(struct ica_collections *self, const char *path,
                                    char out[ICA_MAX_COLLECTION_PATH], struct ica_error *err)
 {

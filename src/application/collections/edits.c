@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Decisions about a collection, made, undone and redone. */
+/* Records edits of a collection as decisions, and undoes and redoes them. */
 #include "application/collections/optimistic_change.h"
 
 #include <stdlib.h>
@@ -21,8 +21,8 @@ struct edit_maker {
     struct ica_decision decision;
     int64_t grouping;
     struct ica_number_list images;  /* owned while a change is made */
-    struct ica_number_list members; /* likewise: of the group that it is about */
-    int64_t *instead;               /* likewise: per image of a cull */
+    struct ica_number_list members; /* the target group's members; owned like `images` */
+    int64_t *instead;               /* per image of a cull, its replacement; owned like `images` */
     int64_t witnesses[ICA_MAX_WITNESSES];
     char coordinates[ICA_COORDINATES_SIZE];
     bool changes_a_date;
@@ -59,7 +59,7 @@ static enum ica_status add_named_images(struct edit_maker *maker,
     return status;
 }
 
-/* The images that are named, and those of the groups, each once and ascending. */
+/* Collect the edit's images and the members of its groups, ascending and without repeats. */
 static enum ica_status collect_images(struct edit_maker *maker,
                                       struct ica_collection_queries *queries, struct ica_error *err)
 {
@@ -77,7 +77,7 @@ static enum ica_status collect_images(struct edit_maker *maker,
     return status;
 }
 
-/* Some images of the group, to recognise it by. */
+/* Choose witnesses: sample members that identify the group after regrouping. */
 static enum ica_status choose_witnesses(struct edit_maker *maker,
                                         struct ica_collection_queries *queries,
                                         struct ica_error *err)

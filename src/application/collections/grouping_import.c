@@ -12,11 +12,11 @@
 
 struct ica_grouping_import {
     const struct ica_snapshot *snapshot;
-    char **groups; /* owned, per image: what tells its group from others; NULL: it is in none */
-    char **texts;  /* owned, the same: what the group is called */
+    char **groups; /* owned, per image: its group's unique key; NULL: ungrouped */
+    char **texts;  /* owned, per image: its group's display name */
 };
 
-/* ---- Taking groups --------------------------------------------------------------------------- */
+/* ---- Collecting groups ----------------------------------------------------------------------- */
 
 enum ica_status ica_grouping_import_open(struct ica_grouping_import **out,
                                          const struct ica_snapshot *snapshot, struct ica_error *err)
@@ -37,7 +37,7 @@ enum ica_status ica_grouping_import_open(struct ica_grouping_import **out,
     return ICA_OK;
 }
 
-/* The last word counts. */
+/* A later assignment of an image replaces an earlier one. */
 static enum ica_status put(struct ica_grouping_import *self, size_t image, const char *group,
                            const char *text, struct ica_error *err)
 {
@@ -82,7 +82,7 @@ enum ica_status ica_grouping_import_folders(struct ica_grouping_import *self, st
     return status;
 }
 
-/* ---- Keeping them ---------------------------------------------------------------------------- */
+/* ---- Storing the grouping -------------------------------------------------------------------- */
 
 /* Images in no group come last. */
 static int compare_groups(const void *context, size_t a, size_t b)
@@ -112,7 +112,7 @@ static void place_images(const struct ica_grouping_import *self, const size_t or
                     (struct ica_group_text){.group = (*next_group)++, .text = self->texts[image]};
             }
         } else if (is_in_one && strcmp(self->texts[image], self->texts[order[i - 1]]) != 0) {
-            texts[out->n_texts - 1].text = self->groups[image]; /* they describe images, not it */
+            texts[out->n_texts - 1].text = self->groups[image]; /* names differ: use the key */
         }
         assignments[image] =
             (struct ica_assignment){.image = self->snapshot->images->numbers[image],

@@ -13,7 +13,7 @@ struct grouping_maker {
     struct ica_grouping grouping;
     const char *name;
     const char *settings;
-    int64_t id; /* 0 = a new one */
+    int64_t id; /* 0 = create a grouping */
     char old_name[ICA_MAX_COLLECTION_NAME];
     char old_settings[ICA_MAX_GROUPING_SETTINGS + 1];
 };

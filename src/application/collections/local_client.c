@@ -147,7 +147,7 @@ static enum ica_status share(struct ica_collection_client *self, const char *id,
     return ica_access_share(store_of(self), id, keys, key, role, err);
 }
 
-/* The change stands whatever happens here; the next update catches up. */
+/* A failure here does not undo the edit; the next update names the groups. */
 static void name_changed_groups(struct ica_collections *collections, const char *id,
                                 const struct ica_group_census *before)
 {

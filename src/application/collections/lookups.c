@@ -75,7 +75,7 @@ enum ica_status ica_lookup_images(struct ica_collection_queries *queries,
 
 struct marking {
     struct ica_decisions decisions;
-    struct ica_number_list images; /* that they name */
+    struct ica_number_list images; /* the images that the decisions refer to */
 };
 
 static enum ica_status add_marking(void *context, const struct ica_decision *decision,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "application/collections/optimistic_change.h"
 
-#define MAX_ATTEMPTS 64 /* at a change that nobody demanded to be of one revision */
+#define MAX_ATTEMPTS 64 /* attempts on conflict, if the caller accepts any revision */
 
 enum ica_status ica_optimistic_change(struct ica_collections *self, const char *id,
                                       int64_t revision, struct ica_change_maker *maker,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Files that are sent to a collection. */
+/* Adds uploaded files to a collection. */
 #include "application/collections/optimistic_change.h"
 
 #include <stdlib.h>
@@ -17,7 +17,7 @@ struct sending {
     size_t n;
     int64_t *numbers;
     struct ica_image_entry *entries; /* owned while a change is made */
-    char **texts; /* likewise: what entries of known images borrow, MAX_TEXTS for each */
+    char **texts; /* strings for entries of known images, MAX_TEXTS each; owned like `entries` */
     size_t n_texts;
 };
 
@@ -48,12 +48,12 @@ static struct ica_image_entry new_entry(const struct ica_sent_file *file, int64_
     return entry;
 }
 
-/* One file on its way into a change. */
+/* One upload that is being added to the change. */
 struct arrival {
     struct sending *sending;
     const struct ica_sent_file *file;
     struct ica_collection_change *change;
-    int64_t number; /* of its image; 0 until that is found */
+    int64_t number; /* image number; 0 until found */
 };
 
 static const char *keep_text(struct sending *sending, const char *text, bool *good)
@@ -87,7 +87,7 @@ static enum ica_status match_known(void *context, const struct ica_collection_im
     return good ? ICA_OK : ica_error_nomem(err, "the images");
 }
 
-/* Add the file to the change, unless that or the collection has it as it is. */
+/* Add the file to the change, unless the change or the collection already has it unchanged. */
 static enum ica_status add_file(struct arrival *arrival, struct ica_collection_queries *queries,
                                 struct ica_error *err)
 {

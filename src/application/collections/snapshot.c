@@ -100,7 +100,7 @@ static void release_groupings(struct ica_snapshot_groupings *groupings)
     free(groupings);
 }
 
-/* A copy of `n` elements; NULL when memory is short. */
+/* A copy of `n` elements; NULL if out of memory. */
 static void *copy_array(const void *items, size_t n, size_t size)
 {
     void *copy = ica_array_new(n, size);
@@ -160,7 +160,7 @@ static enum ica_status take_assignment(void *context, const struct ica_assignmen
     const struct group_loading *loading = context;
     size_t image = ica_number_find(loading->images->numbers, loading->images->n, assignment->image);
     (void)err;
-    if (image != SIZE_MAX) { /* else an update under way has taken it away */
+    if (image != SIZE_MAX) { /* else a concurrent update has removed the image */
         loading->assignments[image] = *assignment;
     }
     return ICA_OK;
@@ -181,7 +181,7 @@ static enum ica_status take_group(void *context, const struct ica_group *group,
     const struct ica_decided_group *found =
         bsearch(&wanted, loading->by_id, loading->n_by_id, sizeof wanted, compare_ids);
     if (!found || groups->n_groups == loading->n_by_id) {
-        return ICA_OK; /* it has changed between two requests to a server */
+        return ICA_OK; /* the groups changed between two requests to a server */
     }
     struct ica_decided_group *item = &groups->items[groups->n_groups++];
     size_t cover = ica_number_find(loading->images->numbers, loading->images->n, group->cover);

@@ -29,7 +29,7 @@ static enum ica_status match_rows(struct ica_vector_table *table,
     bool has_gaps = false;
     for (size_t row = 0; row < matrix->n; row++) {
         size_t image = ica_snapshot_find_image(snapshot, matrix->keys[row].image);
-        if (image != SIZE_MAX) { /* else it came after the snapshot was taken */
+        if (image != SIZE_MAX) { /* else it was added after the snapshot */
             has_gaps |= table->n != row;
             keys[table->n] = matrix->keys[row];
             table->images[table->n++] = image;

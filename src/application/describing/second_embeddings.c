@@ -100,7 +100,7 @@ static void keep(struct ica_second_embedder *self, const struct ica_feature_key 
     }
 }
 
-/* `*is_readable` is false, and that no failure, if the picture cannot be decoded. */
+/* An undecodable image is not an error: `*is_readable` becomes false. */
 static enum ica_status compute(struct ica_embedder *embedder, struct ica_pictures *pictures,
                                size_t row, float *out, bool *is_readable, struct ica_error *err)
 {

@@ -151,7 +151,7 @@ enum ica_status ica_batch_embed(const struct ica_batch *batch, struct ica_error 
         status = ica_run_embed(embedding.run, pass_on, &embedding, err);
     }
     ica_run_close(embedding.run);
-    if (batch->engine->features) { /* a server stays, and other commands should find them now */
+    if (batch->engine->features) { /* flush now, so that other processes find the entries */
         batch->engine->features->ops->flush(batch->engine->features);
     }
     return status;

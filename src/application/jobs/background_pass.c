@@ -9,7 +9,7 @@
 #include "base/log.h"
 #include "base/memory.h"
 
-#define IMAGES_PER_WORKER 4 /* of a batch: a job that arrives waits for so many */
+#define IMAGES_PER_WORKER 4 /* sets the batch size, and so how long a new job waits */
 #define PAUSE_S           60
 
 static bool goes_on(void *stop, const char *stage, size_t done, size_t total)
@@ -40,7 +40,7 @@ static enum ica_status embed_batch(const struct ica_background_pass *pass,
     status = status ? status : finished;
     status =
         status ? status : ica_groupings_review(pass->collections, batch->collection, &monitor, err);
-    /* A review that loses against a change is due again after the next batch. */
+    /* A review that conflicts with an edit is retried after the next batch. */
     return status == ICA_ECONFLICT && !finished ? ICA_OK : status;
 }
 

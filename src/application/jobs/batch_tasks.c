@@ -48,7 +48,7 @@ static void put_file(struct writer *writer, const struct ica_folder_file *file)
     }
 }
 
-/* Only what embedding does not replace. */
+/* Write only the fields that embedding does not replace. */
 static void put_image(struct writer *writer, const struct ica_collection_image *image)
 {
     put_number(writer, image ? image->number : 0);

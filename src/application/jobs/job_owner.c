@@ -12,9 +12,9 @@
 #define MAX_HOST     20
 #define SCOPE_DIGITS 12
 #define MAX_NUMBER   16
-#define START_FIELD  22 /* of proc_pid_stat(5): in ticks since the machine began */
+#define START_FIELD  22 /* starttime in proc_pid_stat(5): ticks since boot */
 
-/* When a process began, as digits; "" if there is none. */
+/* A process's start time, as digits; "" if there is no such process. */
 static void find_start(const char *pid, char start[MAX_NUMBER])
 {
     char path[64];
@@ -25,7 +25,7 @@ static void find_start(const char *pid, char start[MAX_NUMBER])
     if (!file) {
         return;
     }
-    char *rest = fgets(line, sizeof line, file) ? strrchr(line, ')') : NULL; /* of its name */
+    char *rest = fgets(line, sizeof line, file) ? strrchr(line, ')') : NULL; /* end of comm */
     for (int field = 2; rest && field < START_FIELD; field++) {
         rest = strchr(rest + 1, ' ');
     }

@@ -19,26 +19,26 @@
 #include "domain/stages.h"
 
 #define AREA            "jobs"
-#define REPORT_MS       500 /* between two reports of progress */
+#define REPORT_MS       500 /* interval between progress reports */
 #define BEATS_PER_LEASE 4
-#define LOOK_MS         1000 /* how often jobs of other processes are looked for */
-#define SHARING_MS      200  /* how often one looks whether another process is done */
-#define YIELD_MS        200  /* how often the background pass looks whether requests are done */
-#define SWEEP_S         3600 /* how often files are looked for that nobody needs */
+#define LOOK_MS         1000 /* polling interval for jobs queued by other processes */
+#define SHARING_MS      200  /* polling interval while another process runs the job */
+#define YIELD_MS        200  /* polling interval while the background pass yields to requests */
+#define SWEEP_S         3600 /* interval between garbage collections of unused files */
 #define SWEEP_LOCK_MS   (2 * SWEEP_S * 1000)
 
-/* A job on its way. */
+/* A running job. */
 struct work {
     const struct ica_jobs_config *config;
     const char *owner;
-    const struct ica_monitor *monitor; /* of who waits; may be NULL */
-    const atomic_bool *is_over;        /* the process ends; may be NULL */
+    const struct ica_monitor *monitor; /* the waiting caller's monitor; may be NULL */
+    const atomic_bool *is_over;        /* set at shutdown; may be NULL */
     atomic_bool is_cancelled;
-    atomic_bool is_lost; /* it is another's, or was cancelled elsewhere */
+    atomic_bool is_lost; /* another process took or cancelled the job */
     bool is_settled;     /* its outcome is stored */
     double reported_s;
-    pthread_mutex_t *mutex; /* of what follows */
-    bool has_progress;      /* since the last report */
+    pthread_mutex_t *mutex; /* guards the members below */
+    bool has_progress;      /* progress was made since the last report */
     struct ica_job job;
 };
 
@@ -71,7 +71,7 @@ static bool report(struct work *work)
     enum ica_status status =
         store->ops->report(store, work->owner, lease_ms(work->config), &job, &is_lost, &error);
     if (status) {
-        ica_log(ICA_LOG_WARNING, AREA, "%s", error.text); /* it is tried again soon */
+        ica_log(ICA_LOG_WARNING, AREA, "%s", error.text); /* retried soon */
     }
     if (is_lost) {
         atomic_store(&work->is_lost, true);
@@ -129,7 +129,7 @@ static enum ica_status update_under_lease(struct work *work, struct ica_collecti
     return status;
 }
 
-/* What users want to know of an update that has succeeded. */
+/* Summarise a successful update in the job's message. */
 static void note_summary(struct ica_job *job, const struct ica_collection_summary *summary)
 {
     if (summary->n_missing > 0) {
@@ -151,7 +151,7 @@ static bool is_interrupted(const struct work *work, enum ica_status status)
            (status == ICA_EBUSY || (status == ICA_ECANCELLED && atomic_load(work->is_over)));
 }
 
-/* Do a job that was taken. */
+/* Run a leased job. */
 static enum ica_status run(struct work *work, struct ica_collection_summary *summary,
                            struct ica_error *err)
 {
@@ -173,7 +173,7 @@ static enum ica_status run(struct work *work, struct ica_collection_summary *sum
     return status ? ica_error_set(err, status, "%s", error.text) : ICA_OK;
 }
 
-/* ---- For a user who waits -------------------------------------------------------------------- */
+/* ---- Synchronous updates --------------------------------------------------------------------- */
 
 static enum ica_status take_job(void *context, const struct ica_job *job, struct ica_error *err)
 {
@@ -182,7 +182,7 @@ static enum ica_status take_job(void *context, const struct ica_job *job, struct
     return ICA_OK;
 }
 
-/* Another process works on the collection: show how far it is, and wait. */
+/* Another process is updating the collection: report its progress, and wait. */
 static enum ica_status watch(const struct ica_jobs_config *config, struct ica_job *job,
                              const struct ica_monitor *monitor, struct ica_error *err)
 {
@@ -226,7 +226,7 @@ enum ica_status ica_jobs_run_now(const struct ica_jobs_config *config, const cha
                : status;
 }
 
-/* ---- The thread ------------------------------------------------------------------------------ */
+/* ---- The worker thread ----------------------------------------------------------------------- */
 
 struct ica_jobs {
     struct ica_jobs_config config;
@@ -237,11 +237,11 @@ struct ica_jobs {
     struct ica_indexer indexer;
     bool has_resumed;
     bool may_hold_job;     /* a write that takes or ends a job has failed, or its answer was lost */
-    pthread_mutex_t mutex; /* of what follows */
-    struct work work;      /* at hand; without an id: none */
-    double looked_s;       /* at the folders */
-    double swept_s;        /* files that nobody needs */
-    bool has_failed;       /* the store has; that is logged once */
+    pthread_mutex_t mutex; /* guards the members below */
+    struct work work;      /* the current job; its id is empty if there is none */
+    double looked_s;       /* time of the last folder scan */
+    double swept_s;        /* time of the last garbage collection */
+    bool has_failed;       /* a store failure was logged, and is not logged again */
 };
 
 static enum ica_status release_one(void *context, const struct ica_job *job, struct ica_error *err)
@@ -278,7 +278,7 @@ static enum ica_status request_update(void *context, const struct ica_collection
                : ICA_OK;
 }
 
-/* Ask for an update of each collection that is a folder, if it is time. */
+/* Queue an update of each folder-based collection, if a scan is due. */
 static void look_at_folders(struct ica_jobs *jobs)
 {
     struct ica_collection_store *store = ica_collections_config(jobs->config.collections)->store;
@@ -307,7 +307,7 @@ static bool is_sweeper(const struct ica_jobs *jobs)
     return status ? status == ICA_EFULL : strcmp(holder, jobs->owner) == 0;
 }
 
-/* Remove files that nobody needs, if it is time. */
+/* Remove unused files, if a sweep is due. */
 static void sweep(struct ica_jobs *jobs, const atomic_bool *stop)
 {
     struct ica_files_room room;
@@ -326,7 +326,8 @@ static void sweep(struct ica_jobs *jobs, const atomic_bool *stop)
     }
 }
 
-/* First hands back a job that this process may hold unawares, so that it need not expire. */
+/* First releases any job that this process may hold unknowingly, rather than let its lease
+ * expire. */
 static enum ica_status take_next(struct ica_jobs *jobs, struct ica_job *out, struct ica_error *err)
 {
     struct ica_job_store *store = jobs->config.store;
@@ -377,7 +378,7 @@ static bool do_next(struct ica_jobs *jobs, const atomic_bool *stop)
     return !jobs->has_failed;
 }
 
-/* Pick up what ended processes have left undone. */
+/* Resume the work that exited processes left unfinished. */
 static void resume(struct ica_jobs *jobs)
 {
     struct ica_error error = {0};
@@ -417,7 +418,7 @@ enum ica_status ica_jobs_open(struct ica_jobs **out, const struct ica_jobs_confi
         return ica_error_nomem(err, "the jobs");
     }
     jobs->config = *config;
-    jobs->looked_s = jobs->swept_s = -1e9; /* at once */
+    jobs->looked_s = jobs->swept_s = -1e9; /* both are due immediately */
     ica_job_owner_name(jobs->owner);
     jobs->batches = (struct ica_batch_worker){.collections = config->collections,
                                               .store = config->store,
@@ -480,7 +481,7 @@ enum ica_status ica_jobs_find(struct ica_jobs *jobs, const char *id, struct ica_
     }
     (void)pthread_mutex_lock(&jobs->mutex);
     if (strcmp(jobs->work.job.id, id) == 0 && out->state == ICA_JOB_RUNNING) {
-        *out = jobs->work.job; /* nearer to the truth than what was written down */
+        *out = jobs->work.job; /* more recent than the stored state */
     }
     (void)pthread_mutex_unlock(&jobs->mutex);
     return ICA_OK;

@@ -12,7 +12,7 @@
 #include "base/memory.h"
 #include "domain/stages.h"
 
-#define POLL_MS         100 /* while the last batches are with other processes */
+#define POLL_MS         100 /* polling interval while other processes finish the last batches */
 #define BEATS_PER_LEASE 4
 /* The owner's batches need no heartbeat: they are dropped when it loses the job. */
 #define OWNER_LEASE_MS UINT_MAX
@@ -264,7 +264,7 @@ bool ica_shared_batches_help(struct ica_batch_worker *worker, const atomic_bool 
     if (status && status != ICA_ECANCELLED) {
         ica_log(ICA_LOG_WARNING, "jobs", "leaving a batch to other processes: %s", error.text);
     }
-    if (status && status != ICA_ECANCELLED && status != ICA_EBUSY) { /* an outage passes */
+    if (status && status != ICA_ECANCELLED && status != ICA_EBUSY) { /* outages are temporary */
         memcpy(worker->failed_job, batch.job, sizeof batch.job);
     }
     ica_buffer_clear(&batch.tasks);

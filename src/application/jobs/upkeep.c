@@ -10,7 +10,7 @@
 #define NEARLY_FULL_BYTES ((uint64_t)256 << 20)
 #define NS_PER_S          INT64_C(1000000000)
 
-/* ---- Files that nobody needs ----------------------------------------------------------------- */
+/* ---- Unused files ---------------------------------------------------------------------------- */
 
 struct sweep {
     const struct ica_collections_config *config;
@@ -54,7 +54,7 @@ enum ica_status ica_upkeep_sweep(struct ica_collections *collections, int64_t un
     return config->blobs->ops->list(config->blobs, sweep_file, &sweep, err);
 }
 
-/* ---- Images that nobody has looked at -------------------------------------------------------- */
+/* ---- Unprocessed uploads --------------------------------------------------------------------- */
 
 struct ids {
     char (*items)[ICA_COLLECTION_ID_SIZE];
@@ -77,7 +77,7 @@ static enum ica_status take_id(void *context, const struct ica_collection *colle
     return ICA_OK;
 }
 
-/* Ends the visit with the first image that is found. */
+/* Stops the visit at the first unprocessed image. */
 static enum ica_status find_unseen(void *context, const struct ica_collection_image *image,
                                    struct ica_error *err)
 {

@@ -6,7 +6,7 @@
 #include "application/models/install_model.h"
 #include "base/file_io.h"
 
-/* What is asked for, in the place of what the manifest says. */
+/* Override the manifest's values with those of the request. */
 static enum ica_status change_identity(const struct ica_add_request *request,
                                        struct ica_model *model, struct ica_model_package *package,
                                        struct ica_error *err)
@@ -51,7 +51,7 @@ static enum ica_status read_manifest(const struct ica_model_tools *tools,
     return status ? status : change_identity(request, model, package, err);
 }
 
-/* Copy a file, which must be the one that the manifest means. */
+/* Copy a file, and verify it against the manifest. */
 static enum ica_status put_file(const struct ica_model_tools *tools, struct ica_staging *staging,
                                 const char *folder, struct ica_model_file *file,
                                 const struct ica_monitor *monitor, struct ica_error *err)

@@ -38,7 +38,7 @@ enum ica_status ica_convert_checkpoint(const struct ica_model_tools *tools,
     return status;
 }
 
-/* They are the optional files, and the last ones. */
+/* The int8 files are the package's optional files, and come last. */
 static enum ica_status drop_int8(const struct ica_model_tools *tools, struct ica_staging *staging,
                                  struct ica_model_package *package, struct ica_error *err)
 {

@@ -20,7 +20,7 @@ static bool all_finite(const float *values, size_t n)
     return true;
 }
 
-/* The mean of `n_rows` rows; of one row it is that row. */
+/* The mean of `n_rows` rows; a single row is copied exactly. */
 static void average(const float *rows, size_t n_rows, size_t n_columns, float *out)
 {
     for (size_t column = 0; column < n_columns; column++) {

@@ -8,9 +8,10 @@
 #include "application/models/convert_checkpoint.h"
 #include "base/file_io.h"
 
-#define HUB             "https://huggingface.co/"
-#define MAX_PART        96
-#define MAX_SMALL_BYTES ((uint64_t)64 << 20) /* of a file whose hash the hub does not give */
+#define HUB      "https://huggingface.co/"
+#define MAX_PART 96
+/* size limit for files that the hub gives no hash for */
+#define MAX_SMALL_BYTES ((uint64_t)64 << 20)
 
 struct lookup {
     const struct ica_model_tools *tools;
@@ -32,7 +33,7 @@ static size_t part_length(const char *text)
 
 static enum ica_status parse(struct lookup *lookup, const char *text)
 {
-    text += strncmp(text, HUB, strlen(HUB)) == 0 ? strlen(HUB) : 0; /* as a browser shows it */
+    text += strncmp(text, HUB, strlen(HUB)) == 0 ? strlen(HUB) : 0; /* accept a full URL */
     size_t owner = part_length(text);
     size_t name = owner && text[owner] == '/' ? part_length(text + owner + 1) : 0;
     const char *rest = name ? text + owner + 1 + name : "";

@@ -6,12 +6,12 @@
 
 struct lazy_captioner {
     struct ica_captioner base;
-    struct ica_captioner_ops ops; /* with the architecture's name */
+    struct ica_captioner_ops ops; /* per instance, to carry the architecture's name */
     struct ica_resident resident;
     struct ica_residents *residents;
     ica_open_captioner *open;
     struct ica_captioner_config config;
-    struct ica_captioner *loaded; /* while it is resident */
+    struct ica_captioner *loaded; /* set while the model is in memory */
 };
 
 static struct lazy_captioner *of_resident(struct ica_resident *resident)

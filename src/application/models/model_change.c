@@ -12,12 +12,12 @@
 
 struct ica_model_change {
     struct ica_model_change_config config;
-    const struct ica_catalogue_entry *entry; /* on its way; the thread's once that runs */
-    uint64_t before_bytes;                   /* of the files before the one that comes */
+    const struct ica_catalogue_entry *entry; /* the new model; used by the thread once it runs */
+    uint64_t before_bytes;                   /* total size of the files before the current one */
     atomic_bool is_cancelled;
     pthread_t thread;
     bool has_thread;
-    pthread_mutex_t mutex; /* of the state */
+    pthread_mutex_t mutex; /* guards the state */
     struct ica_model_change_state state;
 };
 
@@ -42,7 +42,7 @@ bool ica_model_change_offers(const struct ica_catalogue_entry *entry)
            (entry->installed || (is_known && ica_model_package_is_pullable(package)));
 }
 
-/* ---- The thread ------------------------------------------------------------------------------ */
+/* ---- The download thread --------------------------------------------------------------------- */
 
 static void begin_file(void *context, const struct ica_model_file *file)
 {
@@ -55,7 +55,7 @@ static void begin_file(void *context, const struct ica_model_file *file)
     }
 }
 
-/* Nobody is there who could compare a hash; what is offered has one. */
+/* No user is present to confirm an unknown hash, and offered models have known ones. */
 static bool trust(void *context, const struct ica_model_file *file)
 {
     (void)context;
@@ -103,7 +103,7 @@ static void *bring(void *context)
     return NULL;
 }
 
-/* ---- For everybody --------------------------------------------------------------------------- */
+/* ---- Public functions ------------------------------------------------------------------------ */
 
 enum ica_status ica_model_change_open(struct ica_model_change **out,
                                       const struct ica_model_change_config *config,
@@ -118,7 +118,7 @@ enum ica_status ica_model_change_open(struct ica_model_change **out,
     return ICA_OK;
 }
 
-/* With the mutex. The thread of an earlier change has ended, or is about to. */
+/* Call with the mutex held. The thread of an earlier change has ended, or is about to. */
 static enum ica_status start(struct ica_model_change *change,
                              const struct ica_catalogue_entry *entry, bool only_installs,
                              struct ica_error *err)

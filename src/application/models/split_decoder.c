@@ -13,7 +13,7 @@
 #define MEMORY_GRAPH "decoder_memory.onnx"
 #define MAX_PARTS    ((size_t)2 * ICA_MAX_CAPTION_LAYERS)
 
-/* The encoder stays whole, but its weights small. */
+/* The encoder is not split, only rewritten so that the engine keeps its weights in 8 bits. */
 static enum ica_status widen_encoder(const struct ica_model_tools *tools, const char *folder,
                                      struct ica_model_package *package, struct ica_error *err)
 {

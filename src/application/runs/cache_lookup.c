@@ -7,7 +7,7 @@
 
 static void add_text(struct ica_sha256 *hash, const char *text)
 {
-    ica_sha256_add(hash, text, strlen(text) + 1); /* with its end: "a", "bc" is not "ab", "c" */
+    ica_sha256_add(hash, text, strlen(text) + 1); /* the NUL separates "a", "bc" from "ab", "c" */
 }
 
 void ica_cache_lookup_key(const struct ica_run_context *context,

@@ -47,7 +47,7 @@ void ica_class_roots_end(struct ica_run_features *features, int file)
         return;
     }
     if (!read_all(file, features->probabilities, n * sizeof(float))) {
-        for (size_t i = 0; i < n; i++) { /* the same but for their last digit */
+        for (size_t i = 0; i < n; i++) { /* squaring restores them, up to rounding */
             features->probabilities[i] *= features->probabilities[i];
         }
     }

@@ -11,7 +11,7 @@
 #include "domain/image/sharpness.h"
 #include "domain/stages.h"
 
-#define FILES_PER_WORKER 4 /* between two chances to cancel */
+#define FILES_PER_WORKER 4 /* files between checks for cancellation */
 
 struct check {
     struct ica_result_image *image;
@@ -120,7 +120,7 @@ static enum ica_status apply(const struct ica_result *result, const struct check
             memcpy(copy->sha256, image->sha256, sizeof copy->sha256);
             copy->sharpness = image->sharpness;
         } else {
-            image->copy.look = result->n_images + i; /* other looks are rows */
+            image->copy.look = result->n_images + i; /* unique: other values are row indices */
         }
     }
     qsort(known->items, known->n, sizeof *known->items, compare_hashes);

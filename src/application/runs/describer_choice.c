@@ -21,7 +21,8 @@ bool ica_engine_has_siglip(const struct ica_engine *engine)
            ica_vocabulary_fits(vocabulary, ica_second_embedder_model(engine->siglip));
 }
 
-/* One that uses the model's text encoder, if it has one; else the cascade; else the first. */
+/* A describer that uses the model's text encoder, if it has one; else the cascade; else the
+ * first. */
 static struct ica_describer *find_best(const struct ica_engine *engine, bool has_text_encoder)
 {
     struct ica_describer *const *describer = engine->describers;

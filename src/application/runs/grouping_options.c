@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The options of describing groups; those of finding them are the domain's. */
+/* Options for describing groups. The clustering options are defined in the domain layer. */
 #include "application/runs/grouping_options.h"
 
 #include <assert.h>
@@ -13,7 +13,7 @@
 static_assert(offsetof(struct ica_grouping_options, clustering) == 0,
               "the rows of the domain count from there");
 
-/* Which of them there are depends on what is installed. */
+/* Which describers are available depends on the installed models. */
 static const struct ica_choice describers[] = {
     {.name = ICA_AUTO_DESCRIBER},     {.name = ICA_CASCADE_DESCRIBER},
     {.name = ICA_CONCEPTS_DESCRIBER}, {.name = ICA_ZERO_SHOT_DESCRIBER},

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The miniatures of a large run, on disk. */
+/* Spills a large run's miniatures (tiny copies for confirming near-duplicates) to disk. */
 #include "application/runs/miniature_file.h"
 
 #include <stdlib.h>

@@ -11,7 +11,7 @@
 
 #define SEPARATOR ", " /* joins the names of two levels: "dresses, red" */
 
-/* Where the images are at one level. The arrays have an entry per row. */
+/* The images' categories at one level. The arrays have an entry per row. */
 struct level {
     const struct ica_categories *categories;
     struct ica_shelf *shelves; /* only for the aspect `subject` */
@@ -127,7 +127,7 @@ static enum ica_status classify(const struct job *job, struct ica_error *err)
     return status;
 }
 
-/* In a large set, a first classification shows where to spend SigLIP. */
+/* In a large set, a first classification shows which images SigLIP should embed. */
 static enum ica_status find_groups(const struct job *job, struct ica_clustering *out,
                                    struct ica_error *err)
 {

@@ -14,7 +14,7 @@
 /* How much likelier an image belongs to its own group than to the closest images outside it. That
  * was 0.54 to 0.92 on labelled sets, and 0.21 to 0.48 on samples of real libraries. */
 #define CLEAN_SEPARATION 0.5
-#define CHECKED_MEMBERS  6 /* per group, when SigLIP only names */
+#define CHECKED_MEMBERS  6 /* images embedded per group if SigLIP only names the groups */
 
 bool ica_run_grouping_uses_names(const struct ica_run_grouping *grouping)
 {
@@ -108,8 +108,8 @@ static enum ica_status sort_once(struct ica_run_scores *scores, struct ica_shelf
     return status;
 }
 
-/* The first sorting shows where to spend SigLIP. What it then sees improves the estimates of the
- * other images. */
+/* Assign images to names by zero-shot classification. A first pass picks the images for SigLIP,
+ * whose embeddings then improve the estimates of the others. */
 static enum ica_status sort_by_names(const struct ica_run_grouping *grouping,
                                      struct ica_clustering *out, struct ica_error *err)
 {
@@ -134,8 +134,8 @@ static enum ica_status sort_by_names(const struct ica_run_grouping *grouping,
                                             &grouping->options->clustering, scores->work, out, err);
 }
 
-/* In a cleanly separated set, namesakes that do not even look alike are kinds that the vocabulary
- * lacks a word for, and stay apart. */
+/* In a cleanly separated set, groups with the same name that do not even look alike are kinds that
+ * the vocabulary lacks a word for, and stay apart. */
 static void keep_kinds_apart(const struct ica_clustering *clustering, size_t first[])
 {
     for (size_t c = 0; c < clustering->n_clusters; c++) {

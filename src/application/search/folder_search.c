@@ -12,7 +12,7 @@
 #include "base/text.h"
 #include "domain/vectors/unit_length.h"
 
-#define MAX_LEVEL 127  /* its square times ICA_MAX_DIM fits in an int32_t */
+#define MAX_LEVEL 127  /* largest int8 value; its square times ICA_MAX_DIM fits in an int32_t */
 #define BLOCK     1024 /* rows that a worker compares at a time */
 
 struct row {
@@ -22,15 +22,15 @@ struct row {
 
 struct embeddings {
     const struct ica_model *model; /* NULL: there are none */
-    int64_t *generations;          /* per folder; 0: none yet */
-    int8_t *levels;                /* packed rows; NULL: they are read from the index */
-    float *steps;                  /* per row, the value of one level; 0 without an embedding */
+    int64_t *generations;          /* index snapshot per folder; 0: none yet */
+    int8_t *levels;                /* rows quantized to int8; NULL: they are read from the index */
+    float *steps;                  /* quantization scale per row; 0 without an embedding */
 };
 
 struct ica_index_view {
     struct ica_indexed_folders where;
     struct ica_search_catalogue catalogue;
-    struct row *rows; /* by folder, then by the bytes of the path */
+    struct row *rows; /* sorted by folder, then bytewise by path */
     size_t n_rows;
     size_t capacity;
     struct embeddings passes[ICA_N_SEARCH_PASSES];
@@ -44,7 +44,7 @@ struct visit {
     const struct ica_search_options *options;
     const struct embeddings *pass;
     const float *direction;
-    const int8_t *levels; /* the direction, packed */
+    const int8_t *levels; /* the query vector, quantized */
     float step;
     const bool *is_wanted;
     float *out; /* cosines, or one embedding */
@@ -70,7 +70,7 @@ static int by_path(const void *left, const void *right)
     return order ? order : strcmp(a->file.path, b->file.path);
 }
 
-/* SIZE_MAX also for an embedding of the file's earlier content. */
+/* The file's row; SIZE_MAX if it has none, or if the embedding is of earlier content. */
 static size_t row_of(const struct visit *visit, const struct ica_index_file *file)
 {
     const struct ica_index_view *view = visit->view;
@@ -115,7 +115,7 @@ static enum ica_status add_row(void *context, const struct ica_index_file *file,
     return ica_search_catalogue_add(&view->catalogue, path, file->notes, file->info, err);
 }
 
-/* Returns the value of one level. */
+/* Returns the quantization scale. */
 static float quantise(const float *vector, size_t dim, int8_t *levels)
 {
     float largest = 0;
@@ -286,7 +286,7 @@ static enum ica_status copy_embedding(void *context, const struct ica_index_file
     return ICA_OK;
 }
 
-/* From the index even in a packed view: it has them exactly, and has the newest ones. */
+/* Reads from the index even in a quantized view, because the index is exact and up to date. */
 static enum ica_status embedding(struct ica_search_source *base, enum ica_search_pass pass,
                                  size_t row, const float **out, struct ica_error *err)
 {
@@ -315,7 +315,7 @@ static enum ica_status refine(struct ica_search_source *base, const size_t rows[
     struct ica_index_summary summary = {0};
     struct ica_error model_failure = {0};
     enum ica_status status = ICA_OK;
-    engine.features = NULL; /* its keys need more of a file than the index knows */
+    engine.features = NULL; /* cache keys need file details that the index lacks */
     for (size_t folder = 0; folder < where->n && !status; folder++) {
         int64_t *generation = &self->view->passes[ICA_REFINED].generations[folder];
         struct ica_chunk_file files[ICA_REFINE_BATCH];

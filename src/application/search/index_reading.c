@@ -7,7 +7,7 @@
 #include "domain/image/format.h"
 #include "domain/image/long_picture.h"
 
-#define HEAD_BYTES ((size_t)256 << 10) /* has the header of most files */
+#define HEAD_BYTES ((size_t)256 << 10) /* enough for the header of most files */
 
 /* FNV-1a, isthe.com/chongo/tech/comp/fnv */
 static uint32_t add_to_hash(uint32_t hash, const char *text)
@@ -27,7 +27,7 @@ int ica_reading_of_failures(void)
     return (int)(hash >> 1);
 }
 
-/* Of the other formats some pictures are read otherwise than they were. */
+/* Whether this format decodes as in older releases. In the others, some images now differ. */
 static bool is_read_as_before(const char *format)
 {
     static const char *const formats[] = {"jpeg", "heic", "avif"};

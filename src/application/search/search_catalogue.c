@@ -53,7 +53,7 @@ static bool grow_slots(struct ica_search_catalogue *self)
     return self->slots != NULL;
 }
 
-/* The label's index plus one; 0 when memory is short. */
+/* The label's index plus one; 0 if out of memory. */
 static uint32_t intern(struct ica_search_catalogue *self, const char *text, size_t size)
 {
     if (2 * self->n_labels >= self->n_slots && !grow_slots(self)) {
@@ -72,7 +72,7 @@ static uint32_t intern(struct ica_search_catalogue *self, const char *text, size
     return *slot;
 }
 
-/* Give the next row each of the labels in `list`. False when memory is short. */
+/* Give the next row each of the labels in `list`. False if out of memory. */
 static bool add_labels(struct ica_search_catalogue *self, const char *list, const char *separator)
 {
     for (list += strspn(list, separator); *list; list += strspn(list, separator)) {

@@ -17,18 +17,19 @@
 #include "domain/vectors/dot.h"
 #include "ports/tokenizer.h"
 
-/* For a refiner with other weights than the vocabulary's: log-odds from the plain cosine. */
+/* For a refiner (the re-ranking model) with other weights than the vocabulary's: log-odds from the
+ * plain cosine. */
 #define PLAIN_SLOPE     80.0
 #define PLAIN_EVEN_ODDS 0.11
 
 struct ica_text_scoring {
-    size_t dim;         /* of the engine's model */
-    size_t refined_dim; /* of the refiner */
-    bool refiner_fits;  /* the vocabulary */
+    size_t dim;         /* embedding dimension of the engine's model */
+    size_t refined_dim; /* embedding dimension of the refiner */
+    bool refiner_fits;  /* the vocabulary was built for the refiner's weights */
     char *text;         /* owned; the terms point into it */
     struct ica_parsed_query parsed;
     struct ica_label_matcher labels;
-    struct ica_search_query sentence; /* by the text encoder; all zero if it was not needed */
+    struct ica_search_query sentence; /* the text encoder's embedding; all zero if not needed */
     struct ica_query_evidence evidence;
 };
 
@@ -76,9 +77,9 @@ bool ica_text_search_is_supported(const struct ica_engine *engine)
     return ica_text_search_refiner(engine) || !ica_text_search_require_first_pass(engine, NULL);
 }
 
-/* ---- Understanding the text ------------------------------------------------------------------ */
+/* ---- Parsing the text ------------------------------------------------------------------------ */
 
-/* What a query is made with. */
+/* State while a query is being built. */
 struct making {
     struct ica_text_query *query;
     const struct ica_engine *engine;
@@ -178,7 +179,7 @@ static enum ica_status list_unknown_words(struct ica_text_query *query, struct i
     return has_memory ? ICA_OK : ica_error_nomem(err, "a search");
 }
 
-/* ---- Embedding it ---------------------------------------------------------------------------- */
+/* ---- Embedding the text ---------------------------------------------------------------------- */
 
 /* Text encoders do not understand "cats or dogs", but the vocabulary has each of the names. */
 static bool needs_encoder(const struct ica_text_query *query)
@@ -196,7 +197,7 @@ static bool needs_encoder(const struct ica_text_query *query)
            (!query->scoring->refiner_fits || !are_names || n_required > 1);
 }
 
-/* `*out` stays NULL if the query points nowhere. */
+/* `*out` stays NULL if the query has no direction in this space. */
 static enum ica_status find_direction(const struct ica_text_scoring *scoring,
                                       enum ica_embedding_space space, size_t dim, float **out,
                                       struct ica_error *err)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* One scan of the embeddings and labels picks a few hundred candidates, which are then scored in
- * full. They are refined in the order of their estimates, which no embedding changes; so repeating
- * a search visits the same images, and embeds nothing. */
+ * full. They are refined (embedded with the re-ranking model) in the order of their estimates,
+ * which no embedding changes; so repeating a search visits the same images, and embeds nothing. */
 #include "application/search/text_ranking.h"
 
 #include <math.h>
@@ -12,7 +12,7 @@
 #include "base/top_k.h"
 
 #define MIN_CANDIDATES 256
-#define MIN_REFINED    50 /* among 1,000 photos, these hold the one that most captions mean */
+#define MIN_REFINED    50 /* among 1,000 photos, the top 50 include the target of most captions */
 #define TERM_WEIGHT    4  /* more than any difference of two cosines */
 
 enum shortlist { BY_FIRST_PASS, BY_LABELS, BY_REFINED, N_SHORTLISTS };
@@ -38,7 +38,7 @@ struct ranking {
     struct candidate *candidates;
     size_t n_candidates;
     size_t shortlist_size;
-    size_t n_unrefined; /* wanted rows */
+    size_t n_unrefined; /* wanted rows without a refined embedding */
 };
 
 static int by_estimate(const void *left, const void *right)

@@ -17,7 +17,7 @@ void ica_urgent_paths_add(struct ica_urgent_paths *urgent, const char *path)
     (void)pthread_mutex_lock(&urgent->mutex);
     urgent->top = (urgent->top + 1) % ICA_MAX_URGENT_PATHS;
     free(urgent->ring[urgent->top]);
-    urgent->ring[urgent->top] = ica_text_copy(path); /* without memory, it just waits its turn */
+    urgent->ring[urgent->top] = ica_text_copy(path); /* out of memory only loses the priority */
     (void)pthread_mutex_unlock(&urgent->mutex);
 }
 

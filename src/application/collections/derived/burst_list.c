@@ -89,7 +89,7 @@ static enum ica_status compute(struct ica_bursts *out, const struct ica_collecti
     return status;
 }
 
-/* Regrouping, merging and moving images leave it valid. */
+/* The stored list stays valid when images are regrouped, merged or moved. */
 static struct ica_derived_result stored_list(struct ica_collections *collections,
                                              const struct ica_snapshot *snapshot,
                                              const bool is_hidden[])

@@ -28,7 +28,7 @@ struct ica_question {
     unsigned because; /* by section, bits of enum ica_merit, ica_shot_merit or ica_fault */
     bool is_decided;
     bool is_hidden; /* a set of copies that the user meets in a burst instead */
-    bool is_rapid;  /* as in struct ica_burst_file */
+    bool is_rapid;  /* a burst taken in one go, in which nothing seems to move */
 };
 
 struct ica_clean_up {

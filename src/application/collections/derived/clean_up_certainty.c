@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A suggestion is certain if the file that stays shows everything that the other does. The stored
- * miniatures cannot tell two faces' expressions or two pages apart, so both files are decoded again
- * at a larger size. The verdicts are stored by the files' hashes. */
+ * miniatures (tiny copies) cannot tell two faces' expressions or two pages apart, so both files are
+ * decoded again at a larger size. The verdicts are stored by the files' hashes. */
 #include "application/collections/derived/clean_up.h"
 
 #include <stdlib.h>

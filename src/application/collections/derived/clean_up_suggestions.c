@@ -194,7 +194,7 @@ static void ask_about_burst(const struct planner *planner, const struct ica_burs
 
 /* ---- Bad shots ---- */
 
-/* An unusual size, shape or subject is no fault, and a raw file's exposure can be corrected. */
+/* An unusual size, shape or subject is not a fault, and a raw file's exposure can be corrected. */
 static unsigned faults_of(const struct ica_collection_image *image)
 {
     const unsigned lost = 1U << ICA_FAULT_BLURRED | 1U << ICA_FAULT_BLANK;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Two results are stored per revision: the paths of the copies, and the list. The stamps of the
- * files at these paths are inputs of the list. */
+/* Two results are stored per revision: the paths of the copies, and the list. The sizes and times
+ * of the files at these paths are inputs of the list. */
 #include "application/collections/derived/duplicate_list.h"
 
 #include <stdlib.h>
@@ -152,7 +152,7 @@ static enum ica_status compute(struct ica_duplicate_list *out, struct ica_collec
     struct ica_buffer paths;
     ica_buffer_init(&paths, MAX_PATH_BYTES);
     enum ica_status status = list_paths(&paths, collections, snapshot, monitor, err);
-    /* Stamps first: a file that changes during the work then invalidates the list. */
+    /* Read sizes and times first: a file that changes during the work then invalidates the list. */
     const struct ica_derived_result list =
         stored_list(collections, &snapshot->collection, ica_buffer_text(&paths), paths.size);
     status = status ? status : ica_collection_result_make(&made, collections, snapshot, &wish, err);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What is stored lists every embedding that was compared, so it is a valid starting point however
- * old it is, and whichever process wrote last. */
+/* The stored result lists every embedding that was compared, so it is a valid starting point
+ * however old it is, and whichever process wrote last. */
 #include "application/collections/derived/duplicate_sets.h"
 
 #include <stdio.h>

@@ -42,7 +42,7 @@ static enum ica_status number_labels(struct ica_folder_labels *out, struct ica_e
     return status;
 }
 
-/* Look for doubtful labels among the images that a model has seen. */
+/* Find likely label errors (doubts) among the embedded images. */
 static enum ica_status find_doubts(struct ica_folder_labels *out,
                                    struct ica_collections *collections,
                                    const struct ica_snapshot *snapshot, size_t grouping,
@@ -90,7 +90,7 @@ static bool are_valid(const struct ica_folder_labels *labels, size_t n_images)
     return good;
 }
 
-/* The stored doubts, or else new ones. */
+/* Load the stored doubts, or compute them. */
 static enum ica_status get_doubts(struct ica_folder_labels *out,
                                   struct ica_collections *collections,
                                   const struct ica_snapshot *snapshot, size_t grouping,

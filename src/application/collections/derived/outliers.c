@@ -12,9 +12,9 @@
 #include "domain/clustering/partition.h"
 #include "domain/clustering/rating.h"
 
-#define NOT_SEARCHED INT64_MIN /* the nearest group, until somebody asks for it */
+#define NOT_SEARCHED INT64_MIN /* the nearest group is not computed yet */
 
-/* Rows are those of the table. */
+/* How well images fit their groups. Rows are those of the vector table. */
 struct fit {
     struct ica_vector_table *table; /* NULL until it is needed */
     const struct ica_decided_groups *groups;
@@ -121,8 +121,8 @@ static int64_t find_nearest(const struct fit *fit, size_t row)
 
 struct rating {
     double score;     /* negative for an image without an embedding */
-    int64_t nearest;  /* or NOT_SEARCHED */
-    int64_t is_shown; /* it is in a group that is not hidden; as wide as this to avoid padding */
+    int64_t nearest;  /* nearest other group, or NOT_SEARCHED */
+    int64_t is_shown; /* its group is not hidden; 64 bits to avoid padding */
 };
 
 struct finder {

@@ -24,7 +24,7 @@ struct ica_event_titles {
     size_t n;
     int64_t *groups;              /* per row, ascending */
     struct ica_capture *captures; /* per row */
-    size_t *rows;                 /* 0, 1, 2, ...: the members of a group are a part of it */
+    size_t *rows;                 /* 0, 1, 2, ...; each group's members are a slice of this */
     struct ica_title_context context;
     struct ica_scratch memory;
 };
@@ -113,7 +113,7 @@ static size_t count_below(const struct ica_event_titles *titles, int64_t group)
     return low;
 }
 
-/* It has no members if the group has gone since the survey. */
+/* The event has no members if the group has gone since the survey. */
 static struct ica_cluster event_of(const struct ica_event_titles *titles, int64_t group)
 {
     size_t first = count_below(titles, group);

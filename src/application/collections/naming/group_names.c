@@ -15,15 +15,15 @@
 struct pass {
     struct ica_collections *collections;
     const char *id;
-    enum ica_text_origin origin; /* of the texts that it writes */
+    enum ica_text_origin origin; /* recorded with the texts that the pass writes */
     const struct ica_monitor *monitor;
     struct ica_group_census before; /* borrowed; empty: all groups are examined */
-    size_t n_done;                  /* groups of the grouping at hand */
+    size_t n_done;                  /* groups finished in the current grouping */
     size_t n_due;
     bool can_refine;
 };
 
-/* The runs of all batches look like one stage. */
+/* Report the progress of all batches as one stage. */
 static bool step(void *context, const char *stage, size_t done, size_t total)
 {
     const struct pass *pass = context;

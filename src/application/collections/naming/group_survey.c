@@ -8,24 +8,24 @@
 #include "base/memory.h"
 #include "base/text.h"
 
-/* One group id: who is in it now, and whom the strategy had put there. */
+/* A group's current members, compared with those that clustering assigned to it. */
 struct tally {
     size_t n_images;
     bool is_examined;               /* else the lists and numbers below stay empty */
     struct ica_number_list members; /* ascending */
-    struct ica_number_list leavers; /* found here, and now elsewhere or gone */
-    size_t n_found;                 /* without those that are gone */
+    struct ica_number_list leavers; /* assigned by clustering, since moved or removed */
+    size_t n_found;                 /* assigned by clustering, not counting removed images */
     size_t n_shared;
-    const struct ica_group_text *text; /* the one that counts; NULL without */
+    const struct ica_group_text *text; /* the effective text, or NULL */
 };
 
 struct surveyor {
     struct ica_group_survey *survey;
     struct ica_collection_queries *queries;
     const struct ica_group_census *before;
-    int64_t id; /* of the grouping */
+    int64_t id; /* grouping id */
     const struct ica_grouping *found;
-    struct tally *tallies; /* by group id */
+    struct tally *tallies; /* indexed by group id */
     size_t n_ids;
     size_t n_groups;
 };

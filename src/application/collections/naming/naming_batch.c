@@ -9,8 +9,8 @@
 
 #define CAPACITY (2 * ICA_MAX_NAMING_BATCH)
 
-/* The groups that are due, then their rivals: groups that have a text which one of them would get.
- */
+/* The groups that need a new text, then their rivals: groups that already have one of the new
+ * texts. */
 struct batch {
     struct ica_naming *naming;
     size_t n_due;
@@ -85,7 +85,8 @@ static bool is_settled(const struct ica_surveyed_group *group)
            (group->origin != ICA_TEXT_QUICK && group->is_as_found);
 }
 
-/* A rival keeps its text unless a group that is due still wants it. Then undo restores it. */
+/* A rival keeps its text unless a group being named still needs it. The rival's new text is then
+ * tied to the last merge, split or move, so that undo restores the old one. */
 static void spare_rivals(struct batch *batch)
 {
     int64_t last_gathering = batch->naming->survey.last_gathering;
@@ -100,7 +101,7 @@ static void spare_rivals(struct batch *batch)
     }
 }
 
-/* The last resort: number new texts that equal one that stays. */
+/* As a last resort, append a number to new texts that repeat an existing one. */
 static enum ica_status number_repeats(struct batch *batch, struct ica_error *err)
 {
     const struct ica_naming *naming = batch->naming;

@@ -10,7 +10,7 @@
 struct images {
     size_t n;
     int64_t *numbers; /* ascending */
-    int32_t *samples; /* the one that each is from */
+    int32_t *samples; /* per image, the index of its sample */
 };
 
 static enum ica_status list_images(struct images *images, const struct ica_member_sample samples[],

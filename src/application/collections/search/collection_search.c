@@ -148,7 +148,7 @@ static enum ica_status find_nearest(struct ica_collections *collections, const c
 /* ---- By text ---- */
 
 /* If the engine's model cannot be searched by text, switch to this one, which has embedded the
- * collection, provided that it is installed and can. */
+ * collection, provided that it is installed and supports text search. */
 static enum ica_status try_model(void *context, const char *name, const char *version,
                                  const char *weights_sha256, struct ica_error *err)
 {
@@ -238,7 +238,7 @@ static enum ica_status search_text(struct ica_collection_source *source, struct 
     return status;
 }
 
-/* ---- Either ---- */
+/* ---- Both kinds of search -------------------------------------------------------------------- */
 
 /* `out->items` stays NULL if all images match. */
 static enum ica_status list_matching(struct ica_collections *collections, const char *id,

@@ -18,7 +18,7 @@
 
 struct ica_shared_catalogue {
     atomic_size_t n_users;
-    struct ica_collection collection; /* as it was read */
+    struct ica_collection collection; /* its state when the catalogue was built */
     struct ica_number_list numbers;
     struct ica_search_catalogue catalogue;
 };
@@ -229,7 +229,7 @@ static enum ica_status embedding(struct ica_search_source *base, enum ica_search
     return status;
 }
 
-/* Where the folder cannot be read or the store not written, the estimates are the answer. */
+/* If the folder is unreadable or the store unwritable, the estimated scores stand. */
 static enum ica_status refine(struct ica_search_source *base, const size_t rows[], size_t n,
                               size_t done, size_t total, struct ica_error *err)
 {

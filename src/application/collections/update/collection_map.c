@@ -7,7 +7,7 @@
 #include "base/memory.h"
 #include "domain/map/map.h"
 
-/* The rows of the vectors that have a place on the map, then those that have none. */
+/* The embeddings to lay out in 2D: rows that already have a position, then the others. */
 struct mapping {
     const struct ica_snapshot *snapshot;
     const struct ica_vector_table *table;
@@ -83,7 +83,7 @@ static enum ica_status keep(const struct mapping *mapping, struct ica_collection
     return store->ops->change(store, mapping->snapshot->collection.id, 0, &change, NULL, err);
 }
 
-/* Whether an image that was looked at has no place yet. */
+/* Whether any embedded image has no position yet. */
 static bool lacks_places(const struct mapping *mapping)
 {
     const struct ica_snapshot_images *images = mapping->snapshot->images;
@@ -94,7 +94,7 @@ static bool lacks_places(const struct mapping *mapping)
     return i < images->n;
 }
 
-/* Whether the rows with a place come first, as they do unless an old image lacks one. */
+/* Whether the rows with a position come first, as they do unless an old image lacks one. */
 static bool is_in_order(const struct mapping *mapping)
 {
     const size_t *images = mapping->table->images;
@@ -106,7 +106,7 @@ static bool is_in_order(const struct mapping *mapping)
     return true;
 }
 
-/* Give places to those that have none. */
+/* Compute the missing positions. */
 static enum ica_status fill(struct mapping *mapping, struct ica_collections *collections,
                             const struct ica_monitor *monitor, struct ica_error *err)
 {
@@ -145,7 +145,7 @@ enum ica_status ica_collection_map_update(struct ica_collections *collections, c
                               .places = ica_array_new(snapshot->images->n, sizeof *mapping.places)};
     status = mapping.places ? store->ops->map(store, id, take_place, &mapping, err)
                             : ica_error_nomem(err, "the similarity map");
-    if (!status && lacks_places(&mapping)) { /* else nobody needs the vectors */
+    if (!status && lacks_places(&mapping)) { /* else skip loading the embeddings */
         status = ica_collections_vectors(collections, snapshot, &table, err);
         mapping.table = table;
         status = status ? status : fill(&mapping, collections, monitor, err);

@@ -19,19 +19,19 @@
 #include "base/deadline.h"
 #include "base/memory.h"
 
-#define POLL_S 0.25 /* between two checks for a waiting job */
+#define POLL_S 0.25 /* interval between checks for a waiting job */
 
 struct update {
     struct ica_collections *collections;
-    struct ica_job_store *jobs; /* NULL: the update is no job */
+    struct ica_job_store *jobs; /* NULL if the update does not run as a job */
     const struct ica_lease *lease;
     struct ica_collection collection;
     bool forgets_missing;
     const struct ica_monitor *monitor;
     struct ica_collection_summary *summary;
-    struct ica_image_folder *folder; /* NULL: images were sent */
+    struct ica_image_folder *folder; /* NULL for uploads */
     struct ica_folder_files files;
-    struct ica_snapshot_images *images; /* all of them */
+    struct ica_snapshot_images *images; /* includes missing files and non-images */
     struct ica_image_work work;
 };
 
@@ -96,8 +96,8 @@ static enum ica_status take_images(struct update *update, struct ica_error *err)
     return status;
 }
 
-/* Note which images are gone, with all that is known of them. Readers have to look again after
- * that. */
+/* Mark images whose files are missing as gone, keeping their data, and announce the changes to
+ * readers. */
 static enum ica_status note_files(struct update *update, struct ica_error *err)
 {
     const struct ica_image_work *work = &update->work;
@@ -121,7 +121,7 @@ static enum ica_status note_files(struct update *update, struct ica_error *err)
     }
     update->summary->n_gone += is_loss ? 0 : n_lost;
     update->summary->n_missing = is_loss ? n_lost : 0;
-    /* Also of an update that was killed before it came to this point. */
+    /* Include the unannounced changes of an earlier update that was killed. */
     bool has_news = change.n_images > 0 || work->n_tasks > 0 || update->collection.has_news;
     enum ica_status status =
         has_news ? store->ops->change(store, update->collection.id, 0, &change, NULL, err) : ICA_OK;

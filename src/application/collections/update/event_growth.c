@@ -13,10 +13,10 @@ struct move {
     size_t row;
 };
 
-/* Per label. */
+/* A newly found event; one per cluster label. */
 struct event {
     size_t n_old_rows;
-    bool is_taken; /* by a group that a user decided on */
+    bool is_taken; /* claimed by a group that a user has edited */
 };
 
 int64_t ica_captures_stamp(const struct ica_snapshot_images *images)
@@ -49,8 +49,8 @@ static int compare_moves(const void *left, const void *right)
                                   : (a->label > b->label) - (a->label < b->label);
 }
 
-/* The event that continues a group whose rows are `moves`, by the rule that decides whether what
- * was said of a group holds (decided_groups.h); NULL if none does. */
+/* The event that continues a group whose rows are `moves`, by the rule that decides whether
+ * decisions about a group still apply (decided_groups.h); NULL if none does. */
 static struct event *find_successor(const struct move moves[], size_t n, struct event events[])
 {
     int32_t label = moves[n / 2].label; /* a majority covers the middle */

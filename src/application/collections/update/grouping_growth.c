@@ -9,9 +9,9 @@
 #include "domain/clustering/growth/growth.h"
 #include "domain/clustering/growth/growth_context.h"
 
-/* ---- What is compared ------------------------------------------------------------------------ */
+/* ---- Input of incremental clustering --------------------------------------------------------- */
 
-/* All images that the model has seen: those that have a place first, then the new ones. */
+/* All embedded images: those already in the grouping first, then the new ones. */
 struct growing {
     const struct ica_snapshot *snapshot;
     const struct ica_grouping *grouping;
@@ -25,7 +25,7 @@ struct growing {
     float *embeddings;
     float *probabilities;
     bool *is_embedded;
-    int64_t *homes; /* owned, per id of a group so far: the one that it is a part of now */
+    int64_t *homes; /* owned, per existing group id: the group that now contains it */
 };
 
 static void growing_clear(struct growing *growing)
@@ -39,9 +39,9 @@ static void growing_clear(struct growing *growing)
     free(growing->homes);
 }
 
-/* Groups that a user has merged grow each by itself: a new shoe is like the shoes, but not like
- * shoes and shirts on average. This is the part for an image that was `found` in one group and is
- * `now` in another. */
+/* The parts of a merged group grow separately: a new shoe is like the shoes, but not like shoes and
+ * shirts on average. Returns the part for an image that was `found` in one group and is `now` in
+ * another. */
 static int64_t part_of(struct growing *growing, int64_t found, int64_t now)
 {
     if (found < 0 || found >= growing->snapshot->collection.next_group || now == ICA_NO_CLUSTER) {
@@ -59,7 +59,7 @@ static int64_t home_of(const struct growing *growing, int64_t part)
                                                                         : part;
 }
 
-/* Let the known rows stand for the parts of their groups. */
+/* Label the known rows by part instead of by merged group. */
 static enum ica_status find_parts(struct growing *growing, struct ica_error *err)
 {
     const struct ica_grouping *grouping = growing->grouping;
@@ -73,7 +73,7 @@ static enum ica_status find_parts(struct growing *growing, struct ica_error *err
     }
     for (size_t g = 0; g < growing->groups->n_groups; g++) {
         int64_t id = growing->groups->items[g].id;
-        (void)part_of(growing, id, id); /* it is its own home */
+        (void)part_of(growing, id, id); /* the group is a part of itself */
     }
     for (size_t p = 0; p < grouping->n_assignments; p++) {
         size_t image = ica_snapshot_find_image(growing->snapshot, grouping->assignments[p].image);
@@ -163,7 +163,7 @@ static void drop_unseen(struct growing *growing)
     growing->n_known = n_known;
 }
 
-/* Leave out the rows of all images but `which`. */
+/* Keep only the rows of the images `which`. */
 static void keep_only(struct growing *growing, const struct ica_number_list *which)
 {
     size_t n = 0;
@@ -210,10 +210,10 @@ static enum ica_status read_features(struct ica_collections *collections, struct
     return status;
 }
 
-/* ---- What comes of it ------------------------------------------------------------------------ */
+/* ---- Storing the result ---------------------------------------------------------------------- */
 
-/* The old assignments, but for images that were in no group and are in one now, and those of new
- * ones. Who came later stands behind the others. */
+/* The old assignments, updated for ungrouped images that now have a group, plus those of the new
+ * images. New members come last in their group. */
 static struct ica_assignment *make_places(const struct growing *growing,
                                           const struct ica_growth *growth, size_t *n)
 {
@@ -256,7 +256,7 @@ static enum ica_status keep(struct ica_collections *collections, const struct gr
     return status;
 }
 
-/* ---- All of it ------------------------------------------------------------------------------- */
+/* ---- Growing a grouping ---------------------------------------------------------------------- */
 
 static enum ica_status grow(struct ica_collections *collections, const struct growing *growing,
                             const struct ica_monitor *monitor, struct ica_error *err)

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A group's shelf is recovered from its stored text and theme, which are those that the name tree
- * writes for it. So stores need no ids of names, and outlive changes to the vocabulary: a group
- * whose name is gone from it merely stops growing. */
+/* A shelf is a zero-shot label: a theme and a name. A group's shelf is recovered from its stored
+ * text and theme, which are those that the name tree writes for it. So stores need no ids of names,
+ * and outlive changes to the vocabulary: a group whose name is gone from it merely stops
+ * growing. */
 #include "application/collections/update/grouping_shelves.h"
 
 #include <stdlib.h>
@@ -13,15 +14,15 @@
 #include "application/collections/update/grouping_growth.h"
 #include "application/runs/run_scores.h"
 
-/* What is known of a group id. */
+/* State per group id. */
 struct group {
     bool has_shelf;
     struct ica_shelf shelf;
     int64_t home;    /* itself, or the group that a user has merged it into */
-    bool is_touched; /* by a decision */
+    bool is_touched; /* a user's decision affects it */
 };
 
-/* The text and theme of a group that is founded. */
+/* The text and theme of a new group. */
 struct label {
     char text[ICA_MAX_DESCRIPTION];
     char theme[ICA_MAX_THEME];
@@ -38,12 +39,12 @@ struct shelving {
     struct ica_collection_run run;
     struct ica_scratch scratch;
     const struct ica_name_tree *tree;
-    struct group *groups;      /* by id */
-    int64_t *ids;              /* by shelf number; ICA_NO_CLUSTER if it has no group yet */
-    struct ica_shelf *shelves; /* those that have one */
+    struct group *groups;      /* indexed by group id */
+    int64_t *ids;              /* group id per shelf number; ICA_NO_CLUSTER if there is none yet */
+    struct ica_shelf *shelves; /* the shelves that have a group */
     size_t n_shelves;
     bool *is_named; /* per image of the snapshot: a decision puts it where it is */
-    /* What is stored */
+    /* The grouping to store */
     struct ica_grouping out;
     struct ica_assignment *assignments;
     struct ica_group_text *texts;
@@ -124,8 +125,7 @@ static void find_corrections(struct shelving *self)
     }
 }
 
-/* The group for an image on that shelf, which is founded if there is none yet. ICA_NO_CLUSTER when
- * out of memory. */
+/* The group of a shelf, created if needed. ICA_NO_CLUSTER when out of memory. */
 static int64_t group_for(struct shelving *self, struct ica_shelf shelf)
 {
     int64_t *id = &self->ids[ica_shelf_number(self->tree, shelf)];
@@ -180,7 +180,7 @@ static void assign(struct shelving *self, const struct ica_name_scores scores[],
           ica_assignment_compare);
 }
 
-/* Make room for what is stored, and copy the grouping into it. */
+/* Allocate the output, and copy the grouping into it. */
 static bool begin(struct shelving *self)
 {
     struct ica_scratch *scratch = &self->scratch;
@@ -205,7 +205,7 @@ static bool begin(struct shelving *self)
     return true;
 }
 
-/* SigLIP looks at new images within its budget. A review only uses what is stored. */
+/* SigLIP embeds new images within its budget. A review only uses stored embeddings. */
 static enum ica_status file_images(void *context, struct ica_run_scores *scores,
                                    struct ica_error *err)
 {
@@ -244,7 +244,7 @@ static enum ica_status file_images(void *context, struct ica_run_scores *scores,
     return self->scratch.failed ? ica_error_nomem(err, "a grouping") : status;
 }
 
-/* A process that lacks the grouping's describer, or SigLIP, files the images without. */
+/* A process that lacks the grouping's describer or SigLIP assigns the images without them. */
 static enum ica_status read_options(struct shelving *self, struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(self->collections);
@@ -257,7 +257,7 @@ static enum ica_status read_options(struct shelving *self, struct ica_error *err
     return status;
 }
 
-/* `which` are the images to file; NULL: all. */
+/* `which` are the images to assign; NULL: all. */
 static enum ica_status shelve(struct shelving *self, const struct ica_number_list *which,
                               const struct ica_monitor *monitor, struct ica_error *err)
 {

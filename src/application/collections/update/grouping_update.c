@@ -18,7 +18,7 @@
 #define FIRST_TRIAL_SIZE 128
 #define LAST_TRIAL_SIZE  1024
 
-/* A review is due after SigLIP has seen another quarter of the collection, or at the end of the
+/* A review is due after SigLIP has embedded another quarter of the collection, or at the end of the
  * pass another twentieth. */
 #define REVIEW_PARTS      4
 #define LAST_REVIEW_PARTS 20
@@ -30,7 +30,7 @@ struct update {
     const struct ica_monitor *monitor;
     struct ica_grouping out;
     int64_t next_group;
-    bool is_described;           /* by the run that finds the groups */
+    bool is_described;           /* the clustering run also writes the texts */
     enum ica_text_origin origin; /* how the stored group names were made */
     bool is_trial;               /* the groups are stored only if they are sorted by names */
     bool is_growth;              /* events or categories are found again with the same settings */
@@ -43,8 +43,8 @@ struct update {
     struct ica_group_text *texts;       /* owned */
 };
 
-/* Ids of groups are compared with those of this grouping, or, if it has none yet, of the first one
- * that has: what was decided about groups there holds here too. */
+/* The grouping to inherit group ids from: this one or, if it has no groups yet, the first that has.
+ * Decisions about those groups then apply here too. */
 static const struct ica_grouping *find_older(const struct update *update)
 {
     const struct ica_snapshot_groupings *groupings = update->snapshot->groupings;
@@ -87,7 +87,7 @@ static void keep_other_texts(struct update *update, size_t n_ids)
     }
 }
 
-/* Images that a strategy leaves alone are in no group. */
+/* Images that the strategy leaves unclustered get no group. */
 static void take_result(struct update *update, const struct ica_collection_run *run,
                         const struct ica_result *result)
 {
@@ -143,7 +143,7 @@ static enum ica_status identify_categories(struct update *update, const struct i
     return ICA_OK;
 }
 
-/* Which groups continue old ones. */
+/* Give the clusters ids, reusing those of the old groups that they continue. */
 static enum ica_status name_groups(struct update *update, const struct ica_collection_run *run,
                                    const struct ica_result *result, struct ica_error *err)
 {
@@ -176,8 +176,8 @@ static enum ica_status name_groups(struct update *update, const struct ica_colle
     return status;
 }
 
-/* Groups are stored at once, and a describer that looks at pictures names them afterwards. Only
- * `auto` waits for SigLIP, which has a say in its groups: they must not change a minute later. */
+/* Groups are stored at once, and a describer that needs pixels names them afterwards. Only `auto`
+ * waits for SigLIP, which has a say in its groups: they must not change a minute later. */
 static enum ica_status choose_describer(struct update *update, const struct ica_engine *engine,
                                         struct ica_grouping_options *options, bool *is_final,
                                         struct ica_error *err)
@@ -198,9 +198,8 @@ static enum ica_status choose_describer(struct update *update, const struct ica_
     bool is_slow = describer && describer->ops->looks_at_pictures;
     bool is_siglip = vocabulary && ica_vocabulary_fits(vocabulary, &engine->embedder->model);
     ica_grouping_settings_model(update->out.settings, model);
-    /* Any other model of a grouping's own only finds the groups: naming/group_names.h describes
-     * them like those of any other grouping, unless their describer needs that model's text
-     * encoder. */
+    /* Any other grouping-specific model only finds the groups: naming/group_names.h describes them
+     * like those of any other grouping, unless their describer needs that model's text encoder. */
     update->is_described = !*model || (is_siglip && is_auto) ||
                            strcmp(options->describer, ICA_ZERO_SHOT_DESCRIBER) == 0;
     *is_final = !is_slow || (is_auto && describer->ops->compares_clusters);
@@ -250,7 +249,7 @@ static enum ica_status store_result(struct update *update, const struct ica_coll
                                      update->next_group, err);
 }
 
-/* The run lacks the images that are not embedded, so the examples move up to its rows. */
+/* The run lacks unembedded images, so reindex the examples by its rows. */
 static void give_examples(struct update *update, const struct ica_collection_run *run)
 {
     const char **texts = update->examples.texts;
@@ -270,7 +269,7 @@ static enum ica_status regroup(struct update *update, struct ica_error *err)
     bool is_final = false;
     enum ica_status status =
         ica_grouping_settings_read(update->out.settings, &config->grouping, &options, err);
-    options.clustering.duplicate_threshold = 0; /* they do not depend on the grouping */
+    options.clustering.duplicate_threshold = 0; /* duplicates do not depend on the grouping */
     status = status ? status : choose_describer(update, config->engine, &options, &is_final, err);
     if (!status) {
         status = ica_collection_run_open(&run, update->collections, update->snapshot, NULL, 0,
@@ -332,7 +331,8 @@ static enum ica_status sort_into_categories(struct update *update, struct ica_er
         return status;
     }
     status = regroup(update, &failure);
-    /* Names that need a model which this process lacks must not hold up the rest of an update. */
+    /* Categories that need a model which this process lacks must not hold up the rest of an
+     * update. */
     if (status == ICA_EINVALID && !is_due) {
         ica_log(ICA_LOG_WARNING, "collections", "Grouping %lld was not sorted again: %s",
                 (long long)update->out.id, failure.text);
@@ -393,7 +393,7 @@ static enum ica_status update_once(struct update update, const char *id, int64_t
     return status;
 }
 
-#define MAX_ATTEMPTS 8 /* where users change the collection meanwhile */
+#define MAX_ATTEMPTS 8 /* attempts when concurrent edits cause a conflict */
 
 static enum ica_status update_grouping(struct ica_collections *collections, const char *id,
                                        int64_t grouping, size_t n_reviewed,

@@ -12,7 +12,7 @@ struct selection {
     size_t *coming;
     size_t n_coming;
     int64_t *clusters; /* per known row */
-    bool *chosen;      /* likewise */
+    bool *chosen;      /* per known row */
 };
 
 static void split(struct selection *selection, const struct ica_growth_rows *rows)

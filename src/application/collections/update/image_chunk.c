@@ -15,7 +15,7 @@
 #define MAX_PREVIEW_BYTES ((size_t)256 << 10)
 #define MAX_TAGS_BYTES    256
 
-/* What is to be kept of one image. */
+/* The data to store for one image. */
 struct slot {
     const struct ica_image_task *task;
     struct ica_image_entry *entry;
@@ -31,11 +31,11 @@ struct chunk {
     const struct ica_engine *engine;
     const struct ica_model *model;
     struct ica_image_entry entries[ICA_IMAGE_CHUNK];
-    struct slot slots[ICA_IMAGE_CHUNK]; /* of the entries */
+    struct slot slots[ICA_IMAGE_CHUNK]; /* one per entry */
     size_t n;
 };
 
-/* Count an image that cannot be read; of the first one it is said why. */
+/* Count an unreadable image, and record the reason for the first one. */
 static void note_failure(struct ica_image_intake *intake, const char *path, const char *why)
 {
     if (intake->n_failed++ == 0) {
@@ -43,21 +43,21 @@ static void note_failure(struct ica_image_intake *intake, const char *path, cons
     }
 }
 
-/* ---- What a run has seen --------------------------------------------------------------------- */
+/* ---- Results of embedding -------------------------------------------------------------------- */
 
 static enum ica_status copy_features(struct slot *slot, const struct ica_image_features *seen,
                                      struct ica_error *err)
 {
     slot->features = *seen;
     slot->features.miniature = (struct ica_miniature){0};
-    slot->features.notes = NULL; /* those of the run go with it */
+    slot->features.notes = NULL; /* owned by the run; copied below */
     slot->features.numbers = ica_array_new(seen->n_numbers, sizeof *seen->numbers);
     if (!slot->features.numbers) {
         return ica_error_nomem(err, "the image features");
     }
     slot->features.notes = seen->notes ? ica_text_copy(seen->notes) : NULL;
     memcpy(slot->features.numbers, seen->numbers, seen->n_numbers * sizeof *seen->numbers);
-    if (seen->miniature.width) { /* else copies of it are told by their vectors alone */
+    if (seen->miniature.width) { /* else its duplicates are found by embedding alone */
         (void)ica_miniature_take(&seen->miniature, &slot->features.miniature);
     }
     return ICA_OK;
@@ -73,7 +73,7 @@ void ica_image_intake_read_facts(const struct ica_image_intake *intake,
     ica_outside_facts_read(&readers, intake->folder, path, &task->beside, info, notes);
 }
 
-/* A sidecar that is lost is left out, but one that is out of reach for now is waited for. */
+/* A lost sidecar is skipped; a temporarily unreachable one is retried later. */
 static enum ica_status read_sent_sidecar(const struct chunk *chunk, struct slot *slot,
                                          struct ica_image_info *info, struct ica_error *err)
 {
@@ -94,7 +94,7 @@ static enum ica_status read_sent_sidecar(const struct chunk *chunk, struct slot 
     return status == ICA_EBUSY ? ica_error_set(err, status, "%s", failure.text) : ICA_OK;
 }
 
-/* The entry has the file's own facts, the slot its own notes. */
+/* On entry, `entry` and `slot` hold only the metadata and notes from the image file itself. */
 static enum ica_status add_outside_facts(const struct chunk *chunk, struct ica_image_entry *entry,
                                          struct slot *slot, struct ica_error *err)
 {
@@ -152,7 +152,7 @@ static enum ica_status take_result(void *context, const struct ica_batch_result 
     return ICA_OK;
 }
 
-/* "dog, outdoors" */
+/* Join the tags: "dog, outdoors". */
 static void write_tags(const struct ica_image_tags *tags, char text[MAX_TAGS_BYTES])
 {
     size_t used = 0;
@@ -162,7 +162,7 @@ static void write_tags(const struct ica_image_tags *tags, char text[MAX_TAGS_BYT
     }
 }
 
-/* Say in words what each image shows, where the model has classes and the engine words for them. */
+/* Tag each image, if the model has classes and the engine has names for them. */
 static enum ica_status tag(struct chunk *chunk, struct ica_error *err)
 {
     struct ica_describer *describer = chunk->engine->describers[0];
@@ -197,7 +197,7 @@ static enum ica_status tag(struct chunk *chunk, struct ica_error *err)
     return status;
 }
 
-/* ---- Files on their way into the run --------------------------------------------------------- */
+/* ---- Preparing the files --------------------------------------------------------------------- */
 
 /* The entry of an image as its file is now. */
 static struct ica_image_entry *add_entry(struct chunk *chunk, const struct ica_image_task *task)
@@ -228,7 +228,8 @@ static bool needs_no_look(const struct ica_image_task *task)
     return task->is_same && (ica_image_is_given_up(task->known) || task->known->is_embedded);
 }
 
-/* Facts that sidecars have overridden are in the file alone. False if it cannot be read. */
+/* Reread the file's own metadata, which is not stored if a sidecar overrode it. False if the file
+ * is unreadable. */
 static bool read_own_facts(const struct chunk *chunk, struct slot *slot)
 {
     const struct ica_original_files files = {.config =
@@ -278,7 +279,7 @@ static void add_to_batch(struct chunk *chunk, struct ica_batch *batch,
         .file = task->file, .name = image->path, .sha256 = image->sha256, .tag = slot};
 }
 
-/* ---- All of it ------------------------------------------------------------------------------- */
+/* ---- Embedding and storing a chunk ----------------------------------------------------------- */
 
 static enum ica_status embed(struct chunk *chunk, const struct ica_image_task tasks[], size_t n,
                              struct ica_error *err)

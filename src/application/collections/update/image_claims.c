@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Files are read in small batches and compared in parallel. No model is involved, so identity does
- * not depend on which one is used. */
+/* A claim is a candidate match between a file and a stored image, found by comparing miniatures
+ * (tiny copies). Files are read in small batches and compared in parallel. No model is involved, so
+ * identity does not depend on which one is used. */
 #include "application/collections/update/image_claims.h"
 
 #include <math.h>
@@ -13,10 +14,10 @@
 #include "domain/stages.h"
 
 #define BATCH           8
-#define BATCH_BYTES     ((size_t)64 << 20) /* no further file is added beyond */
+#define BATCH_BYTES     ((size_t)64 << 20) /* a batch ends once it is this large */
 #define BURST_S         600 /* dates that differ by more were corrected, or are unrelated */
 #define MIN_EDIT_SCORE  0.7
-#define MIN_DATED_SCORE 0.4 /* of files with the same date */
+#define MIN_DATED_SCORE 0.4 /* replaces MIN_EDIT_SCORE if the capture times are equal */
 
 struct stored {
     const struct ica_collection_image *image;
@@ -35,7 +36,7 @@ struct probe {
 struct comparison {
     const struct ica_image_intake *intake;
     const struct ica_engine *engine;
-    int64_t *numbers; /* of `stored` */
+    int64_t *numbers; /* image numbers of `stored` */
     struct stored *stored;
     size_t n_stored;
     size_t n_miniatures;
@@ -53,7 +54,7 @@ enum ica_status ica_claims_add(struct ica_claims *claims, const struct ica_claim
     return ICA_OK;
 }
 
-/* The samples stay on their shelf, if they have one. */
+/* Pixels that are on disk are not loaded here. */
 static enum ica_status keep_miniature(void *context, int64_t image,
                                       const struct ica_image_features *features,
                                       struct ica_error *err)

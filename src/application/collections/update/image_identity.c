@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Files claim images, first by their bytes, then by their pictures. The strongest claims are
- * granted first, over the whole folder, so the order of the files does not matter. */
+/* Matches files to stored images. A claim is a candidate match, by content hash or else by
+ * appearance. The strongest claims are granted first, over the whole folder, so the order of the
+ * files does not matter. */
 #include "application/collections/update/image_identity.h"
 
 #include <stdlib.h>
@@ -11,7 +12,7 @@
 #include "domain/stages.h"
 
 struct task_state {
-    const struct ica_collection_image *image; /* granted */
+    const struct ica_collection_image *image; /* the matched image */
     bool is_copy;                             /* some image has its bytes */
 };
 
@@ -26,7 +27,7 @@ struct matching {
     struct ica_image_work *work;
     struct task_state *of_tasks;
     struct image_state *of_images;
-    const struct ica_collection_image **by_content; /* all that were ever read */
+    const struct ica_collection_image **by_content; /* all images that were ever read */
     size_t n_by_content;
     struct ica_unmatched unmatched;
     struct ica_claims claims;
@@ -61,7 +62,7 @@ static void list_unmatched(struct matching *matching)
 
 /* ---- Granting ---- */
 
-/* How many bytes of the file's path end the image's too; the same path has the most. */
+/* Length of the common suffix of the file's path and the image's; equal paths score highest. */
 static size_t common_end(const struct ica_claim *claim)
 {
     const char *a = claim->task->file->path;
@@ -77,7 +78,8 @@ static size_t common_end(const struct ica_claim *claim)
 
 #define ORDER(a, b) (((a) > (b)) - ((a) < (b)))
 
-/* Short of the same bytes, an image that was there until now comes before one that had gone. */
+/* Unless the bytes are equal, an image that was present until now ranks before one that was already
+ * gone. */
 static int rank(const struct ica_claim *claim)
 {
     bool comes_last = claim->image->is_gone && claim->kind != ICA_CLAIM_BYTES;
@@ -96,7 +98,8 @@ static int by_strength(const void *a, const void *b)
     return order ? order : strcmp(x->image->path, y->image->path);
 }
 
-/* A copy of a known file is no edit of what was at its path, however alike they are. */
+/* A copy of a known file never counts as an edit of the image previously at its path, however alike
+ * they are. */
 static void grant_claims(struct matching *matching)
 {
     struct ica_claims *claims = &matching->claims;
@@ -231,7 +234,8 @@ static void apply(const struct matching *matching, size_t i, struct ica_image_en
         summary->n_moved++;
         (*entries)->image = *now;
         (*entries)->image.is_gone = false;
-        (*entries)->image.ctime_ns = -1; /* no file's: it is compared again after an interruption */
+        /* matches no file, so an interrupted update compares it again */
+        (*entries)->image.ctime_ns = -1;
         (*entries)++->image.path = task->file->path;
     }
 }

@@ -9,7 +9,8 @@
 #include "base/memory.h"
 #include "domain/clustering/index_sort.h"
 
-/* What releases with the distribution's libheif said, also of the intact photos of iOS 18. */
+/* The error stored by releases that used the distribution's libheif, even for intact iOS 18
+ * photos. */
 #define OLD_HEIF_PROBLEM "The HEIC or AVIF data is damaged or truncated."
 
 bool ica_image_is_given_up(const struct ica_collection_image *image)
@@ -22,7 +23,7 @@ static bool is_done(const struct ica_collection_image *image)
     return image->is_embedded || ica_image_is_given_up(image);
 }
 
-/* Those whose files are there come before one that is gone and was called the same. */
+/* Order by path; for equal paths, present images come before missing ones. */
 static int compare_paths(const void *context, size_t a, size_t b)
 {
     const struct ica_collection_image *items = context;
@@ -30,7 +31,6 @@ static int compare_paths(const void *context, size_t a, size_t b)
     return order ? order : items[a].is_gone - items[b].is_gone;
 }
 
-/* What one comparison works with. */
 struct comparison {
     struct ica_image_work *work;
     struct ica_folder_diff diff;
@@ -62,7 +62,7 @@ static void compare_file(struct comparison *comparison, const struct ica_collect
     };
     task.facts_stamp = ica_outside_facts_stamp(file->path, &task.beside, "");
     comparison->work->n_there += image && ica_image_counts(image);
-    if (!image || !file->failure) { /* what is known holds until the file can be read again */
+    if (!image || !file->failure) { /* keep the stored data until the file is readable */
         add_task(comparison->work, &task);
     }
 }

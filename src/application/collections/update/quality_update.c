@@ -17,7 +17,7 @@
 
 /* ---- Images without scores ---- */
 
-/* Some images, which the workers assess side by side. */
+/* A batch of images that the workers assess in parallel. */
 struct chunk {
     atomic_bool has_outage;
     const struct ica_original_files *files;
@@ -120,7 +120,7 @@ enum ica_status ica_quality_update(struct ica_collections *collections,
     return status;
 }
 
-/* ---- Foreign images ---- */
+/* ---- Foreign images: those unlike the rest --------------------------------------------------- */
 
 /* The collection when it was last scored. */
 struct scored {

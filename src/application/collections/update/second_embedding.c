@@ -15,12 +15,12 @@ struct slot {
     int64_t number;
     struct ica_folder_file file; /* owns its path */
     char sha256[ICA_SHA256_TEXT_SIZE];
-    struct ica_image_features features; /* owns its numbers; without them it has failed */
+    struct ica_image_features features; /* owns its numbers, which are NULL after a failure */
 };
 
 struct chunk {
     struct ica_batch batch;
-    struct slot slots[CHUNK]; /* of the batch's items */
+    struct slot slots[CHUNK]; /* one per batch item */
 };
 
 static enum ica_status add_image(void *context, const struct ica_collection_image *image,
@@ -95,7 +95,7 @@ static enum ica_status store_chunk(const struct ica_second_embedding *work,
     if (!status && n > 0) {
         status = vectors->ops->put(vectors, work->id, &work->embedder->model, entries, n, err);
     }
-    return status == ICA_ECONFLICT ? ICA_OK : status; /* an update came between; they stay queued */
+    return status == ICA_ECONFLICT ? ICA_OK : status; /* after a conflict, the images stay queued */
 }
 
 static enum ica_status embed_chunk(const struct ica_second_embedding *work,
