@@ -73,8 +73,7 @@ struct ica_collection_history {
 /* What a timeline needs of an image. */
 struct ica_dated_image {
     int64_t number;
-    char taken_at[ICA_TAKEN_AT_SIZE]; /* local time, "2024-05-01T10:20:30", "2024-05", "2024" or ""
-                                       */
+    char taken_at[ICA_TAKEN_AT_SIZE]; /* local: "2024-05-01T10:20:30", "2024-05", "2024" or "" */
     int64_t group;                    /* an id or ICA_NO_CLUSTER */
     bool has_place;
     double latitude;
