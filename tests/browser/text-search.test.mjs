@@ -79,6 +79,16 @@ pageTest("results improve by themselves, unless the reader works with them", at(
   });
 });
 
+pageTest("words typed while the view loads are searched", () => server.url, { widths: [1440] }, async (page) => {
+  await play(page, { order: [1], pending: 0 });
+  const firstList = Promise.withResolvers();
+  await page.route(/\/images\?.*limit=500/, firstList.resolve); // It is never answered.
+  await page.goto(at("/search")());
+  await firstList.promise;
+  await page.getByLabel(t("find.words")).fill("a mug");
+  await untilShown(page.locator("ic-search"), [1]);
+});
+
 pageTest("progress, unknown words and an empty result are explained", at("/search"), {}, async (page) => {
   const view = page.locator("ic-search");
   const played = { order: [], pending: 5, unknown_words: ["zzyzx"] };

@@ -258,7 +258,7 @@ export class SearchView extends CollectionView {
       return true;
     }) ?? false;
     if (isDone) {
-      this.#write();
+      this.contains(this.#grid) ? this.#write() : this.draw(); // Typing may have cancelled the first load.
       say(this.#count.textContent ?? "");
     }
     return isDone;
