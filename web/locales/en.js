@@ -424,7 +424,7 @@ export default {
     addedTo: { one: "Added {count} photo: {groups}", other: "Added {count} photos: {groups}" },
     noneAdded: "No new photos.",
     dataset: "Dataset",
-    emptyFolder: "There are no images in {folder} yet.",
+    emptyFolder: "No images found in {folder}.",
   },
   folders: {
     up: "Parent folder",

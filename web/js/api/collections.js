@@ -208,7 +208,7 @@ export const group = (id, number, which, how) =>
   ask(withQuery(pathOf(id, "groups", number), which), how);
 
 /**
- * Group all images anew with other options; none is sent or looked at again. With `groups`, those are stored instead.
+ * Regroup from the stored embeddings with other options. With `groups`, those are stored instead.
  * @type {(id: string, revision: Revision, grouping: number,
  *   change: {name?: string, settings?: Record<string, string>, groups?: object[], reason?: string}) =>
  *   Promise<{id: number, job: Job}>}

@@ -64,7 +64,7 @@ export function planDecisions({ clusters, unclustered, byCategory }, numbers, ke
   const steps = clusters.map(({ renamed, edited, title, description }, index) => {
     const partner = byCategory ? kept.find(({ name }) => name === description || name === title) : partners.get(index);
     const there = new Set(partner?.members);
-    // The server would describe an edited group anew, but never a category.
+    // The server would rename an edited group, but never a category.
     const needsName = title && (byCategory ? title.toLowerCase() !== partner?.name?.toLowerCase() : edited);
     return { group: partner?.id ?? null, images: shown[index].filter((image) => !there.has(image)),
       name: renamed || needsName ? title : null };

@@ -12,7 +12,7 @@
 #include "domain/image/embedded_preview.h"
 
 #define MAX_THUMBNAILS 8
-#define MIN_TILES      6 /* with fewer, checking one saves too little */
+#define MIN_TILES      6 /* Checking one of fewer tiles saves too little time. */
 #define MIN_UNCROPPED                                                                              \
     0.99 /* share of stored pixels that a crop must keep; encoders crop padding                    \
           */

@@ -261,7 +261,7 @@ static void convert_row(const struct psd_rows *rows, const uint8_t *from, uint8_
     for (uint32_t x = 0; x < psd->width; x++, from += rows->n) {
         if (ica_psd_colours(psd) == ICA_PIXELS_CMYK) {
             for (size_t s = 0; s < ICA_PIXELS_CMYK; s++) {
-                *to++ = (uint8_t)(255 - from[s]); /* in PSD, 0 is full ink */
+                *to++ = (uint8_t)(255 - from[s]); /* PSD stores full ink as 0. */
             }
             continue;
         }

@@ -7,7 +7,7 @@
 
 #include "adapters/model_formats/tokenizer_json/token_members.h"
 
-#define ICA_MAX_MARKS 2 /* in total, so that they fit into a sequence of two ids */
+#define ICA_MAX_MARKS 2 /* All special tokens must fit into a sequence of two ids. */
 
 /* Zero-initialise. */
 struct ica_marks {

@@ -13,7 +13,7 @@
 struct ica_group_match {
     size_t group; /* highest mean probability; the first in a tie */
     double own;   /* mean probability of belonging together with its images */
-    double next;  /* that mean for the second best group; 0 if there is none */
+    double next;  /* mean probability for the second best group; 0 if there is none */
 };
 
 /* Fill matches[i] for each of the `n_images` rows images[i], none of which is in the model's set.

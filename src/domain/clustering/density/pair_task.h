@@ -41,10 +41,10 @@ struct ica_pair_task {
 
 /* The search state of one row. */
 struct ica_pair_place {
-    bool remains;  /* not yet compared with all columns */
-    bool wanted;   /* still to be in a panel */
-    bool in_panel; /* in the current panel */
-    bool met;      /* already compared with the current panel */
+    bool remains; /* not yet compared with all columns */
+    bool wanted;  /* still to be in a panel */
+    bool in_panel;
+    bool met; /* already compared with the current panel */
 };
 
 /* State shared by the tasks of a wave. While they run, a task writes nothing but itself and the

@@ -20,7 +20,7 @@
 #define AREA       "index"
 #define HEAD_BYTES 100
 #define MAX_ROW    ((sqlite3_int64)1 << 40) /* upper bound on row ids */
-/* in a damaged range, each step is the distance skipped so far divided by this */
+/* Each step through damaged rows is 1/CAUTION of the distance skipped so far. */
 #define CAUTION        64
 #define MAX_PATH_BYTES (ICA_MAX_INDEX_PATH + 64)
 
