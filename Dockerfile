@@ -20,7 +20,7 @@ RUN tools/setup.sh run
 
 # SigLIP's checkpoint, before the sources so that a change of these does not download it again.
 ARG ICA_SKIP_SIGLIP=0
-RUN [ "$ICA_SKIP_SIGLIP" = 1 ] || tools/fetch_checkpoint.py models/siglip-base-patch16-224.json /opt/hub
+RUN [ "$ICA_SKIP_SIGLIP" = 1 ] || tools/setup/fetch_checkpoint.py models/siglip-base-patch16-224.json /opt/hub
 
 COPY CMakeLists.txt CMakePresets.json LICENSE NOTICE ./
 COPY cmake/ cmake/
@@ -35,7 +35,7 @@ RUN cmake --preset release \
 # Among the program's own weights, so that it is there whichever model store is mounted.
 RUN mkdir /opt/weights \
     && ICA_MODELS_DIR=/opt/weights HF_HUB_CACHE=/opt/hub \
-        tools/install_siglip.sh /opt/image-cluster-ai/bin/image-cluster-ai /tmp/siglip.stamp serve \
+        tools/setup/install_siglip.sh /opt/image-cluster-ai/bin/image-cluster-ai /tmp/siglip.stamp serve \
     && find /opt/weights -mindepth 1 -maxdepth 1 -name '.*' -exec rm -rf {} + \
     && chmod -R a+rX /opt/weights
 

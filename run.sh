@@ -27,6 +27,6 @@ if (($# == 0)); then
     set -- serve
 fi
 trap : INT # Ctrl-C skips the download, and the program starts
-"$root/tools/install_siglip.sh" "$program" "$root/build/siglip.stamp" "$@" || true
+"$root/tools/setup/install_siglip.sh" "$program" "$root/build/siglip.stamp" "$@" || true
 trap - INT
 exec "$program" "$@"

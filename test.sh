@@ -12,6 +12,8 @@ set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/tools/common.sh"
 
 unset ICA_MODELS_DIR # the tests must not see the user's models
+ICA_TEST_PHOTOS=$(realpath -m "${ICA_TEST_PHOTOS:-$root/deps/photos}")
+export ICA_TEST_PHOTOS
 
 all_presets=(release debug asan tsan)
 jobs=$(($(nproc) + 2)) # tests often wait

@@ -5,8 +5,8 @@
 usage: bench_bursts.py make PHOTOS... --out FOLDER [--half tune|test] [--bursts N] [--seed N]
        bench_bursts.py score PROGRAM FOLDER [--store FOLDER] [--verbose]
 
-`make` needs Pillow. PHOTOS are folders with a subfolder per kind of subject, or tables with the columns `file` and
-`free`. The kinds are split into two halves by their names, so that no subject of `tune` is in `test`.
+`make` needs Pillow. PHOTOS are folders with a subfolder per kind of subject.
+The kinds are split into two halves by their names, so that no subject of `tune` is in `test`.
 
 A burst has 2 to 6 frames of one photo, 0 to 3 s apart, each shifted by up to 6 %, zoomed by up to 4 %, rotated by up to
 2 degrees, with noise and a slightly different exposure. All frames but one are blurred, slightly or strongly; one burst
@@ -16,7 +16,6 @@ one table, and time-lapses. A file is called SERIES~FRAME.jpg; the sharpest fram
 """
 import argparse
 import collections
-import csv
 import datetime
 import json
 import math
@@ -39,14 +38,7 @@ MARGIN = 1.2  # a scene is so much larger than a frame
 
 
 def photos_by_kind(sources: list[str], half: str) -> list[list[str]]:
-    paths = []
-    for source in sources:
-        if source.endswith(".tsv"):
-            with open(source, encoding="utf-8") as table:
-                paths += [os.path.join(os.path.dirname(source), row["file"])
-                          for row in csv.DictReader(table, delimiter="\t") if row["free"] == "yes"]
-        else:
-            paths += find_images([source])
+    paths = find_images(sources)
     kinds = collections.defaultdict(list)
     for path in sorted(paths):
         kinds[os.path.basename(os.path.dirname(path))].append(path)

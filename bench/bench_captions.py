@@ -33,7 +33,7 @@ import time
 from measure import clean_environment, find_images, machine, spread, warm_files
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
-sys.path.insert(0, str(ROOT / "tools"))
+sys.path[:0] = [str(ROOT / "tools"), str(ROOT / "tools/fixtures")]
 CACHE = tempfile.TemporaryDirectory()
 TURN = 8  # photos: what the describer captions at once
 

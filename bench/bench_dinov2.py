@@ -5,7 +5,7 @@
 usage: bench_dinov2.py PHOTOS --peer-python PYTHON [--ours NAME=COMMAND]... [--model NAME=DIR]...
 
 The peer is what the proof of concept runs: timm's model with random weights under PyTorch, Pillow,
-batches of 16 (../shared/tools/peer_pipeline.py has the same lines). Ours is either a COMMAND, in
+batches of 16. Ours is either a COMMAND, in
 which {photos} stands for the files, whose JSON answer has `timings`, for example
 
   --ours f32="build/release/bin/image-cluster-ai cluster {photos} --model dinov2-vitb14 --format json"
@@ -46,7 +46,7 @@ def embed_in_batches(files, read, embed):
 
 
 def run_pytorch(files):
-    """The shorter side to 224, the middle, (sample - mean) / 128: as peer_pipeline.py does."""
+    """The shorter side to 224, the middle, (sample - mean) / 128."""
     import numpy as np
     import timm
     import torch

@@ -2,18 +2,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """How well the program groups photos of known kinds: the adjusted Rand index of a whole set, or the mean of random draws.
 
-usage: bench_groups.py PROGRAM CONCEPTS KIND[,KIND...] [OPTION ...]
-       bench_groups.py PROGRAM FOLDER [OPTION ...]
+usage: bench_groups.py PROGRAM FOLDER [OPTION ...]
 
-CONCEPTS has photos.tsv (file, concept, ..., free, ...). Only photos with `free` = "no" are taken: nothing that ships was learnt from them.
 FOLDER has one folder of photos per kind. Up to N of each kind are grouped; an image that is in no group counts as a group of its own.
 With --pick, each draw takes that many kinds among those that have enough photos. The program's cache embeds each photo once.
-needs: numpy scipy
+needs: scikit-learn
 """
 from __future__ import annotations
 
 import argparse
-import csv
 import json
 import pathlib
 import random
@@ -21,18 +18,7 @@ import subprocess
 import sys
 
 import numpy as np
-
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "tools"))
-from fit_auto import adjusted_rand
-
-
-def concept_files(folder: pathlib.Path, kinds: list[str]) -> dict[str, list[str]]:
-    files: dict[str, list[str]] = {kind: [] for kind in kinds}
-    with open(folder / "photos.tsv", encoding="utf-8", newline="") as table:
-        for row in csv.DictReader(table, delimiter="\t", quoting=csv.QUOTE_NONE):
-            if row["free"] == "no" and row["concept"] in files:
-                files[row["concept"]].append(str(folder / row["file"]))
-    return files
+from sklearn.metrics import adjusted_rand_score
 
 
 def folder_files(folder: pathlib.Path) -> dict[str, list[str]]:
@@ -57,16 +43,14 @@ def measure(program: str, options: list[str], kind_of: dict[str, str]) -> tuple[
     answer = json.loads(subprocess.run(command, stdout=subprocess.PIPE, check=True).stdout)
     kinds = [kind_of[image["id"]] for image in answer["images"]]
     groups = [-1 - number if image["noise"] else image["cluster"] for number, image in enumerate(answer["images"])]
-    truth, labels = (np.unique(values, return_inverse=True)[1] for values in (kinds, groups))
-    return len(kinds), len(set(kinds)), len(set(groups)), adjusted_rand(truth, labels)
+    return len(kinds), len(set(kinds)), len(set(groups)), adjusted_rand_score(kinds, groups)
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("program")
     parser.add_argument("folder", type=pathlib.Path)
-    parser.add_argument("kinds", nargs="?")
-    parser.add_argument("--photos", type=int, default=7, metavar="N", help="of each kind")
+    parser.add_argument("--photos", type=int, default=7, metavar="N", help="photos per kind")
     parser.add_argument("--pick", type=int, metavar="K", help="kinds in a draw; default: all")
     parser.add_argument("--draws", type=int, default=1, metavar="D")
     parser.add_argument("--model", metavar="NAME")
@@ -77,7 +61,7 @@ def main() -> None:
     options = [f"--{name}={value}" for name in ("model", "effort", "themes") if (value := getattr(args, name))]
     if min(args.photos, args.draws) < 1:
         parser.error("--photos and --draws must be at least 1")
-    files = concept_files(args.folder, args.kinds.split(",")) if args.kinds else folder_files(args.folder)
+    files = folder_files(args.folder)
     draws = [choose_photos(files, args.photos, args.pick, args.seed + number) for number in range(args.draws)]
     results = np.array([measure(args.program, options, draw) for draw in draws])
     n_photos, n_kinds, n_groups, index = results.mean(axis=0)

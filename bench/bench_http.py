@@ -5,9 +5,7 @@
 Of the images given, the --count whose longer side is nearest to --side pixels are sent (JPEG and
 PNG; nothing is resized; which they are is printed). Start to ready is the time from before the
 process exists to the first 200 of GET /health. --installed adds up the files under DIR (made by
-`cmake --install build/release --prefix DIR`). --peer-python runs the proof of concept's models and
-steps over the same images in the same run, with a Python that has what
-../shared/tools/peer_pipeline.py needs.
+`cmake --install build/release --prefix DIR`).
 """
 import argparse
 import collections
@@ -25,7 +23,7 @@ import tempfile
 import time
 import urllib.parse
 
-from measure import (MB, clean_environment, find_images, machine, percentile, run_peer, spread,
+from measure import (MB, clean_environment, find_images, machine, percentile, spread,
                      warm_files)
 
 READY_TIMEOUT_S = 60
@@ -193,7 +191,6 @@ def parse_arguments():
     parser.add_argument("--starts", type=int, default=7)
     parser.add_argument("--requests", type=int, default=30)
     parser.add_argument("--installed", metavar="DIR")
-    parser.add_argument("--peer-python", metavar="PYTHON")
     arguments = parser.parse_intermixed_args()
     for path in [arguments.program, *arguments.images]:
         if not os.path.exists(path):
@@ -202,7 +199,7 @@ def parse_arguments():
 
 
 def print_server(program, files, arguments):
-    """Starts, then requests to one more start; returns the medians and the peak of memory."""
+    """Starts, then requests to one more start."""
     with tempfile.TemporaryDirectory() as cache_dir:
         first_s, starts = measure_starts(program, cache_dir, arguments.starts)
         print("start to ready     %s s of %d; the very first, no compiled model yet: %.3f s"
@@ -219,15 +216,6 @@ def print_server(program, files, arguments):
           % ", ".join("%s %.3f" % item for item in answer["timings"].items()))
     print("memory             %.0f MB resident after them, peak %.0f MB; %.0f MB before the first"
           % (resident / MB, peak / MB, idle / MB), flush=True)
-    return statistics.median(starts), statistics.median(times), peak
-
-
-def print_proof_of_concept(python, files, ready_s, request_s, peak_bytes):
-    peer = run_peer(python, "poc", files, os.getcwd())
-    print("proof of concept   " + peer["said"])
-    print("                   start-up %.1f s, %.0f x ours; request %.0f x ours; memory %.1f x ours"
-          % (peer["start_up_s"], peer["start_up_s"] / ready_s, peer["work_s"] / request_s,
-             peer["peak_bytes"] / peak_bytes))
 
 
 def main():
@@ -237,11 +225,9 @@ def main():
     print("machine            " + machine())
     print("images             " + describe(chosen))
     warm_files(files)
-    ours = print_server(arguments.program, files, arguments)
+    print_server(arguments.program, files, arguments)
     if arguments.installed:
         print_installed(arguments.installed)
-    if arguments.peer_python:
-        print_proof_of_concept(arguments.peer_python, files, *ours)
 
 
 if __name__ == "__main__":

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* How well taught concepts are recognised.
  *
- *     ICA_TEST_SHARED=../shared bench_own_concepts SET...
+ *     ICA_TEST_PHOTOS=deps/photos bench_own_concepts SET...
  *
  * For each SET of labelled photos and 3, 6 and 12 examples: five kinds are taught by that many
  * photos drawn at random, then a group of six other photos of every kind is described, 20 times

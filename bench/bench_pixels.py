@@ -31,7 +31,7 @@ from make_photos import enlarge
 from measure import find_images
 from PIL import Image, ImageEnhance, ImageFilter, ImageOps
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tools"))
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tools/fixtures"))
 from make_test_thumbnails import heic, with_thumbnail_of
 
 SMALL_HEIC = (832, 624)

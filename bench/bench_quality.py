@@ -2,11 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """Precision, recall and speed of the quality flags, on photos that nothing was tuned on.
 
-usage: bench_quality.py make SHARED FOLDER [--large PHOTO...]
+usage: bench_quality.py make FOLDER [--large PHOTO...]
        bench_quality.py score PROGRAM FOLDER [--peer PYTHON] [--with-embedding]
-       bench_quality.py foreign PROGRAM SHARED
+       bench_quality.py foreign PROGRAM
 
-`make` needs numpy, scipy and Pillow. It copies the held-out photos of the folder SHARED into FOLDER, plants faults
+`make` needs numpy, scipy and Pillow. It copies the held-out photos of the photo sets into FOLDER, plants faults
 in some (planted_faults.py), and adds faultless lookalikes. Large photos, of which there are few, get a fault of
 each kind. A file's path is SIZE/FLAG/KIND/NAME.
 
@@ -25,6 +25,7 @@ import tempfile
 from typing import Any
 
 import measure
+import photo_sets
 
 SMALL, LARGE = "small", "large"
 NO_FAULT, UNTOUCHED = "none", "untouched"
@@ -46,28 +47,31 @@ print(json.dumps({path: [flag for name, flag in names.items() if row[f"is_{name}
 Flags = dict[str, list[str]]  # by path
 
 
-def make(shared: pathlib.Path, folder: pathlib.Path, large: list[pathlib.Path]) -> None:
+def make(folder: pathlib.Path, large: list[pathlib.Path]) -> None:
     import numpy as np
     import planted_faults as planted
     from PIL import Image
 
     rng = np.random.default_rng(2)
-    held_out = planted.split_photos(shared)[1]
+    held_out = planted.split_photos()[1]
 
     def place(size: str, flag: str, kind: str, source: pathlib.Path) -> pathlib.Path:
         target = folder / size / flag / kind
         target.mkdir(parents=True, exist_ok=True)
-        return target / f"{source.parent.name}~{len(list(target.iterdir())) if size == LARGE else ''}{source.name}"
+        return target / f"{source.parent.name.replace(' ', '_')}~{len(list(target.iterdir())) if size == LARGE else ''}{source.stem}.jpg"
 
     def plant(size: str, flag: str, kind: str, change: planted.Change, sources: list[pathlib.Path], n: int) -> None:
-        photos = ((sources[i], Image.open(sources[i]).convert("RGB")) for i in rng.permutation(len(sources)))
+        read = planted.open_small if size == SMALL else Image.open
+        photos = ((sources[i], read(sources[i]).convert("RGB")) for i in rng.permutation(len(sources)))
         suitable = ((source, photo) for source, photo in photos if planted.can_have(photo, flag))
         for _, (source, photo) in zip(range(n), suitable, strict=False):
             place(size, flag, kind, source).write_bytes(planted.jpeg(change(photo, rng), rng))
 
+    for source in held_out:
+        planted.open_small(source).save(place(SMALL, NO_FAULT, UNTOUCHED, source), quality=90)
+    for source in large:
+        shutil.copy(source, place(LARGE, NO_FAULT, UNTOUCHED, source))
     for size, sources in ((SMALL, held_out), (LARGE, large)):
-        for source in sources:
-            shutil.copy(source, place(size, NO_FAULT, UNTOUCHED, source))
         for flag, kinds in planted.FAULTS.items():
             for kind, change in kinds.items():
                 if size == SMALL or flag in ("blurred", "dark", "overexposed"):
@@ -137,19 +141,19 @@ def score(program: str, folder: pathlib.Path, peer: str | None, with_embedding: 
         report(files, found)
 
 
-def foreign(program: str, shared: pathlib.Path) -> None:
+def foreign(program: str) -> None:
     import planted_faults as planted
 
     rng = random.Random(3)
-    everyday = [path for path in planted.split_photos(shared)[1] if "concepts" in path.parts]
+    everyday = [path for path in planted.split_photos()[1] if path.parts[-3] not in ("objects", "clothing")]
     unrelated = [path for path in everyday if not path.name.startswith(("caltech", "clothing", "pacs"))]
-    objects = sorted((shared / "data/objects").glob("*/"))
+    objects = sorted(photo_sets.folder("objects").glob("*/"))
 
     def of_classes(n: int) -> list[pathlib.Path]:
         return [path for folder in rng.sample(objects, n) for path in sorted(folder.glob("*.jpg"))]
 
     sets = {"4 classes": lambda: of_classes(4), "12 classes": lambda: of_classes(12),
-            "clothes": lambda: rng.sample(sorted(shared.glob("data/clothing/*/*.jpg")), 200),
+            "clothes": lambda: rng.sample(sorted(photo_sets.folder("clothing").glob("*/*.jpg")), 200),
             "mixed": lambda: rng.sample(everyday, 300)}
     with tempfile.TemporaryDirectory() as cache:
         for name, draw in sets.items():
@@ -166,19 +170,22 @@ def foreign(program: str, shared: pathlib.Path) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("command", choices=("make", "score", "foreign"))
-    parser.add_argument("first")
-    parser.add_argument("second", type=pathlib.Path)
-    parser.add_argument("--large", nargs="+", type=pathlib.Path, default=[])
-    parser.add_argument("--peer")
-    parser.add_argument("--with-embedding", action="store_true")
+    commands = parser.add_subparsers(dest="command", required=True)
+    making, scoring, finding = (commands.add_parser(name) for name in ("make", "score", "foreign"))
+    making.add_argument("folder", type=pathlib.Path)
+    making.add_argument("--large", nargs="+", type=pathlib.Path, default=[])
+    scoring.add_argument("program")
+    scoring.add_argument("folder", type=pathlib.Path)
+    scoring.add_argument("--peer")
+    scoring.add_argument("--with-embedding", action="store_true")
+    finding.add_argument("program")
     arguments = parser.parse_args()
     if arguments.command == "make":
-        make(pathlib.Path(arguments.first), arguments.second, arguments.large)
+        make(arguments.folder, arguments.large)
     elif arguments.command == "score":
-        score(arguments.first, arguments.second.resolve(), arguments.peer, arguments.with_embedding)
+        score(arguments.program, arguments.folder.resolve(), arguments.peer, arguments.with_embedding)
     else:
-        foreign(arguments.first, arguments.second)
+        foreign(arguments.program)
 
 
 if __name__ == "__main__":

@@ -5,7 +5,7 @@ candidates, and with a complete SigLIP index.
 
     bench_text_search.py PROGRAM PHOTOS [--store STORE] [--every N] [--each]
 
-PHOTOS has a folder for each kind, and KEY.tsv whose rows begin with a kind and its query. STORE holds
+PHOTOS has a folder for each kind, whose name is the query; six photos of each are used. STORE holds
 SigLIP; without it only the first figure is measured. Reports the mean average precision (mAP), and
 mean precision and recall at the program's own cut-off. The photos are copied under meaningless
 names, because file names match too.
@@ -22,6 +22,7 @@ from typing import NamedTuple
 from measure import clean_environment, find_images, run
 
 SIGLIP = "siglip-base-patch16-224"
+PER_KIND = 6
 EVERYTHING = ["--no-update", "--limit", "10000"]
 
 
@@ -37,7 +38,7 @@ class Trial:
         self.folder.mkdir()
         self.kind_of: dict[str, str] = {}
         for kind in kinds:
-            for path in map(pathlib.Path, find_images([str(photos / kind)])):
+            for path in map(pathlib.Path, find_images([str(photos / kind)])[:PER_KIND]):
                 number = int(hashlib.sha256(f"{kind}/{path.name}".encode()).hexdigest()[:12], 16)
                 link = self.folder / f"{number}{path.suffix}"
                 shutil.copyfile(path, link)
@@ -84,8 +85,8 @@ def main() -> None:
     parser.add_argument("--every", type=int, default=1, metavar="N", help="search for every Nth kind only")
     parser.add_argument("--each", action="store_true", help="list each query's average precision")
     args = parser.parse_args()
-    rows = (line.split("\t") for line in (args.photos / "KEY.tsv").read_text(encoding="utf-8").splitlines())
-    key = [(row[0], row[1]) for row in rows if len(row) > 1 and not row[0].startswith("#")]
+    key = [(kind.name, kind.name.replace("_", " ")) for kind in sorted(args.photos.iterdir())
+           if len(find_images([str(kind)])) >= PER_KIND]
     queries = key[::args.every]
     with tempfile.TemporaryDirectory() as work:
         trial = Trial(args.program, args.photos, [kind for kind, _ in key], pathlib.Path(work))

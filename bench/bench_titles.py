@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """How often the title of an event names its occasion, and how often it names one that is not there.
 
-usage: bench_titles.py PROGRAM CONCEPTS [--describer NAME] [--free] [--verbose]
+usage: bench_titles.py PROGRAM [--describer NAME] [--free] [--verbose]
 
-CONCEPTS has photos.tsv (file, concept, also_true, source, licence, free, ...). Each event is an afternoon of 12 photos:
+It uses the photo sets `concepts` and `everyday`. Each event is an afternoon of 12 photos:
 six of an occasion and six of people and food, or twelve of people, food and everyday things. The thresholds were chosen
 with --free; without it, the photos of the occasions are the other ones. needs: pillow
 """
@@ -12,7 +12,6 @@ from __future__ import annotations
 
 import argparse
 import collections
-import csv
 import datetime
 import json
 import pathlib
@@ -20,6 +19,7 @@ import random
 import subprocess
 import tempfile
 
+import photo_sets
 from PIL import ExifTags, Image
 
 OCCASIONS = {"wedding": "Wedding", "concert": "Concert", "parade": "Parade", "hiker": "Hiking", "skier": "Skiing",
@@ -32,13 +32,12 @@ HALF = 6
 N_EVERYDAY = 30
 
 
-def draw_events(concepts: pathlib.Path, is_free: bool) -> list[tuple[str, list[str]]]:
+def draw_events(is_free: bool) -> list[tuple[str, list[str]]]:
     """The occasion of each event, or "", and its photos."""
     photos = collections.defaultdict(list)
-    with (concepts / "photos.tsv").open(encoding="utf-8") as table:
-        for row in csv.DictReader(table, delimiter="\t"):
-            if (row["free"] == "yes") == is_free or (not is_free and row["concept"] in EVERYDAY):
-                photos[row["concept"]].append(row["file"])
+    for photo in photo_sets.load("concepts", "everyday"):
+        if photo.is_free == is_free or (not is_free and photo.labels[0] in EVERYDAY):
+            photos[photo.labels[0]].append(str(photo.file))
     draw = random.Random(int(is_free))
 
     def some(kinds: tuple[str, ...], n: int) -> list[str]:
@@ -49,7 +48,7 @@ def draw_events(concepts: pathlib.Path, is_free: bool) -> list[tuple[str, list[s
     return events + [("", some(EVERYDAY, 2 * HALF)) for _ in range(N_EVERYDAY)]
 
 
-def write_roll(events: list[tuple[str, list[str]]], concepts: pathlib.Path, folder: pathlib.Path) -> None:
+def write_roll(events: list[tuple[str, list[str]]], folder: pathlib.Path) -> None:
     for number, (_, photos) in enumerate(events):
         start = datetime.datetime(1990 + number // 4, 3 + number % 4 * 2, 10, 14)
         for index, photo in enumerate(photos):
@@ -57,20 +56,19 @@ def write_roll(events: list[tuple[str, list[str]]], concepts: pathlib.Path, fold
             exif[ExifTags.Base.Model] = "Camera"
             taken = start + datetime.timedelta(minutes=index * 7 % len(photos) * 5)
             exif[ExifTags.IFD.Exif] = {ExifTags.Base.DateTimeOriginal: taken.strftime("%Y:%m:%d %H:%M:%S")}
-            Image.open(concepts / photo).save(folder / f"{number}-{index}.jpg", quality=95, exif=exif)
+            Image.open(photo).convert("RGB").save(folder / f"{number}-{index}.jpg", quality=95, exif=exif)
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(usage=__doc__)
     parser.add_argument("program")
-    parser.add_argument("concepts", type=pathlib.Path)
     parser.add_argument("--describer", default="concepts")
     parser.add_argument("--free", action="store_true")
     parser.add_argument("--verbose", action="store_true")
     arguments = parser.parse_args()
-    events = draw_events(arguments.concepts, arguments.free)
+    events = draw_events(arguments.free)
     with tempfile.TemporaryDirectory() as folder:
-        write_roll(events, arguments.concepts, pathlib.Path(folder))
+        write_roll(events, pathlib.Path(folder))
         result = json.loads(subprocess.check_output([arguments.program, "cluster", folder, "--strategy", "events",
                                                      "--describer", arguments.describer, "--format", "json", "--quiet"]))
     counts: collections.Counter[tuple[bool, str]] = collections.Counter()

@@ -3,7 +3,6 @@
 import collections
 import math
 import os
-import re
 import statistics
 import subprocess
 import sys
@@ -11,8 +10,6 @@ import tempfile
 import time
 
 MB = 1 << 20
-PEER_SCRIPT = os.path.normpath(os.path.join(os.path.dirname(os.path.abspath(__file__)),
-                                            "../../shared/tools/peer_pipeline.py"))
 IMAGE_SUFFIXES = (".jpg", ".jpeg", ".png", ".webp", ".gif", ".tif", ".tiff", ".bmp", ".heic",
                   ".avif")
 
@@ -72,18 +69,6 @@ def run(command, **options):
             sys.exit("%s ended with %d: %s" % (" ".join(map(str, command[:3])), process.returncode,
                                                log.read().decode(errors="replace")[-2000:]))
     return Run(wall_s, usage.ru_utime + usage.ru_stime, usage.ru_maxrss * 1024, out.decode())
-
-
-def run_peer(python, kind, files, folder):
-    """One run of the peer pipeline: what it says of itself, and what is seen from outside."""
-    outside = run([python, PEER_SCRIPT, kind, *files], cwd=folder, env=clean_environment())
-    said = re.search(r"total ([\d.]+) s, ([\d.]+) images/s", outside.stdout)
-    start_up = re.search(r"start-up ([\d.]+) s", outside.stdout)
-    if not said or not start_up:
-        sys.exit("the peer %s said something unexpected: %s" % (kind, outside.stdout))
-    return {"kind": kind, "start_up_s": float(start_up.group(1)), "work_s": float(said.group(1)),
-            "wall_s": outside.wall_s, "peak_bytes": outside.peak_bytes,
-            "said": outside.stdout.strip().splitlines()[-1]}
 
 
 def machine():

@@ -1,11 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Plants faults in photos, and makes faultless images that resemble them. Needs numpy, scipy and Pillow.
 
-bench_quality.py measures on these, and tools/fit_quality.py learns from them. Blur and exposure act on linear
+bench_quality.py measures on these, and tools/training/fit_quality.py learns from them. Blur and exposure act on linear
 light; sensor noise and JPEG compression follow. Lengths count in pixels of a picture whose shorter side is at
 most VIEW, so a 12 MP photo gets as much visible blur as a small one.
 """
-import csv
 import io
 import math
 import pathlib
@@ -15,6 +14,7 @@ from typing import TypeAlias
 
 import numpy as np
 import numpy.typing as npt
+import photo_sets
 from PIL import Image, ImageDraw
 from scipy import signal
 
@@ -23,17 +23,29 @@ Random: TypeAlias = np.random.Generator
 Change = Callable[[Image.Image, Random], Image.Image]
 
 VIEW = 384
+SMALL_SIDE = 288
 GAMMA = 2.2
 LINEAR = ((np.arange(256) / 255) ** GAMMA).astype(np.float32)
 
 
-def split_photos(shared: pathlib.Path) -> tuple[list[pathlib.Path], list[pathlib.Path]]:
+def split_photos() -> tuple[list[pathlib.Path], list[pathlib.Path]]:
     """Photos to tune on: three quarters of the freely licensed ones. And all others, which are held out."""
-    with open(shared / "concepts/photos.tsv", encoding="utf-8") as table:
-        is_free = {f"concepts/{row['file']}": row["free"] == "yes" for row in csv.DictReader(table, delimiter="\t")}
-    is_free |= {str(path.relative_to(shared)): True for path in shared.glob("data/*/*/*.jpg")}
-    tuning = {name for name, free in is_free.items() if free and zlib.crc32(name.encode()) % 4}
-    return [shared / name for name in sorted(tuning)], [shared / name for name in sorted(set(is_free) - tuning)]
+    tuning: list[pathlib.Path] = []
+    held_out: list[pathlib.Path] = []
+    for photo in photo_sets.load("concepts", "everyday", "objects", "clothing"):
+        # Changing this key would move photos that the shipped weights have seen into the held-out part.
+        key = str(photo.file.relative_to(photo_sets.PHOTOS).with_suffix(".jpg")).replace(" ", "_")
+        (tuning if photo.is_free and zlib.crc32(key.encode()) % 4 else held_out).append(photo.file)
+    return tuning, held_out
+
+
+def open_small(path: pathlib.Path) -> Image.Image:
+    """Large originals are reduced, so that any softness of their own disappears."""
+    photo = Image.open(path)
+    if min(photo.size) > 1.5 * SMALL_SIDE:
+        longer = SMALL_SIDE * max(photo.size) // min(photo.size)
+        photo.thumbnail((longer, longer), Image.Resampling.LANCZOS)
+    return Image.alpha_composite(Image.new("RGBA", photo.size, "white"), photo.convert("RGBA")).convert("RGB")
 
 
 def to_light(photo: Image.Image) -> Array:

@@ -133,7 +133,7 @@ ica_helper(develop-raw ica_pkg_raw develop_raw.c)
 ica_helper(draw-svg ica_pkg_rsvg draw_svg.c)
 ica_helper(decode-jxl ica_pkg_jxl decode_jxl.c tiff_out.c)
 list(JOIN ICA_HELPERS " " helpers)
-file(SHA256 ${PROJECT_SOURCE_DIR}/tools/libheif.txt heif_pin)
+file(SHA256 ${PROJECT_SOURCE_DIR}/tools/setup/libheif.txt heif_pin)
 target_compile_definitions(ica_application PRIVATE ICA_BUILD="${PROJECT_VERSION} ${helpers} ${heif_pin}")
 ica_helper(decode-image ica_codecs decode_image.c) # what it reads is no other than without it
 target_link_libraries(decode-image PRIVATE

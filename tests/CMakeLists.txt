@@ -9,7 +9,6 @@ foreach(command cluster search)
   file(WRITE ${CMAKE_BINARY_DIR}/cache/image-cluster-ai/hint-${command} "")
 endforeach()
 set(ICA_TEST_ENVIRONMENT
-  ICA_TEST_SHARED=${PROJECT_SOURCE_DIR}/../shared
   ICA_NO_CACHE=1 # each test looks for itself
   XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/cache # not that of who runs the tests
   XDG_DATA_HOME=${CMAKE_BINARY_DIR}/user-data # nor their models: SigLIP would change the names
@@ -101,10 +100,10 @@ target_link_libraries(embed_texts PRIVATE ica_options ica_test_support ica_appli
 
 # A captioner as it is published, but very small and with made-up weights.
 set(ICA_TEST_FLORENCE ${CMAKE_CURRENT_BINARY_DIR}/florence)
-set(florence_tool ${PROJECT_SOURCE_DIR}/tools/make_tiny_florence.py)
+set(florence_tool ${PROJECT_SOURCE_DIR}/tools/fixtures/make_tiny_florence.py)
 add_custom_command(OUTPUT ${ICA_TEST_FLORENCE}/manifest.json
   COMMAND Python3::Interpreter -B ${florence_tool} ${ICA_TEST_FLORENCE}
-  DEPENDS ${florence_tool} ${PROJECT_SOURCE_DIR}/tools/onnx_file.py)
+  DEPENDS ${florence_tool} ${PROJECT_SOURCE_DIR}/tools/setup/onnx_file.py)
 add_custom_target(tiny_florence DEPENDS ${ICA_TEST_FLORENCE}/manifest.json)
 target_sources(contract_vnni PRIVATE ${PROJECT_SOURCE_DIR}/src/adapters/inference/vnni/kernels.c) # with the sanitizers
 add_dependencies(contract_florence tiny_florence)

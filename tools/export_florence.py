@@ -29,14 +29,17 @@ OUT_DIR gets, complete or not at all, with inputs and outputs named as in the pu
 import argparse
 import json
 import pathlib
+import sys
 import warnings
 from typing import Any
 
-import make_tiny_florence as tiny
 import onnx
 import torch
 from model_folder import Replaced, described_files, write_manifest
 from onnx import TensorProto, compose, helper
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent / "fixtures"))
+import make_tiny_florence as tiny
 
 OPSET = 17
 PATCH = tiny.PATCH  # pixels of a picture's side that become one place

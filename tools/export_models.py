@@ -21,7 +21,7 @@ SigLIP need no export to be used: `image-cluster-ai models pull` and `models add
 safetensors.
 
 needs: torch==2.15.0 timm==1.0.31 transformers==5.24.0 onnx==1.23.2 numpy pillow, and openvino of
-the version in tools/openvino.txt
+the version in tools/setup/openvino.txt
 
 OUT_DIR gets, complete or not at all:
 

@@ -25,7 +25,7 @@ Random weights tell nothing of what real ones lose: their activations have no ou
 --eight-bits     weights of 8 bits instead of 7; only for processors with VNNI or AMX: without, the
                  sums of products overflow 16 bits
 
-needs: numpy pillow onnx==1.23.2 onnxruntime==1.32.0, and openvino of tools/openvino.txt
+needs: numpy pillow onnx==1.23.2 onnxruntime==1.32.0, and openvino of tools/setup/openvino.txt
 """
 import argparse
 import collections

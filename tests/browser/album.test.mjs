@@ -19,7 +19,7 @@ before(async () => { server = allFolders && await Server.start(); });
 after(async () => { assert.equal(await server?.stop() ?? 0, 0); });
 
 if (!allFolders) {
-  test("100 real photos", { skip: "no reference data at ICA_TEST_SHARED" }, () => {});
+  test("100 real photos", { skip: "no reference data at ICA_TEST_PHOTOS" }, () => {});
 }
 
 allFolders && pageTest("100 real photos become named folders", () => server.url, {}, async (page, width) => {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The `auto` strategy on real photos: the groups of an independent implementation in double
  * precision, for draws of 5 to 24 photos and for whole sets, and how well they agree with the true
- * groups (the photos' folders). The embeddings are found through ICA_TEST_SHARED; without them the
+ * groups (the photos' folders). The embeddings are found through ICA_TEST_PHOTOS; without them the
  * test counts as skipped. */
 #include <math.h>
 #include <stdio.h>
@@ -260,7 +260,7 @@ static void test_with_everyday_classes(void **state)
 
 int main(void)
 {
-    char *shared = getenv("ICA_TEST_SHARED");
+    char *shared = getenv("ICA_TEST_PHOTOS");
     char path[MAX_PATH];
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_prestate(test_similar_objects, shared),
@@ -271,7 +271,7 @@ int main(void)
     (void)snprintf(path, sizeof path, "%s/data/draws.json", shared ? shared : "");
     FILE *draws = fopen(path, "rb");
     if (!draws) {
-        print_message("skipped: no reference data at ICA_TEST_SHARED\n");
+        print_message("skipped: no reference data at ICA_TEST_PHOTOS\n");
         return SKIPPED;
     }
     fclose(draws);

@@ -275,7 +275,7 @@ static void test_real_photos(void **state)
         {"windsor_chair/", "chairs"},   {"crayfish/", "crabs and lobsters"},
         {"brontosaurus/", "dinosaurs"},
     };
-    const char *shared = getenv("ICA_TEST_SHARED");
+    const char *shared = getenv("ICA_TEST_PHOTOS");
     char path[1024];
     char names_path[1024];
     struct npy logits = {0};
@@ -284,7 +284,7 @@ static void test_real_photos(void **state)
     snprintf(names_path, sizeof(names_path), "%s/reference/embeddings/objects-lite2.names.txt",
              shared ? shared : "");
     if (!shared || !npy_read(&logits, path)) {
-        skip_because("no reference data at ICA_TEST_SHARED");
+        skip_because("no reference data at ICA_TEST_PHOTOS");
     }
     for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
         assert_true(load_group(fixture, &logits, names_path, cases[i].kind));

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* When an embedded thumbnail stands in for the main image. The files are those of
- * tools/make_test_thumbnails.py. */
+ * tools/fixtures/make_test_thumbnails.py. */
 #include "support/cmocka_all.h"
 
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Florence-2 against what the transformers library makes of the same pictures with the same
- * weights, which are made up and few: tools/make_tiny_florence.py writes them while the tests are
- * built, tools/export_florence.py --random tiny the reference. The files are as the published ones,
- * and installed as these are. */
+ * weights, which are made up and few: tools/fixtures/make_tiny_florence.py writes them while the
+ * tests are built, tools/export_florence.py --random tiny the reference. The files are as the
+ * published ones, and installed as these are. */
 #include "support/cmocka_all.h"
 
 #include <ftw.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The port of inference engines: each registered engine keeps to it, on each device that it
- * has. The graphs are tools/make_test_graphs.py's. */
+ * has. The graphs are tools/fixtures/make_test_graphs.py's. */
 #include "ports/inference.h"
 
 #include <ctype.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The tokenizer port's promises, kept by tokenizer.json: the ids of the library that writes these
- * files, for 10,000 texts and tokenizers of each kind (tools/make_tokenizer_cases.py). */
+ * files, for 10,000 texts and tokenizers of each kind (tools/fixtures/make_tokenizer_cases.py). */
 #include "ports/tokenizer.h"
 
 #include <jansson.h>

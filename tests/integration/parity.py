@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Compares a model of a store with what tools/make_checkpoint_references.py recorded."""
+"""Compares a model of a store with what tools/fixtures/make_checkpoint_references.py recorded."""
 import base64
 import json
 import math

@@ -16,7 +16,7 @@ import server as support
 from server import Server
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(ROOT / "tools"))
+sys.path.insert(0, str(ROOT / "tools/fixtures"))
 import make_tiny_florence
 
 RELEASED = ROOT / "tests" / "data" / "blip"  # as tools/export_blip.py once wrote it

@@ -14,7 +14,7 @@ import unittest
 import server as support
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(ROOT / "tools"))
+sys.path.insert(0, str(ROOT / "tools/setup"))
 import convert_efficientnet_lite as lite
 
 SMALL = lite.Variant(0.1, 0.2, 32)

@@ -11,7 +11,8 @@ import unittest
 import server as support
 from collection_server import CollectionTest, local_store_only
 
-CAMERA = pathlib.Path(__file__).resolve().parents[2] / "build/bench/camera"
+PHOTOS = os.environ.get("ICA_TEST_PHOTOS") or pathlib.Path(__file__).resolve().parents[2] / "deps/photos"
+CAMERA = pathlib.Path(PHOTOS, "data/camera")
 DEFERRED = 0.49
 
 
@@ -59,7 +60,7 @@ class Heic(CollectionTest):
             self.command("update", "photos")
             self.assertEqual(database.execute("SELECT problem FROM images").fetchall(), [(None,)])
 
-    @unittest.skipUnless((CAMERA / "heic").is_dir(), "bench/run has not downloaded the files of real phones")
+    @unittest.skipUnless((CAMERA / "heic").is_dir(), "no camera files at ICA_TEST_PHOTOS")
     def test_real_phones(self):
         files = list(CAMERA.glob("*heic/*"))
         report = self.report("cluster", *files, *support.SMALL_MODEL)

@@ -17,7 +17,7 @@ from api import png
 from camera_roll import HERE, SAMPLES
 from collection_server import CollectionTest
 
-OBJECTS = pathlib.Path(os.environ.get("ICA_TEST_SHARED", HERE.parents[2] / "shared")) / "data/objects"
+OBJECTS = pathlib.Path(os.environ.get("ICA_TEST_PHOTOS", HERE.parents[1] / "deps/photos")) / "data/objects"
 FLAGS = {"blurred.jpg": ["blurred"], "dark.jpg": ["dark"], "=black.png": ["blank"], "tiny.jpg": ["tiny"]}
 ONE_GROUP = ("--strategy", "kmeans", "--clusters", "1")
 
@@ -146,7 +146,7 @@ class Quality(CollectionTest):
             self.assertEqual(flags_of(json.loads(self.command("issues", "photos", "-f", "json"))["images"], "path"), FLAGS)
             self.assertEqual(database.execute("SELECT id FROM vectors").fetchall(), embeddings)
 
-    @unittest.skipUnless(OBJECTS.is_dir(), "no reference data at ICA_TEST_SHARED")
+    @unittest.skipUnless(OBJECTS.is_dir(), "no reference data at ICA_TEST_PHOTOS")
     def test_foreign(self):
         shutil.rmtree(self.photos)
         for folder in sorted(OBJECTS.iterdir())[:3]:

@@ -39,7 +39,7 @@ class Case(unittest.TestCase):
 
 class SetUp(Case):
     def set_up(self, *command: str, **variables: str) -> str:
-        done = self.run_command(ROOT / "tools" / "install_siglip.sh", support.PROGRAM, self.folder / "stamp",
+        done = self.run_command(ROOT / "tools/setup" / "install_siglip.sh", support.PROGRAM, self.folder / "stamp",
                                 *(command or ["serve"]), **variables)
         self.assertEqual(done.stdout, "", "standard output is the program's own")
         return done.stderr
@@ -86,7 +86,7 @@ class SetUp(Case):
             file["url"] = f"https://huggingface.co/tiny/siglip/resolve/{'a' * 40}/{file['name']}"
         path.write_text(json.dumps(manifest))
         self.environment.update(HF_ENDPOINT=f"http://127.0.0.1:{self.hub.server_port}", HF_HUB_CACHE=str(cache))
-        fetch = (ROOT / "tools" / "fetch_checkpoint.py", path, cache)
+        fetch = (ROOT / "tools/setup" / "fetch_checkpoint.py", path, cache)
         self.hub.status = http.HTTPStatus.SERVICE_UNAVAILABLE
         self.assertIn("was not downloaded", self.run_command(*fetch).stderr)
         self.hub.status = http.HTTPStatus.OK

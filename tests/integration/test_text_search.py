@@ -17,7 +17,7 @@ from server import Server
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 SAMPLES = ROOT / "samples"
 DATA = ROOT / "tests" / "data"
-SHARED = pathlib.Path(os.environ.get("ICA_TEST_SHARED", ROOT.parent / "shared"))
+PHOTO_SETS = pathlib.Path(os.environ.get("ICA_TEST_PHOTOS", ROOT / "deps/photos"))
 SIGLIP = "siglip-base-patch16-224"
 
 
@@ -177,11 +177,11 @@ class WithoutDownload(TextSearch):
             server.request("POST", "/v1/library/update")
             self.wait(server, lambda _: self.ask(server, text="Zoe")["results"])
 
-    @unittest.skipUnless((SHARED / "concepts").is_dir(), "no reference data at ICA_TEST_SHARED")
+    @unittest.skipUnless((PHOTO_SETS / "concepts").is_dir(), "no reference data at ICA_TEST_PHOTOS")
     def test_real_photos(self):
         for kind in ("child", "dog", "waterfall", "pizza", "car"):
-            self.add(kind, sorted((SHARED / "concepts" / "photos" / kind).iterdir())[:6])
-        self.add("trousers", sorted((SHARED / "data" / "clothing" / "pants").iterdir())[:6])
+            self.add(kind, sorted((PHOTO_SETS / "concepts" / "photos" / kind).iterdir())[:6])
+        self.add("trousers", sorted((PHOTO_SETS / "data" / "clothing" / "pants").iterdir())[:6])
         for words, kind in (("kids", "child"), ("jeans", "trousers"), ("cachorro", "dog"), ("animals", "dog"), ("cascadas", "waterfall")):
             self.assertEqual(self.found(words)[:3], [kind] * 3, words)
 

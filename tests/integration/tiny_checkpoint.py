@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tiny checkpoints with seeded random weights, laid out as transformers saves them.
 
-tools/make_checkpoint_references.py records what transformers computes from them; run it again after
+tools/fixtures/make_checkpoint_references.py records what transformers computes from them; run it again after
 any change here."""
 import json
 import math

@@ -12,7 +12,7 @@ import hub
 import server as support
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-REFERENCE = ROOT / "tests" / "data" / "captioner" / "smolvlm-reference.json"  # tools/make_smolvlm_reference.py
+REFERENCE = ROOT / "tests" / "data" / "captioner" / "smolvlm-reference.json"  # tools/fixtures/make_smolvlm_reference.py
 NAME = "smolvlm-256m"
 SKIPPED = 77
 # Patterns, because int8 results differ a little between processors.

@@ -7,7 +7,7 @@ from unittest import mock
 
 import ray_environment
 
-REFERENCE = pathlib.Path(os.environ.get("ICA_TEST_SHARED") or ray_environment.ROOT.parent / "shared", "reference/embeddings")
+REFERENCE = pathlib.Path(os.environ.get("ICA_TEST_PHOTOS") or ray_environment.ROOT / "deps/photos", "reference/embeddings")
 DIM = 64
 
 
@@ -60,7 +60,7 @@ class Groups(unittest.TestCase):
         single = ica.cluster(rows, progress=False).labels
         self.assertGreater(ari(truth, group(rows, 1500).assign(rows).cluster), ari(truth, single) - 0.03)
 
-    @unittest.skipUnless(REFERENCE.is_dir(), "no reference data at ICA_TEST_SHARED")
+    @unittest.skipUnless(REFERENCE.is_dir(), "no reference data at ICA_TEST_PHOTOS")
     def test_real_embeddings_come_out_as_on_one_machine(self):
         rows = np.load(REFERENCE / "objects-lite2.emb.npy")
         self.assertGreater(ari(ica.cluster(rows, progress=False).labels, group(rows, len(rows)).assign(rows).cluster), 0.97)

@@ -38,6 +38,7 @@ CONDITIONS: dict[str, Callable[[list[str], str], bool]] = {
     "always": lambda _names, _preset: True,
     "preset": lambda names, preset: preset in names,
     "no-path": lambda names, _: not any((ROOT / name).exists() for name in names),
+    "no-photos": lambda names, _: not (ROOT / os.environ.get("ICA_TEST_PHOTOS", "deps/photos") / names[0]).exists(),
     "no-command": lambda names, _: not any(shutil.which(name) for name in names),
     "no-library": lambda names, _: subprocess.run(["pkg-config", "--exists", *names],
                                                   check=False).returncode != 0,

@@ -49,7 +49,7 @@ static void read_kinds(struct test_photos *photos, const char *path)
 
 bool test_photos_read(struct test_photos *photos, const char *set)
 {
-    const char *shared = getenv("ICA_TEST_SHARED");
+    const char *shared = getenv("ICA_TEST_PHOTOS");
     char path[MAX_PATH];
     struct npy embeddings;
     struct npy logits;

@@ -19,7 +19,7 @@ struct test_photos {
     size_t n_kinds;
 };
 
-/* Read a set ("clothing", "objects") under the folder that ICA_TEST_SHARED names. False if it is
+/* Read a set ("clothing", "objects") under the folder that ICA_TEST_PHOTOS names. False if it is
  * not there; a file that is there but damaged fails the test. */
 bool test_photos_read(struct test_photos *photos, const char *set);
 

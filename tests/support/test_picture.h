@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The picture that most files in tests/data/images show (made by tools/make_test_images.py): 48 x
- * 32 pixels, four quarters. */
+/* The picture that most files in tests/data/images show (made by
+ * tools/fixtures/make_test_images.py): 48 x 32 pixels, four quarters. */
 #ifndef ICA_TESTS_SUPPORT_TEST_PICTURE_H
 #define ICA_TESTS_SUPPORT_TEST_PICTURE_H
 

@@ -252,7 +252,7 @@ static void check_photos(const char *set, size_t step)
         skip_because("too slow with sanitizers");
     }
     if (!test_photos_read(&all, set)) {
-        skip_because("no reference data at ICA_TEST_SHARED");
+        skip_because("no reference data at ICA_TEST_PHOTOS");
     }
     size_t *rows = calloc(all.features.n, sizeof *rows);
     assert_non_null(rows);

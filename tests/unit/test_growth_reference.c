@@ -228,7 +228,7 @@ int main(void)
         return TEST_SKIPPED;
     }
     if (!test_photos_read(&photos, "objects")) {
-        print_message("skipped: no reference data at ICA_TEST_SHARED\n");
+        print_message("skipped: no reference data at ICA_TEST_PHOTOS\n");
         return TEST_SKIPPED;
     }
     test_photos_clear(&photos);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* HDBSCAN against the Python package `hdbscan`: NN.npy holds rows, NN.json settings and what the
  * package answered. A few small cases come with the tests, the large set is found through
- * ICA_TEST_SHARED; without it they alone run and the test counts as skipped.
+ * ICA_TEST_PHOTOS; without it they alone run and the test counts as skipped.
  *
  * Mutual reachability makes many edges tie, and the package sorts them with an unstable sort whose
  * order differs between processors, and with it the clusters. So this test sorts tied edges as the
@@ -212,7 +212,7 @@ static void test_reference_cases(void **state)
 
 int main(void)
 {
-    char *shared = getenv("ICA_TEST_SHARED");
+    char *shared = getenv("ICA_TEST_PHOTOS");
     char path[MAX_PATH];
     const struct CMUnitTest own[] = {cmocka_unit_test(test_own_cases)};
     const struct CMUnitTest reference[] = {cmocka_unit_test_prestate(test_reference_cases, shared)};
@@ -220,7 +220,7 @@ int main(void)
     (void)snprintf(path, sizeof path, "%s/reference/hdbscan/00.npy", shared ? shared : "");
     FILE *first = fopen(path, "rb");
     if (!first) {
-        print_message("skipped: no reference data at ICA_TEST_SHARED\n");
+        print_message("skipped: no reference data at ICA_TEST_PHOTOS\n");
         return failed ? failed : SKIPPED;
     }
     fclose(first);

@@ -158,7 +158,7 @@ static void test_photos_with_wrong_labels(void **state)
         struct test_photos photos;
         double sum = 0;
         if (!test_photos_read(&photos, sets[s].set)) {
-            skip_because("no reference data at ICA_TEST_SHARED");
+            skip_because("no reference data at ICA_TEST_PHOTOS");
         }
         for (uint64_t seed = 1; seed <= rounds; seed++) {
             sum += try_photos(&photos, &threads, seed);

@@ -212,7 +212,7 @@ static void test_new_photos(void **state)
         size_t rows[2][600];
         size_t sizes[2] = {0};
         if (!test_photos_read(&photos, sets[s].set)) {
-            skip_because("no reference data at ICA_TEST_SHARED");
+            skip_because("no reference data at ICA_TEST_PHOTOS");
         }
         for (size_t i = 0; i < photos.features.n; i++) {
             size_t part = i % 5 == 0;

@@ -12,7 +12,8 @@
 #define REFERENCE_CROP 16
 #define REFERENCE_SIDE 20
 
-/* The pattern of tools/make_test_images.py: detail in all directions, no value near 0 or 255. */
+/* The pattern of tools/fixtures/make_test_images.py: detail in all directions, no value near 0 or
+ * 255. */
 static struct ica_pixels pattern(uint32_t width, uint32_t height)
 {
     struct ica_pixels pixels = {0};

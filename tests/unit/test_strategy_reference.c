@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The strategies agglomerative and kmeans against SciPy and scikit-learn: the cases that
- * tools/make_strategy_cases.py has made. */
+ * tools/fixtures/make_strategy_cases.py has made. */
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -7,7 +7,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
-export const SHARED = process.env.ICA_TEST_SHARED ?? join(ROOT, "..", "shared");
+export const SHARED = process.env.ICA_TEST_PHOTOS ?? join(ROOT, "deps", "photos");
 
 const jpegs = (folder) => readdirSync(folder).filter((name) => name.endsWith(".jpg")).sort()
   .map((name) => join(folder, name));

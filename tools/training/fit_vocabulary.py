@@ -2,38 +2,30 @@
 # SPDX-License-Identifier: Apache-2.0
 """Calibrate the vocabulary and learn the projection from freely licensed photos, with SigLIP as teacher.
 
-usage: fit_vocabulary.py PROGRAM MODEL PHOTOS
-
-PHOTOS is a text file with one path per line; no labels are needed. MODEL is the folder of the default model's
-model.xml. PROGRAM embeds the photos with both models, so SigLIP must be installed.
 Writes vocabulary-biases.tsv and projection.weights.tsv in data/concepts.
 
 The bias of a name grows with how well it matches its best photos and with how often it wins, so that generic
 phrases lose their head start. The projection starts as a ridge regression and is then distilled: for each photo,
 its distribution over the names should be SigLIP's. The rows of the default model's classifier add synthetic
-examples of its thousand classes, most of which the photos lack. needs: numpy scipy pillow torch
+examples of its thousand classes, most of which the photos lack.
 """
 from __future__ import annotations
 
-import argparse
 import importlib
-import json
-import pathlib
-import subprocess
-from typing import Any, NamedTuple
+from typing import Any
 
 import fit_concepts
 import numpy as np
 import numpy.typing as npt
+import training_data
 import vocabulary
-from fit_concepts import unit
+from training_data import SIGLIP, Embedded, unit
 from vocabulary import Entry, Matrix
 
-TEACHER = "siglip-base-patch16-224"
-SCALE = 100.0         # of cosines before the softmax
-BEST_SHARE = 0.015    # of the photos: a phrase's best matches
-BEST_WEIGHT = 0.3     # of their mean cosine, in a name's bias
-PRIOR_WEIGHT = 0.25   # of the log of how often a name wins, in its bias
+SCALE = 100.0         # multiplies the cosines before the softmax
+BEST_SHARE = 0.015    # the share of the photos that are a phrase's best matches
+BEST_WEIGHT = 0.3     # weighs their mean cosine in a name's bias
+PRIOR_WEIGHT = 0.25   # weighs the log of how often a name wins in its bias
 MODIFIER_QUANTILE = 0.9
 RIDGE = 0.4
 RIDGE_GAIN = 1.3      # a regression shrinks towards the mean
@@ -43,19 +35,6 @@ SYNTHETIC = 64        # examples per batch
 ROW_STEP = (0.25, 0.6)
 DROPOUT = 0.3
 LEARNING_RATE = 4e-4
-
-
-class Embedded(NamedTuple):
-    rows: Matrix          # of length 1
-    line: dict[str, Any]  # of the program's output; it names the model
-
-
-def embed(program: str, paths: list[str], *options: str) -> Embedded:
-    lines: dict[str, dict[str, Any]] = {}
-    for start in range(0, len(paths), 1000):
-        run = subprocess.run([program, "embed", "-q", *options, "--", *paths[start:start + 1000]], stdout=subprocess.PIPE, check=True)
-        lines |= {line["path"]: line for line in map(json.loads, run.stdout.splitlines())}
-    return Embedded(unit(np.array([lines[path]["embedding"] for path in paths], np.float32)), lines[paths[0]])
 
 
 def softmax(logits: Matrix) -> Matrix:
@@ -111,9 +90,8 @@ def distil(x: Matrix, y: Matrix, texts: Matrix, class_rows: Matrix, labels: list
             steps = torch.empty(SYNTHETIC, 1).uniform_(*ROW_STEP)
             scatter = inputs[torch.randint(len(x), (SYNTHETIC,))] / 2
             synthetic = torch.nn.functional.normalize(torch.relu(mean + steps * rows[classes] + scatter)) - mean
-            with torch.autocast("cpu", torch.bfloat16):
-                scores = torch.nn.functional.dropout(torch.cat([inputs[batch], synthetic]), DROPOUT) @ matrix @ phrases.T
-            real, made = torch.log_softmax(SCALE * (scores.float() + offsets), 1).split([len(batch), SYNTHETIC])
+            scores = torch.nn.functional.dropout(torch.cat([inputs[batch], synthetic]), DROPOUT) @ matrix @ phrases.T
+            real, made = torch.log_softmax(SCALE * (scores + offsets), 1).split([len(batch), SYNTHETIC])
             likelihood = (teacher[batch] * real).sum() + made[range(SYNTHETIC), torch.tensor(labels)[classes]].sum()
             optimiser.zero_grad()
             (-likelihood / len(batch)).backward()
@@ -123,33 +101,31 @@ def distil(x: Matrix, y: Matrix, texts: Matrix, class_rows: Matrix, labels: list
     return learnt
 
 
-def fit(student: Embedded, teacher: Embedded, classifier: Matrix) -> None:
+def fit(student: Embedded, crops: Matrix, teacher: Embedded, classifier: Matrix) -> None:
+    """`crops` has a second embedding of each photo by the student, with the same target."""
     entries = vocabulary.entries()
     texts = vocabulary.read_embeddings(teacher.line["weights_sha256"], [entry.prompt for entry in entries])
     names = np.flatnonzero([entry.is_name and bool(entry.prompt) and entry.kind != "trait" for entry in entries])
-    learnt_by = f"tools/fit_vocabulary.py from {len(student.rows)} photos"
+    learnt_by = f"tools/training/fit_vocabulary.py from {len(student.rows)} photos"
 
     biases = calibrate(teacher.rows @ texts.T, entries, names)
-    lines = [f"# Learnt by {learnt_by}; SOURCES.md has their makers and licences.", f"model\t{TEACHER}\t{teacher.line['weights_sha256']}"]
+    lines = [f"# Learnt by {learnt_by}; SOURCES.md has their makers and licences.", f"model\t{SIGLIP}\t{teacher.line['weights_sha256']}"]
     lines += [f"{entry.english}\t{bias:.4f}" for entry, bias in zip(entries, biases, strict=True)]
     (vocabulary.TABLES / "vocabulary-biases.tsv").write_text("\n".join(lines) + "\n", encoding="utf-8")
 
     labels = class_labels([entries[i] for i in names])
     class_rows = unit(classifier - classifier.mean(axis=0))[list(labels)]
-    matrix = distil(student.rows, teacher.rows, texts[names], class_rows, list(labels.values()))
+    matrix = distil(np.vstack([student.rows, crops]), np.tile(teacher.rows, (2, 1)), texts[names], class_rows, list(labels.values()))
     offsets = teacher.rows.mean(axis=0) - matrix @ student.rows.mean(axis=0)
     fit_concepts.write(vocabulary.TABLES / "projection.weights.tsv", [str(i) for i in range(len(matrix))], matrix, offsets,
                        student.line, learnt_by)
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("program")
-    parser.add_argument("model", type=pathlib.Path)
-    parser.add_argument("photos", type=pathlib.Path)
-    args = parser.parse_args()
-    paths = args.photos.read_text(encoding="utf-8").splitlines()
-    fit(embed(args.program, paths), embed(args.program, paths, "--model", TEACHER), fit_concepts.read_classifier(args.model))
+    program = training_data.argument_parser(__doc__).parse_args().program
+    photos = training_data.load(*training_data.LABELLED, "unlabelled")
+    fit(training_data.embed(program, photos), training_data.embed_crops(program, photos),
+        training_data.embed(program, photos, SIGLIP), fit_concepts.read_classifier())
 
 
 if __name__ == "__main__":

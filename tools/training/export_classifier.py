@@ -16,7 +16,7 @@ import sys
 
 import numpy as np
 
-TABLE = pathlib.Path(__file__).resolve().parents[1] / "data/concepts/imagenet.weights.tsv"
+TABLE = pathlib.Path(__file__).resolve().parents[2] / "data/concepts/imagenet.weights.tsv"
 N_CLASSES = 1000
 TYPICAL_LENGTH = 13
 TYPICAL_LOG_SUM = 8
@@ -32,7 +32,7 @@ def main() -> None:
 
     weights = np.frombuffer(constant(rf"{N_CLASSES}, \d+"), np.float32).reshape(N_CLASSES, -1) * TYPICAL_LENGTH
     biases = np.frombuffer(constant(f"1, {N_CLASSES}"), np.float32) - TYPICAL_LOG_SUM
-    lines = ["# The model's own classifier, written by tools/export_classifier.py; see SOURCES.md.",
+    lines = ["# The model's own classifier, written by tools/training/export_classifier.py; see SOURCES.md.",
              f"model\t{folder.resolve().name}\t{hashlib.sha256(data).hexdigest()}\t{weights.shape[1]}"]
     for number, (row, bias) in enumerate(zip(weights, biases, strict=True)):
         scale = float(np.abs(row).max()) / 127

@@ -2,20 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """Fit the weights of `auto` (auto_rule.py) that depend on the shape of a set, or a model's metric with its weights.
 
-usage: fit_auto_shapes.py SET[:WEIGHT] ... [--image-text]
-       fit_auto_shapes.py SET[:WEIGHT] ... --metric TEXT_VECTORS [--unlabelled SET ...]
-
-A SET is a file with the output of `image-cluster-ai embed`; a photo's kind is its folder. WEIGHT is how much its draws count.
-The first form prints FINE and COARSE, which serve any model: give it sets of several models. It adds synthetic groups.
-With --image-text and sets of such a model, it prints the weights of small sets for that family instead.
-The second takes sets of one image-text model and its data/concepts/text-vectors-*.i8. It writes data/concepts/MODEL.metric.tsv and
-prints the METRIC weights. These are fitted on kinds that the metric was not learnt from, in two folds.
-Deterministic on one machine. needs: numpy scipy pillow
+any-model   prints FINE and COARSE, from the embeddings of both models and from synthetic groups
+image-text  prints the weights of small sets for image-text models, from SigLIP's embeddings
+metric      writes SigLIP's metric to data/concepts and prints the METRIC weights, which are fitted
+            in two folds on kinds that the metric was not learnt from
+Deterministic on one machine.
 """
 from __future__ import annotations
 
-import argparse
-import json
 import pathlib
 import struct
 from collections.abc import Iterator
@@ -26,6 +20,9 @@ import fit_auto
 import fit_concepts
 import numpy as np
 import numpy.typing as npt
+import training_data
+from training_data import DEFAULT_MODEL, SIGLIP, unit
+from vocabulary import TABLES
 
 Matrix: TypeAlias = npt.NDArray[Any]
 Draw: TypeAlias = tuple[float, Matrix, Matrix]  # weight, embeddings, kinds
@@ -51,28 +48,28 @@ GENERAL = ("cosine", "centred", "context", "mean", "spread")
 ANY_MODEL = {"small": GENERAL, "fine": ("local", "spread"), "coarse": GENERAL}
 ONE_MODEL = {"small": GENERAL, "fine": ("local", "mean", "spread"), "coarse": GENERAL}
 METRIC_DIM = 256
-TEXT_POWER = 0.35  # of the covariance of the text embeddings
-SHRINKAGE = 0.75   # of the covariance within kinds, in mean eigenvalues
-TEXT_SHARE = 0.3   # of the texts in choosing the principal axes
+TEXT_POWER = 0.35  # the exponent of the text embeddings' covariance
+SHRINKAGE = 0.75   # added to the covariance within kinds, in mean eigenvalues
+TEXT_SHARE = 0.3   # the texts' weight in choosing the principal axes
 
 
 class Photos(NamedTuple):
     emb: Matrix  # unit rows
     kinds: Matrix  # names
     weight: float
-    line: dict[str, Any]  # one of the file, for the model's name
+    line: dict[str, Any]  # a line of the program's output, for the model's name
 
     @property
     def truth(self) -> Matrix:
         return np.unique(self.kinds, return_inverse=True)[1]
 
 
-def read_set(argument: str) -> Photos:
-    path, _, weight = argument.partition(":")
-    lines = [json.loads(text) for text in pathlib.Path(path).read_text(encoding="utf-8").splitlines()]
-    lines = [line for line in lines if "embedding" in line]
-    emb = fit_concepts.unit(np.array([line["embedding"] for line in lines], np.float32))
-    return Photos(emb, np.array([pathlib.Path(line["path"]).parent.name for line in lines]), float(weight or 1), lines[0])
+def embed_sets(program: str, model: str, weights: tuple[float, ...]) -> Iterator[Photos]:
+    """`weights` says how much the draws of each labelled set count."""
+    for name, weight in zip(training_data.LABELLED, weights, strict=True):
+        photos = training_data.load(name)
+        emb, line = training_data.embed(program, photos, model)
+        yield Photos(emb, np.array([photo.labels[0] for photo in photos]), weight, line)
 
 
 def read_text_vectors(path: pathlib.Path) -> Matrix:
@@ -169,36 +166,34 @@ def unseen_kinds(sets: list[Photos], unlabelled: Matrix, texts: Matrix) -> Itera
         weights, biases = learn_metric(emb[np.isin(kinds, known)], kinds[np.isin(kinds, known)], unlabelled, texts)
         for photos in sets:
             rest = ~np.isin(photos.kinds, known)
-            yield photos._replace(emb=fit_concepts.unit(photos.emb[rest] @ weights.T + biases), kinds=photos.kinds[rest])
+            yield photos._replace(emb=unit(photos.emb[rest] @ weights.T + biases), kinds=photos.kinds[rest])
 
 
 def write_metric(sets: list[Photos], unlabelled: Matrix, texts: Matrix) -> None:
     emb, kinds = np.vstack([photos.emb for photos in sets]), np.concatenate([photos.kinds for photos in sets])
     weights, biases = learn_metric(emb, kinds, unlabelled, texts)
     line = sets[0].line
-    path = fit_concepts.TABLES / f"{line['model'].split('@')[0]}.metric.tsv"
-    learnt_by = f"tools/fit_auto_shapes.py from {len(emb)} labelled and {len(unlabelled)} unlabelled photos"
+    path = TABLES / f"{line['model'].split('@')[0]}.metric.tsv"
+    learnt_by = f"tools/training/fit_auto_shapes.py from {len(emb)} labelled and {len(unlabelled)} unlabelled photos"
     fit_concepts.write(path, [str(axis) for axis in range(METRIC_DIM)], weights, biases, line, learnt_by)
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("sets", nargs="+", metavar="SET")
-    parser.add_argument("--image-text", action="store_true")
-    parser.add_argument("--metric", type=pathlib.Path, metavar="TEXT_VECTORS")
-    parser.add_argument("--unlabelled", nargs="+", default=[], metavar="SET")
+    parser = training_data.argument_parser(__doc__)
+    parser.add_argument("table", choices=("any-model", "image-text", "metric"))
     args = parser.parse_args()
     rng = np.random.default_rng(1)
-    sets = [read_set(argument) for argument in args.sets]
-    if not args.metric:
+    if args.table == "any-model":
+        sets = [*embed_sets(args.program, DEFAULT_MODEL, (1.5, 0.6, 0.6)), *embed_sets(args.program, SIGLIP, (0.75, 0.3, 0.3))]
         draws = [draw for photos in sets for draw in draws_of(rng, photos)]
-        if args.image_text:
-            print_weights(draws, ONE_MODEL, {"small": "IMAGE_TEXT"})
-        else:
-            print_weights(draws + list(synthetic_draws(rng)), ANY_MODEL, {"fine": "FINE", "coarse": "COARSE"})
+        print_weights(draws + list(synthetic_draws(rng)), ANY_MODEL, {"fine": "FINE", "coarse": "COARSE"})
         return
-    texts = read_text_vectors(args.metric)
-    unlabelled = np.vstack([sets[0].emb[:0], *(read_set(argument).emb for argument in args.unlabelled)])
+    sets = list(embed_sets(args.program, SIGLIP, (1.5, 0.6, 0.4)))
+    if args.table == "image-text":
+        print_weights([draw for photos in sets for draw in draws_of(rng, photos)], ONE_MODEL, {"small": "IMAGE_TEXT"})
+        return
+    texts = read_text_vectors(TABLES / f"text-vectors-{sets[0].line['weights_sha256'][:16]}.i8")
+    unlabelled = training_data.embed(args.program, training_data.load("unlabelled"), SIGLIP).rows
     write_metric(sets, unlabelled, texts)
     draws = [draw for photos in unseen_kinds(sets, unlabelled, texts) for draw in draws_of(rng, photos)]
     print_weights(draws, ONE_MODEL, {shape: f"METRIC_{shape.upper()}" for shape in ONE_MODEL})

@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Trains the classifiers for blur and exposure, and writes src/domain/quality/fault_weights.c.
 
-usage: fit_quality.py SHARED LARGE_PHOTOS
+usage: fit_quality.py LARGE_PHOTOS
 
-It plants faults (bench/planted_faults.py) in the tuning photos of the folder SHARED, and in crops of the JPEG
+It plants faults (bench/planted_faults.py) in the tuning photos of the photo sets, and in crops of the JPEG
 files in LARGE_PHOTOS: usr/share/backgrounds of Debian's lomiri-wallpapers-16.04 and -20.04. The features come
 from the program's own C code. Needs cc, numpy, scipy, scikit-learn and Pillow, and about four minutes.
 """
@@ -23,14 +23,14 @@ import numpy.typing as npt
 from PIL import Image
 from sklearn.neural_network import MLPClassifier
 
-ROOT = pathlib.Path(__file__).resolve().parent.parent
+ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "bench"))
 import planted_faults as planted
 
 SOURCES = ("domain/quality/measurements", "domain/quality/luma_plane", "domain/quality/focus", "domain/quality/tones",
            "base/scratch", "base/memory", "base/error", "base/text", "base/status")
-FOCUS, TONES = slice(0, 30), slice(30, 54)  # of struct ica_quality_measurements, which has fewer than 64 doubles
-CROPS = 10  # of each large photo
+FOCUS, TONES = slice(0, 30), slice(30, 54)  # parts of struct ica_quality_measurements, which has fewer than 64 doubles
+CROPS = 10  # per large photo
 N_CLOUDS = 120
 TEMPERATURE = 3  # keeps the scores of clear cases apart
 
@@ -39,7 +39,7 @@ class Classifier(NamedTuple):
     flag: str
     features: slice
     n_hidden: int
-    certainty: float  # from which it flags; chosen by cross-validation for few false alarms
+    certainty: float  # the probability from which it flags; chosen by cross-validation for few false alarms
 
 
 CLASSIFIERS = (Classifier("blurred", FOCUS, 16, 0.75), Classifier("dark", TONES, 6, 0.8),
@@ -67,9 +67,9 @@ def clouds(rng: planted.Random) -> Image.Image:
     return Image.open(io.BytesIO(planted.jpeg(picture, rng)))
 
 
-def photos(shared: pathlib.Path, large: pathlib.Path, rng: planted.Random) -> Iterator[Image.Image]:
-    for path in planted.split_photos(shared)[0]:
-        yield Image.open(path).convert("RGB")
+def photos(large: pathlib.Path, rng: planted.Random) -> Iterator[Image.Image]:
+    for path in planted.split_photos()[0]:
+        yield planted.open_small(path)
     for _ in range(N_CLOUDS):
         yield clouds(rng)
     for path in sorted(large.glob("*.jpg")):
@@ -120,7 +120,6 @@ def fit(classifier: Classifier, rows: npt.NDArray[np.float64], flags: list[str])
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("shared", type=pathlib.Path)
     parser.add_argument("large", type=pathlib.Path)
     arguments = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
@@ -128,11 +127,11 @@ def main() -> None:
                         *(f"{ROOT}/src/{name}.c" for name in SOURCES), "-lm"], check=True)
         library = ctypes.CDLL(f"{folder}/measure.so")
     rng = np.random.default_rng(1)
-    measured = [(flag, measure(library, example)) for photo in photos(arguments.shared, arguments.large, rng)
+    measured = [(flag, measure(library, example)) for photo in photos(arguments.large, rng)
                 for flag, example in examples(photo, rng)]
     rows, flags = np.array([row for _, row in measured]), [flag for flag, _ in measured]
     (ROOT / "src/domain/quality/fault_weights.c").write_text(
-        "/* SPDX-License-Identifier: Apache-2.0 */\n/* Written by tools/fit_quality.py. */\n"
+        "/* SPDX-License-Identifier: Apache-2.0 */\n/* Written by tools/training/fit_quality.py. */\n"
         '#include "domain/quality/fault_classifier.h"\n\n/* clang-format off */\n'
         + "\n".join(fit(classifier, rows, flags) for classifier in CLASSIFIERS) + "/* clang-format on */\n")
 

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Download a model's files into a Hugging Face cache, before the program is built.
 
-    tools/fetch_checkpoint.py MANIFEST CACHE
+    tools/setup/fetch_checkpoint.py MANIFEST CACHE
 
 `models pull` with HF_HUB_CACHE=CACHE then checks their hashes and downloads only what is missing or
 wrong, so a failure here is only reported. HF_ENDPOINT is honoured.

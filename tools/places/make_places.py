@@ -29,7 +29,7 @@ import place_outlines
 from place_outlines import KM_PER_DEGREE, Kind, points_of, shapely
 from place_sources import Sources, Town, rows, without_accents
 
-ROOT = pathlib.Path(__file__).resolve().parent.parent
+ROOT = pathlib.Path(__file__).resolve().parents[2]
 OUT = ROOT / "data" / "places"
 BANDS_PER_DEGREE = 8
 PIXELS_PER_DEGREE = 64

@@ -11,7 +11,7 @@ from typing import NamedTuple, TypeAlias
 import numpy as np
 import numpy.typing as npt
 
-TABLES = pathlib.Path(__file__).resolve().parents[1] / "data/concepts"
+TABLES = pathlib.Path(__file__).resolve().parents[2] / "data/concepts"
 NO_PROMPT = "-"
 KEY_DIGITS = 16
 HEAD = struct.Struct("<8sII64s64s")

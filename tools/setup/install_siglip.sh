@@ -2,14 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 # The last step of the set-up: install SigLIP into the model store, if the hub can be reached.
 #
-#   tools/install_siglip.sh PROGRAM STAMP COMMAND [ARGUMENT...]
+#   tools/setup/install_siglip.sh PROGRAM STAMP COMMAND [ARGUMENT...]
 #
 # COMMAND and its arguments are what PROGRAM is about to run. The file STAMP records the outcome: a
 # failed download is tried again after a day, and a model that the user has removed stays removed.
 # ICA_SKIP_SIGLIP=1 skips the step.
 set -euo pipefail
 # shellcheck source=tools/common.sh disable=SC2154
-source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
+source "$(dirname "${BASH_SOURCE[0]}")/../common.sh"
 
 model=siglip-base-patch16-224
 retry_minutes=$((24 * 60))

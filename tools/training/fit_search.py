@@ -2,21 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """Fit the weights of text search to freely licensed photos, and print them for src/domain/search/term_evidence.c.
 
-usage: fit_search.py PROGRAM MODEL PHOTOS CONCEPTS FOLDER...
-
-PROGRAM, MODEL and PHOTOS are as for fit_vocabulary.py, CONCEPTS and the FOLDERs as for fit_concepts.py.
-
 A few photos of each kind form a library, which is searched for each kind and for the broad names above them.
 A logistic regression per model learns which photos match. The shipped projection and everyday classes have seen
 these photos and would look too reliable, so both are learnt again without them.
-needs: numpy scipy scikit-learn pillow torch
 """
 from __future__ import annotations
 
-import argparse
 import collections
 import importlib
-import pathlib
 from collections.abc import Iterator
 from typing import Any, NamedTuple, TypeAlias
 
@@ -24,9 +17,9 @@ import fit_concepts
 import fit_vocabulary
 import numpy as np
 import numpy.typing as npt
+import training_data
 import vocabulary
-from fit_concepts import Photo, unit
-from fit_vocabulary import Embedded
+from training_data import Embedded, Photo, unit
 from vocabulary import Matrix
 
 Mask: TypeAlias = npt.NDArray[np.bool_]
@@ -39,7 +32,7 @@ MAX_RIVALS = 64
 
 PER_KIND = 8        # photos in the library, and at most half of the kind's
 MIN_MATCHES = 4
-BROAD_WEIGHT = 0.1  # of a broad query, which has many matches
+BROAD_WEIGHT = 0.1  # a broad query has many matches, so each counts less
 DUPLICATE = 0.9     # SigLIP's cosine with a copy or a crop
 
 
@@ -82,7 +75,7 @@ class Names:
 
 class Query(NamedTuple):
     name: int
-    matches: Mask  # of the library's photos
+    matches: Mask  # one entry per photo of the library
     judged: Mask   # leaves out those that show it only in passing
     weight: float
 
@@ -90,14 +83,14 @@ class Query(NamedTuple):
 def choose_library(photos: list[Photo], names: Names) -> list[Photo]:
     by_kind = collections.defaultdict(list)
     for photo in photos:
-        if names.find(photo.kinds[0]) is not None:
-            by_kind[photo.kinds[0]].append(photo)
+        if names.find(photo.labels[0]) is not None:
+            by_kind[photo.labels[0]].append(photo)
     # Neighbours share their source, so the rest mostly has other sources.
     return [photo for group in by_kind.values() for photo in group[:min(PER_KIND, len(group) // 2)]]
 
 
 def queries(library: list[Photo], names: Names) -> Iterator[Query]:
-    shown = [[name for name in map(names.find, photo.kinds) if name is not None] for photo in library]
+    shown = [[name for name in map(names.find, photo.labels) if name is not None] for photo in library]
     main = np.array([each[0] for each in shown])
     in_passing = np.array([names.is_a[each].any(axis=0) for each in shown])
     for name in map(int, np.flatnonzero(names.has_text)):
@@ -118,7 +111,7 @@ def learn_projection(x: Matrix, y: Matrix, names: Names, classifier: Matrix) -> 
 
 def learn_classes(x: Matrix, photos: list[Photo], classifier: Matrix) -> tuple[Matrix, Matrix]:
     classes = [set(each.kinds) for each in fit_concepts.read_classes()]
-    true = np.array([[not kinds.isdisjoint(photo.kinds) for kinds in classes] for photo in photos], np.float32)
+    true = np.array([[not kinds.isdisjoint(photo.labels) for kinds in classes] for photo in photos], np.float32)
     has_class = true.any(axis=1)
     x, true = x[has_class], true[has_class]
     weights = true.sum(axis=0)[true.argmax(axis=1)] ** -0.5
@@ -126,7 +119,7 @@ def learn_classes(x: Matrix, photos: list[Photo], classifier: Matrix) -> tuple[M
 
 
 def class_chances(x: Matrix, weights: Matrix, biases: Matrix) -> Matrix:
-    """Of ImageNet's classes, then of the everyday classes with these weights and biases."""
+    """The probabilities of ImageNet's classes, then of the everyday classes with these weights and biases."""
     imagenet_weights, imagenet_biases = fit_concepts.read_rows(vocabulary.TABLES / "imagenet.weights.tsv")
     everyday = np.exp(x @ weights.T + biases)
     chances: Matrix = np.hstack([np.exp(x @ imagenet_weights.T + imagenet_biases), everyday]) / (1 + everyday.sum(axis=1, keepdims=True))
@@ -160,16 +153,16 @@ def regress(searches: list[Query], names: Names, images: Matrix, chances: Matrix
     return [*model.coef_[0], *model.intercept_]
 
 
-def fit(paths: list[str], student: Embedded, teacher: Embedded, photos: list[Photo], classifier: Matrix) -> None:
-    """`paths` names the embedded rows, and includes the labelled `photos`."""
+def fit(student: Embedded, teacher: Embedded, photos: list[Photo], classifier: Matrix) -> None:
+    """The embedded rows begin with those of the labelled `photos`."""
     names = Names(teacher.line["weights_sha256"])
-    row = {pathlib.Path(path): i for i, path in enumerate(paths)}
+    row = {photo.file: i for i, photo in enumerate(photos)}
     library = choose_library(photos, names)
-    x, y = (embedded.rows[[row[photo.path] for photo in library]] for embedded in (student, teacher))
+    x, y = (embedded.rows[[row[photo.file] for photo in library]] for embedded in (student, teacher))
     is_other = (teacher.rows @ y.T).max(axis=1) < DUPLICATE
-    others = [photo for photo in photos if is_other[row[photo.path]]]
+    others = [photo for photo in photos if is_other[row[photo.file]]]
     matrix, offsets = learn_projection(student.rows[is_other], teacher.rows[is_other], names, classifier)
-    chances = class_chances(x, *learn_classes(student.rows[[row[photo.path] for photo in others]], others, classifier))
+    chances = class_chances(x, *learn_classes(student.rows[[row[photo.file] for photo in others]], others, classifier))
     searches = list(queries(library, names))
     print(f"{len(searches)} queries of {len(library)} photos; {is_other.sum()} other photos")
 
@@ -181,18 +174,11 @@ def fit(paths: list[str], student: Embedded, teacher: Embedded, photos: list[Pho
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("program")
-    for name in ("model", "photos", "concepts"):
-        parser.add_argument(name, type=pathlib.Path)
-    parser.add_argument("folders", type=pathlib.Path, nargs="+", metavar="FOLDER")
-    args = parser.parse_args()
-    photos = list(fit_concepts.concept_photos(args.concepts, with_all=False))
-    photos += [photo for folder in args.folders for photo in fit_concepts.set_photos(folder, 1)]
-    paths = sorted({*args.photos.read_text(encoding="utf-8").splitlines(), *(str(photo.path) for photo in photos)})
-    student = fit_vocabulary.embed(args.program, paths)
-    teacher = fit_vocabulary.embed(args.program, paths, "--model", fit_vocabulary.TEACHER)
-    fit(paths, student, teacher, photos, fit_concepts.read_classifier(args.model))
+    program = training_data.argument_parser(__doc__).parse_args().program
+    labelled = training_data.load(*training_data.LABELLED)
+    photos = labelled + training_data.load("unlabelled")
+    fit(training_data.embed(program, photos), training_data.embed(program, photos, training_data.SIGLIP), labelled,
+        fit_concepts.read_classifier())
 
 
 if __name__ == "__main__":
