@@ -3,65 +3,7 @@
 #ifndef ICA_CLI_COLLECTIONS_COLLECTION_VERBS_H
 #define ICA_CLI_COLLECTIONS_COLLECTION_VERBS_H
 
-#include "cli/program.h"
-#include "cli/settings.h"
-
-struct ica_collection_command {
-    struct ica_program *program;
-    const struct ica_settings *settings;
-    struct ica_collection_tools tools;
-    const struct ica_report *const *reports;
-    const struct ica_sidecar *sidecar;
-    const struct ica_group_list *group_list;
-    char *const *arguments;
-    size_t n_arguments;
-};
-
-/* Find a collection by name, folder or id. Fails with ICA_ENOTFOUND or ICA_EINVALID (ambiguous). */
-enum ica_status ica_collection_find(const struct ica_collection_command *command, const char *name,
-                                    char id[ICA_COLLECTION_ID_SIZE],
-                                    struct ica_error *err) ICA_MUST_CHECK;
-
-/* Fails with ICA_EINVALID for remote collections (--server), because the operation `what` needs
- * local embeddings and files. */
-enum ica_status ica_collection_demand_here(const struct ica_collection_command *command,
-                                           const char *what, struct ica_error *err) ICA_MUST_CHECK;
-
-/* Fails with ICA_EINVALID if the output folder `target` is, or is inside, the collection's folder
- * or the store. "" passes. */
-enum ica_status ica_collection_check_target(const struct ica_collection_command *command,
-                                            const struct ica_snapshot *snapshot, const char *target,
-                                            struct ica_error *err) ICA_MUST_CHECK;
-
-/* Check the target of --copy-to or --link-to in that way. Links also need local files. */
-enum ica_status ica_collection_check_copies(const struct ica_collection_command *command,
-                                            const struct ica_snapshot *snapshot,
-                                            struct ica_error *err) ICA_MUST_CHECK;
-
-/* The snapshot of a collection; to be released. */
-enum ica_status ica_collection_load(const struct ica_collection_command *command, const char *id,
-                                    struct ica_snapshot **snapshot,
-                                    struct ica_error *err) ICA_MUST_CHECK;
-
-/* The snapshot of the collection that the first argument names; to be released. */
-enum ica_status ica_collection_look(const struct ica_collection_command *command,
-                                    struct ica_snapshot **snapshot, size_t *grouping,
-                                    struct ica_error *err) ICA_MUST_CHECK;
-
-/* A grouping's display name: its own name, or else its strategy's. */
-const char *ica_collection_grouping_name(const struct ica_grouping *grouping);
-
-/* Find a grouping's index by number, else by name; "" and "0" mean the first. Fails with
- * ICA_ENOTFOUND or ICA_EINVALID (ambiguous). */
-enum ica_status ica_collection_find_grouping(const struct ica_snapshot *snapshot, const char *name,
-                                             size_t *index, struct ica_error *err) ICA_MUST_CHECK;
-
-/* The index of the image at `path`, relative to the collection's folder or else to the working
- * directory; SIZE_MAX if there is none. */
-size_t ica_collection_find_image(const struct ica_snapshot *snapshot, const char *path);
-
-/* A group's title in tables; never "". */
-const char *ica_collection_group_title(const struct ica_decided_group *group);
+#include "cli/collections/collection_command.h"
 
 /* Print a snapshot's groups according to --format. If `before` is not NULL, print only those that
  * changed since that snapshot. */

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The groupings of a collection: finding one by name, listing them, comparing two. */
+/* The groupings of a collection: listing them, and comparing two. */
 #include <string.h>
 
-#include "application/collections/grouping_settings.h"
 #include "base/text.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
@@ -11,58 +10,6 @@
 #include "support/json/agreement_json.h"
 
 #define MAX_TEXT_BYTES ((size_t)64 << 20)
-
-const char *ica_collection_grouping_name(const struct ica_grouping *grouping)
-{
-    const struct ica_grouping_options defaults = ica_grouping_options_default();
-    struct ica_grouping_options options;
-    if (*grouping->name ||
-        ica_grouping_settings_read(grouping->settings, &defaults, &options, NULL)) {
-        return grouping->name;
-    }
-    return ica_grouping_has_categories(&options) ? "categories"
-                                                 : ica_strategy_name(options.clustering.strategy);
-}
-
-/* Count the groupings called `name`; `*index` gets one. User-given names take precedence over
- * strategy names. */
-static size_t count_named(const struct ica_snapshot *snapshot, const char *name, size_t *index)
-{
-    size_t n = 0;
-    for (int by_strategy = 0; by_strategy <= 1 && n == 0; by_strategy++) {
-        for (size_t i = 0; i < snapshot->groupings->n; i++) {
-            const struct ica_grouping *one = &snapshot->groupings->items[i];
-            if (strcmp(by_strategy ? ica_collection_grouping_name(one) : one->name, name) == 0) {
-                *index = i;
-                n++;
-            }
-        }
-    }
-    return n;
-}
-
-enum ica_status ica_collection_find_grouping(const struct ica_snapshot *snapshot, const char *name,
-                                             size_t *index, struct ica_error *err)
-{
-    uint64_t id = 0;
-    bool is_number = !*name || ica_text_parse_uint(name, 0, INT64_MAX, &id);
-    *index = is_number ? ica_snapshot_find_grouping(snapshot, (int64_t)id) : SIZE_MAX;
-    if (*index != SIZE_MAX) {
-        return ICA_OK;
-    }
-    size_t n = count_named(snapshot, name, index);
-    if (n > 1) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "%zu groupings are named \"%.100s\". Use a number from "
-                             "`image-cluster-ai collections groupings %s`.",
-                             n, name, snapshot->collection.id);
-    }
-    return n == 1 ? ICA_OK
-                  : ica_error_set(err, ICA_ENOTFOUND,
-                                  "Grouping \"%.100s\" not found. `image-cluster-ai collections "
-                                  "groupings %s` lists them.",
-                                  name, snapshot->collection.id);
-}
 
 /* ---- groupings ---- */
 

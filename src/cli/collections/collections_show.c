@@ -59,12 +59,6 @@ static enum ica_status append_members(struct ica_buffer *out, const struct ica_s
     return status;
 }
 
-const char *ica_collection_group_title(const struct ica_decided_group *group)
-{
-    const char *name = ica_snapshot_group_name(group);
-    return *name ? name : "(no name yet)";
-}
-
 static size_t name_columns_of(const struct ica_decided_groups *groups)
 {
     size_t columns = MIN_NAME_COLUMNS;

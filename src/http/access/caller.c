@@ -12,10 +12,8 @@
 #include "http/access/address_rates.h"
 #include "http/access/keyring.h"
 #include "http/access/same_origin.h"
-#include "http/access/session_routes.h"
 #include "http/access/sessions.h"
 #include "http/replies/reply.h"
-#include "http/routes/routes.h"
 #include "http/server/store_monitor.h"
 
 #define SCHEME   "Bearer "
@@ -256,4 +254,11 @@ enum ica_status ica_http_caller_take_image(struct ica_http_request *request, str
                                       "This API key's daily image quota is used up. It refills "
                                       "gradually, so try again later.")
                       : ICA_OK;
+}
+
+const char *ica_http_session_token(const struct ica_http_request *request)
+{
+    char name[ICA_HTTP_COOKIE_NAME_SIZE];
+    ica_http_sessions_cookie_name(request->service->config.state.logins, name);
+    return MHD_lookup_connection_value(request->connection, MHD_COOKIE_KIND, name);
 }

@@ -6,28 +6,14 @@
 #define ICA_HTTP_ACCESS_CALLER_H
 
 #include "base/error.h"
-#include "domain/access/access_key.h"
 #include "domain/collection/collection.h"
-#include "http/access/sessions.h"
-
-struct ica_http_request;
-struct ica_http_service;
-
-struct ica_http_caller {
-    enum ica_rights rights;              /* ICA_RIGHTS_NONE: must authenticate first */
-    char key[ICA_RANDOM_ID_SIZE];        /* id of the API key; "" = none */
-    char name[ICA_MAX_ACCESS_KEY_NAME];  /* name of the key */
-    char sha256[ICA_SHA256_TEXT_SIZE];   /* hash of the key's secret */
-    char session[ICA_HTTP_SESSION_SIZE]; /* session cookie sent instead of the key; "" = none */
-    uint64_t max_requests;               /* the key's limit per minute; 0 = unlimited */
-    uint64_t max_images;                 /* the key's limit per day; 0 = unlimited */
-    bool has_collections;                /* collections are available to this caller */
-    bool is_stranger;                    /* sent an unknown or revoked key */
-    bool is_unchecked; /* sent a key or cookie that cannot be checked during an outage */
-};
+#include "http/request/request.h"
 
 /* Log what anonymous callers may do, if the server is reachable from other machines. */
 void ica_http_caller_warn(const struct ica_http_service *service);
+
+/* The token in the request's cookie (borrowed), or NULL. Call in the port's thread. */
+const char *ica_http_session_token(const struct ica_http_request *request);
 
 /* Authenticate the request. Call in the port's thread. */
 struct ica_http_caller ica_http_caller_of(const struct ica_http_request *request);

@@ -1,15 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "http/access/key_routes.h"
-
+/* POST /v1/keys/rotate: a new secret for a key. */
 #include <string.h>
 
 #include "application/access/new_key.h"
 #include "base/log.h"
 #include "http/access/keyring.h"
-#include "http/collections/collection_events.h"
 #include "http/replies/failure.h"
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
+#include "http/routes/handlers.h"
 
 /* A cookie is not enough: it would turn an expiring session into a permanent secret. */
 static bool may_rotate(struct ica_http_request *request, bool is_own)

@@ -6,7 +6,6 @@
 
 #include "base/loopback.h"
 #include "http/access/origin_list.h"
-#include "http/routes/routes.h"
 
 #define MAX_HOST 256
 #define ANY      "*"

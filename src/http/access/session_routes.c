@@ -1,29 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "http/access/session_routes.h"
-
+/* /v1/session: the web page exchanges an API key for a session cookie. */
 #include <stdio.h>
 #include <string.h>
 
+#include "http/access/caller.h"
 #include "http/access/keyring.h"
 #include "http/access/sessions.h"
 #include "http/replies/failure.h"
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
+#include "http/routes/handlers.h"
 
 #define MAX_KEY_BYTES 64
-
-/* The name is specific to the store: cookies ignore ports, and one host may serve two stores. */
-static void write_cookie_name(const struct ica_http_request *request, char name[40])
-{
-    (void)snprintf(name, 40, "image-cluster-ai-%s", request->service->config.state.logins->realm);
-}
-
-const char *ica_http_session_token(const struct ica_http_request *request)
-{
-    char name[40];
-    write_cookie_name(request, name);
-    return MHD_lookup_connection_value(request->connection, MHD_COOKIE_KIND, name);
-}
 
 /* The cookie is marked Secure if the page was served over HTTPS. */
 static void set_cookie(struct ica_http_request *request, const char *token, unsigned seconds)
@@ -32,8 +20,8 @@ static void set_cookie(struct ica_http_request *request, const char *token, unsi
     const char *certificate = request->service->config.certificate;
     bool is_encrypted = (certificate && *certificate) ||
                         (origin && strncmp(origin, "https://", strlen("https://")) == 0);
-    char name[40];
-    write_cookie_name(request, name);
+    char name[ICA_HTTP_COOKIE_NAME_SIZE];
+    ica_http_sessions_cookie_name(request->service->config.state.logins, name);
     (void)snprintf(request->cookie, sizeof request->cookie,
                    "%s=%s; Path=/; Max-Age=%u; HttpOnly; SameSite=Strict%s", name, token, seconds,
                    is_encrypted ? "; Secure" : "");

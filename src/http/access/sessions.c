@@ -47,3 +47,9 @@ enum ica_status ica_http_sessions_end(struct ica_login_store *logins, const char
     hash_token(token, hash);
     return logins->ops->remove(logins, hash, err);
 }
+
+void ica_http_sessions_cookie_name(const struct ica_login_store *logins,
+                                   char name[ICA_HTTP_COOKIE_NAME_SIZE])
+{
+    (void)snprintf(name, ICA_HTTP_COOKIE_NAME_SIZE, "image-cluster-ai-%s", logins->realm);
+}

@@ -8,6 +8,13 @@
 
 #define ICA_HTTP_SESSION_SIZE (2 * ICA_RANDOM_ID_SIZE - 1) /* 32 hex digits and the final 0 */
 
+#define ICA_HTTP_COOKIE_NAME_SIZE 40
+
+/* The session cookie is named after the store: cookies ignore ports, and one host may serve two
+ * stores. */
+void ica_http_sessions_cookie_name(const struct ica_login_store *logins,
+                                   char name[ICA_HTTP_COOKIE_NAME_SIZE]);
+
 /* Begin a session. `key` is the hash of the API key's secret. Fails like the store. */
 enum ica_status ica_http_sessions_begin(struct ica_login_store *logins, const char *key,
                                         char token[ICA_HTTP_SESSION_SIZE],

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "http/collections/access_routes.h"
-
+/* /v1/collections/{id}/access: who owns a collection, and with whom it is shared. */
 #include <string.h>
 
 #include "application/access/share_collection.h"
+#include "http/access/caller.h"
 #include "http/access/keyring.h"
-#include "http/collections/collection_events.h"
 #include "http/collections/collection_request.h"
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
+#include "http/routes/handlers.h"
 
 /* A revoked key has no name. */
 static json_t *key_json(const struct ica_http_request *request, const char *id, enum ica_role role)

@@ -5,9 +5,9 @@
 #include "domain/best_copy.h"
 #include "domain/bursts/burst.h"
 #include "http/collections/collection_request.h"
-#include "http/collections/collection_routes.h"
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
+#include "http/routes/handlers.h"
 #include "http/server/client_monitor.h"
 #include "support/json/quality_json.h"
 

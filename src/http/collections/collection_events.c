@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "http/collections/collection_events.h"
-
+/* The event streams of collections and jobs. */
 #include <stdio.h>
 #include <string.h>
 
+#include "http/access/caller.h"
 #include "http/collections/collection_request.h"
-#include "http/collections/collection_routes.h"
 #include "http/events/event_feed.h"
 #include "http/events/event_relay.h"
+#include "http/routes/handlers.h"
 
 /* The collection that a topic is about. False if that is gone, or cannot be read now. */
 static bool find_subject(const struct ica_http_config *config, const char *topic,

@@ -6,6 +6,7 @@
 
 #include "base/memory.h"
 #include "base/text.h"
+#include "http/access/caller.h"
 #include "http/replies/failure.h"
 #include "http/replies/json_reply.h"
 #include "http/request/parameters.h"

@@ -1,14 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Routes that list, create, read, change, update and delete collections. */
-#include "http/collections/collection_routes.h"
-
 #include <stdio.h>
 #include <string.h>
 
 #include "application/collections/grouping_settings.h"
 #include "application/jobs/jobs.h"
 #include "application/jobs/upkeep.h"
-#include "http/collections/access_routes.h"
+#include "http/access/caller.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/settings_member.h"
@@ -17,6 +15,7 @@
 #include "http/request/body_members.h"
 #include "http/request/parameters.h"
 #include "http/request/validators.h"
+#include "http/routes/handlers.h"
 
 /* ---- GET /v1/collections --------------------------------------------------------------------- */
 

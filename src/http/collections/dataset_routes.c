@@ -2,9 +2,9 @@
 /* GET /v1/collections/{id}/dataset */
 #include "application/collections/derived/dataset_export.h"
 #include "http/collections/collection_request.h"
-#include "http/collections/collection_routes.h"
 #include "http/replies/json_reply.h"
 #include "http/request/parameters.h"
+#include "http/routes/handlers.h"
 #include "http/server/client_monitor.h"
 #include "support/json/dataset_json.h"
 #include "support/json/listing_rows.h"

@@ -8,10 +8,10 @@
 #include "domain/description/description.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
-#include "http/collections/collection_routes.h"
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
 #include "http/request/validators.h"
+#include "http/routes/handlers.h"
 
 #define MAX_GROUPS 10000 /* groups in one merge */
 #define NEW_GROUP  "new"

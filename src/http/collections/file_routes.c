@@ -8,9 +8,9 @@
 
 #include "exports/collection_files.h"
 #include "http/collections/collection_request.h"
-#include "http/collections/collection_routes.h"
 #include "http/replies/json_reply.h"
 #include "http/request/parameters.h"
+#include "http/routes/handlers.h"
 #include "http/server/client_monitor.h"
 #include "support/json/listing_rows.h"
 

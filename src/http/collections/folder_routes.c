@@ -5,10 +5,10 @@
 
 #include "base/file_io.h"
 #include "http/collections/collection_request.h"
-#include "http/collections/collection_routes.h"
 #include "http/replies/failure.h"
 #include "http/replies/json_reply.h"
 #include "http/request/parameters.h"
+#include "http/routes/handlers.h"
 #include "support/files/folder_overview.h"
 
 static const struct ica_option path_option = {.name = "path", .type = ICA_OPTION_TEXT};

@@ -8,11 +8,11 @@
 #include "domain/collection/theme_list.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
-#include "http/collections/collection_routes.h"
 #include "http/replies/json_reply.h"
 #include "http/request/pages.h"
 #include "http/request/parameters.h"
 #include "http/request/validators.h"
+#include "http/routes/handlers.h"
 
 static const char no_group[] = "Group not found in this grouping.";
 

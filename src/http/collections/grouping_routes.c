@@ -8,11 +8,11 @@
 #include "application/jobs/jobs.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
-#include "http/collections/collection_routes.h"
 #include "http/collections/settings_member.h"
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
 #include "http/request/validators.h"
+#include "http/routes/handlers.h"
 
 static const char no_grouping[] = "Grouping not found in this collection.";
 

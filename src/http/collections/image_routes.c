@@ -8,17 +8,15 @@
 #include "application/runs/grouping_options.h"
 #include "base/memory.h"
 #include "base/text.h"
-
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
-#include "http/collections/collection_routes.h"
 #include "http/collections/image_parameters.h"
-
 #include "http/replies/failure.h"
 #include "http/replies/json_reply.h"
 #include "http/request/pages.h"
 #include "http/request/parameters.h"
 #include "http/request/validators.h"
+#include "http/routes/handlers.h"
 #include "ports/sidecar.h"
 
 static const char no_image[] = "Image not found in this collection.";

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Routes for the background jobs of collections. */
 #include "application/jobs/jobs.h"
+#include "http/access/caller.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
-#include "http/collections/collection_routes.h"
 #include "http/replies/json_reply.h"
 #include "http/request/parameters.h"
+#include "http/routes/handlers.h"
 
 static const struct ica_option collection_option = {.name = "collection", .type = ICA_OPTION_TEXT};
 

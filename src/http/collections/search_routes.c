@@ -8,11 +8,11 @@
 #include "base/memory.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
-#include "http/collections/collection_routes.h"
 #include "http/collections/image_parameters.h"
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
 #include "http/request/parameters.h"
+#include "http/routes/handlers.h"
 #include "http/server/client_monitor.h"
 #include "support/json/search_filters_json.h"
 

@@ -8,10 +8,10 @@
 #include "domain/places/gazetteer.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
-#include "http/collections/collection_routes.h"
 #include "http/replies/json_reply.h"
 #include "http/request/parameters.h"
 #include "http/request/validators.h"
+#include "http/routes/handlers.h"
 
 struct timeline_parameters {
     int date_length; /* length of "2025-07-14", "2025-07" or "2025" */

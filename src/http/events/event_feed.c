@@ -9,6 +9,7 @@
 
 #include "base/memory.h"
 #include "base/text.h"
+#include "http/events/event_source.h"
 
 #define ENOUGH_BYTES ((size_t)64 << 10) /* buffered per client at a time */
 

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The interface for producers of server-sent events (HTML, section 9.2), and the reply that streams
- * them. */
+/* Replies that stream server-sent events (HTML, section 9.2). */
 #ifndef ICA_HTTP_EVENTS_EVENT_SOURCE_H
 #define ICA_HTTP_EVENTS_EVENT_SOURCE_H
 
@@ -9,28 +8,19 @@
 #include <sys/types.h>
 
 #include "base/buffer.h"
+#include "http/request/request.h"
 
 /* Proxies and browsers drop connections that stay silent for long. */
 #define ICA_HTTP_SILENCE_S    10 /* idle time before a keep-alive comment */
 #define ICA_HTTP_SIGN_OF_LIFE ": keep-alive\n\n"
 #define ICA_HTTP_EVENT_STREAM "text/event-stream"
 
-/* What `read` returns instead of a number of bytes. */
+/* What an event source's `read` returns instead of a number of bytes. */
 enum {
     ICA_HTTP_STREAM_QUIET = 0, /* nothing for now */
     ICA_HTTP_STREAM_OVER = -1,
     ICA_HTTP_STREAM_BROKEN = -2, /* the rest cannot be sent */
 };
-
-struct ica_http_event_source {
-    /* Copy up to `max_bytes` of pending output to `bytes`. Returns the count or an ICA_HTTP_STREAM_
-     * value. Called in the port's thread, so it must not block. */
-    ssize_t (*read)(void *context, char *bytes, size_t max_bytes);
-    void (*close)(void *context); /* called when the reader is gone */
-    void *context;
-};
-
-struct ica_http_request;
 
 /* Begin the reply. The request owns and closes the source. MHD_NO if out of memory. */
 enum MHD_Result ica_http_reply_events(struct ica_http_request *request,

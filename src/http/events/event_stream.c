@@ -21,6 +21,7 @@
 #include "base/memory.h"
 #include "http/events/progress.h"
 #include "http/server/upkeep.h"
+#include "http/uploads/upload_answer.h"
 
 struct large_event {
     struct ica_buffer text;

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "http/replies/failure.h"
-#include "http/routes/routes.h"
 
 #define HEADER        "Idempotency-Key"
 #define MAX_KEY_BYTES 255

@@ -11,7 +11,6 @@
 #include "http/metrics/metrics_state.h"
 #include "http/metrics/metrics_text.h"
 #include "http/replies/reply.h"
-#include "http/routes/routes.h"
 
 #define PREFIX            ICA_METRICS_PREFIX
 #define MAX_METRICS_BYTES ((size_t)1 << 20)

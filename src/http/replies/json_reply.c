@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "http/request/validators.h"
+#include "http/uploads/upload_answer.h"
 
 #define DIGITS 15 /* of numbers */
 

@@ -9,7 +9,7 @@
 
 #include "base/log.h"
 #include "base/text.h"
-#include "http/routes/routes.h"
+#include "http/uploads/upload.h"
 
 #define RETRY_AFTER_S 2
 

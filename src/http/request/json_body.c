@@ -5,9 +5,10 @@
 #include <malloc.h>
 #include <string.h>
 
+#include "http/replies/reply.h"
 #include "http/replies/size_text.h"
 #include "http/request/json_measure.h"
-#include "http/routes/routes.h"
+#include "http/uploads/header_value.h"
 
 #define TREE_FACTOR 4 /* a parsed body may take this many times the route's limit on bytes */
 #define SMALL_BYTES ((size_t)64 << 10) /* always allowed, and not counted */

@@ -6,17 +6,10 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "http/request/request.h"
+
 #define ICA_DEFAULT_HTTP_JSON_BYTES ((size_t)1 << 20)
 #define ICA_MAX_HTTP_JSON_DEPTH     32 /* nesting of objects and arrays */
-
-/* Whether a route takes a JSON body. */
-enum ica_http_json_use {
-    ICA_HTTP_JSON_UNUSED,
-    ICA_HTTP_JSON_NEEDED,   /* a request without a JSON body is refused */
-    ICA_HTTP_JSON_OPTIONAL, /* a body of another type is discarded */
-};
-
-struct ica_http_request;
 
 /* Check the headers: mark the request as having a JSON body, or refuse it with 400 (no body), 413
  * or 415. Call in the port's thread. */

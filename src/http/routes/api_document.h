@@ -7,7 +7,7 @@
 
 #include "base/error.h"
 #include "http/routes/embedded.h"
-#include "http/server/server.h"
+#include "http/server/config.h"
 
 /* The JSON schema and default of each form field that is an option, keyed by field name. NULL if
  * out of memory. */

@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* POST /v1/cluster, POST /cluster-images and POST /v1/embed. All answer with a document; the first
  * also as a stream of events, if the client accepts that. */
-#include "http/routes/cluster_routes.h"
-
 #include <string.h>
 
+#include "http/access/caller.h"
 #include "http/events/event_stream.h"
 #include "http/replies/size_text.h"
+#include "http/routes/handlers.h"
+#include "http/uploads/upload_answer.h"
 
 void ica_http_refuse_size(struct ica_http_request *request)
 {

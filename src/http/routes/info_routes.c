@@ -1,14 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What the server is and how it is. */
-#include "http/routes/info_routes.h"
-
 #include <jansson.h>
 #include <string.h>
 
 #include "domain/image/format.h"
 #include "http/replies/json_reply.h"
 #include "http/routes/api_document.h"
-#include "http/routes/model_routes.h"
+#include "http/routes/handlers.h"
 #include "http/server/store_monitor.h"
 #include "http/uploads/option_fields.h"
 

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The folder that the server keeps indexed. */
-#include "http/routes/library_routes.h"
-
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,7 +11,7 @@
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
 #include "http/request/parameters.h"
-#include "http/routes/model_routes.h"
+#include "http/routes/handlers.h"
 #include "http/server/server_paths.h"
 
 #define MAX_ANSWER_BYTES ((size_t)256 << 20)

@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* In the form that clients of OpenAI's API know: an object "list" with "data", or one "model". */
-#include "http/routes/model_routes.h"
-
 #include "http/replies/json_reply.h"
-#include "http/routes/offer_routes.h"
+#include "http/routes/handlers.h"
 
 json_t *ica_http_model_json(const struct ica_model *model)
 {

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "http/routes/offer_routes.h"
-
+/* Models that the running server can install or switch to: their entries in GET /v1/models, and
+ * /v1/models/{name}/use and /install. */
 #include <string.h>
 
 #include "application/models/model_change.h"
 #include "http/replies/failure.h"
 #include "http/replies/json_reply.h"
+#include "http/routes/handlers.h"
 
 static json_t *describe(const struct ica_catalogue_entry *entry)
 {

@@ -5,18 +5,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "http/access/key_routes.h"
+#include "http/access/caller.h"
 #include "http/access/same_origin.h"
-#include "http/access/session_routes.h"
-#include "http/collections/access_routes.h"
-#include "http/collections/collection_routes.h"
 #include "http/idempotency/idempotency.h"
 #include "http/metrics/metrics.h"
-#include "http/routes/cluster_routes.h"
-#include "http/routes/info_routes.h"
-#include "http/routes/library_routes.h"
-#include "http/routes/model_routes.h"
-#include "http/routes/offer_routes.h"
+#include "http/routes/handlers.h"
 #include "http/routes/static_files.h"
 
 const struct ica_http_route ica_http_api_routes[] = {

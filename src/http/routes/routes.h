@@ -8,43 +8,6 @@
 #include "http/replies/reply.h"
 #include "http/request/json_body.h"
 
-struct ica_http_route {
-    const char *method; /* "GET" answers HEAD as well */
-    /* Segments in braces, "/v1/models/{name}", are path parameters, read with
-     * ica_http_path_part(&request->parts, "name"). The first matching row wins. */
-    const char *path;
-
-    /* Called after the headers to open the upload or refuse it. NULL if the route takes no
-     * images. */
-    void (*begin)(struct ica_http_request *request);
-
-    /* The handler. Called after the headers for image uploads, otherwise after the whole request,
-     * unless it was refused. Runs in a thread that may block. */
-    enum MHD_Result (*reply)(struct ica_http_request *request);
-
-    /* Answered immediately even under load, so the handler must not block or take a body. */
-    bool is_instant;
-
-    /* May compute for minutes, so it runs in a separate pool and is dropped if the client
-     * leaves. */
-    bool is_long;
-
-    /* Such routes have their own pool, so that a stalled bucket holds up no other request. */
-    bool reads_blobs;
-
-    bool is_private; /* closed to cross-origin pages: see access/same_origin.h */
-
-    /* Rights that the API key must have. Default: ICA_RIGHTS_READ for reads, otherwise
-     * ICA_RIGHTS_WRITE. */
-    enum ica_rights needs;
-    bool needs_owner; /* only for the collection's owner; write access is not enough */
-    bool is_open;     /* exempt from authentication and rate limits */
-
-    enum ica_http_json_use json; /* whether the body is parsed into `request->json` */
-    size_t max_json_bytes;       /* 0 = ICA_DEFAULT_HTTP_JSON_BYTES */
-    bool is_repeatable; /* supports Idempotency-Key; must reply with JSON and take no images */
-};
-
 /* All API routes. A NULL method ends the table. */
 extern const struct ica_http_route ica_http_api_routes[];
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "http/request/validators.h"
+#include "http/uploads/header_value.h"
 
 /* Nothing from elsewhere, nothing inline; pictures may also be the user's own files, and the
  * thumbnails that an answer has. */

@@ -14,13 +14,14 @@
 #include <stdlib.h>
 
 #include "base/log.h"
+#include "http/access/caller.h"
 #include "http/access/same_origin.h"
 #include "http/capacity/connections.h"
-#include "http/collections/collection_routes.h"
 #include "http/metrics/metrics.h"
-#include "http/routes/cluster_routes.h"
+#include "http/routes/handlers.h"
 #include "http/routes/routes.h"
 #include "http/server/upkeep.h"
+#include "http/uploads/upload.h"
 
 #define AREA           "http"
 #define SURPLUS_BYTES  ((uint64_t)64 << 20) /* thrown away beyond the limit on requests */

@@ -16,12 +16,12 @@
 #include "http/access/origin_list.h"
 #include "http/capacity/connections.h"
 #include "http/capacity/thread_pool.h"
-#include "http/collections/collection_events.h"
 #include "http/events/event_feed.h"
+#include "http/routes/handlers.h"
 #include "http/server/certificate.h"
 #include "http/server/handler.h"
 #include "http/server/listener.h"
-#include "http/server/service.h"
+#include "http/server/service_setup.h"
 
 #define AREA "http"
 /* Headers, and pieces of a body. libmicrohttpd clears all of it after each request, so an idle

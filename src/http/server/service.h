@@ -8,7 +8,7 @@
 #include <stdatomic.h>
 
 #include "http/routes/embedded.h"
-#include "http/server/server.h"
+#include "http/server/config.h"
 #include "http/server/upkeep.h"
 
 /* Limits that can change at run time: see ica_http_server_limit(). */
@@ -64,15 +64,6 @@ struct ica_http_service {
     struct ica_http_service *previous;
 };
 
-/* Initialise the all-zero `*service`, the template from which each backend's service is copied.
- * Borrows `json` and everything that `config` and `engine` point to. Close it even on failure:
- * ICA_EINVALID (a value out of range, no such describer), ICA_EIO, ICA_ENOMEM. */
-enum ica_status ica_http_service_open(struct ica_http_service *service,
-                                      const struct ica_http_config *config,
-                                      const struct ica_engine *engine,
-                                      const struct ica_report *json,
-                                      struct ica_error *err) ICA_MUST_CHECK;
-
 /* The service of the newest backend, which stays open until this is released. Thread-safe. */
 struct ica_http_service *ica_http_service_acquire(struct ica_http_shared *shared);
 void ica_http_service_release(struct ica_http_service *service);
@@ -83,13 +74,5 @@ enum ica_status ica_http_service_switch(const struct ica_http_service *template,
                                         const struct ica_engine *engine, unsigned *number,
                                         struct ica_error *err) ICA_MUST_CHECK;
 bool ica_http_service_is_using(struct ica_http_shared *shared, unsigned number);
-
-/* See ica_http_server_limit(). */
-enum ica_status ica_http_service_limit(struct ica_http_service *service,
-                                       const struct ica_http_config *config,
-                                       struct ica_error *err) ICA_MUST_CHECK;
-
-/* No request may be left. */
-void ica_http_service_close(struct ica_http_service *service);
 
 #endif

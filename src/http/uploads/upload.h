@@ -8,30 +8,11 @@
 
 #include "base/buffer.h"
 #include "base/error.h"
-#include "base/parallel.h"
-#include "http/replies/problem.h"
 #include "http/server/service.h"
 #include "http/uploads/header_value.h"
-
-#define ICA_MAX_HTTP_ANSWER_BYTES ((size_t)256 << 20) /* size of the JSON result */
+#include "http/uploads/upload_client.h"
 
 struct ica_http_upload;
-
-/* How an endpoint treats its form. */
-struct ica_http_form {
-    /* accept option fields and give the full answer; else ignore all parts but files */
-    bool has_options;
-    bool is_ahead;    /* read ahead of the workers, within bounds */
-    bool has_vectors; /* reply with embeddings instead of groups */
-};
-
-/* Callbacks about the client that waits for the answer. */
-struct ica_http_client {
-    bool (*is_there)(void *context); /* whether it is still connected; called from any thread */
-    /* Called for each image received; an error ends the upload. May be NULL. */
-    enum ica_status (*count_image)(void *context, struct ica_error *err);
-    void *context;
-};
 
 /* Prepare for a body with this Content-Type, without any slow work. The run is cancelled if the
  * client leaves or the service closes. Fails with ICA_EINVALID (no boundary) or ICA_ENOMEM. */
@@ -51,33 +32,16 @@ enum ica_status ica_http_upload_begin(struct ica_http_upload *upload,
 enum ica_status ica_http_upload_feed(struct ica_http_upload *upload, const uint8_t *bytes,
                                      size_t size, struct ica_error *err) ICA_MUST_CHECK;
 
+/* Wait until the shared memory budget allows more images. Fails with ICA_ECANCELLED. */
+enum ica_status ica_http_upload_wait_for_memory(struct ica_http_upload *upload,
+                                                struct ica_error *err) ICA_MUST_CHECK;
+
 /* Signal the end of the body. Fails with ICA_EINVALID if it was truncated. */
 enum ica_status ica_http_upload_end(struct ica_http_upload *upload,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* Gets the preview that a form has asked for: JSON like the answer's, borrowed for the call. */
-struct ica_http_preview_sink {
-    enum ica_status (*take)(void *context, const struct ica_buffer *json, struct ica_error *err);
-    void *context;
-};
-
-/* Without a sink no preview is made. */
-void ica_http_upload_set_preview_sink(struct ica_http_upload *upload,
-                                      struct ica_http_preview_sink sink);
-
-/* Cluster the images, or only embed them, and append the result to `answer` as one line of JSON.
- * Queues behind other clustering requests. `monitor` (may be NULL) gets progress and may cancel.
- * Fails with the run's error, or ICA_ETOOLARGE if the answer is too large. */
-enum ica_status ica_http_upload_finish(struct ica_http_upload *upload,
-                                       const struct ica_monitor *monitor, struct ica_buffer *answer,
-                                       struct ica_error *err) ICA_MUST_CHECK;
-
 /* File counts so far, for progress reports. */
 struct ica_run_counts ica_http_upload_counts(const struct ica_http_upload *upload);
-
-/* Convert the upload's error into problem details for the client. */
-void ica_http_upload_explain(const struct ica_http_upload *upload, const struct ica_error *error,
-                             struct ica_http_problem *problem);
 
 /* Cancel what is left of the run and release everything. */
 void ica_http_upload_close(struct ica_http_upload *upload);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finishes an upload and produces its answer or its problem details. */
+#include "http/uploads/upload_answer.h"
+
 #include <microhttpd.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -6,10 +6,12 @@
 
 #include "base/buffer.h"
 #include "http/capacity/memory_budget.h"
+#include "http/replies/problem.h"
+#include "http/server/service.h"
 #include "http/uploads/file_spool.h"
 #include "http/uploads/multipart.h"
 #include "http/uploads/option_fields.h"
-#include "http/uploads/upload.h"
+#include "http/uploads/upload_client.h"
 #include "http/uploads/url_list.h"
 
 /* The kind of a multipart part. */
@@ -51,10 +53,6 @@ struct ica_http_upload {
 
 /* Multipart callbacks; their context is the upload. */
 extern const struct ica_multipart_events ica_http_upload_parts;
-
-/* Wait until the shared memory budget allows more images. Fails with ICA_ECANCELLED. */
-enum ica_status ica_http_upload_wait_for_memory(struct ica_http_upload *upload,
-                                                struct ica_error *err) ICA_MUST_CHECK;
 
 /* Skip the current file as too large. */
 void ica_http_upload_refuse_size(struct ica_http_upload *upload);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Downloads the images that an upload lists by URL, once the form is complete. */
 #include "http/replies/size_text.h"
+#include "http/uploads/upload.h"
 #include "http/uploads/upload_state.h"
 
 struct fetching {

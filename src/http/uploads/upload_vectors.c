@@ -4,7 +4,7 @@
 #include <jansson.h>
 #include <stdlib.h>
 
-#include "http/routes/model_routes.h"
+#include "http/routes/handlers.h"
 #include "http/uploads/upload_state.h"
 
 struct writer {

@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 #include "base/buffer.h"
-#include "http/server/server.h"
+#include "http/server/config.h"
 
 /* Starts all zero. */
 struct ica_http_urls {

@@ -1,0 +1,231 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "cli/collections/collection_command.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "application/collections/grouping_settings.h"
+#include "base/text.h"
+#include "domain/file_names/portable_name.h"
+#include "exports/confined_path.h"
+
+enum ica_status ica_collection_demand_here(const struct ica_collection_command *command,
+                                           const char *what, struct ica_error *err)
+{
+    return *command->settings->server
+               ? ica_error_set(err, ICA_EINVALID,
+                               "collections %s does not work with --server. Run it on the server's "
+                               "machine, or use its web page.",
+                               what)
+               : ICA_OK;
+}
+
+enum ica_status ica_collection_check_target(const struct ica_collection_command *command,
+                                            const struct ica_snapshot *snapshot, const char *target,
+                                            struct ica_error *err)
+{
+    if (*target && ica_path_is_within(target, snapshot->collection.folder)) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "%.300s is in the collection's folder, so the files would be added "
+                             "again. Choose a folder outside it.",
+                             target);
+    }
+    return *target && ica_path_is_within(target, command->tools.store_folder)
+               ? ica_error_set(err, ICA_EINVALID,
+                               "%.300s is in the collection store. Choose a folder outside it.",
+                               target)
+               : ICA_OK;
+}
+
+enum ica_status ica_collection_check_copies(const struct ica_collection_command *command,
+                                            const struct ica_snapshot *snapshot,
+                                            struct ica_error *err)
+{
+    const struct ica_settings *settings = command->settings;
+    const struct ica_blob_store *blobs = ica_collections_config(command->tools.collections)->blobs;
+    if (*settings->link_to && !*snapshot->collection.folder && !blobs->ops->locate) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "--link-to cannot link to images in a bucket: use --copy-to.");
+    }
+    return ica_collection_check_target(
+        command, snapshot, *settings->link_to ? settings->link_to : settings->copy_to, err);
+}
+
+/* ---- Finding a collection -------------------------------------------------------------------- */
+
+struct search {
+    const char *name;
+    char *folder; /* owned; the name resolved as a canonical folder path, or NULL */
+    char *id;
+    size_t n; /* number of matches */
+};
+
+static enum ica_status compare(void *context, const struct ica_collection *collection,
+                               struct ica_error *err)
+{
+    struct search *search = context;
+    (void)err;
+    if (strcmp(collection->name, search->name) == 0 || strcmp(collection->id, search->name) == 0 ||
+        (*collection->folder && search->folder &&
+         strcmp(collection->folder, search->folder) == 0)) {
+        memcpy(search->id, collection->id, sizeof collection->id);
+        search->n++;
+    }
+    return ICA_OK;
+}
+
+enum ica_status ica_collection_find(const struct ica_collection_command *command, const char *name,
+                                    char id[ICA_COLLECTION_ID_SIZE], struct ica_error *err)
+{
+    struct ica_collection_client *client = command->tools.client;
+    struct search search = {.name = name, .folder = realpath(name, NULL), .id = id};
+    enum ica_status status = client->ops->list(client, compare, &search, err);
+    free(search.folder);
+    if (!status && search.n != 1) {
+        status =
+            search.n == 0
+                ? ica_error_set(
+                      err, ICA_ENOTFOUND,
+                      "Collection \"%.100s\" not found. `image-cluster-ai collections` lists them.",
+                      name)
+                : ica_error_set(err, ICA_EINVALID,
+                                "%zu collections are named \"%.100s\". Use an id from "
+                                "`image-cluster-ai collections`.",
+                                search.n, name);
+    }
+    return status;
+}
+
+/* The only image at that path in another letter case or Unicode form; else SIZE_MAX. */
+static size_t find_respelt(const struct ica_snapshot *snapshot, const char *path)
+{
+    char *wanted = ica_name_key(path);
+    size_t found = SIZE_MAX;
+    size_t n = 0;
+    for (size_t i = 0; wanted && i < snapshot->images->n; i++) {
+        char *key = ica_name_key(snapshot->images->items[i].path);
+        if (key && strcmp(key, wanted) == 0) {
+            found = i;
+            n++;
+        }
+        free(key);
+    }
+    free(wanted);
+    return n == 1 ? found : SIZE_MAX;
+}
+
+static size_t find_image(const struct ica_snapshot *snapshot, const char *path)
+{
+    const char *folder = snapshot->collection.folder;
+    size_t length = strlen(folder);
+    if (length > 0 && strncmp(path, folder, length) == 0 && path[length] == '/') {
+        path += length + 1;
+    }
+    for (size_t i = 0; i < snapshot->images->n; i++) {
+        if (strcmp(snapshot->images->items[i].path, path) == 0) {
+            return i;
+        }
+    }
+    return find_respelt(snapshot, path);
+}
+
+size_t ica_collection_find_image(const struct ica_snapshot *snapshot, const char *path)
+{
+    size_t found = find_image(snapshot, path);
+    char *real = found == SIZE_MAX ? realpath(path, NULL) : NULL;
+    if (real) {
+        found = find_image(snapshot, real);
+    }
+    free(real);
+    return found;
+}
+
+enum ica_status ica_collection_load(const struct ica_collection_command *command, const char *id,
+                                    struct ica_snapshot **snapshot, struct ica_error *err)
+{
+    struct ica_collection_client *client = command->tools.client;
+    struct ica_collection_reader *reader;
+    *snapshot = NULL;
+    enum ica_status status = client->ops->read(client, id, &reader, err);
+    return status ? status : ica_snapshot_load(snapshot, reader, err);
+}
+
+enum ica_status ica_collection_look(const struct ica_collection_command *command,
+                                    struct ica_snapshot **snapshot, size_t *grouping,
+                                    struct ica_error *err)
+{
+    char id[ICA_COLLECTION_ID_SIZE];
+    enum ica_status status = ica_collection_find(command, command->arguments[0], id, err);
+    if (!status) {
+        status = ica_collection_load(command, id, snapshot, err);
+    }
+    if (status) {
+        return status;
+    }
+    status =
+        ica_collection_find_grouping(*snapshot, command->settings->grouping_name, grouping, err);
+    if (status) {
+        ica_snapshot_release(*snapshot);
+    }
+    return status;
+}
+
+/* ---- Groupings and groups -------------------------------------------------------------------- */
+
+const char *ica_collection_grouping_name(const struct ica_grouping *grouping)
+{
+    const struct ica_grouping_options defaults = ica_grouping_options_default();
+    struct ica_grouping_options options;
+    if (*grouping->name ||
+        ica_grouping_settings_read(grouping->settings, &defaults, &options, NULL)) {
+        return grouping->name;
+    }
+    return ica_grouping_has_categories(&options) ? "categories"
+                                                 : ica_strategy_name(options.clustering.strategy);
+}
+
+/* Count the groupings called `name`; `*index` gets one. User-given names take precedence over
+ * strategy names. */
+static size_t count_named(const struct ica_snapshot *snapshot, const char *name, size_t *index)
+{
+    size_t n = 0;
+    for (int by_strategy = 0; by_strategy <= 1 && n == 0; by_strategy++) {
+        for (size_t i = 0; i < snapshot->groupings->n; i++) {
+            const struct ica_grouping *one = &snapshot->groupings->items[i];
+            if (strcmp(by_strategy ? ica_collection_grouping_name(one) : one->name, name) == 0) {
+                *index = i;
+                n++;
+            }
+        }
+    }
+    return n;
+}
+
+enum ica_status ica_collection_find_grouping(const struct ica_snapshot *snapshot, const char *name,
+                                             size_t *index, struct ica_error *err)
+{
+    uint64_t id = 0;
+    bool is_number = !*name || ica_text_parse_uint(name, 0, INT64_MAX, &id);
+    *index = is_number ? ica_snapshot_find_grouping(snapshot, (int64_t)id) : SIZE_MAX;
+    if (*index != SIZE_MAX) {
+        return ICA_OK;
+    }
+    size_t n = count_named(snapshot, name, index);
+    if (n > 1) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "%zu groupings are named \"%.100s\". Use a number from "
+                             "`image-cluster-ai collections groupings %s`.",
+                             n, name, snapshot->collection.id);
+    }
+    return n == 1 ? ICA_OK
+                  : ica_error_set(err, ICA_ENOTFOUND,
+                                  "Grouping \"%.100s\" not found. `image-cluster-ai collections "
+                                  "groupings %s` lists them.",
+                                  name, snapshot->collection.id);
+}
+
+const char *ica_collection_group_title(const struct ica_decided_group *group)
+{
+    const char *name = ica_snapshot_group_name(group);
+    return *name ? name : "(no name yet)";
+}
