@@ -6,7 +6,6 @@
 #include "cli/commands.h"
 #include "cli/console.h"
 #include "cli/help.h"
-#include "cli/manual.h"
 #include "cli/program.h"
 
 /* The command and subcommand that --help follows, or that `help` names. */

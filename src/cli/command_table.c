@@ -4,8 +4,6 @@
 #include <stddef.h>
 #include <string.h>
 
-#include "cli/subcommand_table.h"
-
 /* clang-format off */
 const struct ica_command_info ica_commands[ICA_COMMAND_COUNT] = {
     [ICA_COMMAND_UNSET] = {.name = ""},

@@ -33,6 +33,14 @@ struct ica_command_info {
 /* Indexed by enum ica_command. */
 extern const struct ica_command_info ica_commands[ICA_COMMAND_COUNT];
 
+/* The subcommands of each command. Each list ends with an all-zero row. */
+extern const struct ica_command_info ica_index_subcommands[];
+extern const struct ica_command_info ica_collections_subcommands[];
+extern const struct ica_command_info ica_models_subcommands[];
+extern const struct ica_command_info ica_concepts_subcommands[];
+extern const struct ica_command_info ica_keys_subcommands[];
+extern const struct ica_command_info ica_completion_subcommands[];
+
 /* The subcommand of that name; NULL if `command` has none. */
 const struct ica_command_info *ica_subcommand_find(enum ica_command command, const char *name);
 

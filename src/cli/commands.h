@@ -3,6 +3,8 @@
 #ifndef ICA_CLI_COMMANDS_H
 #define ICA_CLI_COMMANDS_H
 
+#include "base/buffer.h"
+#include "base/error.h"
 #include "cli/program.h"
 
 enum ica_status ica_command_cluster(struct ica_program *program,
@@ -58,5 +60,9 @@ enum ica_status ica_command_complete(struct ica_program *program,
 
 enum ica_status ica_command_models(struct ica_program *program, const struct ica_settings *settings,
                                    struct ica_error *err) ICA_MUST_CHECK;
+
+/* Append the man page of the program's `version` to `out`. */
+enum ica_status ica_manual_write(const char *version, struct ica_buffer *out,
+                                 struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

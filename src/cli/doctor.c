@@ -9,7 +9,7 @@
 #include "cli/checkup.h"
 #include "cli/commands.h"
 #include "cli/console.h"
-#include "cli/json_text.h"
+#include "cli/listing.h"
 
 #define MAX_TEXT_BYTES ((size_t)1 << 20)
 

@@ -5,7 +5,6 @@
 
 #include "base/log.h"
 #include "cli/console.h"
-#include "cli/json_text.h"
 
 #define MAX_TEXT_BYTES ((size_t)1 << 30)
 
@@ -65,4 +64,14 @@ enum ica_status ica_listing_print_rows(const struct ica_settings *settings, json
                                        struct ica_error *err)
 {
     return ica_listing_print(settings, json_pack("{s:o}", member, rows), member, columns, err);
+}
+
+enum ica_status ica_json_text_append(json_t *root, struct ica_buffer *out, struct ica_error *err)
+{
+    char *text = root ? json_dumps(root, JSON_INDENT(2)) : NULL;
+    enum ica_status status =
+        text ? ica_buffer_printf(out, err, "%s\n", text) : ica_error_nomem(err, "a document");
+    free(text);
+    json_decref(root);
+    return status;
 }

@@ -6,6 +6,7 @@
 
 #include <jansson.h>
 
+#include "base/buffer.h"
 #include "cli/settings.h"
 #include "support/json/listing_rows.h"
 
@@ -33,5 +34,10 @@ enum ica_status ica_listing_print(const struct ica_settings *settings, json_t *d
 enum ica_status ica_listing_print_rows(const struct ica_settings *settings, json_t *rows,
                                        const char *member, const char *columns,
                                        struct ica_error *err) ICA_MUST_CHECK;
+
+/* Append the document as indented text with a line end, and release it. ICA_ENOMEM, also if `root`
+ * is NULL. */
+enum ica_status ica_json_text_append(json_t *root, struct ica_buffer *out,
+                                     struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

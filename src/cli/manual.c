@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "cli/manual.h"
-
+/* The man page, generated from the tables of commands and options. */
 #include <string.h>
 
 #include "cli/command_table.h"
+#include "cli/commands.h"
 #include "cli/help.h"
 #include "cli/option.h"
 

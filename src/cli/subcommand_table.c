@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The help of all subcommands except those of `collections`. */
-#include "cli/subcommand_table.h"
+#include "cli/command_table.h"
 
 /* clang-format off */
 const struct ica_command_info ica_index_subcommands[] = {

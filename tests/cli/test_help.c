@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The help of every command and subcommand in the command table. */
-#include "support/cmocka_all.h"
-
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/commands.h"
 #include "cli/help.h"
-#include "cli/manual.h"
 #include "cli/option.h"
+#include "support/cmocka_all.h"
 
 #define MAX_LINES   80
 #define MAX_COLUMNS 96

@@ -7,7 +7,7 @@
 #include "application/collections/grouping_settings.h"
 #include "base/text.h"
 #include "fuzz.h"
-#include "http/collections/settings_member.h"
+#include "http/request/body_members.h"
 #include "http/request/json_body.h"
 #include "http/routes/routes.h"
 

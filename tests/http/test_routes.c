@@ -60,7 +60,7 @@ static enum MHD_Result change_thing(struct ica_http_request *request)
         return ica_http_reply_problem(request);
     }
     (void)pthread_mutex_lock(&mutex);
-    bool may = ica_http_may_change(request, revision, 0, true);
+    bool may = ica_http_check_if_match(request, revision, 0, true);
     if (may && is_named) {
         memcpy(thing_name, name, sizeof name);
         revision++;
@@ -86,7 +86,7 @@ static enum MHD_Result read_members(struct ica_http_request *request)
     double real = 0;
     int colour = 0;
     bool flag = false;
-    ica_http_members_need(&members, "size");
+    ica_http_members_require(&members, "size");
     (void)ica_http_member_size(&members, "size", 1, 10, &size);
     (void)ica_http_member_real(&members, "real", -1, 1, &real);
     (void)ica_http_member_flag(&members, "flag", &flag);

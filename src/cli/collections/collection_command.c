@@ -9,8 +9,8 @@
 #include "domain/file_names/portable_name.h"
 #include "exports/confined_path.h"
 
-enum ica_status ica_collection_demand_here(const struct ica_collection_command *command,
-                                           const char *what, struct ica_error *err)
+enum ica_status ica_collection_require_local(const struct ica_collection_command *command,
+                                             const char *what, struct ica_error *err)
 {
     return *command->settings->server
                ? ica_error_set(err, ICA_EINVALID,
@@ -150,9 +150,9 @@ enum ica_status ica_collection_load(const struct ica_collection_command *command
     return status ? status : ica_snapshot_load(snapshot, reader, err);
 }
 
-enum ica_status ica_collection_look(const struct ica_collection_command *command,
-                                    struct ica_snapshot **snapshot, size_t *grouping,
-                                    struct ica_error *err)
+enum ica_status ica_collection_load_argument(const struct ica_collection_command *command,
+                                             struct ica_snapshot **snapshot, size_t *grouping,
+                                             struct ica_error *err)
 {
     char id[ICA_COLLECTION_ID_SIZE];
     enum ica_status status = ica_collection_find(command, command->arguments[0], id, err);

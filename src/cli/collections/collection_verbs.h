@@ -14,9 +14,9 @@ enum ica_status ica_collection_print_groups(const struct ica_settings *settings,
 
 /* Print the current groups of collection `id`, and report unreadable files. `grouping` 0 means that
  * of --grouping. Falls back to the first grouping if there is no such one. */
-enum ica_status ica_collection_print_now(const struct ica_collection_command *command,
-                                         const char *id, int64_t grouping,
-                                         struct ica_error *err) ICA_MUST_CHECK;
+enum ica_status ica_collection_print_current(const struct ica_collection_command *command,
+                                             const char *id, int64_t grouping,
+                                             struct ica_error *err) ICA_MUST_CHECK;
 
 /* Bring a collection up to date, with a progress line, and say if most images are gone. */
 enum ica_status ica_collection_refresh(const struct ica_collection_command *command, const char *id,

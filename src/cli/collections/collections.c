@@ -12,7 +12,7 @@ typedef enum ica_status run_verb(const struct ica_collection_command *command,
 
 enum need {
     MODELS = 1, /* needs the image models */
-    HERE = 2,   /* needs local embeddings or files, so not with --server */
+    LOCAL = 2,  /* needs local embeddings or files, so not with --server */
     CLOSED = 4, /* works on the store's files without opening the store */
     /* --format is table, json or csv, except with these flags: */
     NO_LIST = 8,  /* lists nothing */
@@ -34,24 +34,24 @@ static const struct verb verbs[] = {
     {"update", ica_collections_update_verb, MODELS, 1, SIZE_MAX, "collections"},
     {"relocate", ica_collections_relocate_verb, MODELS, 2, 2, "a collection and its new folder"},
     {"show", ica_collections_show_verb, MODELS | REPORTS, 1, 1, "a collection"},
-    {"duplicates", ica_collections_duplicates_verb, MODELS | HERE, 1, 1, "a collection"},
+    {"duplicates", ica_collections_duplicates_verb, MODELS | LOCAL, 1, 1, "a collection"},
     {"bursts", ica_collections_bursts_verb, MODELS, 1, 1, "a collection"},
-    {"clean-up", ica_collections_clean_up_verb, MODELS | HERE, 1, 1, "a collection"},
+    {"clean-up", ica_collections_clean_up_verb, MODELS | LOCAL, 1, 1, "a collection"},
     {"search", ica_collections_search_verb, MODELS, 2, 2,
      "a collection and a search text or one of its images"},
     {"issues", ica_collections_issues_verb, 0, 1, 1, "a collection"},
     {"outliers", ica_collections_outliers_verb, MODELS, 1, 1, "a collection"},
-    {"labels", ica_collections_labels_verb, MODELS | HERE, 1, 1, "a collection"},
+    {"labels", ica_collections_labels_verb, MODELS | LOCAL, 1, 1, "a collection"},
     {"relabel", ica_collections_relabel_verb, NO_LIST, 3, SIZE_MAX,
      "a collection, a class and images"},
     {"exclude", ica_collections_exclude_verb, NO_LIST, 2, SIZE_MAX, "a collection and images"},
     {"include", ica_collections_include_verb, NO_LIST, 2, SIZE_MAX, "a collection and images"},
-    {"leaks", ica_collections_leaks_verb, MODELS | HERE, 1, 1, "a collection"},
-    {"changes", ica_collections_changes_verb, MODELS | HERE, 1, 1, "a collection"},
-    {"export", ica_collections_export_verb, MODELS | HERE | REPORTS, 1, 1, "a collection"},
+    {"leaks", ica_collections_leaks_verb, MODELS | LOCAL, 1, 1, "a collection"},
+    {"changes", ica_collections_changes_verb, MODELS | LOCAL, 1, 1, "a collection"},
+    {"export", ica_collections_export_verb, MODELS | LOCAL | REPORTS, 1, 1, "a collection"},
     {"groupings", ica_collections_groupings_verb, 0, 1, 1, "a collection"},
     {"compare", ica_collections_compare_verb, 0, 3, 3, "a collection and two groupings"},
-    {"import", ica_collections_import_verb, HERE, 1, 2, "a collection and a list of groups"},
+    {"import", ica_collections_import_verb, LOCAL, 1, 2, "a collection and a list of groups"},
     {"sidecars", ica_collections_sidecars_verb, NO_LIST, 2, 2, "a collection and a folder"},
     {"rename", ica_collections_rename_verb, 0, 3, 3, "a collection, a group and its name"},
     {"merge", ica_collections_merge_verb, MODELS, 3, SIZE_MAX, "a collection and its groups"},
@@ -72,10 +72,10 @@ static const struct verb verbs[] = {
     {"redo", ica_collections_redo_verb, MODELS, 1, 1, "a collection"},
     {"regroup", ica_collections_regroup_verb, MODELS, 1, 1, "a collection"},
     {"remove", ica_collections_remove_verb, NO_LIST, 1, 1, "a collection"},
-    {"backup", ica_collections_backup_verb, HERE | CLOSED | NO_LIST, 1, 1, "a folder"},
-    {"restore", ica_collections_restore_verb, HERE | CLOSED | NO_LIST, 1, 1,
+    {"backup", ica_collections_backup_verb, LOCAL | CLOSED | NO_LIST, 1, 1, "a folder"},
+    {"restore", ica_collections_restore_verb, LOCAL | CLOSED | NO_LIST, 1, 1,
      "the folder of a backup"},
-    {"migrate", ica_collections_migrate_verb, HERE | CLOSED | NO_LIST, 2, 2,
+    {"migrate", ica_collections_migrate_verb, LOCAL | CLOSED | NO_LIST, 2, 2,
      "a source and a target, each a folder or a postgres:// URL"},
 };
 
@@ -113,7 +113,7 @@ enum ica_status ica_command_collections(struct ica_program *program,
                              verb->takes);
     }
     enum ica_status status =
-        verb->needs & HERE ? ica_collection_demand_here(&command, verb->name, err) : ICA_OK;
+        verb->needs & LOCAL ? ica_collection_require_local(&command, verb->name, err) : ICA_OK;
     if (!status && !(verb->needs & REPORTS)) {
         status =
             ica_format_check(settings, verb->name,

@@ -276,7 +276,7 @@ static enum ica_status run(const struct ica_collection_command *command, enum ic
                                   .drops_duplicates = settings->drop_duplicates}};
     struct ica_progress progress;
     size_t grouping;
-    enum ica_status status = ica_collection_look(command, &plan.snapshot, &grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, &plan.snapshot, &grouping, err);
     if (status) {
         return status;
     }

@@ -277,7 +277,7 @@ enum ica_status ica_collections_duplicates_verb(const struct ica_collection_comm
     const char *source = command->settings->move_back;
     struct ica_snapshot *snapshot;
     size_t grouping;
-    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }

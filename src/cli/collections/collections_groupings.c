@@ -49,7 +49,7 @@ enum ica_status ica_collections_groupings_verb(const struct ica_collection_comma
 {
     struct ica_snapshot *snapshot;
     size_t grouping;
-    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }
@@ -200,7 +200,7 @@ enum ica_status ica_collections_compare_verb(const struct ica_collection_command
     struct ica_snapshot *snapshot;
     size_t before;
     size_t after = 0;
-    enum ica_status status = ica_collection_look(command, &snapshot, &before, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &before, err);
     if (status) {
         return status;
     }

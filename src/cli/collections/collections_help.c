@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The help of the subcommands of `collections`. */
-#include "cli/subcommand_table.h"
+#include "cli/command_table.h"
 
 /* clang-format off */
 const struct ica_command_info ica_collections_subcommands[] = {

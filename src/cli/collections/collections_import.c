@@ -4,19 +4,216 @@
 #include <string.h>
 
 #include "application/collections/grouping_import.h"
+#include "application/collections/snapshot.h"
+#include "base/memory.h"
 #include "base/text.h"
 #include "base/text_file.h"
 #include "cli/collections/collection_verbs.h"
-#include "cli/collections/image_names.h"
 #include "cli/console.h"
+#include "domain/file_names/portable_name.h"
 #include "domain/file_names/taken_names.h"
+
+/* ---- Finding images by loosely written names ------------------------------------------------- */
+
+/* A list may name an image with more or fewer folders, without the suffix, with backslashes, or in
+ * another letter case or Unicode form. */
+
+#define MAX_NAMED_IMAGES 16
+
+struct image_names {
+    const struct ica_snapshot *snapshot; /* borrowed */
+    char **keys;                         /* owned: each image's normalised path */
+    struct image_name *items;            /* owned; sorted */
+    size_t n;
+};
+
+/* Indices of the matching images. Several match if they differ only in the omitted suffix, or are
+ * uploads with the same name. */
+struct named_images {
+    size_t items[MAX_NAMED_IMAGES];
+    size_t n;
+    bool is_ambiguous; /* matches in several folders or spellings; `n` is 0 */
+};
+
+struct image_name {
+    const char *text; /* part of a key; not terminated */
+    size_t length;
+    size_t image;
+    bool is_stem;
+};
+
+/* Owned; NULL when memory is short. */
+static char *make_key(const char *path)
+{
+    char *text = ica_text_copy_legacy(path, strlen(path));
+    char *key = text ? ica_name_key(text) : NULL;
+    for (char *slash = key; slash && (slash = strchr(slash, '\\'));) {
+        *slash = '/';
+    }
+    free(text);
+    return key;
+}
+
+static size_t stem_length(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    const char *file = slash ? slash + 1 : path;
+    const char *dot = strrchr(file, '.');
+    return dot && dot != file ? (size_t)(dot - path) : strlen(path);
+}
+
+/* The byte `i` from the end. The start of a path, then a slash, sort before all others. */
+static int byte_from_end(const struct image_name *name, size_t i)
+{
+    int byte = i < name->length ? (unsigned char)name->text[name->length - 1 - i] : -2;
+    return byte == '/' ? -1 : byte;
+}
+
+static int compare_ends(const struct image_name *a, const struct image_name *b, size_t n)
+{
+    int order = 0;
+    for (size_t i = 0; i < n && order == 0; i++) {
+        order = byte_from_end(a, i) - byte_from_end(b, i);
+    }
+    return order;
+}
+
+static int compare_names(const void *a, const void *b)
+{
+    const struct image_name *left = a;
+    const struct image_name *right = b;
+    int order = compare_ends(left, right, ica_size_min(left->length, right->length) + 1);
+    return order ? order : left->is_stem - right->is_stem;
+}
+
+/* Fails with ICA_ENOMEM. Clear `names` even on failure. */
+static enum ica_status image_names_init(struct image_names *names,
+                                        const struct ica_snapshot *snapshot, struct ica_error *err)
+{
+    size_t n = snapshot->images->n;
+    *names = (struct image_names){.snapshot = snapshot,
+                                  .keys = ica_array_new(n, sizeof *names->keys),
+                                  .items = ica_array_new(2 * n, sizeof *names->items)};
+    bool is_whole = names->keys && names->items;
+    for (size_t i = 0; i < n && is_whole; i++) {
+        const char *key = names->keys[i] = make_key(snapshot->images->items[i].path);
+        is_whole = key != NULL;
+        if (key) {
+            names->items[names->n++] = (struct image_name){key, strlen(key), i, false};
+        }
+        if (key && key[stem_length(key)]) {
+            names->items[names->n++] = (struct image_name){key, stem_length(key), i, true};
+        }
+    }
+    if (!is_whole) {
+        return ica_error_nomem(err, "the names of the images");
+    }
+    qsort(names->items, names->n, sizeof *names->items, compare_names);
+    return ICA_OK;
+}
+
+static void image_names_clear(struct image_names *names)
+{
+    for (size_t i = 0; names->keys && i < names->snapshot->images->n; i++) {
+        free(names->keys[i]);
+    }
+    free(names->keys);
+    free(names->items);
+    *names = (struct image_names){0};
+}
+
+/* Find the names equal to `end` or, with `may_be_longer`, to `end` preceded by folders. */
+static struct named_images find_end(const struct image_names *names, const char *end,
+                                    bool may_be_longer)
+{
+    const struct image_name wanted = {.text = end, .length = strlen(end)};
+    struct named_images found = {0};
+    size_t low = 0;
+    for (size_t high = names->n; low < high;) {
+        size_t middle = low + (high - low) / 2;
+        bool is_before = compare_names(&names->items[middle], &wanted) < 0;
+        low = is_before ? middle + 1 : low;
+        high = is_before ? high : middle;
+    }
+    const struct image_name *first = &names->items[low];
+    for (const struct image_name *name = first;
+         name < names->items + names->n && found.n < MAX_NAMED_IMAGES; name++) {
+        if (compare_ends(name, &wanted, wanted.length) != 0 ||
+            byte_from_end(name, wanted.length) > (may_be_longer ? -1 : -2)) {
+            break;
+        }
+        if (compare_ends(name, first, first->length + 1) != 0) {
+            return (struct named_images){.is_ambiguous = true};
+        }
+        if (name->is_stem == first->is_stem) {
+            found.items[found.n++] = name->image;
+        }
+    }
+    return found;
+}
+
+/* Whether `name` ends as the image's path does, byte for byte, with or without its suffix. */
+static bool is_spelt_alike(const char *path, const char *name)
+{
+    const size_t lengths[] = {strlen(path), stem_length(path)};
+    size_t length = strlen(name);
+    bool is_alike = false;
+    for (size_t i = 0; i < 2; i++) {
+        size_t n = ica_size_min(lengths[i], length);
+        is_alike |= memcmp(path + lengths[i] - n, name + length - n, n) == 0;
+    }
+    return is_alike;
+}
+
+/* "a.jpg" and "A.jpg" may both exist: then only the exact spelling counts. */
+static void choose_spelling(const struct ica_snapshot *snapshot, const char *name,
+                            struct named_images *found)
+{
+    const char *first = found->n ? snapshot->images->items[found->items[0]].path : "";
+    struct named_images exact = {0};
+    bool has_variants = false;
+    for (size_t i = 0; i < found->n; i++) {
+        const char *path = snapshot->images->items[found->items[i]].path;
+        has_variants |= strncmp(path, first, stem_length(first)) != 0;
+        if (is_spelt_alike(path, name)) {
+            exact.items[exact.n++] = found->items[i];
+        }
+    }
+    exact.is_ambiguous = exact.n == 0;
+    *found = exact.n > 0 || has_variants ? exact : *found;
+}
+
+/* Fails with ICA_ENOMEM. */
+static enum ica_status image_names_find(const struct image_names *names, const char *name,
+                                        struct named_images *out, struct ica_error *err)
+{
+    char *key = make_key(name);
+    *out = (struct named_images){0};
+    if (!key) {
+        return ica_error_nomem(err, "the name of an image");
+    }
+    for (const char *end = key; end && *end && out->n == 0;) {
+        *out = find_end(names, end, false);
+        end = strchr(end, '/');
+        end = end ? end + 1 : NULL;
+    }
+    const char *relative = strncmp(key, "./", 2) == 0 ? key + 2 : key;
+    if (out->n == 0 && *relative) {
+        *out = find_end(names, relative, true);
+    }
+    choose_spelling(names->snapshot, name, out);
+    free(key);
+    return ICA_OK;
+}
+
+/* ---- Importing ------------------------------------------------------------------------------- */
 
 #define MAX_LIST_BYTES ((size_t)1 << 30)
 #define MAX_NAMED      10 /* warnings printed per kind of problem */
 
 struct listing {
     struct ica_grouping_import *import;
-    struct ica_image_names names;
+    struct image_names names;
     struct ica_taken_names labels;
     size_t n_found;
     size_t n_labelled;
@@ -39,7 +236,7 @@ static enum ica_status check_spelling(struct listing *listing, const char *group
     return status;
 }
 
-static enum ica_status put_images(struct listing *listing, const struct ica_named_images *found,
+static enum ica_status put_images(struct listing *listing, const struct named_images *found,
                                   const char *group, const char *name, struct ica_error *err)
 {
     const struct ica_snapshot_images *images = listing->names.snapshot->images;
@@ -61,8 +258,8 @@ static enum ica_status visit(void *context, const struct ica_listed_image *image
                              struct ica_error *err)
 {
     struct listing *listing = context;
-    struct ica_named_images found;
-    enum ica_status status = ica_image_names_find(&listing->names, image->path, &found, err);
+    struct named_images found;
+    enum ica_status status = image_names_find(&listing->names, image->path, &found, err);
     if (!status && found.is_ambiguous && listing->n_ambiguous++ < MAX_NAMED) {
         ica_complain("%s matches several images and is skipped: include its folder", image->path);
     } else if (!status && !found.is_ambiguous && found.n == 0 && listing->n_unknown++ < MAX_NAMED) {
@@ -116,13 +313,13 @@ static enum ica_status read_list(const struct ica_collection_command *command, c
     const struct ica_list_reading reading = {command->settings->path_column,
                                              command->settings->label_column, visit, &listing};
     ica_buffer_init(&text, MAX_LIST_BYTES);
-    enum ica_status status = ica_image_names_init(&listing.names, snapshot, err);
+    enum ica_status status = image_names_init(&listing.names, snapshot, err);
     status = status ? status : ica_text_file_read(path, &text, err);
     status = status ? status : command->group_list->read(&text, &reading, err);
     status = status ? status : sum_up(&listing, err);
     ica_buffer_clear(&text);
     ica_taken_names_clear(&listing.labels);
-    ica_image_names_clear(&listing.names);
+    image_names_clear(&listing.names);
     return status ? ica_error_prefix(err, status, "%.300s: ", path) : ICA_OK;
 }
 
@@ -145,7 +342,7 @@ enum ica_status ica_collections_import_verb(const struct ica_collection_command 
     struct ica_snapshot *snapshot;
     size_t grouping;
     int64_t made;
-    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }
@@ -164,7 +361,7 @@ enum ica_status ica_collections_import_verb(const struct ica_collection_command 
     }
     ica_grouping_import_close(import);
     if (!status) {
-        status = ica_collection_print_now(command, snapshot->collection.id, made, err);
+        status = ica_collection_print_current(command, snapshot->collection.id, made, err);
     }
     ica_snapshot_release(snapshot);
     return status;

@@ -129,7 +129,7 @@ enum ica_status ica_collections_search_verb(const struct ica_collection_command 
     struct ica_collection_hits hits = {0};
     struct ica_progress progress;
     struct ica_buffer text;
-    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }
@@ -239,7 +239,7 @@ enum ica_status ica_collections_labels_verb(const struct ica_collection_command 
     size_t grouping;
     struct ica_folder_labels labels = {0};
     struct ica_buffer text;
-    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }

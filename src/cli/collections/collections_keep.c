@@ -194,7 +194,7 @@ static enum ica_status refresh_and_print(const struct ica_collection_command *co
                                          const char *id, int64_t wanted, struct ica_error *err)
 {
     enum ica_status status = ica_collection_refresh(command, id, err);
-    return status ? status : ica_collection_print_now(command, id, wanted, err);
+    return status ? status : ica_collection_print_current(command, id, wanted, err);
 }
 
 enum ica_status ica_collections_update_verb(const struct ica_collection_command *command,
@@ -330,7 +330,7 @@ enum ica_status ica_collections_regroup_verb(const struct ica_collection_command
     char options[ICA_MAX_GROUPING_SETTINGS + 1];
     struct ica_snapshot *snapshot;
     size_t index;
-    enum ica_status status = ica_collection_look(command, &snapshot, &index, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &index, err);
     if (status) {
         return status;
     }

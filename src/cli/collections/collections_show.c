@@ -286,8 +286,9 @@ enum ica_status ica_collection_print_groups(const struct ica_settings *settings,
     return status;
 }
 
-enum ica_status ica_collection_print_now(const struct ica_collection_command *command,
-                                         const char *id, int64_t grouping, struct ica_error *err)
+enum ica_status ica_collection_print_current(const struct ica_collection_command *command,
+                                             const char *id, int64_t grouping,
+                                             struct ica_error *err)
 {
     struct ica_snapshot *snapshot;
     enum ica_status status = ica_collection_load(command, id, &snapshot, err);
@@ -352,7 +353,7 @@ enum ica_status ica_collections_themes_verb(const struct ica_collection_command 
 {
     struct ica_snapshot *snapshot;
     size_t grouping;
-    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }
@@ -429,9 +430,9 @@ enum ica_status ica_collections_show_verb(const struct ica_collection_command *c
     struct ica_snapshot *snapshot;
     size_t grouping;
     enum ica_status status =
-        is_table ? ICA_OK : ica_collection_demand_here(command, "show with a report", err);
+        is_table ? ICA_OK : ica_collection_require_local(command, "show with a report", err);
     if (!status) {
-        status = ica_collection_look(command, &snapshot, &grouping, err);
+        status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     }
     if (status) {
         return status;

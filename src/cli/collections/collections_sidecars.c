@@ -2,17 +2,169 @@
 /* Exports a collection's groups as keywords in XMP sidecars, to a separate folder; the photo folder
  * is only read. Users copy the result over their own sidecars, so a file is written only if it
  * preserves all metadata of the photo and its sidecars. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <unistd.h>
 
 #include "base/file_io.h"
 #include "base/scratch.h"
-#include "cli/collections/sidecar_sources.h"
+#include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
 #include "cli/interrupt.h"
 #include "domain/places/photo_place.h"
+#include "exports/companions.h"
 #include "exports/confined_path.h"
+
+/* ---- Reading a photo's current metadata ------------------------------------------------------ */
+
+struct sources {
+    struct ica_buffer sidecars[ICA_N_SIDECAR_NAMINGS]; /* empty where there is none */
+    /* The sidecars' paths as spelt on disk, in the form of the image's path. Owned; may be NULL. */
+    char *names[ICA_N_SIDECAR_NAMINGS];
+    struct ica_buffer embedded; /* the photo's XMP */
+    struct ica_buffer iptc;     /* its IPTC, as XMP */
+};
+
+/* `part` is the last segment of the file's API URL. */
+static enum ica_status read_upload(const struct ica_collection_command *command,
+                                   const struct ica_collection *collection,
+                                   const struct ica_collection_image *image, const char *part,
+                                   const char *sha256, struct ica_buffer *out,
+                                   struct ica_error *err)
+{
+    char path[128];
+    struct ica_collections *collections = command->tools.collections;
+    struct ica_blob_store *blobs = collections ? ica_collections_config(collections)->blobs : NULL;
+    (void)snprintf(path, sizeof path, "/v1/collections/%s/images/%lld/%s", collection->id,
+                   (long long)image->number, part);
+    return blobs ? blobs->ops->read(blobs, sha256, out, err)
+                 : command->tools.fetch(command->program, path, out, err);
+}
+
+static enum ica_status read_uploaded_sidecar(const struct ica_collection_command *command,
+                                             const struct ica_collection *collection,
+                                             const struct ica_collection_image *image,
+                                             struct sources *out, struct ica_error *err)
+{
+    bool is_remote = command->tools.fetch != NULL; /* remote lists do not mention sidecars */
+    enum ica_sidecar_naming naming = image->sidecar.naming;
+    if (!is_remote && !*image->sidecar.sha256) {
+        return ICA_OK;
+    }
+    enum ica_status status = read_upload(command, collection, image, "sidecar",
+                                         image->sidecar.sha256, &out->sidecars[naming], err);
+    if (is_remote && status == ICA_ENOTFOUND) {
+        ica_buffer_clear(&out->sidecars[naming]);
+        return ICA_OK;
+    }
+    out->names[naming] = ica_sidecar_path(image->path, naming);
+    return out->names[naming] ? status : ica_error_nomem(err, "a path");
+}
+
+/* Read the sidecar with the given naming scheme from beside the photo, ignoring letter case. */
+static enum ica_status read_beside(const struct ica_photo_set *set, size_t folder_length,
+                                   enum ica_sidecar_naming naming, struct sources *out,
+                                   struct ica_error *err)
+{
+    char *usual = ica_sidecar_path(set->paths[0], naming);
+    const char *found = NULL;
+    for (size_t i = 1; usual && i < set->n; i++) {
+        bool is_better = !found || strcmp(set->paths[i], usual) == 0;
+        found = is_better && strcasecmp(set->paths[i], usual) == 0 ? set->paths[i] : found;
+    }
+    out->names[naming] = found ? strdup(found + folder_length) : NULL;
+    bool is_short = !usual || (found && !out->names[naming]);
+    free(usual);
+    if (is_short || !found) {
+        return is_short ? ica_error_nomem(err, "a path") : ICA_OK;
+    }
+    enum ica_status status = ica_file_read(found, &out->sidecars[naming], err);
+    return status ? ica_error_prefix(err, status, "%.200s: ", out->names[naming]) : ICA_OK;
+}
+
+/* Read the sidecars of `image`. `companions` has the folders of a collection on this machine.
+ * `out` must be cleared whatever is returned; its names are set even if a file cannot be read. */
+static enum ica_status sources_open(const struct ica_collection_command *command,
+                                    const struct ica_collection *collection,
+                                    const struct ica_companions *companions,
+                                    const struct ica_collection_image *image, struct sources *out,
+                                    struct ica_error *err)
+{
+    *out = (struct sources){0};
+    ica_buffer_init(&out->sidecars[ICA_SIDECAR_OF_FILE], ICA_MAX_SIDECAR_BYTES);
+    ica_buffer_init(&out->sidecars[ICA_SIDECAR_OF_NAME], ICA_MAX_SIDECAR_BYTES);
+    if (!*collection->folder) {
+        return read_uploaded_sidecar(command, collection, image, out, err);
+    }
+    char *photo = ica_file_path(collection->folder, image->path);
+    if (!photo) {
+        return ica_error_nomem(err, "a path");
+    }
+    const struct ica_photo_set set = ica_companions_of(companions, photo);
+    size_t length = strlen(photo) - strlen(image->path);
+    enum ica_status first = read_beside(&set, length, ICA_SIDECAR_OF_FILE, out, err);
+    enum ica_status second =
+        read_beside(&set, length, ICA_SIDECAR_OF_NAME, out, first ? NULL : err);
+    free(photo);
+    return first ? first : second;
+}
+
+/* A file that has changed may be another picture, which is not in the same group. */
+static enum ica_status read_local_photo(const struct ica_collection *collection,
+                                        const struct ica_collection_image *image,
+                                        struct ica_buffer *out, struct ica_error *err)
+{
+    char found[ICA_SHA256_TEXT_SIZE];
+    struct ica_sha256 hash;
+    char *path = ica_file_path(collection->folder, image->path);
+    enum ica_status status = path ? ica_file_read(path, out, err) : ica_error_nomem(err, "a path");
+    free(path);
+    ica_sha256_init(&hash);
+    ica_sha256_add(&hash, ica_buffer_text(out), out->size);
+    ica_sha256_text(&hash, found);
+    return status || strcmp(found, image->sha256) == 0
+               ? status
+               : ica_error_set(err, ICA_ECONFLICT,
+                               "It has changed since the last update: run `image-cluster-ai "
+                               "collections update` first.");
+}
+
+/* Read the photo's own metadata. ICA_ECONFLICT: its file has changed since the last update. */
+static enum ica_status sources_read_photo(const struct ica_collection_command *command,
+                                          const struct ica_collection *collection,
+                                          const struct ica_collection_image *image,
+                                          struct sources *sources, struct ica_error *err)
+{
+    struct ica_buffer photo;
+    ica_buffer_init(&photo, (size_t)command->settings->max_file_size_bytes);
+    ica_buffer_init(&sources->iptc, ICA_MAX_SIDECAR_BYTES);
+    enum ica_status status =
+        *collection->folder
+            ? read_local_photo(collection, image, &photo, err)
+            : read_upload(command, collection, image, "original", image->sha256, &photo, err);
+    if (!status && photo.size > 0) {
+        /* A codec leaves out a packet that does not fit; the writer says if it is too large. */
+        ica_buffer_init(&sources->embedded, photo.size + ICA_MAX_SIDECAR_BYTES);
+        command->program->find_xmp(photo.data, photo.size, &sources->embedded);
+        status = command->sidecar->from_iptc(photo.data, photo.size, &sources->iptc, err);
+    }
+    ica_buffer_clear(&photo);
+    return status;
+}
+
+static void sources_clear(struct sources *sources)
+{
+    for (size_t i = 0; i < ICA_N_SIDECAR_NAMINGS; i++) {
+        ica_buffer_clear(&sources->sidecars[i]);
+        free(sources->names[i]);
+    }
+    ica_buffer_clear(&sources->embedded);
+    ica_buffer_clear(&sources->iptc);
+}
+
+/* ---- Writing sidecars ------------------------------------------------------------------------ */
 
 #define TOP_KEYWORD "Groups"
 #define OUTDATED    ".outdated" /* suffix for an earlier export that cannot be refreshed */
@@ -30,8 +182,8 @@ struct writing {
 
 /* IMG.xmp can serve only one of IMG.CR2 and IMG.JPG; the other gets IMG.JPG.xmp. */
 static enum ica_status choose_naming(struct writing *writing, const char *path,
-                                     const struct ica_sidecar_sources *sources,
-                                     enum ica_sidecar_naming *out, struct ica_error *err)
+                                     const struct sources *sources, enum ica_sidecar_naming *out,
+                                     struct ica_error *err)
 {
     struct ica_taken_name *taken = NULL;
     enum ica_sidecar_names wanted = writing->command->settings->sidecar_names;
@@ -53,9 +205,8 @@ static enum ica_status choose_naming(struct writing *writing, const char *path,
 
 /* A sidecar that exists keeps its spelling, so that the new one replaces it. */
 static enum ica_status choose_target(struct writing *writing, const char *path,
-                                     const struct ica_sidecar_sources *sources,
-                                     enum ica_sidecar_naming naming, char **out,
-                                     struct ica_error *err)
+                                     const struct sources *sources, enum ica_sidecar_naming naming,
+                                     char **out, struct ica_error *err)
 {
     const char *existing = sources->names[naming];
     char *name = existing ? strdup(existing) : ica_sidecar_path(path, naming);
@@ -104,9 +255,8 @@ static struct corrections corrections_of(const struct writing *writing,
  * undone correction. */
 static enum ica_status compose(const struct writing *writing,
                                const struct ica_collection_image *image, const char *group,
-                               const struct ica_sidecar_sources *sources,
-                               enum ica_sidecar_naming naming, const char *target,
-                               struct ica_buffer *out, struct ica_error *err)
+                               const struct sources *sources, enum ica_sidecar_naming naming,
+                               const char *target, struct ica_buffer *out, struct ica_error *err)
 {
     const struct ica_buffer *same = &sources->sidecars[naming];
     const struct ica_buffer *other = &sources->sidecars[ICA_N_SIDECAR_NAMINGS - 1 - naming];
@@ -153,14 +303,13 @@ static void retire(const char *target)
 
 static enum ica_status write_sidecar(struct writing *writing,
                                      const struct ica_collection_image *image, const char *group,
-                                     struct ica_sidecar_sources *sources,
-                                     enum ica_sidecar_naming naming, const char *target,
-                                     struct ica_error *err)
+                                     struct sources *sources, enum ica_sidecar_naming naming,
+                                     const char *target, struct ica_error *err)
 {
     struct ica_buffer text;
     ica_buffer_init(&text, 2 * ICA_MAX_SIDECAR_BYTES);
-    enum ica_status status = ica_sidecar_sources_read_photo(
-        writing->command, &writing->snapshot->collection, image, sources, err);
+    enum ica_status status =
+        sources_read_photo(writing->command, &writing->snapshot->collection, image, sources, err);
     status = status ? status : compose(writing, image, group, sources, naming, target, &text, err);
     status = status ? status : ica_file_replace(target, text.data, text.size, err);
     ica_buffer_clear(&text);
@@ -173,12 +322,11 @@ static void export_image(struct writing *writing, const struct ica_collection_im
                          const char *group)
 {
     struct ica_error error = {0};
-    struct ica_sidecar_sources sources;
+    struct sources sources;
     enum ica_sidecar_naming naming = ICA_SIDECAR_OF_FILE;
     char *target = NULL;
-    enum ica_status read =
-        ica_sidecar_sources_open(writing->command, &writing->snapshot->collection,
-                                 &writing->companions, image, &sources, &error);
+    enum ica_status read = sources_open(writing->command, &writing->snapshot->collection,
+                                        &writing->companions, image, &sources, &error);
     enum ica_status status = choose_naming(writing, image->path, &sources, &naming, &error);
     status =
         status ? status : choose_target(writing, image->path, &sources, naming, &target, &error);
@@ -194,7 +342,7 @@ static void export_image(struct writing *writing, const struct ica_collection_im
         }
     }
     free(target);
-    ica_sidecar_sources_clear(&sources);
+    sources_clear(&sources);
 }
 
 static enum ica_status find_companions(struct writing *writing, struct ica_scratch *scratch,
@@ -262,7 +410,7 @@ enum ica_status ica_collections_sidecars_verb(const struct ica_collection_comman
 {
     struct ica_snapshot *snapshot;
     size_t grouping;
-    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Copies or links one file into a folder. The file gets its final name only when complete, and
- * never overwrites another. */
+/* Copies, links or moves one file into a folder. The file gets its final name only when complete,
+ * and never overwrites another. */
 #ifndef ICA_CLI_COPIES_COPY_FILE_H
 #define ICA_CLI_COPIES_COPY_FILE_H
 
@@ -19,5 +19,11 @@ bool ica_is_copy_of(const char *path, bool link, int folder, const char *name);
 
 /* Remove the temporary files that a killed process left in the folder. */
 void ica_copy_clean(int folder);
+
+/* Move `from` to `to`, even across file systems, creating parent folders. Messages do not name the
+ * file. On failure it stays in place: ICA_EINVALID (`to` exists), ICA_ECANCELLED (interrupted),
+ * ICA_EIO and others. */
+enum ica_status ica_move_file(const char *from, const char *to,
+                              struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Models for programs. */
+#include "cli/models/models_json.h"
+
 #include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/path_bytes.h"
 #include "base/text.h"
-#include "cli/json_text.h"
-#include "cli/models/models_json.h"
+#include "cli/listing.h"
 
 /* `object` with a path, exact bytes included where it is no UTF-8; NULL, and `object` released,
  * when memory is short. */

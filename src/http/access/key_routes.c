@@ -43,7 +43,7 @@ enum MHD_Result ica_http_key_rotate_reply(struct ica_http_request *request)
     struct ica_access_key key;
     struct ica_error error = {0};
     struct ica_http_members members = ica_http_members_of(request);
-    ica_http_members_need(&members, "key");
+    ica_http_members_require(&members, "key");
     (void)ica_http_member_text(&members, "key", given, sizeof given);
     bool is_own = strcmp(given, caller->key) == 0 || strcmp(given, caller->name) == 0;
     if (!ica_http_members_end(&members) || !may_rotate(request, is_own)) {

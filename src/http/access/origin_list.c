@@ -47,7 +47,7 @@ static const char *authority_of(const struct entry *entry)
     return mark ? mark + strlen(MARK) : "";
 }
 
-bool ica_http_origins_have(const char *list, const char *origin)
+bool ica_http_origins_contain(const char *list, const char *origin)
 {
     struct entry entry;
     bool found = false;
@@ -57,7 +57,7 @@ bool ica_http_origins_have(const char *list, const char *origin)
     return found;
 }
 
-bool ica_http_origins_have_host(const char *list, const char *authority)
+bool ica_http_origins_contain_host(const char *list, const char *authority)
 {
     struct entry entry;
     char host[MAX_ORIGIN];

@@ -7,10 +7,10 @@
 #include <stdbool.h>
 
 /* Whether the list has the value of an Origin header, "https://example.org:8443". */
-bool ica_http_origins_have(const char *list, const char *origin);
+bool ica_http_origins_contain(const char *list, const char *origin);
 
 /* Whether any listed origin matches the value of a Host header, "example.org:8443". */
-bool ica_http_origins_have_host(const char *list, const char *authority);
+bool ica_http_origins_contain_host(const char *list, const char *authority);
 
 /* Log the entries that have no scheme or can never match. */
 void ica_http_origins_warn(const char *list);

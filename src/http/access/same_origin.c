@@ -21,7 +21,7 @@ static void cut_port(const char *authority, char host[MAX_HOST])
 
 static bool is_listed(const struct ica_http_request *request, const char *origin)
 {
-    return ica_http_origins_have(request->service->config.origins, origin);
+    return ica_http_origins_contain(request->service->config.origins, origin);
 }
 
 /* Whether an Origin, "http://example.org:8001", matches a Host, "example.org:8001". */
@@ -43,7 +43,7 @@ bool ica_http_is_same_origin(const struct ica_http_request *request)
         return true;
     }
     if (ica_is_loopback(request->service->config.listen) && !ica_is_loopback(host) &&
-        !ica_http_origins_have_host(request->service->config.origins, authority)) {
+        !ica_http_origins_contain_host(request->service->config.origins, authority)) {
         return false;
     }
     return (!site || strcmp(site, "same-origin") == 0 || strcmp(site, "none") == 0) &&

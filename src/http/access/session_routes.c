@@ -54,7 +54,7 @@ enum MHD_Result ica_http_session_begin_reply(struct ica_http_request *request)
     struct ica_access_key key;
     struct ica_error error = {0};
     struct ica_http_members members = ica_http_members_of(request);
-    ica_http_members_need(&members, "key");
+    ica_http_members_require(&members, "key");
     (void)ica_http_member_text(&members, "key", secret, sizeof secret);
     if (!ica_http_members_end(&members)) {
         return ica_http_reply_problem(request);

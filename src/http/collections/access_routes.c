@@ -84,8 +84,8 @@ enum MHD_Result ica_http_access_change_reply(struct ica_http_request *request)
     struct ica_access_keys keys = {0};
     struct ica_error error = {0};
     struct ica_http_members members = ica_http_members_of(request);
-    ica_http_members_need(&members, "key");
-    ica_http_members_need(&members, "role");
+    ica_http_members_require(&members, "key");
+    ica_http_members_require(&members, "role");
     (void)ica_http_member_text(&members, "key", key, sizeof key);
     (void)ica_http_member_word(&members, "role", ica_role_names, &role);
     if (!ica_http_members_end(&members) || !may_share(request, id)) {

@@ -6,8 +6,8 @@
 #include "application/collections/derived/copy_check.h"
 #include "http/collections/collection_request.h"
 #include "http/replies/json_reply.h"
+#include "http/request/request.h"
 #include "http/routes/handlers.h"
-#include "http/server/client_monitor.h"
 
 static json_t *append_if(json_t *numbers, bool condition, int64_t number)
 {

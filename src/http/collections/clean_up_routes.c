@@ -7,8 +7,8 @@
 #include "http/collections/collection_request.h"
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
+#include "http/request/request.h"
 #include "http/routes/handlers.h"
-#include "http/server/client_monitor.h"
 #include "support/json/quality_json.h"
 
 static const struct ica_choice trait_names[] = {

@@ -86,7 +86,7 @@ enum MHD_Result ica_http_reply_collection_failure(struct ica_http_request *reque
 {
     bool is_change = strcmp(request->method, "GET") != 0;
     if (error->status == ICA_ECONFLICT) {
-        ica_http_refuse_changed(request);
+        ica_http_refuse_precondition(request);
     } else if (error->status == ICA_EFULL) {
         ica_http_refuse(request, MHD_HTTP_INSUFFICIENT_STORAGE, 0,
                         "The server has no disk space left for collections.");
@@ -141,8 +141,8 @@ struct ica_collection_queries *ica_http_open_grouping(struct ica_http_request *r
     return NULL;
 }
 
-bool ica_http_close_if_known(struct ica_http_request *request,
-                             struct ica_collection_queries *queries)
+bool ica_http_close_if_unchanged(struct ica_http_request *request,
+                                 struct ica_collection_queries *queries)
 {
     const struct ica_collection *collection = &queries->reader.collection;
     /* During an import, images arrive without a new revision. */
@@ -188,7 +188,7 @@ struct ica_snapshot *ica_http_begin_snapshot(struct ica_http_request *request,
                                                                    : NULL;
 }
 
-int64_t ica_http_part_number(const struct ica_http_request *request, const char *name)
+int64_t ica_http_path_number(const struct ica_http_request *request, const char *name)
 {
     uint64_t number;
     return ica_text_parse_uint(ica_http_path_part(&request->parts, name), 0, INT64_MAX, &number)
@@ -212,15 +212,15 @@ bool ica_http_read_images(const char *list, int64_t numbers[ICA_MAX_HTTP_IMAGES]
     return *n > 0 && !*list;
 }
 
-enum MHD_Result ica_http_reply_missing(struct ica_http_request *request, const char *text)
+enum MHD_Result ica_http_reply_not_found(struct ica_http_request *request, const char *text)
 {
     ica_http_refuse(request, MHD_HTTP_NOT_FOUND, 0, text);
     return ica_http_reply_problem(request);
 }
 
 bool ica_http_may_change_collection(struct ica_http_request *request,
-                                    const struct ica_collection *collection, bool is_demanded)
+                                    const struct ica_collection *collection, bool is_required)
 {
-    return ica_http_may_change(request, (uint64_t)collection->revision,
-                               (uint64_t)collection->n_text_revisions, is_demanded);
+    return ica_http_check_if_match(request, (uint64_t)collection->revision,
+                                   (uint64_t)collection->n_text_revisions, is_required);
 }

@@ -32,8 +32,8 @@ struct ica_collection_queries *ica_http_open_grouping(struct ica_http_request *r
                                                       struct ica_found_grouping *grouping);
 
 /* Whether the client has this revision already; if so, the queries are closed. */
-bool ica_http_close_if_known(struct ica_http_request *request,
-                             struct ica_collection_queries *queries);
+bool ica_http_close_if_unchanged(struct ica_http_request *request,
+                                 struct ica_collection_queries *queries);
 
 /* Close the queries, and reply with `answer` or with the error. Takes ownership of `answer`. */
 enum MHD_Result ica_http_reply_queried(struct ica_http_request *request,
@@ -50,7 +50,7 @@ struct ica_snapshot *ica_http_begin_snapshot(struct ica_http_request *request,
                                              void *parameters);
 
 /* The path parameter `name` as an integer; -1 if it is not one. */
-int64_t ica_http_part_number(const struct ica_http_request *request, const char *name);
+int64_t ica_http_path_number(const struct ica_http_request *request, const char *name);
 
 #define ICA_MAX_HTTP_IMAGES 100 /* image numbers in one parameter */
 
@@ -62,11 +62,11 @@ enum MHD_Result ica_http_reply_collection_failure(struct ica_http_request *reque
                                                   const struct ica_error *error);
 
 /* Reply with 404 and the message `text`. */
-enum MHD_Result ica_http_reply_missing(struct ica_http_request *request, const char *text);
+enum MHD_Result ica_http_reply_not_found(struct ica_http_request *request, const char *text);
 
-/* Check If-Match like ica_http_may_change(), but ignore revisions that only added generated
+/* Check If-Match like ica_http_check_if_match(), but ignore revisions that only added generated
  * text. */
 bool ica_http_may_change_collection(struct ica_http_request *request,
-                                    const struct ica_collection *collection, bool is_demanded);
+                                    const struct ica_collection *collection, bool is_required);
 
 #endif

@@ -9,7 +9,6 @@
 #include "http/access/caller.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
-#include "http/collections/settings_member.h"
 #include "http/replies/failure.h"
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
@@ -130,7 +129,7 @@ enum MHD_Result ica_http_collection_create_reply(struct ica_http_request *reques
     struct ica_job job;
     struct ica_error error = {0};
     struct ica_http_members members = ica_http_members_of(request);
-    ica_http_members_need(&members, "name");
+    ica_http_members_require(&members, "name");
     (void)ica_http_member_text(&members, "name", name, sizeof name);
     (void)ica_http_member_text(&members, "folder", folder, sizeof folder);
     ica_http_member_settings(&members, settings);
@@ -233,7 +232,7 @@ enum MHD_Result ica_http_collection_change_reply(struct ica_http_request *reques
     struct ica_http_members members = ica_http_members_of(request);
     bool has_folder = ica_http_member_text(&members, "folder", folder, sizeof folder);
     if (!has_folder) {
-        ica_http_members_need(&members, "name");
+        ica_http_members_require(&members, "name");
     }
     bool has_name = ica_http_member_text(&members, "name", name, sizeof name);
     struct ica_collection collection;

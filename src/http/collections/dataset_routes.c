@@ -4,8 +4,8 @@
 #include "http/collections/collection_request.h"
 #include "http/replies/json_reply.h"
 #include "http/request/parameters.h"
+#include "http/request/request.h"
 #include "http/routes/handlers.h"
-#include "http/server/client_monitor.h"
 #include "support/json/dataset_json.h"
 #include "support/json/listing_rows.h"
 

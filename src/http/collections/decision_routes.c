@@ -34,7 +34,7 @@ enum MHD_Result ica_http_decisions_reply(struct ica_http_request *request)
     if (!queries) {
         return ica_http_reply_problem(request);
     }
-    if (ica_http_close_if_known(request, queries)) {
+    if (ica_http_close_if_unchanged(request, queries)) {
         return ica_http_reply_unchanged(request);
     }
     json_t *list = json_array();
@@ -90,7 +90,7 @@ static bool read_body(struct ica_http_request *request, struct body *body)
         ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0, "Out of memory.");
         return false;
     }
-    ica_http_members_need(&members, "kind");
+    ica_http_members_require(&members, "kind");
     (void)ica_http_member_word(&members, "kind", ica_decision_kinds, &kind);
     (void)ica_http_member_size(&members, "grouping", 0, 1000000, &grouping);
     (void)ica_http_member_text(&members, "text", body->text, sizeof body->text);
@@ -111,7 +111,7 @@ static bool read_body(struct ica_http_request *request, struct body *body)
     } else if (ica_http_member_size(&members, "group", 0, INT64_MAX, &group)) {
         body->edit.group = (int64_t)group;
     } else if (ica_decision_has_group((enum ica_decision_kind)kind)) {
-        ica_http_members_need(&members, "group");
+        ica_http_members_require(&members, "group");
     }
     bool is_switch = kind == ICA_DECISION_HIDE || kind == ICA_DECISION_PIN;
     body->edit.kind = (enum ica_decision_kind)kind;

@@ -6,9 +6,9 @@
 #include "domain/best_copy.h"
 #include "http/collections/collection_request.h"
 #include "http/replies/json_reply.h"
+#include "http/request/request.h"
 #include "http/request/validators.h"
 #include "http/routes/handlers.h"
-#include "http/server/client_monitor.h"
 
 static json_t *merits_json(unsigned because)
 {

@@ -10,8 +10,8 @@
 #include "http/collections/collection_request.h"
 #include "http/replies/json_reply.h"
 #include "http/request/parameters.h"
+#include "http/request/request.h"
 #include "http/routes/handlers.h"
-#include "http/server/client_monitor.h"
 #include "support/json/listing_rows.h"
 
 #define NS_PER_S 1000000000

@@ -120,7 +120,7 @@ enum MHD_Result ica_http_groups_reply(struct ica_http_request *request)
     if (!queries) {
         return ica_http_reply_problem(request);
     }
-    if (ica_http_close_if_known(request, queries)) {
+    if (ica_http_close_if_unchanged(request, queries)) {
         return ica_http_reply_unchanged(request);
     }
     (void)ica_text_parse_uint(position, 0, SIZE_MAX, &first);
@@ -142,7 +142,7 @@ enum MHD_Result ica_http_group_reply(struct ica_http_request *request)
     struct ica_found_grouping grouping;
     struct ica_error error = {0};
     uint64_t wanted = 0;
-    int64_t id = ica_http_part_number(request, "group");
+    int64_t id = ica_http_path_number(request, "group");
     struct ica_collection_queries *queries =
         ica_http_parameter_read(request, &grouping_option, &wanted)
             ? ica_http_open_grouping(request, wanted, &grouping)
@@ -157,9 +157,9 @@ enum MHD_Result ica_http_group_reply(struct ica_http_request *request)
     json_decref(page.items);
     if (!status && !group) {
         ica_collection_queries_close(queries);
-        return ica_http_reply_missing(request, no_group);
+        return ica_http_reply_not_found(request, no_group);
     }
-    if (!status && ica_http_close_if_known(request, queries)) {
+    if (!status && ica_http_close_if_unchanged(request, queries)) {
         json_decref(group);
         return ica_http_reply_unchanged(request);
     }
@@ -201,7 +201,7 @@ enum MHD_Result ica_http_themes_reply(struct ica_http_request *request)
     if (!queries) {
         return ica_http_reply_problem(request);
     }
-    if (ica_http_close_if_known(request, queries)) {
+    if (ica_http_close_if_unchanged(request, queries)) {
         return ica_http_reply_unchanged(request);
     }
     const struct ica_group_query all = {.grouping = grouping.id};

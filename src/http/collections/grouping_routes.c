@@ -8,7 +8,6 @@
 #include "application/jobs/jobs.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
-#include "http/collections/settings_member.h"
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
 #include "http/request/validators.h"
@@ -159,7 +158,7 @@ static enum MHD_Result replace_groups(struct ica_http_request *request, int64_t 
     struct ica_error error = {0};
     struct ica_http_members members = ica_http_members_of(request);
     const json_t *list = ica_http_member_list(&members, "groups");
-    ica_http_members_need(&members, "settings");
+    ica_http_members_require(&members, "settings");
     (void)ica_http_member_settings(&members, settings);
     (void)ica_http_member_text(&members, "reason", reason, sizeof reason);
     struct ica_snapshot *snapshot =
@@ -186,7 +185,7 @@ enum MHD_Result ica_http_grouping_create_reply(struct ica_http_request *request)
     if (!groups) {
         return members.is_refused ? ica_http_reply_problem(request) : put_grouping(request, 0);
     }
-    ica_http_members_need(&members, "name");
+    ica_http_members_require(&members, "name");
     (void)ica_http_member_text(&members, "name", name, sizeof name);
     return ica_http_members_end(&members) ? create_with_groups(request, name, groups)
                                           : ica_http_reply_problem(request);
@@ -194,9 +193,9 @@ enum MHD_Result ica_http_grouping_create_reply(struct ica_http_request *request)
 
 enum MHD_Result ica_http_grouping_change_reply(struct ica_http_request *request)
 {
-    int64_t grouping = ica_http_part_number(request, "grouping");
+    int64_t grouping = ica_http_path_number(request, "grouping");
     if (grouping <= 0) {
-        return ica_http_reply_missing(request, no_grouping);
+        return ica_http_reply_not_found(request, no_grouping);
     }
     return json_object_get(request->json, "groups") ? replace_groups(request, grouping)
                                                     : put_grouping(request, grouping);
@@ -212,7 +211,7 @@ enum MHD_Result ica_http_grouping_remove_reply(struct ica_http_request *request)
     }
     enum ica_status status = ica_collections_remove_grouping(
         request->service->config.collections, collection.id, collection.revision,
-        ica_http_part_number(request, "grouping"), &error);
+        ica_http_path_number(request, "grouping"), &error);
     return status ? ica_http_reply_collection_failure(request, &error)
                   : ica_http_reply_empty(request, MHD_HTTP_NO_CONTENT);
 }

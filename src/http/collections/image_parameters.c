@@ -10,7 +10,7 @@
 #include "base/text.h"
 #include "http/replies/failure.h"
 #include "http/request/parameters.h"
-#include "http/server/client_monitor.h"
+#include "http/request/request.h"
 
 #define MAX_SIZE     1e15 /* bytes */
 #define INTO(member) .offset = offsetof(struct ica_http_image_parameters, member)

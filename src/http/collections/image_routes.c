@@ -146,7 +146,7 @@ static enum MHD_Result reply_page(struct ica_http_request *request,
     if (!queries) {
         return ica_http_reply_problem(request);
     }
-    if (ica_http_close_if_known(request, queries)) {
+    if (ica_http_close_if_unchanged(request, queries)) {
         return ica_http_reply_unchanged(request);
     }
     (void)ica_text_parse_uint(position, 0, INT64_MAX, &after);
@@ -197,7 +197,7 @@ static bool visit_image(struct ica_http_request *request, struct ica_collection_
                         int64_t grouping, ica_visit_assigned_image *visit, void *context)
 {
     struct ica_error error = {0};
-    int64_t number = ica_http_part_number(request, "image");
+    int64_t number = ica_http_path_number(request, "image");
     const struct ica_image_query query = {
         .grouping = grouping, .filter = {.numbers = &number, .n_numbers = 1}, .limit = 1};
     if (queries->ops->images(queries, &query, visit, context, &error)) {
@@ -237,7 +237,7 @@ enum MHD_Result ica_http_image_reply(struct ica_http_request *request)
         return ica_http_reply_problem(request);
     }
     return one.json ? ica_http_reply_value(request, one.json)
-                    : ica_http_reply_missing(request, no_image);
+                    : ica_http_reply_not_found(request, no_image);
 }
 
 /* An image with its path, but without its other texts. */
@@ -322,7 +322,7 @@ enum MHD_Result ica_http_preview_reply(struct ica_http_request *request)
     if (status || jpeg.size == 0) {
         ica_buffer_clear(&jpeg);
         return status ? ica_http_reply_collection_failure(request, &error)
-                      : ica_http_reply_missing(request, "There is no preview of the image yet.");
+                      : ica_http_reply_not_found(request, "There is no preview of the image yet.");
     }
     if (is_unchanged) {
         size_t size = jpeg.size;

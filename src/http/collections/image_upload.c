@@ -1,24 +1,149 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* POST /v1/collections/{id}/images: uploads to a collection, stored in batches (image_batch.h). */
+/* POST /v1/collections/{id}/images: uploads to a collection, stored in batches. */
+#include <jansson.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
+#include "application/collections/collections.h"
 #include "application/jobs/jobs.h"
+#include "base/buffer.h"
+#include "base/deadline.h"
 #include "base/log.h"
 #include "base/memory.h"
+#include "base/text.h"
 #include "http/access/caller.h"
 #include "http/capacity/memory_budget.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
-#include "http/collections/image_batch.h"
 #include "http/replies/json_reply.h"
 #include "http/replies/size_text.h"
 #include "http/routes/handlers.h"
 #include "http/uploads/multipart.h"
 #include "http/uploads/url_list.h"
 #include "ports/sidecar.h"
+
+/* ---- Batches --------------------------------------------------------------------------------- */
+
+#define BATCH_SIZE 64 /* at most this many images are lost if the process is killed */
+
+/* Each file goes to the blob store as soon as it is complete. A whole batch is then added to the
+ * collection at once. */
+struct batch {
+    struct ica_collections *collections;    /* borrowed */
+    const char *id;                         /* collection id; borrowed */
+    struct ica_sent_file files[BATCH_SIZE]; /* names are owned */
+    size_t n;
+    double begun_s;
+    json_t *images; /* numbers of all images added */
+    json_t *taken;  /* added images with their names: [{"id": ..., "name": ...}] */
+    json_t *errors; /* rejected files: [{"name": ..., "reason": ...}] */
+};
+
+#define MAX_WAIT_S  5           /* how long an image waits for its batch to fill */
+#define MAX_STALL_S (12 * 3600) /* half the age at which unreferenced files are deleted */
+
+/* Start an empty batch. The caller must clear it. */
+static void batch_init(struct batch *batch, struct ica_collections *collections, const char *id)
+{
+    *batch = (struct batch){.collections = collections,
+                            .id = id,
+                            .images = json_array(),
+                            .taken = json_array(),
+                            .errors = json_array()};
+}
+
+static void free_names(struct batch *batch)
+{
+    for (size_t i = 0; i < batch->n; i++) {
+        free((void *)(uintptr_t)batch->files[i].name);
+    }
+    batch->n = 0;
+}
+
+/* Flush the batch: add its files to the collection. Fails with a store's error. */
+static enum ica_status batch_flush(struct batch *batch, struct ica_error *err)
+{
+    int64_t numbers[BATCH_SIZE];
+    struct ica_blob_store *blobs = ica_collections_config(batch->collections)->blobs;
+    if (batch->n == 0) {
+        return ICA_OK;
+    }
+    enum ica_status status = blobs->ops->sync(blobs, err);
+    if (!status && ica_now_s() - batch->begun_s > MAX_STALL_S) {
+        status = ica_error_set(err, ICA_EBUSY, "The upload stalled for hours: send it again.");
+    }
+    if (!status) {
+        status = ica_collections_send(batch->collections, batch->id, batch->files, batch->n,
+                                      numbers, err);
+    }
+    for (size_t i = 0; i < batch->n && !status; i++) {
+        (void)json_array_append_new(batch->images, json_integer(numbers[i]));
+        (void)json_array_append_new(
+            batch->taken,
+            json_pack("{s:I, s:s}", "id", (json_int_t)numbers[i], "name", batch->files[i].name));
+    }
+    free_names(batch);
+    return status;
+}
+
+/* Flush the batch if its first file has waited long enough. */
+static enum ica_status batch_flush_if_due(struct batch *batch, struct ica_error *err)
+{
+    bool is_due = batch->n && ica_now_s() - batch->begun_s > MAX_WAIT_S;
+    return is_due ? batch_flush(batch, err) : ICA_OK;
+}
+
+/* Truncate and sanitise a client's file name; NULL if out of memory. */
+static char *clean_name(const char *given)
+{
+    return ica_text_copy_utf8(given, ica_text_cut(given, ICA_MAX_COLLECTION_PATH / 4));
+}
+
+/* Record why a file was rejected. Fails with ICA_ENOMEM. */
+static enum ica_status batch_refuse(struct batch *batch, const char *name, const char *reason,
+                                    struct ica_error *err)
+{
+    char *clean = clean_name(name);
+    json_t *entry = clean ? json_pack("{s:s, s:s}", "name", clean, "reason", reason) : NULL;
+    free(clean);
+    return json_array_append_new(batch->errors, entry) ? ica_error_nomem(err, "an image's error")
+                                                       : ICA_OK;
+}
+
+/* Store the file `content` under the client's `name`, with the XMP sidecar that preceded it. Fails
+ * with a store's error or ICA_ENOMEM. */
+static enum ica_status batch_add(struct batch *batch, const char *name,
+                                 const struct ica_buffer *content,
+                                 const struct ica_sent_sidecar *sidecar, struct ica_error *err)
+{
+    struct ica_blob_store *blobs = ica_collections_config(batch->collections)->blobs;
+    char *clean = clean_name(name);
+    if (!clean) {
+        return ica_error_nomem(err, "an image's name");
+    }
+    struct ica_sent_file *file = &batch->files[batch->n];
+    batch->begun_s = batch->n ? batch->begun_s : ica_now_s();
+    *file = (struct ica_sent_file){.name = clean, .size_bytes = content->size, .sidecar = *sidecar};
+    enum ica_status status =
+        blobs->ops->put(blobs, ica_buffer_text(content), content->size, file->sha256, err);
+    if (status) {
+        free(clean);
+        return status;
+    }
+    return ++batch->n == BATCH_SIZE ? batch_flush(batch, err) : ICA_OK;
+}
+
+static void batch_clear(struct batch *batch)
+{
+    free_names(batch);
+    json_decref(batch->images);
+    json_decref(batch->taken);
+    json_decref(batch->errors);
+}
+
+/* ---- The request ----------------------------------------------------------------------------- */
 
 #define FIELD        "files"
 #define URL_FIELD    "url"
@@ -38,7 +163,7 @@ struct ica_http_image_upload {
     struct ica_buffer name;
     struct ica_buffer content;
     struct ica_sent_sidecar sidecar; /* belongs to the next image */
-    struct ica_http_image_batch batch;
+    struct batch batch;
     struct ica_http_urls urls;
 };
 
@@ -95,13 +220,13 @@ static enum ica_status note_too_large(struct ica_http_image_upload *upload, cons
     struct ica_error error = {0};
     ica_error_set(&error, ICA_ETOOLARGE, "The file is larger than the limit of %s.",
                   ica_size_text(limit_of(upload)).text);
-    return ica_http_image_batch_refuse(&upload->batch, given, error.text, err);
+    return batch_refuse(&upload->batch, given, error.text, err);
 }
 
 static enum ica_status keep(struct ica_http_image_upload *upload, const char *name,
                             struct ica_error *err)
 {
-    return ica_http_image_batch_add(&upload->batch, name, &upload->content, &upload->sidecar, err);
+    return batch_add(&upload->batch, name, &upload->content, &upload->sidecar, err);
 }
 
 static enum ica_status keep_sidecar(struct ica_http_image_upload *upload, struct ica_error *err)
@@ -172,11 +297,11 @@ static enum ica_status take_fetched(void *context, const char *url, struct ica_b
         return note_too_large(upload, name, err);
     }
     if (failure->status) {
-        return ica_http_image_batch_refuse(&upload->batch, name, failure->text, err);
+        return batch_refuse(&upload->batch, name, failure->text, err);
     }
     ica_buffer_move(&upload->content, content);
     enum ica_status status = keep(upload, name, err);
-    return status ? status : ica_http_image_batch_send_if_due(&upload->batch, err);
+    return status ? status : batch_flush_if_due(&upload->batch, err);
 }
 
 static enum ica_status fetch_images(struct ica_http_image_upload *upload, struct ica_error *err)
@@ -210,7 +335,7 @@ static enum ica_status read_body(struct ica_http_image_upload *upload, struct ic
                                                   ica_size_text(limit).text)
                                   : ica_multipart_feed(&upload->parser, bytes, size, err);
         if (!status) {
-            status = ica_http_image_batch_send_if_due(&upload->batch, err);
+            status = batch_flush_if_due(&upload->batch, err);
         }
     }
     if (!status) {
@@ -220,8 +345,7 @@ static enum ica_status read_body(struct ica_http_image_upload *upload, struct ic
         status = fetch_images(upload, err);
     }
     struct ica_error sending = {0};
-    enum ica_status sent =
-        ica_http_image_batch_send(&upload->batch, &sending); /* flush even after an error */
+    enum ica_status sent = batch_flush(&upload->batch, &sending); /* flush even after an error */
     if (!status && sent) {
         status = ica_error_set(err, sent, "%s", sending.text);
     }
@@ -283,7 +407,7 @@ void ica_http_images_close(struct ica_http_image_upload *upload)
     ica_http_urls_clear(&upload->urls);
     ica_buffer_clear(&upload->name);
     ica_buffer_clear(&upload->content);
-    ica_http_image_batch_clear(&upload->batch);
+    batch_clear(&upload->batch);
     free(upload);
 }
 
@@ -295,8 +419,8 @@ static enum ica_status open_upload(struct ica_http_request *request, struct ica_
         return ica_error_nomem(err, "an upload");
     }
     upload->request = request;
-    ica_http_image_batch_init(&upload->batch, request->service->config.collections,
-                              ica_http_path_part(&request->parts, "id"));
+    batch_init(&upload->batch, request->service->config.collections,
+               ica_http_path_part(&request->parts, "id"));
     ica_buffer_init(&upload->name, ICA_MAX_MULTIPART_HEADER_BYTES);
     ica_buffer_init(&upload->content, request->service->config.max_file_bytes);
     ica_http_memory_budget_join(request->service->budget, &upload->share);

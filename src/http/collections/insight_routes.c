@@ -9,9 +9,9 @@
 #include "http/collections/collection_request.h"
 #include "http/replies/json_reply.h"
 #include "http/request/parameters.h"
+#include "http/request/request.h"
 #include "http/request/validators.h"
 #include "http/routes/handlers.h"
-#include "http/server/client_monitor.h"
 #include "support/json/agreement_json.h"
 #include "support/json/listing_rows.h"
 
@@ -102,7 +102,7 @@ enum MHD_Result ica_http_labels_reply(struct ica_http_request *request)
     size_t grouping = ica_snapshot_find_grouping(snapshot, (int64_t)wanted.grouping);
     if (grouping == SIZE_MAX) {
         ica_snapshot_release(snapshot);
-        return ica_http_reply_missing(request, no_grouping);
+        return ica_http_reply_not_found(request, no_grouping);
     }
     const struct ica_monitor monitor = ica_http_client_monitor(request);
     enum ica_status status = ica_folder_labels_find(&labels, request->service->config.collections,
@@ -178,7 +178,7 @@ enum MHD_Result ica_http_comparison_reply(struct ica_http_request *request)
     size_t after = ica_snapshot_find_grouping(snapshot, (int64_t)wanted.after);
     if (before == SIZE_MAX || after == SIZE_MAX) {
         ica_snapshot_release(snapshot);
-        return ica_http_reply_missing(request, no_grouping);
+        return ica_http_reply_not_found(request, no_grouping);
     }
     const int64_t *from = snapshot->groups[before].groups;
     const int64_t *to = snapshot->groups[after].groups;
@@ -240,7 +240,7 @@ enum MHD_Result ica_http_map_reply(struct ica_http_request *request)
     if (!queries) {
         return ica_http_reply_problem(request);
     }
-    if (ica_http_close_if_known(request, queries)) {
+    if (ica_http_close_if_unchanged(request, queries)) {
         return ica_http_reply_unchanged(request);
     }
     struct ica_collection_store *store =

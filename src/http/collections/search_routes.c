@@ -12,8 +12,8 @@
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
 #include "http/request/parameters.h"
+#include "http/request/request.h"
 #include "http/routes/handlers.h"
-#include "http/server/client_monitor.h"
 #include "support/json/search_filters_json.h"
 
 #define N_ROWS(table) (sizeof(table) / sizeof *(table))
@@ -228,7 +228,7 @@ enum MHD_Result ica_http_vector_search_reply(struct ica_http_request *request)
     char filter[MAX_FILTER + 1];
     struct search_parameters wanted = {.limit = 20, .query.threshold = -1};
     struct ica_http_members members = ica_http_members_of(request);
-    ica_http_members_need(&members, "vector");
+    ica_http_members_require(&members, "vector");
     (void)ica_http_member_size(&members, "limit", 1, MAX_HITS, &wanted.limit);
     (void)ica_http_member_real(&members, "threshold", -1, 1, &wanted.query.threshold);
     wanted.query.filter =

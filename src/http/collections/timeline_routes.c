@@ -139,7 +139,7 @@ enum MHD_Result ica_http_timeline_reply(struct ica_http_request *request)
     if (!queries) {
         return ica_http_reply_problem(request);
     }
-    if (ica_http_close_if_known(request, queries)) {
+    if (ica_http_close_if_unchanged(request, queries)) {
         return ica_http_reply_unchanged(request);
     }
     struct timeline timeline = {.wanted = &wanted, .periods = json_array()};

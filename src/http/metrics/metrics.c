@@ -6,13 +6,153 @@
 #include <stdatomic.h>
 #include <stdint.h>
 #include <stdlib.h>
+#include <sys/resource.h>
 
+#include "base/buffer.h"
 #include "base/memory.h"
-#include "http/metrics/metrics_state.h"
-#include "http/metrics/metrics_text.h"
+#include "base/memory_use.h"
+#include "http/capacity/memory_budget.h"
+#include "http/capacity/semaphore.h"
+#include "http/capacity/thread_pool.h"
 #include "http/replies/reply.h"
+#include "http/server/service.h"
+#include "http/server/store_monitor.h"
 
-#define PREFIX            ICA_METRICS_PREFIX
+/* ---- The text format of Prometheus ----------------------------------------------------------- */
+
+/* Names and units follow https://prometheus.io/docs/practices/naming/. */
+#define PREFIX   "image_cluster_ai_"
+#define US_PER_S 1e6
+
+struct metrics_text {
+    struct ica_buffer out;
+    enum ica_status status; /* the first error; nothing is written after it */
+};
+
+/* Append formatted lines. */
+#define WRITE(text, ...)                                                                           \
+    ((text)->status =                                                                              \
+         (text)->status ? (text)->status : ica_buffer_printf(&(text)->out, NULL, __VA_ARGS__))
+
+/* Write a metric's HELP and TYPE lines. */
+static void write_header(struct metrics_text *text, const char *name, const char *type,
+                         const char *help)
+{
+    WRITE(text, "# HELP %s %s\n# TYPE %s %s\n", name, help, name, type);
+}
+
+/* ---- Gauges of the current state ------------------------------------------------------------- */
+
+static void gauge(struct metrics_text *text, const char *name, const char *help, double value)
+{
+    write_header(text, name, "gauge", help);
+    WRITE(text, "%s %.15g\n", name, value);
+}
+
+static void write_load(struct metrics_text *text, const struct ica_http_service *service)
+{
+    static const char name[] = PREFIX "requests_waiting";
+    const struct {
+        const char *queue;
+        size_t n;
+    } queues[] = {
+        {"images", ica_http_thread_pool_waiting(service->upload_threads)},
+        {"json", ica_http_thread_pool_waiting(service->json_threads)},
+        {"long", ica_http_thread_pool_waiting(service->long_threads)},
+        {"files", ica_http_thread_pool_waiting(service->file_threads)},
+        {"others", ica_http_thread_pool_waiting(service->request_threads)},
+        {"grouping", ica_http_semaphore_waiting(service->semaphore)},
+    };
+    gauge(text, PREFIX "requests_active", "Requests in progress.",
+          (double)atomic_load(&service->shared->n_active));
+    write_header(text, name, "gauge",
+                 "Requests waiting for a thread or for their turn to be grouped.");
+    for (size_t i = 0; i < sizeof queues / sizeof *queues; i++) {
+        WRITE(text, "%s{queue=\"%s\"} %zu\n", name, queues[i].queue, queues[i].n);
+    }
+}
+
+static void write_queue(struct metrics_text *text, const struct ica_queue_length *queue)
+{
+    static const char name[] = PREFIX "queue_length";
+    const struct {
+        const char *kind;
+        size_t waiting;
+        size_t running;
+    } kinds[] = {
+        {"job", queue->waiting_jobs, queue->running_jobs},
+        {"batch", queue->waiting_batches, queue->running_batches},
+    };
+    write_header(text, name, "gauge",
+                 "Unfinished jobs and batches of the store; the same on all its servers.");
+    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+        WRITE(text,
+              "%s{kind=\"%s\",state=\"waiting\"} %zu\n"
+              "%s{kind=\"%s\",state=\"running\"} %zu\n",
+              name, kinds[i].kind, kinds[i].waiting, name, kinds[i].kind, kinds[i].running);
+    }
+}
+
+static void write_caches(struct metrics_text *text, const struct ica_engine *engine)
+{
+    static const char name[] = PREFIX "cache_lookups_total";
+    const struct {
+        const char *cache;
+        const struct ica_cache_counts *counts;
+    } caches[] = {
+        {"images", engine->features ? &engine->features->counts : NULL},
+        {"descriptions", engine->descriptions ? &engine->descriptions->counts : NULL},
+    };
+    write_header(text, name, "counter", "Lookups in the image and description caches.");
+    for (size_t i = 0; i < sizeof caches / sizeof *caches; i++) {
+        const struct ica_cache_counts *counts = caches[i].counts;
+        WRITE(text,
+              "%s{cache=\"%s\",outcome=\"hit\"} %llu\n"
+              "%s{cache=\"%s\",outcome=\"miss\"} %llu\n",
+              name, caches[i].cache, counts ? atomic_load(&counts->n_hits) : 0, name,
+              caches[i].cache, counts ? atomic_load(&counts->n_misses) : 0);
+    }
+}
+
+static void write_memory(struct metrics_text *text, const struct ica_http_service *service)
+{
+    size_t limit;
+    size_t used = ica_http_memory_budget_used(service->budget, &limit);
+    gauge(text, PREFIX "image_memory_bytes", "Memory used by the images of all requests.",
+          (double)used);
+    gauge(text, PREFIX "image_memory_limit_bytes", "Memory limit above which uploads wait.",
+          (double)limit);
+    gauge(text, "process_resident_memory_bytes", "Memory in use.", (double)ica_memory_resident());
+}
+
+/* Write the current state of the server's queues, memory, caches and process. */
+static void write_state(struct metrics_text *text, const struct ica_http_service *service)
+{
+    const struct ica_http_store_state store = ica_http_store_state(service);
+    struct rusage used = {0};
+    (void)getrusage(RUSAGE_SELF, &used);
+    double cpu_s = (double)(used.ru_utime.tv_sec + used.ru_stime.tv_sec) +
+                   (double)(used.ru_utime.tv_usec + used.ru_stime.tv_usec) / US_PER_S;
+    write_header(text, PREFIX "info", "gauge", "1, with the version and the model as labels.");
+    WRITE(text, PREFIX "info{version=\"%s\",model=\"%s\"} 1\n", service->config.version,
+          service->engine.embedder->model.name);
+    gauge(text, PREFIX "ready", "1 if GET /readyz succeeds.",
+          !atomic_load(&service->model_fails) && !atomic_load(&service->shared->is_leaving) &&
+              !store.is_down);
+    gauge(text, PREFIX "blob_store_up", "0 if the latest request to S3 found it unusable.",
+          !store.are_blobs_down);
+    write_load(text, service);
+    if (store.has_queue) { /* an autoscaler must not take an outage for an empty queue */
+        write_queue(text, &store.queue);
+    }
+    write_caches(text, &service->engine);
+    write_memory(text, service);
+    write_header(text, "process_cpu_seconds_total", "counter", "CPU time of all threads.");
+    WRITE(text, "process_cpu_seconds_total %.3f\n", cpu_s);
+}
+
+/* ---- Counters of requests and images --------------------------------------------------------- */
+
 #define MAX_METRICS_BYTES ((size_t)1 << 20)
 
 /* The status codes that the API uses; any other is counted under the final 0. */
@@ -75,7 +215,7 @@ void ica_http_metrics_close(struct ica_http_metrics *metrics)
 
 static void add_seconds(atomic_uint_fast64_t *total_us, double seconds)
 {
-    atomic_fetch_add(total_us, (uint_fast64_t)(seconds > 0 ? seconds * ICA_US_PER_S : 0));
+    atomic_fetch_add(total_us, (uint_fast64_t)(seconds > 0 ? seconds * US_PER_S : 0));
 }
 
 void ica_http_metrics_count_request(struct ica_http_metrics *metrics,
@@ -119,28 +259,27 @@ static const char *path_of(const struct ica_http_metrics *metrics, size_t i)
     return i < metrics->n_routes ? metrics->routes[i].path : "";
 }
 
-static void write_requests(struct ica_metrics_text *text, const struct ica_http_metrics *metrics)
+static void write_requests(struct metrics_text *text, const struct ica_http_metrics *metrics)
 {
-    ica_metrics_head(text, PREFIX "requests_total", "counter",
-                     "Completed requests, by route. Static files and unknown paths have no route. "
-                     "Code 499: the client disconnected.");
+    write_header(text, PREFIX "requests_total", "counter",
+                 "Completed requests, by route. Static files and unknown paths have no route. "
+                 "Code 499: the client disconnected.");
     for (size_t i = 0; i <= metrics->n_routes; i++) {
         for (size_t c = 0; c < N_CODES; c++) {
             unsigned long long n = atomic_load(&metrics->counts[i].by_code[c]);
             if (n > 0) {
-                ICA_METRICS_WRITE(
-                    text, PREFIX "requests_total{method=\"%s\",route=\"%s\",code=\"%u\"} %llu\n",
-                    method_of(metrics, i), path_of(metrics, i), codes[c], n);
+                WRITE(text, PREFIX "requests_total{method=\"%s\",route=\"%s\",code=\"%u\"} %llu\n",
+                      method_of(metrics, i), path_of(metrics, i), codes[c], n);
             }
         }
     }
 }
 
-static void write_durations(struct ica_metrics_text *text, const struct ica_http_metrics *metrics)
+static void write_durations(struct metrics_text *text, const struct ica_http_metrics *metrics)
 {
     static const char name[] = PREFIX "request_duration_seconds";
-    ica_metrics_head(text, name, "histogram",
-                     "Time from the request headers to the end of the response.");
+    write_header(text, name, "histogram",
+                 "Time from the request headers to the end of the response.");
     for (size_t i = 0; i <= metrics->n_routes; i++) {
         const struct route_counts *counts = &metrics->counts[i];
         unsigned long long n[N_BUCKETS + 1];
@@ -149,46 +288,46 @@ static void write_durations(struct ica_metrics_text *text, const struct ica_http
             n[b] = total += atomic_load(&counts->by_bucket[b]);
         }
         for (size_t b = 0; b < N_BUCKETS && total > 0; b++) {
-            ICA_METRICS_WRITE(text, "%s_bucket{method=\"%s\",route=\"%s\",le=\"%g\"} %llu\n", name,
-                              method_of(metrics, i), path_of(metrics, i), buckets_s[b], n[b]);
+            WRITE(text, "%s_bucket{method=\"%s\",route=\"%s\",le=\"%g\"} %llu\n", name,
+                  method_of(metrics, i), path_of(metrics, i), buckets_s[b], n[b]);
         }
         if (total > 0) {
-            ICA_METRICS_WRITE(text,
-                              "%s_bucket{method=\"%s\",route=\"%s\",le=\"+Inf\"} %llu\n"
-                              "%s_sum{method=\"%s\",route=\"%s\"} %.6f\n"
-                              "%s_count{method=\"%s\",route=\"%s\"} %llu\n",
-                              name, method_of(metrics, i), path_of(metrics, i), total, name,
-                              method_of(metrics, i), path_of(metrics, i),
-                              (double)atomic_load(&counts->total_us) / ICA_US_PER_S, name,
-                              method_of(metrics, i), path_of(metrics, i), total);
+            WRITE(text,
+                  "%s_bucket{method=\"%s\",route=\"%s\",le=\"+Inf\"} %llu\n"
+                  "%s_sum{method=\"%s\",route=\"%s\"} %.6f\n"
+                  "%s_count{method=\"%s\",route=\"%s\"} %llu\n",
+                  name, method_of(metrics, i), path_of(metrics, i), total, name,
+                  method_of(metrics, i), path_of(metrics, i),
+                  (double)atomic_load(&counts->total_us) / US_PER_S, name, method_of(metrics, i),
+                  path_of(metrics, i), total);
         }
     }
 }
 
-static void write_images(struct ica_metrics_text *text, const struct ica_http_metrics *metrics)
+static void write_images(struct metrics_text *text, const struct ica_http_metrics *metrics)
 {
-    ica_metrics_head(text, PREFIX "images_total", "counter", "Images received for grouping.");
-    ICA_METRICS_WRITE(text, PREFIX "images_total{outcome=\"grouped\"} %llu\n",
-                      (unsigned long long)atomic_load(&metrics->n_grouped));
-    ICA_METRICS_WRITE(text, PREFIX "images_total{outcome=\"unreadable\"} %llu\n",
-                      (unsigned long long)atomic_load(&metrics->n_unreadable));
-    ica_metrics_head(text, PREFIX "stage_seconds_total", "counter",
-                     "Time spent in each stage of grouping.");
+    write_header(text, PREFIX "images_total", "counter", "Images received for grouping.");
+    WRITE(text, PREFIX "images_total{outcome=\"grouped\"} %llu\n",
+          (unsigned long long)atomic_load(&metrics->n_grouped));
+    WRITE(text, PREFIX "images_total{outcome=\"unreadable\"} %llu\n",
+          (unsigned long long)atomic_load(&metrics->n_unreadable));
+    write_header(text, PREFIX "stage_seconds_total", "counter",
+                 "Time spent in each stage of grouping.");
     for (size_t i = 0; i < N_STAGES; i++) {
-        ICA_METRICS_WRITE(text, PREFIX "stage_seconds_total{stage=\"%s\"} %.6f\n", stages[i],
-                          (double)atomic_load(&metrics->stage_us[i]) / ICA_US_PER_S);
+        WRITE(text, PREFIX "stage_seconds_total{stage=\"%s\"} %.6f\n", stages[i],
+              (double)atomic_load(&metrics->stage_us[i]) / US_PER_S);
     }
 }
 
 enum MHD_Result ica_http_metrics_reply(struct ica_http_request *request)
 {
     const struct ica_http_service *service = request->service;
-    struct ica_metrics_text text = {0};
+    struct metrics_text text = {0};
     ica_buffer_init(&text.out, MAX_METRICS_BYTES);
     write_requests(&text, service->metrics);
     write_durations(&text, service->metrics);
     write_images(&text, service->metrics);
-    ica_metrics_write_state(&text, service);
+    write_state(&text, service);
     if (text.status) {
         ica_buffer_clear(&text.out);
         return MHD_NO;

@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "support/json/json_members.h"
+#include "support/json/settings_json.h"
 
 #define MAX_SHOWN 40 /* bytes of an unknown member's name */
 
@@ -40,7 +41,7 @@ static void refuse(struct ica_http_members *members, const char *name, const cha
     ica_http_refuse_field(members->request, name, text);
 }
 
-void ica_http_members_need(struct ica_http_members *members, const char *name)
+void ica_http_members_require(struct ica_http_members *members, const char *name)
 {
     if (!ask(members, name) && !members->is_refused) {
         char text[128];
@@ -168,4 +169,18 @@ bool ica_http_members_end(struct ica_http_members *members)
         }
     }
     return !members->is_refused;
+}
+
+bool ica_http_member_settings(struct ica_http_members *members,
+                              char settings[ICA_MAX_GROUPING_SETTINGS + 1])
+{
+    const json_t *object = ica_http_member_object(members, "settings");
+    if (!ica_json_settings_text(object, settings)) {
+        ica_http_member_refuse(
+            members, "settings",
+            "an object whose values are numbers or strings; \"into\" may be a list "
+            "of names, of under " ICA_TEXT_OF(ICA_MAX_OPTION_LIST) " bytes in all");
+        return false;
+    }
+    return object != NULL;
 }

@@ -18,6 +18,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "application/collections/grouping_settings.h"
 #include "base/choice.h"
 #include "http/replies/reply.h"
 
@@ -35,7 +36,7 @@ struct ica_http_members {
 struct ica_http_members ica_http_members_of(struct ica_http_request *request);
 
 /* Require the member to be present. Another call checks its value. */
-void ica_http_members_need(struct ica_http_members *members, const char *name);
+void ica_http_members_require(struct ica_http_members *members, const char *name);
 
 /* A text that fits `size`, is not empty and has no control characters. */
 bool ica_http_member_text(struct ica_http_members *members, const char *name, char *out,
@@ -67,5 +68,11 @@ void ica_http_member_refuse(struct ica_http_members *members, const char *name, 
 
 /* Finish, rejecting any member that was not read. False if the request is refused. */
 bool ica_http_members_end(struct ica_http_members *members);
+
+/* Convert the member "settings", such as {"strategy": "kmeans", "clusters": 12}, to the text format
+ * of grouping_settings.h. False if it is absent or refused. The collection validates the values
+ * later. */
+bool ica_http_member_settings(struct ica_http_members *members,
+                              char settings[ICA_MAX_GROUPING_SETTINGS + 1]);
 
 #endif

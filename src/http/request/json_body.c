@@ -3,12 +3,71 @@
 #include "http/request/json_body.h"
 
 #include <malloc.h>
+#include <stdbool.h>
 #include <string.h>
 
+#include "base/buffer.h"
 #include "http/replies/reply.h"
 #include "http/replies/size_text.h"
-#include "http/request/json_measure.h"
 #include "http/uploads/header_value.h"
+
+/* ---- Estimating the memory for parsing, without allocating any ------------------------------- */
+
+struct json_cost {
+    size_t tree_bytes;  /* an upper estimate of the parser's memory */
+    size_t too_deep_at; /* offset of the first bracket beyond the depth; else the text's size */
+};
+
+/* What jansson allocates on a 64-bit system, with the allocator's overhead. */
+#define OBJECT_BYTES    224
+#define LIST_BYTES      128
+#define MEMBER_BYTES    80
+#define VALUE_BYTES     48 /* a number with its slot in a list, or the head of a string */
+#define CHARACTER_BYTES 3  /* the string, and the parser's buffer that grows by doubling */
+
+static size_t cost_of(uint8_t c)
+{
+    switch (c) {
+    case '{':
+        return OBJECT_BYTES;
+    case '[':
+        return LIST_BYTES + VALUE_BYTES;
+    case ':':
+        return MEMBER_BYTES;
+    case ',':
+    case '"':
+        return VALUE_BYTES;
+    default:
+        return 0;
+    }
+}
+
+/* The text need not be valid: that is for the parser to find out. */
+static struct json_cost estimate_cost(const struct ica_buffer *text, size_t max_depth)
+{
+    size_t bytes = 0;
+    size_t depth = 0;
+    bool in_string = false;
+    for (size_t i = 0; i < text->size; i++) {
+        uint8_t c = text->data[i];
+        bytes += in_string ? CHARACTER_BYTES : cost_of(c);
+        if (c == '"') {
+            in_string = !in_string;
+        } else if (in_string) {
+            i += c == '\\';
+        } else if (c == '{' || c == '[') {
+            depth++;
+        } else if (c == '}' || c == ']') {
+            depth -= depth > 0;
+        }
+        if (depth > max_depth) {
+            return (struct json_cost){bytes, i};
+        }
+    }
+    return (struct json_cost){bytes, text->size};
+}
+
+/* ---- Receiving and parsing ------------------------------------------------------------------- */
 
 #define TREE_FACTOR 4 /* a parsed body may take this many times the route's limit on bytes */
 #define SMALL_BYTES ((size_t)64 << 10) /* always allowed, and not counted */
@@ -80,7 +139,7 @@ static bool reserve(struct ica_http_request *request, size_t bytes)
 static bool may_parse(struct ica_http_request *request, const struct ica_buffer *text)
 {
     struct ica_error error = {0};
-    const struct ica_json_measure measure = ica_json_measure(text, ICA_MAX_HTTP_JSON_DEPTH);
+    const struct json_cost measure = estimate_cost(text, ICA_MAX_HTTP_JSON_DEPTH);
     if (measure.too_deep_at < text->size) {
         ica_error_set(&error, ICA_EINVALID,
                       "The JSON body is nested more than %d levels deep, at byte %zu.",

@@ -12,19 +12,22 @@
 #include <stdint.h>
 #include <sys/types.h>
 
+#include "base/parallel.h"
+#include "base/trace.h"
 #include "domain/access/access_key.h"
 #include "http/access/sessions.h"
 #include "http/capacity/admission.h"
 #include "http/capacity/thread_pool.h"
 #include "http/replies/problem.h"
 #include "http/request/path_parts.h"
-#include "http/request/request_id.h"
 #include "http/server/exchange.h"
 #include "http/server/service.h"
 
 #define ICA_HTTP_CLIENT_GONE 499 /* status that appears only in the log */
 #define ICA_MAX_HTTP_ORIGIN  256
 #define ICA_HTTP_ETAG_SIZE   19 /* 16 digits in quotes and the final 0 */
+
+#define ICA_HTTP_REQUEST_ID_SIZE 65
 
 struct ica_http_image_upload;
 struct ica_http_request;
@@ -85,7 +88,7 @@ struct ica_http_caller {
     uint64_t max_requests;               /* the key's limit per minute; 0 = unlimited */
     uint64_t max_images;                 /* the key's limit per day; 0 = unlimited */
     bool has_collections;                /* collections are available to this caller */
-    bool is_stranger;                    /* sent an unknown or revoked key */
+    bool has_invalid_key;                /* sent an unknown or revoked key */
     bool is_unchecked; /* sent a key or cookie that cannot be checked during an outage */
 };
 
@@ -144,5 +147,16 @@ struct ica_http_request {
     char kept_key[ICA_SHA256_TEXT_SIZE]; /* idempotency key to store the reply under; "" = none */
     size_t reply_bytes;
 };
+
+/* Give the request the id that correlates its log lines, reply and trace, and begin its span,
+ * continuing its traceparent (W3C Trace Context) if any. The id is the client's X-Request-Id, or
+ * else the client's trace id. A random id is used if there is neither, or if it is too long or has
+ * characters other than letters, digits, '-', '_' and '.'. */
+void ica_http_request_identify(struct MHD_Connection *connection, struct ica_trace *trace,
+                               char id[ICA_HTTP_REQUEST_ID_SIZE]);
+
+/* A monitor that asks to stop once the client has left or the server is shutting down. Borrows the
+ * request. */
+struct ica_monitor ica_http_client_monitor(struct ica_http_request *request);
 
 #endif

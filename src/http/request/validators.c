@@ -63,7 +63,7 @@ enum MHD_Result ica_http_reply_unchanged(struct ica_http_request *request)
     return ica_http_reply_unchanged_size(request, MHD_SIZE_UNKNOWN);
 }
 
-void ica_http_refuse_changed(struct ica_http_request *request)
+void ica_http_refuse_precondition(struct ica_http_request *request)
 {
     ica_http_refuse(request, MHD_HTTP_PRECONDITION_FAILED, 0,
                     "The resource has changed since you read it. Read it again, and retry with the "
@@ -81,18 +81,18 @@ static bool has_recent_etag(const char *list, uint64_t revision, uint64_t n_olde
     return has_one;
 }
 
-bool ica_http_may_change(struct ica_http_request *request, uint64_t revision, uint64_t n_older,
-                         bool is_demanded)
+bool ica_http_check_if_match(struct ica_http_request *request, uint64_t revision, uint64_t n_older,
+                             bool is_required)
 {
     const char *seen = ica_http_header(request, MHD_HTTP_HEADER_IF_MATCH);
-    if (!seen && is_demanded) {
+    if (!seen && is_required) {
         ica_http_refuse(
             request, MHD_HTTP_PRECONDITION_REQUIRED, 0,
             "The If-Match header is required. Send the ETag of the version that you read.");
         return false;
     }
     if (seen && !has_recent_etag(seen, revision, n_older)) {
-        ica_http_refuse_changed(request);
+        ica_http_refuse_precondition(request);
         return false;
     }
     return true;

@@ -27,12 +27,12 @@ enum MHD_Result ica_http_reply_unchanged(struct ica_http_request *request);
 
 /* Check If-Match before changing a resource that is at `revision`. False if the request is refused:
  * with 412 if the header names neither `revision` nor one of the `n_older` before it, with 428 if
- * it is absent but `is_demanded`. The route must apply its change to that same revision. */
-bool ica_http_may_change(struct ica_http_request *request, uint64_t revision, uint64_t n_older,
-                         bool is_demanded);
+ * it is absent but `is_required`. The route must apply its change to that same revision. */
+bool ica_http_check_if_match(struct ica_http_request *request, uint64_t revision, uint64_t n_older,
+                             bool is_required);
 
 /* Refuse with 412 because of a concurrent change. */
-void ica_http_refuse_changed(struct ica_http_request *request);
+void ica_http_refuse_precondition(struct ica_http_request *request);
 
 /* A hash that serves as the revision of unversioned content. */
 uint64_t ica_http_content_revision(const void *bytes, size_t size);

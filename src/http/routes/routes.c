@@ -7,8 +7,8 @@
 
 #include "http/access/caller.h"
 #include "http/access/same_origin.h"
-#include "http/idempotency/idempotency.h"
 #include "http/metrics/metrics.h"
+#include "http/replies/idempotency.h"
 #include "http/routes/handlers.h"
 #include "http/routes/static_files.h"
 

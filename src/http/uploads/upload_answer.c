@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "http/uploads/upload_answer.h"
 
+#include <jansson.h>
 #include <microhttpd.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,7 +10,145 @@
 #include "http/capacity/semaphore.h"
 #include "http/metrics/metrics.h"
 #include "http/replies/size_text.h"
+#include "http/routes/handlers.h"
+#include "http/uploads/upload.h"
 #include "http/uploads/upload_state.h"
+
+/* ---- Images given by URL --------------------------------------------------------------------- */
+
+struct fetching {
+    struct ica_http_upload *upload;
+    uint64_t taken_bytes;
+};
+
+static bool may_go_on(void *context, size_t bytes)
+{
+    struct fetching *fetching = context;
+    fetching->upload->fetched_bytes = bytes;
+    return ica_http_upload_wait_for_memory(fetching->upload, NULL) == ICA_OK;
+}
+
+static enum ica_status take(void *context, const char *url, struct ica_buffer *content,
+                            const struct ica_error *failure, struct ica_error *err)
+{
+    struct fetching *fetching = context;
+    struct ica_http_upload *upload = fetching->upload;
+    uint64_t limit = upload->service->shared->limits.max_request_bytes;
+    fetching->taken_bytes += content->size;
+    if (fetching->taken_bytes > limit) {
+        upload->limit = limit;
+        return ica_error_set(err, ICA_ETOOLARGE,
+                             "The total size of the images exceeds the limit of %s.",
+                             ica_size_text(limit).text);
+    }
+    upload->refusal = *failure;
+    ica_buffer_clear(&upload->name);
+    ica_buffer_move(&upload->file, content);
+    if (failure->status == ICA_ETOOLARGE) {
+        ica_http_upload_refuse_size(upload);
+    }
+    enum ica_status status = ica_buffer_append_text(&upload->name, url, err);
+    return status ? status : ica_http_upload_add_file(upload, err);
+}
+
+/* Download the images that the form lists by URL. Fails with ICA_ETOOLARGE (total size) or the
+ * run's error. */
+static enum ica_status fetch_urls(struct ica_http_upload *upload, struct ica_error *err)
+{
+    struct fetching fetching = {.upload = upload};
+    const struct ica_fetch fetch = {
+        .urls = upload->urls.urls,
+        .n_urls = upload->urls.n,
+        .max_bytes = upload->service->config.max_file_bytes,
+        .context = &fetching,
+        .may_go_on = may_go_on,
+        .take = take,
+    };
+    if (fetch.n_urls == 0) {
+        return ICA_OK;
+    }
+    enum ica_status status = ica_fetcher_fetch(upload->service->config.fetcher, &fetch, err);
+    upload->fetched_bytes = 0;
+    upload->share.takes_more = false;
+    return status;
+}
+
+/* ---- Embeddings as the answer ---------------------------------------------------------------- */
+
+struct writer {
+    struct ica_buffer *answer;
+    size_t dim;
+    size_t n_embedded;
+    struct ica_error first_failure;
+};
+
+/* Append `before`, then `value`, taking ownership of it. NULL is treated as out of memory. */
+static enum ica_status write_value(struct ica_buffer *answer, const char *before, json_t *value,
+                                   struct ica_error *err)
+{
+    char *text = value ? json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY) : NULL;
+    enum ica_status status = text ? ica_buffer_printf(answer, err, "%s%s", before, text)
+                                  : ica_error_nomem(err, "the answer");
+    free(text);
+    json_decref(value);
+    return status;
+}
+
+static enum ica_status write_vector(struct ica_buffer *answer, const float *vector, size_t dim,
+                                    struct ica_error *err)
+{
+    enum ica_status status = ica_buffer_append_text(answer, ",\"embedding\":", err);
+    for (size_t i = 0; i < dim && !status; i++) { /* nine digits round-trip a float */
+        status = ica_buffer_printf(answer, err, "%c%.9g", i ? ',' : '[', (double)vector[i]);
+    }
+    return status ? status : ica_buffer_append_text(answer, "]", err);
+}
+
+static enum ica_status write_image(void *context, const struct ica_run_finding *finding,
+                                   struct ica_error *err)
+{
+    struct writer *writer = context;
+    enum ica_status status = write_value(
+        writer->answer, finding->file ? ",{\"id\":" : "{\"id\":", json_string(finding->id), err);
+    if (!status && finding->features) {
+        writer->n_embedded++;
+        status = write_vector(writer->answer, finding->features->numbers, writer->dim, err);
+    } else if (!status) {
+        writer->first_failure =
+            writer->first_failure.status ? writer->first_failure : *finding->failure;
+        status =
+            write_value(writer->answer, ",\"error\":", json_string(finding->failure->text), err);
+    }
+    return status ? status : ica_buffer_append_text(writer->answer, "}", err);
+}
+
+/* Wait for the embeddings and append them as the answer. Fails with ICA_EINVALID (no images),
+ * ICA_ETOOLARGE (the answer), or the first image's error if none is readable. */
+static enum ica_status write_embeddings(struct ica_http_upload *upload, struct ica_buffer *answer,
+                                        struct ica_error *err)
+{
+    const struct ica_embedder *chosen = upload->options.embedder;
+    const struct ica_model *model =
+        chosen ? &chosen->model : &upload->service->engine.embedder->model;
+    struct writer writer = {.answer = answer, .dim = model->dim};
+    if (ica_run_counts(upload->run).received == 0) {
+        return ica_error_set(err, ICA_EINVALID, "No image was given: add at least one file.");
+    }
+    enum ica_status status = write_value(answer, "{\"model\":", ica_http_model_json(model), err);
+    if (!status) {
+        status = ica_buffer_append_text(answer, ",\"images\":[", err);
+    }
+    if (!status) {
+        status = ica_run_embed(upload->run, write_image, &writer, err);
+    }
+    if (!status && writer.n_embedded == 0) {
+        return ica_error_set(err, writer.first_failure.status, "No image could be read: %s",
+                             writer.first_failure.text);
+    }
+    return status ? status : ica_buffer_append_text(answer, "]}\n", err);
+}
+
+/* ---- Groups as the answer -------------------------------------------------------------------- */
 
 /* /health reports the outcome of the last run that reached the model. */
 static void note_health(struct ica_http_service *service, enum ica_status status)
@@ -132,9 +271,9 @@ enum ica_status ica_http_upload_finish(struct ica_http_upload *upload,
                                        struct ica_error *err)
 {
     upload->watcher = monitor;
-    enum ica_status status = ica_http_upload_fetch(upload, err);
+    enum ica_status status = fetch_urls(upload, err);
     if (!status) {
-        status = upload->form.has_vectors ? ica_http_upload_write_vectors(upload, answer, err)
+        status = upload->form.has_vectors ? write_embeddings(upload, answer, err)
                                           : group(upload, answer, err);
     }
     note_health(upload->service, status);

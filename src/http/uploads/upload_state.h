@@ -61,15 +61,4 @@ void ica_http_upload_refuse_size(struct ica_http_upload *upload);
 enum ica_status ica_http_upload_add_file(struct ica_http_upload *upload,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* Download the images that the form lists by URL. Fails with ICA_ETOOLARGE (total size) or the
- * run's error. */
-enum ica_status ica_http_upload_fetch(struct ica_http_upload *upload,
-                                      struct ica_error *err) ICA_MUST_CHECK;
-
-/* Wait for the embeddings and append them as the answer. Fails with ICA_EINVALID (no images),
- * ICA_ETOOLARGE (the answer), or the first image's error if none is readable. */
-enum ica_status ica_http_upload_write_vectors(struct ica_http_upload *upload,
-                                              struct ica_buffer *answer,
-                                              struct ica_error *err) ICA_MUST_CHECK;
-
 #endif

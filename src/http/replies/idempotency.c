@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "http/idempotency/idempotency.h"
+#include "http/replies/idempotency.h"
 
 #include <stdio.h>
 #include <stdlib.h>

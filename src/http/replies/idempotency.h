@@ -2,8 +2,8 @@
 /* Requests that may be sent again (IETF draft "The Idempotency-Key HTTP Header Field"): a client
  * that saw no answer repeats its request with the same Idempotency-Key, and gets the first answer
  * without anything being done twice. For routes whose row says `is_repeatable`. */
-#ifndef ICA_HTTP_IDEMPOTENCY_IDEMPOTENCY_H
-#define ICA_HTTP_IDEMPOTENCY_IDEMPOTENCY_H
+#ifndef ICA_HTTP_REPLIES_IDEMPOTENCY_H
+#define ICA_HTTP_REPLIES_IDEMPOTENCY_H
 
 #include "http/replies/reply.h"
 

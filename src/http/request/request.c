@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "http/request/request_id.h"
+#include "http/request/request.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -19,4 +19,19 @@ void ica_http_request_identify(struct MHD_Connection *connection, struct ica_tra
                    is_good               ? given
                    : trace->parent_id[0] ? trace->trace_id
                                          : trace->span_id);
+}
+
+static bool is_still_wanted(void *context, const char *stage, size_t done, size_t total)
+{
+    struct ica_http_request *request = context;
+    (void)stage;
+    (void)done;
+    (void)total;
+    return !atomic_load(&request->service->shared->closing) &&
+           ica_http_exchange_is_wanted(&request->exchange);
+}
+
+struct ica_monitor ica_http_client_monitor(struct ica_http_request *request)
+{
+    return (struct ica_monitor){.step = is_still_wanted, .context = request};
 }
