@@ -60,7 +60,7 @@ typedef enum ica_status ica_index_visit_file(void *context, const struct ica_ind
                                              struct ica_error *err);
 
 /* All fail with ICA_EBUSY (another process keeps the index locked), ICA_ECORRUPT (it was damaged,
- * or a visitor said so: what could be read is kept, so that the next call may succeed), ICA_EIO,
+ * or a visitor said so: the index is then emptied, so that the next call may succeed), ICA_EIO,
  * ICA_ENOMEM, and the errors listed below. Writes fail with ICA_EDENIED if the index is read only.
  * A change that fails changes nothing. */
 struct ica_image_index_ops {

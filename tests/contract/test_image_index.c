@@ -50,7 +50,8 @@ static int set_up(void **state)
 
 static int tear_down(void **state)
 {
-    static const char *const endings[] = {"", "-wal", "-shm"};
+    static const char *const endings[] = {"",         "-wal",         "-shm",
+                                          ".damaged", ".damaged-wal", ".damaged-shm"};
     struct fixture *fixture = *state;
     char path[160];
     ica_image_index_destroy(fixture->index);
@@ -400,6 +401,35 @@ static void test_what_is_no_index_is_refused(void **state)
     assert_refused(fixture, "/proc/nowhere/index.db", ICA_EDENIED, "--index");
 }
 
+static enum ica_status report_damage(void *context, const char *folder,
+                                     const struct ica_index_generation *generation,
+                                     struct ica_error *err)
+{
+    (void)context;
+    (void)folder;
+    (void)generation;
+    return ica_error_set(err, ICA_ECORRUPT, "It is damaged.");
+}
+
+static void test_a_damaged_index_is_replaced_once(void **state)
+{
+    struct fixture *fixture = *state;
+    const struct ica_model model = model_of("m", "1", "aa");
+    struct ica_image_index *other;
+    int64_t before;
+    int64_t after;
+    assert_int_equal(ica_image_index_begin(fixture->index, FOLDER, &model, &before, NULL), ICA_OK);
+    assert_int_equal(ica_sqlite_index_open(&other, fixture->path, NULL), ICA_OK);
+    assert_int_equal(ica_image_index_list(fixture->index, NULL, report_damage, NULL, NULL),
+                     ICA_ECORRUPT);
+    assert_int_equal(ica_image_index_begin(fixture->index, FOLDER, &model, &after, NULL), ICA_OK);
+    assert_int_equal(ica_image_index_promote(fixture->index, before, NULL), ICA_ENOTFOUND);
+    /* The other connection still has the old file, and must go on with the new one. */
+    assert_int_equal(ica_image_index_list(other, NULL, report_damage, NULL, NULL), ICA_ECORRUPT);
+    assert_int_equal(ica_image_index_promote(other, after, NULL), ICA_OK);
+    ica_image_index_destroy(other);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -415,6 +445,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_two_processes_take_turns, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_several_make_a_new_index_at_once, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_what_is_no_index_is_refused, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_a_damaged_index_is_replaced_once, set_up, tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

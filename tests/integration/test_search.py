@@ -246,6 +246,22 @@ class SearchTest(unittest.TestCase):
         self.assertIn(b"was damaged", done.stderr)
         self.assertEqual(self.search(*query), document)
 
+    def test_damage_in_a_later_folder_loses_no_earlier_one(self):
+        self.use_small_model()
+        (self.folder / "other").mkdir()
+        shutil.copy(SAMPLES / "clock-1.jpg", self.folder / "other")
+        query = ("--image", SAMPLES / "mug-1.jpg", "photos", "other")
+        document = self.search(*query)
+        database = sqlite3.connect(self.folder / "data" / "image-cluster-ai" / "index.db")
+        last, size = database.execute("SELECT max(file), length(vector) FROM vectors").fetchone()
+        database.execute("UPDATE vectors SET vector = ? WHERE file = ?", (b"\x42" * size, last))
+        database.commit()
+        database.close()
+        done = self.run_program("index", "update", "--quiet", "photos", "other")
+        self.assertEqual(done.returncode, OK, done.stderr)
+        self.assertIn(b"index.db.damaged. The new index is empty", done.stderr)
+        self.assertEqual(self.search(*query, "--no-update"), document)
+
     def protect(self, index):
         """Nobody may write the index or beside it. Returns how to run the program as one of them."""
         reader = {"user": 65534, "group": 65534, "extra_groups": []} if os.geteuid() == 0 else {}

@@ -129,6 +129,23 @@ static enum ica_status update_folder(struct ica_image_folder *folder,
     return status;
 }
 
+static enum ica_status note_found(void *is_found, const char *folder,
+                                  const struct ica_index_generation *generation,
+                                  struct ica_error *err)
+{
+    (void)folder;
+    (void)generation;
+    (void)err;
+    *(bool *)is_found = true;
+    return ICA_OK;
+}
+
+static bool is_indexed(struct ica_image_index *index, const struct ica_image_folder *folder)
+{
+    bool is_found = false;
+    return !ica_image_index_list(index, folder->path, note_found, &is_found, NULL) && is_found;
+}
+
 enum ica_status ica_index_folders_update(struct ica_index_folders *folders,
                                          const struct ica_settings *settings, bool verifies,
                                          struct ica_image_index *index,
@@ -138,6 +155,12 @@ enum ica_status ica_index_folders_update(struct ica_index_folders *folders,
     for (size_t i = 0; i < folders->n && !status; i++) {
         status = update_folder(folders->items[i], folders->readers, settings, verifies, index,
                                engine, err);
+    }
+    /* Damage that a later folder revealed has emptied the index of the earlier ones. */
+    for (size_t i = 0; i + 1 < folders->n && !status && !is_indexed(index, folders->items[i]);
+         i++) {
+        status =
+            update_folder(folders->items[i], folders->readers, settings, false, index, engine, err);
     }
     return status;
 }

@@ -188,7 +188,7 @@ static enum ica_status run(struct job *job, struct ica_error *err)
         return status;
     }
     status = update_and_ask(job, err);
-    if (status == ICA_ECORRUPT) { /* the index is mended, and what was lost is embedded again */
+    if (status == ICA_ECORRUPT) { /* the index is empty now, so the folders are embedded again */
         ica_search_hits_clear(&job->found.hits);
         ica_text_results_clear(&job->found.text);
         status = update_and_ask(job, err);

@@ -61,7 +61,8 @@ static bool compiles(const struct ica_database *database, const char *sql)
     "CREATE TEMP VIEW files AS SELECT *, " columns "NULL AS taken_at, NULL AS date_kind,"          \
     " NULL AS latitude, NULL AS longitude, NULL AS facts_stamp FROM main.files"
 
-enum ica_status ica_index_adapt(const struct ica_database *database, struct ica_error *err)
+/* Let the tables of an older version be read like those of this one: nothing is written. */
+static enum ica_status adapt(const struct ica_database *database, struct ica_error *err)
 {
     if (compiles(database, "SELECT facts_stamp FROM files LIMIT 0")) {
         return ICA_OK;
@@ -83,5 +84,5 @@ const struct ica_schema ica_index_schema = {
     .upgrades = upgrades,
     .n_upgrades = sizeof upgrades / sizeof *upgrades,
     .version = 4,
-    .adapt = ica_index_adapt,
+    .adapt = adapt,
 };

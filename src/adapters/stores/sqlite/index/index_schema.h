@@ -10,9 +10,4 @@
 
 extern const struct ica_schema ica_index_schema;
 
-/* Let the tables of an older version be read like those of this one: nothing is written. Fails as
- * the database does. */
-enum ica_status ica_index_adapt(const struct ica_database *database,
-                                struct ica_error *err) ICA_MUST_CHECK;
-
 #endif

@@ -9,8 +9,8 @@
 
 #include "adapters/stores/sqlite/connection.h"
 #include "adapters/stores/sqlite/driver.h"
+#include "adapters/stores/sqlite/index/damaged_index.h"
 #include "adapters/stores/sqlite/index/index_schema.h"
-#include "adapters/stores/sqlite/index/mending.h"
 #include "base/file_io.h"
 #include "base/locked_files.h"
 #include "base/text.h"
@@ -29,17 +29,18 @@ static struct ica_database *lock(struct ica_image_index *self)
     return &index->database;
 }
 
-/* Let others have the index, and return `status`. A call that found it damaged mends it first, so
- * that the next one has what is left. */
+/* Let others have the index, and return `status`. A call that found it damaged replaces it first,
+ * so that the next one finds it empty. */
 static enum ica_status unlock(struct ica_image_index *self, enum ica_status status,
                               struct ica_error *err)
 {
     struct sqlite_index *index = (struct sqlite_index *)self;
     struct ica_database *database = &index->database;
-    if (status == ICA_ECORRUPT && !database->is_read_only && !ica_index_mend(database, err)) {
+    if (status == ICA_ECORRUPT && !database->is_read_only &&
+        !ica_index_replace_damaged(database, err)) {
         (void)ica_error_set(err, ICA_ECORRUPT,
-                            "The index %.200s was damaged: readable entries were recovered, and "
-                            "the next update will embed the rest again.",
+                            "The index %.200s was damaged and is now empty: the next update will "
+                            "embed the images again.",
                             database->path);
     }
     (void)pthread_mutex_unlock(&index->mutex);
@@ -613,7 +614,7 @@ enum ica_status ica_sqlite_index_open(struct ica_image_index **out, const char *
     ica_file_make_folders(copy);
     struct ica_error reason = {0};
     enum ica_status status = ica_database_open(&index->database, &reason);
-    if (status == ICA_ECORRUPT && !ica_index_mend(&index->database, NULL)) {
+    if (status == ICA_ECORRUPT && !ica_index_replace_damaged(&index->database, NULL)) {
         status = ICA_OK;
     }
     if (status) {
@@ -623,7 +624,7 @@ enum ica_status ica_sqlite_index_open(struct ica_image_index **out, const char *
     ica_locked_file_add(&index->locked, copy);
     index->base.path = copy;
     index->base.is_read_only = index->database.is_read_only;
-    /* What every command begins with: damage that it would find is mended here. */
+    /* What every command begins with: damage that it would find is handled here. */
     (void)!list(&index->base, NULL, skip_generation, NULL, NULL);
     *out = &index->base;
     return ICA_OK;
