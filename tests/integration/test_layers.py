@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The domain is pure: beside itself and base/ it calls nothing but memory, text and mathematics."""
+"""The domain is pure: beside itself and base/ it calls nothing but memory, text and mathematics.
+The modules of the HTTP server and the command line do not depend on one another in a cycle."""
+import collections
+import graphlib
 import os
 import pathlib
 import re
@@ -8,6 +11,7 @@ import sys
 import unittest
 
 BUILD = pathlib.Path(os.environ["ICA_TEST_PROGRAM"]).parent.parent
+SOURCES = pathlib.Path(__file__).resolve().parents[2] / "src"
 ALLOWED = re.compile(
     r"^(malloc|calloc|realloc|free|mem(cpy|set|cmp|chr|mem|move)|str[a-z]+|v?snprintf|asprintf|qsort|bsearch|t(search|find|destroy)|"
     r"sqrtf?|fmaxf?|fminf?|expf?|logf?|log1p|pow|hypot|cbrtf?|asin|atan2|sincos|sin|cos|log2|floorf?|lrintf?|nearbyint|nextafterf|round|"
@@ -23,7 +27,41 @@ def symbols(library, *options):
             if line and not line.endswith(":")}
 
 
+def include_graph(folder):
+    """{module: the modules that it includes}. A module is a source file with the header of its name."""
+    graph = collections.defaultdict(set)
+    for path in (SOURCES / folder).rglob("*.[ch]"):
+        module = path.relative_to(SOURCES).with_suffix("").as_posix()
+        included = re.findall(r'^#include "(.+)\.h"', path.read_text(encoding="utf-8"), re.MULTILINE)
+        graph[module] |= set(included) - {module}
+    return graph
+
+
+def link_graph(layer):
+    """{source file: those whose symbols it uses}. This also sees through headers that several files share."""
+    names = [path.relative_to(SOURCES).as_posix() for path in (SOURCES / layer).rglob("*.c")]
+    objects = {name: BUILD / f"src/CMakeFiles/ica_{layer}.dir/{name}.o" for name in names}
+    owners = {symbol: name for name in names for symbol in symbols(objects[name], "--defined-only", "--extern-only")}
+    return {name: {owners[symbol] for symbol in symbols(objects[name], "--undefined-only") & owners.keys()}
+            for name in names}
+
+
 class Layers(unittest.TestCase):
+    def assert_no_cycle(self, graph):
+        self.assertTrue(any(graph.values()), "no dependencies were found")
+        try:
+            graphlib.TopologicalSorter(graph).prepare()
+        except graphlib.CycleError as error:
+            self.fail("a cycle: " + " -> ".join(reversed(error.args[1])))
+
+    def test_includes_have_no_cycle(self):
+        for folder in ("http", "cli/collections"):
+            self.assert_no_cycle(include_graph(folder))
+
+    def test_calls_have_no_cycle(self):
+        for layer in ("http", "cli"):
+            self.assert_no_cycle(link_graph(layer))
+
     def test_domain_calls_nothing_impure(self):
         domain = BUILD / "src" / "libica_domain.a"
         base = BUILD / "src" / "libica_base.a"
