@@ -419,6 +419,7 @@ static void test_a_damaged_index_is_replaced_once(void **state)
     int64_t before;
     int64_t after;
     assert_int_equal(ica_image_index_begin(fixture->index, FOLDER, &model, &before, NULL), ICA_OK);
+    reopen(fixture); /* This moves the tables from the write-ahead log into the file. */
     assert_int_equal(ica_sqlite_index_open(&other, fixture->path, NULL), ICA_OK);
     assert_int_equal(ica_image_index_list(fixture->index, NULL, report_damage, NULL, NULL),
                      ICA_ECORRUPT);

@@ -81,7 +81,8 @@ static enum ica_status set_aside(const char *path, struct ica_error *err)
     if (!rename_suffix(path, "", ".damaged")) {
         return ica_error_set(err, ICA_EIO, "Cannot replace the damaged index %.200s.", path);
     }
-    ica_log(ICA_LOG_WARNING, "index",
+    /* Logged as an error, so that --quiet does not hide the loss. */
+    ica_log(ICA_LOG_ERROR, "index",
             "The index was damaged, and was moved to %s.damaged. The new index is empty: each "
             "folder is embedded again at its next search or update, which needs its photos.",
             path);

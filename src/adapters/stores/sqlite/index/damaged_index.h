@@ -5,7 +5,7 @@
 
 #include "adapters/stores/sqlite/driver.h"
 
-/* Rename the file to PATH.damaged, log a warning, and open an empty index in its place. Fails with
+/* Rename the file to PATH.damaged, log that, and open an empty index in its place. Fails with
  * ICA_ECORRUPT (not an index; left unchanged), ICA_EDENIED (not writable), ICA_EIO or ICA_ENOMEM.
  */
 enum ica_status ica_index_replace_damaged(struct ica_database *database,
