@@ -377,7 +377,7 @@ class ModelsTest(unittest.TestCase):
         name = "clip-vit-b-32"
         path = self.data / "models" / f"{name}.json"
         path.write_text(json.dumps({**json.loads(path.read_text()), "choice": "best of all"}))
-        table, choices = self.good().split("Recommended:")
+        table, choices = self.good("--all").split("Recommended:")
         marked = {line.split()[0] for line in table.splitlines() if line.endswith("(untested)")}
         untested = {key for key, entry in self.listed().items() if entry["untested"]}
         self.assertIn(name, marked & untested)
@@ -385,6 +385,21 @@ class ModelsTest(unittest.TestCase):
         self.assertEqual(untested & set(choices.split()), set())
         self.assertIn("untested:", self.good("show", name))
         self.assertNotIn("untested", self.good("show", "siglip-base-patch16-224"))
+
+    def test_untested_entries_are_hidden_until_installed(self):
+        document = json.loads(self.good("-f", "json"))
+        models = {entry["name"]: entry for entry in document["models"] + document["captioners"]}
+        hidden = {name for name, entry in models.items() if entry["untested"]}
+        self.assertEqual(models.keys() - self.good().split(), hidden)
+        self.assertIn(f"{len(hidden)} untested models are hidden", self.good())
+        self.assertEqual(models.keys() - self.good("list", "--all").split(), set())
+        self.assertNotIn("hidden", self.good("--all"))
+        self.assertEqual({row.split(",")[0] for row in self.good("-f", "csv").splitlines()[1:]}, set(models))
+        name = "dinov2-with-registers-vits14"
+        self.play_hub(name, GRAPHS / "tokens.onnx", input_size=28, dimension=8)
+        self.good("pull", name)
+        self.assertRegex(self.good(), rf"{name} .* yes .*\(untested\)")
+        self.assertIn(f"{len(hidden) - 1} untested models are hidden", self.good())
 
     def test_an_entry_that_nobody_has_confirmed(self):
         """It is not recommended, but programs that know its name go on working."""

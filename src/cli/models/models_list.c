@@ -59,10 +59,11 @@ static enum ica_status append_model(const struct ica_models_command *command,
     return status || !entry->problem ? status : append_problem(entry, out, err);
 }
 
-/* Whose files nobody has confirmed is not recommended by a list; `pull` and `show` know it. */
+/* Whether the table has the model without --all. `pull` and `show` know every model. */
 static bool is_offered(const struct ica_catalogue_entry *entry)
 {
-    return !entry->package.is_unverified || entry->installed || entry->in_store;
+    return !(entry->package.is_untested || entry->package.is_unverified) || entry->installed ||
+           entry->in_store;
 }
 
 /* "  finest             dinov2-vitb14                  finer differences ..." */
@@ -111,14 +112,22 @@ static enum ica_status append_table(const struct ica_models_command *command,
         out, err, "  %-30s %-8s %6s %6s %8s  %-5s  %-9s %9s  %s\n", "model", "version", "pixels",
         "dim", "classes", "reads", "installed", "size", "licence");
     bool has_untested = false;
+    size_t n_hidden = 0;
     for (size_t i = 0; !status && i < catalogue->n_entries; i++) {
-        if (is_offered(&catalogue->entries[i])) {
+        if (command->settings->all_models || is_offered(&catalogue->entries[i])) {
             status = append_model(command, &catalogue->entries[i], out, err);
             has_untested |= catalogue->entries[i].package.is_untested;
+        } else {
+            n_hidden++;
         }
     }
     if (!status && has_untested) {
         status = ica_buffer_append_text(out, "\n(untested): " ICA_UNTESTED_TEXT "\n", err);
+    }
+    if (!status && n_hidden > 0) {
+        status = ica_buffer_printf(
+            out, err, "\n%zu untested %s hidden: see `image-cluster-ai models --all`.\n", n_hidden,
+            n_hidden == 1 ? "model is" : "models are");
     }
     return status ? status : append_choices(catalogue, out, err);
 }
