@@ -18,6 +18,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "base/memory.h"
 #include "base/text.h"
 #include "domain/clustering/clustering.h"
 #include "domain/clustering/index_sort.h"
@@ -159,7 +160,7 @@ static void score_habits(const struct test_subjects *subjects, bool is_held_out)
     printf("%54s%-29s%s\n", "", "without everyday pairs", "everyday photos by day");
     printf("%-31s photos groups  found  events  worst    6 h   24 h  events    6 h   24 h\n",
            "habit");
-    for (size_t h = 0; h < (is_held_out ? sizeof habits / sizeof *habits : N_TUNED_HABITS); h++) {
+    for (size_t h = 0; h < (is_held_out ? ICA_ARRAY_LEN(habits) : N_TUNED_HABITS); h++) {
         score_habit(&habits[h], subjects, (is_held_out ? HELD_OUT_SEED : 0) + h * N_SEEDS);
     }
 }
@@ -192,7 +193,7 @@ static void score_libraries(char *const paths[], int n)
         size_t n_single = 0;
         double ari = score_events(&dated, &n_groups, &n_single);
         printf("%6zu %6zu %6zu %6.2f", dated.n, n_groups, n_single, ari);
-        for (size_t g = 0; g < sizeof gaps_h / sizeof *gaps_h; g++) {
+        for (size_t g = 0; g < ICA_ARRAY_LEN(gaps_h); g++) {
             cut_at_gaps(&dated, gaps_h[g], labels);
             printf(" %6.2f", test_roll_ari(&dated, labels, false));
         }

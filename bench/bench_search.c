@@ -10,7 +10,7 @@
 #include "adapters/stores/sqlite/index/sqlite_index.h"
 #include "application/search/image_search.h"
 #include "base/memory.h"
-#include "domain/vectors/unit_length.h"
+#include "domain/vectors/dot.h"
 #include "support/test_random.h"
 
 #define CHUNK    128

@@ -20,7 +20,7 @@
 
 /* A filter passes every `step`th image. */
 static const int64_t steps[] = {1, 10, 100};
-#define N_FILTERS (sizeof steps / sizeof *steps)
+#define N_FILTERS ICA_ARRAY_LEN(steps)
 
 struct bench {
     struct test_clustered collection;

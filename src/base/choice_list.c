@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "base/choice_list.h"
+/* Parses a list of choices, such as "blurred,dark", into a bit set. */
+#include "base/choice.h"
 
 #include <string.h>
 

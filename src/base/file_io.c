@@ -11,8 +11,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/locations.h"
 #include "base/locked_files.h"
-#include "base/user_folder.h"
 
 #define CHUNK_BYTES (64 * 1024)
 

@@ -10,6 +10,8 @@
 #include "base/error.h"
 #include "base/sha256.h"
 
+/* ---- Reading and writing (file_io.c) ---- */
+
 /* Fill `err` from the errno value `error_number`, and return the matching status. */
 enum ica_status ica_error_set_errno(struct ica_error *err, int error_number);
 
@@ -62,5 +64,30 @@ enum ica_status ica_file_replace(const char *path, const void *bytes, size_t siz
 /* Like ica_file_replace(), but only the owner may read the file. */
 enum ica_status ica_file_replace_private(const char *path, const void *bytes, size_t size,
                                          struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- Temporary file (temporary_file.c) ---- */
+
+/* Unlinked temporary files, which disappear when closed, however the program ends. */
+
+/* Open a read-write file in TMPDIR, else in /var/tmp (which is on disk) or /tmp. `*folder` gets the
+ * folder used or last tried. On failure, returns -1 and sets errno. */
+int ica_temporary_file_open(const char **folder);
+
+/* ---- Read-ahead (read_ahead.c) ---- */
+
+/* Read-ahead over a list of files: while one is read, the system fetches the next few, which hides
+ * the latency of hard disks and network shares. */
+
+#define ICA_READ_AHEAD_FILES 4
+
+/* Zero-initialised is the start of a list. */
+struct ica_read_ahead {
+    size_t begin; /* the files to prefetch now */
+    size_t end;
+};
+
+/* Call before reading file `i` of `n`, with ascending `i`. No file is prefetched twice, and none
+ * after a jump, so that a run with mostly cache hits does not fetch files that it will skip. */
+void ica_read_ahead_advance(struct ica_read_ahead *ahead, size_t i, size_t n);
 
 #endif

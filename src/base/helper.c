@@ -15,7 +15,7 @@
 #include <unistd.h>
 
 #include "base/file_io.h"
-#include "base/own_file.h"
+#include "base/locations.h"
 
 #define FOLDER       "../libexec/image-cluster-ai" /* relative to the program's folder */
 #define CHUNK_BYTES  65536

@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/memory.h"
+
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
 static struct ica_locked_file *first;
 
@@ -39,7 +41,7 @@ void ica_locked_file_remove(struct ica_locked_file *file)
 static bool is_part_of(const char *database, const struct stat *facts)
 {
     static const char *const suffixes[] = {"", "-wal", "-shm"};
-    for (size_t i = 0; i < sizeof suffixes / sizeof *suffixes; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(suffixes); i++) {
         char path[PATH_MAX + sizeof "-wal"];
         struct stat part;
         (void)snprintf(path, sizeof path, "%s%s", database, suffixes[i]);

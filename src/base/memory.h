@@ -6,6 +6,9 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+/* The number of elements of an array. Given a pointer, the compiler warns. */
+#define ICA_ARRAY_LEN(array) (sizeof(array) / sizeof((array)[0]))
+
 /* `*out = a * b`; false (and `*out` untouched) when the product does not fit in a size_t. */
 bool ica_size_multiply(size_t a, size_t b, size_t *out);
 

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "base/read_ahead.h"
+/* Read-ahead over a list of files: while one is read, the system fetches the next few, which hides
+ * the latency of hard disks and network shares. */
+#include "base/file_io.h"
 
 #include "base/memory.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Unlinked temporary files. */
-#include "base/temporary_file.h"
+#include "base/file_io.h"
 
 #include <fcntl.h>
 #include <stdbool.h>

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/file_io.h"
+#include "base/memory.h"
 
 #define MARK      "\uFEFF" /* byte order mark */
 #define MARK_SIZE (sizeof MARK - 1)
@@ -116,7 +117,7 @@ static const char *const blanks[] = {" ", "\t", "\u00A0", MARK};
  * none. */
 static size_t blank_size(const char *text, const char *end)
 {
-    for (size_t i = 0; i < sizeof blanks / sizeof blanks[0]; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(blanks); i++) {
         size_t size = strlen(blanks[i]);
         bool fits = end ? (size_t)(end - text) >= size && memcmp(end - size, blanks[i], size) == 0
                         : strncmp(text, blanks[i], size) == 0;
@@ -170,7 +171,7 @@ char *ica_text_value(char *text)
 {
     static const char *const quotes[][2] = {{"\"", "\""}, {"'", "'"}, {"\u201C", "\u201D"}};
     text = trim(text);
-    for (size_t i = 0; i < sizeof quotes / sizeof quotes[0]; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(quotes); i++) {
         size_t size = strlen(quotes[i][0]);
         char *end =
             strncmp(text, quotes[i][0], size) == 0 ? strstr(text + size, quotes[i][1]) : NULL;

@@ -225,7 +225,7 @@ enum ica_status ica_miniature_pack(const struct ica_miniature *miniature, struct
         return ICA_OK;
     }
     struct ica_miniature loaded;
-    if (!ica_miniature_take(miniature, &loaded)) {
+    if (!ica_miniature_load(miniature, &loaded)) {
         return ica_error_nomem(err, "a miniature");
     }
     struct miniature header = {FORMAT, loaded.width, loaded.height, {{{0}}}};

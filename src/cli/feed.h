@@ -7,7 +7,7 @@
 #include <stddef.h>
 
 #include "application/runs/cluster_images.h"
-#include "base/read_ahead.h"
+#include "base/file_io.h"
 #include "cli/settings.h"
 #include "support/files/walk.h"
 

@@ -4,7 +4,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "application/access/new_key.h"
+#include "application/access/access.h"
 #include "cli/commands.h"
 #include "cli/console.h"
 #include "cli/listing.h"

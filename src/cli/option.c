@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "domain/file_names/portable_name.h"
+#include "domain/file_names/file_names.h"
 
 #define GROUPING_COMMANDS                                                                          \
     (1U << ICA_COMMAND_CLUSTER | 1U << ICA_COMMAND_COLLECTIONS | 1U << ICA_COMMAND_SERVE)

@@ -4,27 +4,24 @@
 #ifndef ICA_CLI_PROGRAM_H
 #define ICA_CLI_PROGRAM_H
 
-#include "application/access/new_key.h"
+#include "application/access/access.h"
 #include "application/collections/collections.h"
 #include "application/models/model_tools.h"
 #include "application/runs/cluster_images.h"
 #include "base/error.h"
 #include "cli/checkup.h"
 #include "cli/settings.h"
-#include "ports/backup.h"
 #include "ports/clock.h"
 #include "ports/collection_client.h"
+#include "ports/embedder.h"
 #include "ports/group_list.h"
 #include "ports/image_folder.h"
 #include "ports/image_index.h"
 #include "ports/key_store.h"
-#include "ports/migration.h"
 #include "ports/model_catalogue.h"
 #include "ports/report.h"
-#include "ports/search_report.h"
 #include "ports/sidecar.h"
-#include "ports/takeout.h"
-#include "ports/text_embedder.h"
+#include "ports/store_copy.h"
 
 struct ica_program;
 

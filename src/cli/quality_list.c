@@ -9,8 +9,8 @@
 #include "base/path_bytes.h"
 #include "base/text.h"
 #include "cli/console.h"
-#include "domain/quality/quality_text.h"
-#include "support/json/quality_json.h"
+#include "domain/quality/quality.h"
+#include "support/json/domain_json.h"
 
 #define MAX_TEXT_BYTES    ((size_t)1 << 30)
 #define MAX_SUMMARY_BYTES 1024

@@ -5,6 +5,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/memory.h"
+
 #define SPACE " \t\r\n"
 
 /* The length of the keyword if `text` begins with "keyword =", else 0. */
@@ -19,7 +21,7 @@ static bool is_libpq_keyword(const char *word, size_t length)
     static const char *const keywords[] = {"host",    "hostaddr",   "port",     "dbname",
                                            "user",    "password",   "passfile", "service",
                                            "sslmode", "sslpassword"};
-    for (size_t i = 0; i < sizeof keywords / sizeof *keywords; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(keywords); i++) {
         if (strlen(keywords[i]) == length && strncmp(keywords[i], word, length) == 0) {
             return true;
         }

@@ -1,10 +1,198 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Which of several copies of one picture to keep, and why. */
 #include "domain/best_copy.h"
 
 #include <string.h>
 #include <strings.h>
 
-#include "domain/copy_worth.h"
+#include "base/memory.h"
+#include "domain/image/photo_name.h"
+#include "domain/image/photo_notes.h"
+#include "domain/image/same_picture.h"
+
+/* ---- Comparing two copies ---- */
+
+#define MAX_LOOKS     16  /* visibly different versions tracked per set */
+#define ENLARGED      0.6 /* below this share of a smaller copy's sharpness, a copy was upscaled */
+#define BLURRED       0.4 /* below this share of another copy's sharpness, a copy is blurred */
+#define SAME_PLACE_KM 0.005 /* formats round coordinates differently */
+
+static bool are_identical(const struct ica_result_image *a, const struct ica_result_image *b)
+{
+    return *a->sha256 && strcmp(a->sha256, b->sha256) == 0;
+}
+
+static bool is_format(const struct ica_result_image *image, const char *format)
+{
+    return image->info.format && strcmp(image->info.format, format) == 0;
+}
+
+static uint64_t pixels_of(const struct ica_result_image *image)
+{
+    return (uint64_t)image->info.width * image->info.height;
+}
+
+/* ---- Versions ---- */
+
+static void find_looks(struct ica_result_image images[], const struct ica_duplicate_set *set,
+                       const struct ica_miniature miniatures[])
+{
+    size_t firsts[MAX_LOOKS];
+    size_t n_looks = 0;
+    for (size_t m = 0; m < set->n_members; m++) {
+        size_t row = set->members[m];
+        size_t k = 0;
+        while (k < n_looks && !are_identical(&images[firsts[k]], &images[row]) &&
+               !(miniatures && ica_same_look(&miniatures[firsts[k]], &miniatures[row]))) {
+            k++;
+        }
+        images[row].copy.look = k < n_looks ? firsts[k] : row;
+        images[row].copy.chroma = miniatures ? ica_miniature_chroma(&miniatures[row]) : 0;
+        if (k == n_looks && n_looks < MAX_LOOKS) {
+            firsts[n_looks++] = row;
+        }
+    }
+}
+
+void ica_copies_find_looks(struct ica_result *result, const struct ica_miniature miniatures[])
+{
+    const struct ica_near_duplicates *found = &result->clustering.near_duplicates;
+    for (size_t s = 0; s < found->n_sets; s++) {
+        find_looks(result->images, &found->sets[s], miniatures);
+    }
+}
+
+static const char *path_of(const struct ica_result_image *image)
+{
+    return image->id ? image->id : "";
+}
+
+/* Whether the name is one that programs give to edits: IMG_E0001.JPG, a-edited.jpg. */
+static bool copy_is_edit(const struct ica_result_image *image)
+{
+    return ica_photo_name_is_edit(path_of(image));
+}
+
+static bool copy_is_raw(const struct ica_result_image *image)
+{
+    return is_format(image, "raw");
+}
+
+/* Frames of a burst from a tripod may look the same, and have the same date to the second. */
+static bool are_frames(const struct ica_result_image *a, const struct ica_result_image *b)
+{
+    return *a->info.taken_at && *b->info.taken_at && pixels_of(a) == pixels_of(b) &&
+           ica_photo_names_are_serial(path_of(a), path_of(b));
+}
+
+bool ica_copies_are_versions(const struct ica_result_image *a, const struct ica_result_image *b)
+{
+    return !are_identical(a, b) &&
+           (a->copy.look != b->copy.look || copy_is_raw(a) || copy_is_raw(b) || copy_is_edit(a) ||
+            copy_is_edit(b) || are_frames(a, b));
+}
+
+/* ---- Metadata and related files ---- */
+
+static bool has_text(const char *a, const char *b)
+{
+    return !*b || strcmp(a, b) == 0;
+}
+
+static bool are_equal(struct ica_note a, struct ica_note b)
+{
+    return a.size == b.size && memcmp(a.text, b.text, b.size) == 0;
+}
+
+/* Whether `a` has the title and every further line of `b`. */
+static bool has_notes(const char *a, const char *b)
+{
+    const struct ica_note title = ica_notes_title(b);
+    bool has_all = title.size == 0 || are_equal(ica_notes_title(a), title);
+    for (const char *end = b ? b + title.size : ""; has_all && *end && end[1];) {
+        size_t length = 1 + strcspn(end + 1, "\n");
+        has_all = a && memmem(a, strlen(a), end, length + 1); /* with both line feeds */
+        end += length;
+    }
+    return has_all;
+}
+
+/* A date from a better source supersedes one that is only a guess. */
+static bool has_date(const struct ica_image_info *a, const struct ica_image_info *b)
+{
+    return (has_text(a->taken_at, b->taken_at) &&
+            has_text(a->facts.utc_offset, b->facts.utc_offset)) ||
+           (*a->taken_at && a->facts.date_kind > b->facts.date_kind);
+}
+
+/* Whether `a` has the date, camera, lens, place, stars, traits and notes that `b` has. */
+static bool copy_has_metadata_of(const struct ica_result_image *a, const struct ica_result_image *b)
+{
+    const struct ica_photo_facts *x = &a->info.facts;
+    const struct ica_photo_facts *y = &b->info.facts;
+    return has_date(&a->info, &b->info) && has_text(x->camera, y->camera) &&
+           has_text(x->lens, y->lens) && (y->rating == 0 || x->rating == y->rating) &&
+           (!y->has_place || ica_photo_distance_km(x, y->latitude, y->longitude) < SAME_PLACE_KM) &&
+           (y->traits & ~x->traits) == 0 && has_notes(a->notes, b->notes);
+}
+
+/* Whether `a` has an identical related file for each one of `b`. */
+static bool copy_has_companions_of(const struct ica_result_image *a,
+                                   const struct ica_result_image *b)
+{
+    bool has_all = true;
+    for (size_t i = 0; i < b->copy.n_companions && has_all; i++) {
+        const char *wanted = b->copy.companions[i];
+        has_all = false;
+        for (size_t k = 0; k < a->copy.n_companions && *wanted; k++) {
+            has_all |= strcmp(a->copy.companions[k], wanted) == 0;
+        }
+    }
+    return has_all;
+}
+
+/* ---- The picture ---- */
+
+/* Whether `b` is blurred compared with `a`, or has more pixels only because it was enlarged. */
+static bool copy_is_sharper(const struct ica_result_image *a, const struct ica_result_image *b)
+{
+    if (pixels_of(a) < pixels_of(b)) {
+        return b->sharpness < ENLARGED * a->sharpness;
+    }
+    bool is_comparable =
+        pixels_of(a) == pixels_of(b) || ica_quality_has(&b->quality, ICA_FAULT_BLURRED);
+    return is_comparable && b->sharpness < BLURRED * a->sharpness;
+}
+
+/* Only a JPEG can be replaced by another format: the others may be lossless, or hold transparency,
+ * more bits or further frames. Layers, drawings and animations are replaced only by identical
+ * files. */
+static bool has_format_for(const struct ica_result_image *a, const struct ica_result_image *b)
+{
+    if (is_format(b, "jpeg")) {
+        return !is_format(a, "gif") && !is_format(a, "svg");
+    }
+    return b->info.format && is_format(a, b->info.format) && !is_format(b, "psd") &&
+           !is_format(b, "svg") && !is_format(b, "gif");
+}
+
+/* A larger file may be less compressed, or hold data that we ignore, such as a depth map. Embedded
+ * videos are not compared, so they are replaced only by identical files. */
+static bool has_picture_of(const struct ica_result_image *a, const struct ica_result_image *b)
+{
+    return !ica_copies_are_versions(a, b) && !a->info.incomplete && pixels_of(a) >= pixels_of(b) &&
+           !copy_is_sharper(b, a) && has_format_for(a, b) && a->file_bytes >= b->file_bytes &&
+           !(b->info.facts.traits & ICA_TRAIT_VIDEO);
+}
+
+/* Whether nothing is lost if `a` stays and `b` goes, provided both are still on the disk. */
+static bool copy_replaces(const struct ica_result_image *a, const struct ica_result_image *b)
+{
+    return (are_identical(a, b) || has_picture_of(a, b)) && copy_has_metadata_of(a, b) &&
+           copy_has_companions_of(a, b);
+}
+
+/* ---- Choosing ---- */
 
 const char *const ica_merit_names[ICA_N_MERITS] = {
     [ICA_MERIT_ORIGINAL] = "original",
@@ -23,11 +211,6 @@ const char *const ica_merit_names[ICA_N_MERITS] = {
 #define PALER   0.5  /* a copy is worse below this ratio of chroma */
 #define TIGHTER 0.4  /* share of a JPEG's bytes that a better format needs for equal quality */
 
-static double pixels_of(const struct ica_result_image *image)
-{
-    return (double)image->info.width * image->info.height;
-}
-
 /* Higher ranks are less lossy. */
 static size_t format_rank(const struct ica_result_image *image)
 {
@@ -36,7 +219,7 @@ static size_t format_rank(const struct ica_result_image *image)
         size_t rank;
     } ranks[] = {{"gif", 0}, {"heic", 2}, {"jxl", 2}, {"png", 3},
                  {"bmp", 3}, {"tiff", 3}, {"psd", 3}};
-    for (size_t i = 0; i < sizeof ranks / sizeof *ranks && image->info.format; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(ranks) && image->info.format; i++) {
         if (strcmp(image->info.format, ranks[i].name) == 0) {
             return ranks[i].rank;
         }
@@ -46,7 +229,7 @@ static size_t format_rank(const struct ica_result_image *image)
 
 static int originality(const struct ica_result_image *image)
 {
-    return ica_copy_is_raw(image) ? 2 : !ica_copy_is_edit(image);
+    return copy_is_raw(image) ? 2 : !copy_is_edit(image);
 }
 
 static bool is_better(enum ica_merit merit, const struct ica_result_image *a,
@@ -58,9 +241,9 @@ static bool is_better(enum ica_merit merit, const struct ica_result_image *a,
     case ICA_MERIT_COLOUR:
         return b->copy.chroma < PALER * a->copy.chroma;
     case ICA_MERIT_SHARPNESS:
-        return ica_copy_is_sharper(a, b);
+        return copy_is_sharper(a, b);
     case ICA_MERIT_RESOLUTION:
-        return pixels_of(b) < SMALLER * pixels_of(a);
+        return (double)pixels_of(b) < SMALLER * (double)pixels_of(a);
     case ICA_MERIT_FORMAT:
         return format_rank(a) > format_rank(b) &&
                (double)a->file_bytes >= TIGHTER * (double)b->file_bytes;
@@ -70,9 +253,9 @@ static bool is_better(enum ica_merit merit, const struct ica_result_image *a,
     case ICA_MERIT_DATE:
         return *a->info.taken_at && !*b->info.taken_at;
     case ICA_MERIT_METADATA:
-        return ica_copy_has_metadata_of(a, b) && !ica_copy_has_metadata_of(b, a);
+        return copy_has_metadata_of(a, b) && !copy_has_metadata_of(b, a);
     case ICA_MERIT_COMPANIONS:
-        return ica_copy_has_companions_of(a, b) && !ica_copy_has_companions_of(b, a);
+        return copy_has_companions_of(a, b) && !copy_has_companions_of(b, a);
     default:
         return false;
     }
@@ -106,7 +289,7 @@ static bool is_named_as_copy(const char *name)
     static const char *const words[] = {"copy", "copia", "copie", "c\xC3\xB3pia", "kopie", "kopia"};
     const char *bracket = strrchr(name, '(');
     bool is_copy = bracket && bracket[1] >= '0' && bracket[1] <= '9';
-    for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(words); i++) {
         is_copy |= strcasestr(name, words[i]) != NULL;
     }
     return is_copy;
@@ -146,8 +329,8 @@ static bool is_preferred(const struct ica_result_image *a, const struct ica_resu
     if (a->info.incomplete != b->info.incomplete) {
         return b->info.incomplete;
     }
-    if (ica_copy_replaces(a, b) != ica_copy_replaces(b, a)) {
-        return ica_copy_replaces(a, b);
+    if (copy_replaces(a, b) != copy_replaces(b, a)) {
+        return copy_replaces(a, b);
     }
     if (compare(a, b, &better) < ICA_N_MERITS) {
         return better;
@@ -217,14 +400,14 @@ static void follow_choice(const struct judging *set)
 static void find_replacement(const struct judging *set, size_t m, size_t best)
 {
     const struct ica_result_image *image = member(set, m);
-    if (is_reliable(&set->images[best]) && ica_copy_replaces(&set->images[best], image)) {
+    if (is_reliable(&set->images[best]) && copy_replaces(&set->images[best], image)) {
         set->fates[m] = spare_for(best);
         return;
     }
     for (size_t k = 0; k < set->n; k++) {
         const struct ica_result_image *other = member(set, k);
         if (k != m && set->fates[k].verdict != ICA_COPY_SPARE && is_reliable(other) &&
-            ica_copy_replaces(other, image) && is_preferred(other, image)) {
+            copy_replaces(other, image) && is_preferred(other, image)) {
             set->fates[m] = spare_for(set->rows[k]);
             return;
         }

@@ -3,7 +3,22 @@
 #ifndef ICA_DOMAIN_BEST_COPY_H
 #define ICA_DOMAIN_BEST_COPY_H
 
+#include "domain/image/miniature.h"
 #include "domain/result.h"
+
+/* ---- Comparing two copies ---- */
+
+/* Whether one near-duplicate has everything that another has. When in doubt, the answer is no. */
+
+/* Set `look` and `chroma` of the result's near-duplicates. There is a miniature (small thumbnail)
+ * for each image, or NULL; without one an image looks only like identical files. */
+void ica_copies_find_looks(struct ica_result *result, const struct ica_miniature miniatures[]);
+
+/* Whether they are different versions of a photo: raw and developed, original and edited, or
+ * frames of a burst. */
+bool ica_copies_are_versions(const struct ica_result_image *a, const struct ica_result_image *b);
+
+/* ---- Choosing ---- */
 
 /* Ways in which a copy can be better than the others, most important first. */
 enum ica_merit {

@@ -9,7 +9,10 @@
 #include <stdint.h>
 
 #include "domain/caption/caption_decoder.h"
+#include "domain/image/pixels.h"
 #include "domain/image/resize.h"
+
+/* ---- The model (model.c) ---- */
 
 #define ICA_MAX_MODEL_NAME    64
 #define ICA_MAX_MODEL_VERSION 32
@@ -82,7 +85,8 @@ struct ica_model {
     struct ica_text_tower text;
     struct ica_caption_decoder caption; /* only for captioners, which give no embeddings */
     bool has_proof;
-    float proof[ICA_PROOF_NUMBERS]; /* fingerprint of a test picture's embedding: model_proof.h */
+    float proof[ICA_PROOF_NUMBERS]; /* fingerprint of a test picture's embedding:
+                                       model_fingerprint.h */
 };
 
 static inline bool ica_model_is_captioner(const struct ica_model *model)
@@ -95,5 +99,19 @@ bool ica_model_is_called(const struct ica_model *model, const char *name);
 
 /* Whether vectors of the two may be compared: same name, version and weights. */
 bool ica_model_is_same(const struct ica_model *a, const struct ica_model *b);
+
+/* ---- Converts a resized picture to a model's input tensor (model_pixels.c) ---- */
+
+/* Write (sample - mean) * scale of every sample of `picture`, which is RGB, to `out`: height *
+ * width * 3 numbers in the layout and channel order of `input`. For inputs with `is_float`; each
+ * number is computed in float, as PyTorch and NumPy do. Thread-safe. */
+void ica_model_pixels_write(const struct ica_model_input *input, const struct ica_pixels *picture,
+                            float *out);
+
+/* ---- Class probabilities (probabilities.c) ---- */
+
+/* Turn `n` > 0 finite class logits into probabilities that sum to 1, in place (softmax). The sum is
+ * taken in double and in order. */
+void ica_probabilities_from_logits(float *logits, size_t n);
 
 #endif

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* From the pixels of a model's picture to the numbers of its graph's input. */
-#include "domain/model_pixels.h"
+#include "domain/model.h"
 
 /* One channel: every third of 3 * `n` samples, to numbers that lie `step` apart. */
 static inline void write_channel(const uint8_t *samples, size_t n, float mean, float scale,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Class probabilities. */
-#include "domain/probabilities.h"
+#include "domain/model.h"
 
 #include <math.h>
 

@@ -94,12 +94,13 @@ static enum ica_status find_withheld(struct ica_withheld_images *out,
 enum ica_status ica_collection_files_find(struct ica_collection_files *out,
                                           struct ica_collections *collections,
                                           const struct ica_snapshot *snapshot,
-                                          const struct ica_result_wish *wish, struct ica_error *err)
+                                          const struct ica_result_options *result_options,
+                                          struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(collections);
     const char *folder = snapshot->collection.folder;
     enum ica_status status =
-        ica_collection_result_outline(&out->outline, collections, snapshot, wish, err);
+        ica_collection_result_outline(&out->outline, collections, snapshot, result_options, err);
     status = status ? status : find_sources(out, config->blobs, folder, err);
     out->sources = (struct ica_export_sources){.result = &out->outline.result,
                                                .files = (const char *const *)out->paths,
@@ -107,10 +108,10 @@ enum ica_status ica_collection_files_find(struct ica_collection_files *out,
                                                .found = &out->found,
                                                .takeout = config->takeout};
     if (!status && *folder && ica_clustering_has_events(&out->outline.result.clustering)) {
-        status = find_videos(&out->found, config, folder, wish->monitor, err);
+        status = find_videos(&out->found, config, folder, result_options->monitor, err);
     }
-    if (!status && out->found.n_items > 0 && !wish->with_hidden) {
-        status = find_withheld(&out->sources.withheld, snapshot, wish->grouping, err);
+    if (!status && out->found.n_items > 0 && !result_options->with_hidden) {
+        status = find_withheld(&out->sources.withheld, snapshot, result_options->grouping, err);
     }
     return status;
 }

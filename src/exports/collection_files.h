@@ -21,7 +21,7 @@ struct ica_collection_files {
 enum ica_status ica_collection_files_find(struct ica_collection_files *out,
                                           struct ica_collections *collections,
                                           const struct ica_snapshot *snapshot,
-                                          const struct ica_result_wish *wish,
+                                          const struct ica_result_options *result_options,
                                           struct ica_error *err) ICA_MUST_CHECK;
 
 void ica_collection_files_clear(struct ica_collection_files *files);

@@ -36,7 +36,7 @@ bool ica_suffix_is_of_sidecar(const char *suffix)
     static const char *const known[] = {".xmp", ".aae", ".json", ".pp3",  ".dop",
                                         ".on1", ".acr", ".arp",  ".thm",  ".wav",
                                         ".cos", ".dr4", ".vrd",  ".nksc", ".rrdata"};
-    for (size_t i = 0; i < sizeof known / sizeof *known; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(known); i++) {
         if (strcasecmp(suffix, known[i]) == 0) {
             return true;
         }

@@ -10,7 +10,7 @@
 
 #include "base/file_io.h"
 #include "base/text.h"
-#include "domain/file_names/portable_name.h"
+#include "domain/file_names/file_names.h"
 
 #define MAX_EXTENSION_BYTES 32
 #define MAX_NUMBER_BYTES    24

@@ -6,13 +6,13 @@
 #include <stdbool.h>
 
 #include "base/error.h"
-#include "domain/file_names/taken_names.h"
+#include "domain/file_names/file_names.h"
 
 #define ICA_CONFINED_NAME_SIZE 4096
 
 /* Turn any name into a relative path: never empty, without "." and "..", no part too long. Unless
  * `is_local` says that it is the path of a file on this machine, backslashes separate folders too,
- * every part is portable (portable_name.h) and not hidden, and only the innermost folders are kept.
+ * every part is portable (file_names.h) and not hidden, and only the innermost folders are kept.
  * `reserve` bytes, at most 64, can still be appended to the last part. */
 void ica_confined_name(char out[ICA_CONFINED_NAME_SIZE], const char *name, bool is_local,
                        size_t reserve);

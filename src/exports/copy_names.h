@@ -6,8 +6,7 @@
 #include <stdbool.h>
 
 #include "base/error.h"
-#include "domain/file_names/portable_name.h"
-#include "domain/file_names/taken_names.h"
+#include "domain/file_names/file_names.h"
 #include "exports/companions.h"
 
 /* All zero is an empty folder that is not on disk, as in an archive. */

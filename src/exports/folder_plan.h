@@ -2,14 +2,34 @@
 /* Which folders an export has, and which images and videos are in each.
  *
  * Groups become "00 black shoes", "01 dogs", ..., and "unclustered", or by theme "Dogs/01 dogs in
- * the snow". Events are named by date instead (event_folders.h) and get their videos; those that
+ * the snow". Events are named by date instead (folder_plan.h) and get their videos; those that
  * fit none go to "other videos". */
 #ifndef ICA_EXPORTS_FOLDER_PLAN_H
 #define ICA_EXPORTS_FOLDER_PLAN_H
 
-#include "exports/event_folders.h"
+#include "domain/events/capture.h"
+#include "domain/file_names/file_names.h"
+#include "domain/result.h"
 #include "exports/uploads.h"
 #include "exports/video_files.h"
+
+/* ---- Event folders ---- */
+
+/* Folder names of events, which sort by date: "2025-07-12 Lisbon". Events that start on the same
+ * day also get the time, "2025-07-12 14.30 Lisbon", and groups without a date start with
+ * "undated". The page has the same rules in web/js/export/event-folders.js. */
+
+#define ICA_UNCLUSTERED_FOLDER "unclustered"
+#define ICA_MAX_FOLDER_TEXT    120 /* bytes of a description or title */
+
+struct ica_event_folder {
+    char name[ICA_NAME_SIZE];
+};
+
+/* Whether `name` has the form of an event folder's name. */
+bool ica_is_event_folder_name(const char *name);
+
+/* ---- The plan ---- */
 
 #define ICA_OTHER_VIDEOS_FOLDER "other videos"
 #define ICA_MIN_FOLDER_DIGITS   2

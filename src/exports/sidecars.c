@@ -7,8 +7,7 @@
 
 #include "base/file_io.h"
 #include "base/memory.h"
-#include "support/files/folder_entries.h"
-#include "support/files/path.h"
+#include "support/files/folders.h"
 
 struct photo {
     const char *path;

@@ -9,7 +9,6 @@
 #include <unistd.h>
 
 #include "base/file_io.h"
-#include "base/temporary_file.h"
 #include "base/text.h"
 #include "exports/confined_path.h"
 

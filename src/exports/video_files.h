@@ -5,7 +5,7 @@
 
 #include "domain/events/video_events.h"
 #include "exports/companions.h"
-#include "ports/takeout.h"
+#include "ports/sidecar.h"
 #include "support/files/walk.h"
 
 /* The images of a collection that are not copied. Their videos are not copied either. */

@@ -57,7 +57,7 @@ enum ica_status ica_helper_run(const char *name, const uint8_t *input, size_t si
     return status;
 }
 
-static struct ica_decode_room open_room(void)
+static struct ica_decode_memory open_shared(void)
 {
     struct stat facts;
     void *bytes = fstat(ROOM, &facts) == 0 ? mmap(NULL, (size_t)facts.st_size,
@@ -67,7 +67,7 @@ static struct ica_decode_room open_room(void)
         _exit(ICA_ENOMEM);
     }
     (void)close(ROOM);
-    return (struct ica_decode_room){bytes, (size_t)facts.st_size};
+    return (struct ica_decode_memory){bytes, (size_t)facts.st_size};
 }
 
 static struct ica_decoder *open_decoder(const struct ica_decode_limits *limits)
@@ -82,14 +82,14 @@ static struct ica_decoder *open_decoder(const struct ica_decode_limits *limits)
 }
 
 static void answer(struct ica_decoder *decoder, struct ica_decode_request *request,
-                   struct ica_decode_room room)
+                   struct ica_decode_memory shared)
 {
     struct ica_worker_message message = {.event = ICA_WORKER_DONE};
     struct ica_decoded decoded = {0};
     struct ica_error err = {0};
-    request->bytes = room.bytes;
+    request->bytes = shared.bytes;
     enum ica_status status = ica_decoder_decode(decoder, request, &decoded, &err);
-    enum ica_status flattened = ica_decoded_flatten(&decoded, room, &message.decoded, &err);
+    enum ica_status flattened = ica_decoded_flatten(&decoded, shared, &message.decoded, &err);
     message.status = status ? status : flattened;
     memcpy(message.text, err.text, sizeof message.text);
     ica_decoded_clear(&decoded);
@@ -102,15 +102,15 @@ int main(void)
     struct ica_worker_message ready = {.event = ICA_WORKER_READY};
     closefrom(OTHERS);
     (void)mallopt(M_ARENA_MAX, 1);
-    struct ica_decode_room room = open_room();
+    struct ica_decode_memory shared = open_shared();
     receive(&limits, sizeof limits);
-    ica_helper_limit_memory(room.size + limits.max_decode_bytes + OWN_BYTES);
+    ica_helper_limit_memory(shared.size + limits.max_decode_bytes + OWN_BYTES);
     struct ica_decoder *decoder = open_decoder(&limits);
     ready.status = ica_sandbox_enter(ICA_SANDBOX_NO_FILES) ? ICA_OK : ICA_EUNAVAILABLE;
     say(&ready);
     for (;;) {
         struct ica_decode_request request;
         receive(&request, sizeof request);
-        answer(decoder, &request, room);
+        answer(decoder, &request, shared);
     }
 }

@@ -7,8 +7,8 @@
 #include <jxl/decode.h>
 #include <jxl/version.h>
 
+#include "domain/image/cicp_profile.h"
 #include "domain/image/frame_choice.h"
-#include "domain/image/numbered_profile.h"
 #include "domain/image/raster_sink.h"
 #include "helpers/limits.h"
 #include "helpers/tiff_out.h"

@@ -4,7 +4,6 @@
 #include <libraw/libraw.h>
 
 #include "domain/image/image.h"
-#include "domain/image/jpeg_size.h"
 #include "domain/image/raw_photo.h"
 #include "helpers/limits.h"
 

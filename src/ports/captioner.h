@@ -10,7 +10,7 @@
 
 #include "base/error.h"
 #include "base/parallel.h"
-#include "domain/caption/caption.h"
+#include "domain/caption/generation.h"
 #include "domain/image/pixels.h"
 #include "domain/image/resize.h"
 #include "domain/model_package.h"

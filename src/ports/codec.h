@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: codec. Reads one image format. Callers detect the format, read the header, and only then,
- * if it is within the limits, decode the pixels. Codecs have no state: all operations are
- * thread-safe and borrow `bytes` for the call. */
+/* The ports that read and write image formats. */
 #ifndef ICA_PORTS_CODEC_H
 #define ICA_PORTS_CODEC_H
 
@@ -12,7 +10,14 @@
 #include "base/buffer.h"
 #include "base/error.h"
 #include "domain/image/image.h"
+#include "domain/image/pixels.h"
 #include "domain/image/raster_sink.h"
+
+/* ---- Decoding ---- */
+
+/* Port: codec. Reads one image format. Callers detect the format, read the header, and only then,
+ * if it is within the limits, decode the pixels. Codecs have no state: all operations are
+ * thread-safe and borrow `bytes` for the call. */
 
 /* Leading bytes that suffice to detect every image format except SVG. */
 #define ICA_CODEC_SNIFF_BYTES 32
@@ -58,6 +63,16 @@ struct ica_codec {
      * Fails with ICA_ECORRUPT, ICA_EUNAVAILABLE, ICA_ETOOLARGE. */
     enum ica_status (*unwrap)(const uint8_t *bytes, size_t size, struct ica_image_info *info,
                               struct ica_inner_file *inner, struct ica_error *err);
+};
+
+/* ---- Encoding ---- */
+
+/* Port: encoder. Turns pixels into a small file that browsers show. Thread-safe, without state. */
+
+struct ica_encoder {
+    /* Append the encoded `pixels` (RGB) to `out`. ICA_ENOMEM, ICA_ETOOLARGE. */
+    enum ica_status (*encode)(const struct ica_pixels *pixels, struct ica_buffer *out,
+                              struct ica_error *err);
 };
 
 #endif

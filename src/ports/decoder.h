@@ -60,7 +60,7 @@ static inline bool ica_blur_is_deferred(const struct ica_image_info *info,
 struct ica_decoded {
     struct ica_image_info info;
     /* The model's input: upright sRGB, crop.size x crop.size. An elongated image gives several such
-     * crops, stacked vertically (long_picture.h). */
+     * crops, stacked vertically (multi_crop.h). */
     struct ica_pixels model;
     struct ica_pixels thumbnail;    /* upright sRGB, or empty */
     struct ica_miniature miniature; /* upright, or empty */

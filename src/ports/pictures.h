@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: pictures. Gives a describer the pixels of one image at a time, at the requested size.
- * Thread-safe. */
+/* The ports through which later steps of a run read its images again. */
 #ifndef ICA_PORTS_PICTURES_H
 #define ICA_PORTS_PICTURES_H
 
@@ -8,12 +7,38 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/buffer.h"
 #include "base/error.h"
 #include "domain/image/pixels.h"
 #include "domain/image/resize.h"
 
+/* ---- File source ---- */
+
+/* Port: file source. Reads a run's files again, for steps that need pixels after all images are
+ * embedded. Thread-safe. */
+
+struct ica_file_source {
+    /* Append the content of the run's file with the zero-based index `file` to the empty `out`.
+     * Fails with ICA_ENOTFOUND, ICA_EIO, ICA_ETOOLARGE, ICA_ENOMEM. */
+    enum ica_status (*read)(struct ica_file_source *self, size_t file, struct ica_buffer *out,
+                            struct ica_error *err);
+
+    size_t max_file_bytes; /* no file is larger */
+};
+
+static inline enum ica_status ica_file_source_read(struct ica_file_source *self, size_t file,
+                                                   struct ica_buffer *out, struct ica_error *err)
+{
+    return self->read(self, file, out, err);
+}
+
+/* ---- Pictures ---- */
+
+/* Port: pictures. Gives a describer the pixels of one image at a time, at the requested size.
+ * Thread-safe. */
+
 /* Either a model's resize rule, which turns an elongated image into several square crops
- * (long_picture.h), or, if crop.size is 0, a limit on the longer side. */
+ * (multi_crop.h), or, if crop.size is 0, a limit on the longer side. */
 struct ica_picture_size {
     struct ica_crop crop;
     uint32_t max_side; /* smaller images are not enlarged */

@@ -1,14 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: report. Writes a result in one format. Thread-safe, without state. */
+/* The ports that write results in an output format. */
 #ifndef ICA_PORTS_REPORT_H
 #define ICA_PORTS_REPORT_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <string.h>
 
 #include "base/buffer.h"
 #include "base/error.h"
+#include "domain/model.h"
 #include "domain/result.h"
+#include "domain/search/search_filters.h"
+
+/* ---- Groups ---- */
+
+/* Port: report. Writes a result in one format. Thread-safe, without state. */
 
 struct ica_report_options {
     bool name_is_text; /* clusters[].name is the short text instead of the number */
@@ -40,5 +47,44 @@ static inline const struct ica_report *ica_report_find(const struct ica_report *
     }
     return *reports;
 }
+
+/* ---- Search results ---- */
+
+/* Port: search report. Writes what a search has found in one format. Thread-safe, without state. */
+
+struct ica_search_result {
+    const char *image_id;   /* valid UTF-8 */
+    const char *path_bytes; /* base/path_bytes.h; NULL: the id is the path */
+    double score;           /* cosine, -1 to 1, or how likely it matches a text */
+    enum ica_match match;
+    const struct ica_buffer *picture; /* JPEG; empty or NULL where there is none */
+};
+
+/* Borrowed for the call. */
+struct ica_search_answer {
+    const struct ica_model *model;
+    const char *words; /* query text, valid UTF-8; NULL in a search by image */
+    const char *image; /* name of the query image, valid UTF-8; NULL in a text search */
+    /* Text searches only: */
+    const char *english; /* the query as interpreted in English; NULL in other searches */
+    const struct ica_search_filters *filters; /* may be NULL */
+    char *const *unknown_words;               /* valid UTF-8 */
+    size_t n_unknown_words;
+    const struct ica_model *refiner; /* the re-ranking model; may be NULL */
+    size_t n_pending;                /* candidates that the refiner has yet to embed */
+    bool has_more;                   /* a higher limit or offset gives further results */
+    bool has_weaker;                 /* asking for weaker matches may give further results */
+    size_t n_searched;               /* images that were compared */
+    size_t n_results;
+    const struct ica_search_result *results; /* the best first */
+};
+
+struct ica_search_report {
+    const char *name; /* as the user selects it: "json", "ndjson", "html" */
+
+    /* Append the report to `out`. ICA_ENOMEM, ICA_ETOOLARGE. */
+    enum ica_status (*write)(const struct ica_search_answer *answer, struct ica_buffer *out,
+                             struct ica_error *err);
+};
 
 #endif

@@ -1,16 +1,22 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: XMP sidecars, the files in which photo managers store metadata without changing the photo.
- * For their names, see domain/image/sidecar_name.h. Stateless and thread-safe. */
+/* The ports for metadata files that lie beside photos. */
 #ifndef ICA_PORTS_SIDECAR_H
 #define ICA_PORTS_SIDECAR_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 #include "base/buffer.h"
 #include "base/error.h"
 #include "domain/image/image.h"
+#include "domain/image/photo_notes.h"
 #include "domain/places/gazetteer.h"
+
+/* ---- XMP ---- */
+
+/* Port: XMP sidecars, the files in which photo managers store metadata without changing the photo.
+ * For their names, see domain/image/photo_name.h. Stateless and thread-safe. */
 
 #define ICA_MAX_KEYWORD_LEVELS 8
 #define ICA_MAX_SIDECAR_BYTES  ((size_t)16 << 20)
@@ -58,5 +64,24 @@ struct ica_sidecar {
     enum ica_status (*from_iptc)(const uint8_t *bytes, size_t size, struct ica_buffer *packet,
                                  struct ica_error *err);
 };
+
+/* ---- Google Takeout ---- */
+
+/* Port: reader of the JSON files that Google Takeout puts beside photos. Thread-safe. */
+
+#define ICA_MAX_TAKEOUT_BYTES ((size_t)64 << 10)
+
+struct ica_takeout_facts {
+    int64_t taken_s; /* since the epoch; 0: unknown */
+    double latitude; /* 0, 0: unknown */
+    double longitude;
+    char file_name[ICA_MAX_NOTE_BYTES]; /* the photo's name before Takeout shortened it */
+    char description[ICA_MAX_NOTE_BYTES];
+    struct ica_note_lines people; /* their names, as remarks */
+    unsigned traits;              /* enum ica_photo_trait */
+};
+
+/* False if the input is too large, is not JSON, or does not describe a photo. */
+typedef bool ica_takeout_read(const uint8_t *bytes, size_t size, struct ica_takeout_facts *out);
 
 #endif

@@ -12,7 +12,7 @@
 #include "application/collections/local_client.h"
 #include "application/search/text_query.h"
 #include "base/log.h"
-#include "base/loopback.h"
+#include "base/network_address.h"
 #include "cli/copies/copy_inspection.h"
 #include "program/blobs.h"
 #include "program/database.h"

@@ -4,12 +4,10 @@
 #include <string.h>
 
 #ifdef ICA_WITH_POSTGRES
-#include "adapters/stores/postgres/event_log.h"
 #include "adapters/stores/postgres/inspection.h"
-#include "adapters/stores/postgres/key_store.h"
 #include "adapters/stores/postgres/pool.h"
+#include "adapters/stores/postgres/schema.h"
 #include "adapters/stores/postgres/stores.h"
-#include "adapters/stores/postgres/tables.h"
 #endif
 
 static bool starts_with(const char *text, const char *prefix)

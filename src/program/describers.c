@@ -2,17 +2,15 @@
 /* Whoever can say what a group shows. */
 #include <string.h>
 
-#include "adapters/codecs/jpeg/jpeg_encoder.h"
-#include "adapters/describers/concepts/class_names.h"
+#include "adapters/codecs/jpeg/jpeg_codec.h"
+#include "adapters/describers/concepts/concept_tables.h"
 #include "adapters/describers/concepts/concepts_describer.h"
 #include "adapters/describers/concepts/vocabulary_tables.h"
 #include "adapters/describers/openai/openai_describer.h"
 #include "adapters/stores/concept_file/concept_file.h"
 #include "adapters/stores/vector_files/vector_files.h"
 #include "adapters/system/system_clock/system_clock.h"
-#include "application/describing/caption_describer.h"
-#include "application/describing/cascade_describer.h"
-#include "application/describing/zero_shot_describer.h"
+#include "application/describing/describers.h"
 #include "base/text_file.h"
 #include "cli/openai_texts.h"
 #include "program/program.h"

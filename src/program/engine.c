@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The engine of the use cases: every port with the adapter that serves it. */
-#include "adapters/codecs/jpeg/jpeg_encoder.h"
+#include "adapters/codecs/jpeg/jpeg_codec.h"
 #include "adapters/model_formats/manifest/manifest_catalogue.h"
 #include "adapters/stores/description_memory/description_memory.h"
 #include "adapters/system/system_clock/system_clock.h"

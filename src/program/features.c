@@ -3,8 +3,8 @@
 #include <sys/stat.h>
 
 #include "adapters/stores/sqlite/feature_cache.h"
+#include "base/locations.h"
 #include "base/log.h"
-#include "base/own_file.h"
 #include "base/sha256.h"
 #include "program/program.h"
 
@@ -16,7 +16,7 @@ static void name_maker(const struct program *program, const struct ica_settings 
     struct stat facts = {0};
     char file[PATH_MAX];
     struct ica_sha256 hash;
-    if (ica_own_file(file)) {
+    if (ica_binary_path(file)) {
         (void)stat(file, &facts);
     }
     const int64_t numbers[] = {facts.st_size, facts.st_mtim.tv_sec, facts.st_mtim.tv_nsec,

@@ -2,7 +2,7 @@
 /* Opens the store of API keys. */
 #include <unistd.h>
 
-#include "adapters/network/remote_collections/remote_keys.h"
+#include "adapters/network/remote_collections/remote_collections.h"
 #include "adapters/stores/key_file/key_file.h"
 #include "base/log.h"
 #include "cli/secret.h"

@@ -2,7 +2,6 @@
 /* Opens the server and its dependencies. */
 #include "adapters/network/fetch/curl_fetcher.h"
 #include "adapters/reports/json/json_report.h"
-#include "adapters/reports/json/json_search_report.h"
 #include "adapters/stores/sql/server_state/server_state.h"
 #include "adapters/stores/sqlite/collections/stores.h"
 #include "adapters/stores/sqlite/server_state/server_state.h"

@@ -10,8 +10,7 @@
 #include <unistd.h>
 
 #include "base/file_io.h"
-#include "base/own_file.h"
-#include "base/user_folder.h"
+#include "base/locations.h"
 
 #define PROGRAM "image-cluster-ai" /* its folder in those of the user */
 

@@ -3,7 +3,6 @@
 
 #include "adapters/reports/csv/csv_report.h"
 #include "adapters/reports/gallery/gallery_report.h"
-#include "adapters/reports/json/dataset_reports.h"
 #include "adapters/reports/json/json_report.h"
 
 const struct ica_report *const ica_reports[] = {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The index of embedded images, what searches it, and what keeps a folder in it. */
-#include "adapters/codecs/jpeg/jpeg_encoder.h"
+#include "adapters/codecs/jpeg/jpeg_codec.h"
 #include "adapters/metadata/takeout/takeout_json.h"
 #include "adapters/metadata/xmp/xmp_sidecar.h"
 #include "adapters/stores/sqlite/index/sqlite_index.h"

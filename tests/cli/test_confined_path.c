@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/memory.h"
 #include "support/cmocka_all.h"
 
 static void test_names(void **state)
@@ -27,7 +28,7 @@ static void test_names(void **state)
     };
     char out[ICA_CONFINED_NAME_SIZE];
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(cases); i++) {
         ica_confined_name(out, cases[i][0], false, 0);
         assert_string_equal(out, cases[i][1]);
     }

@@ -9,10 +9,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/memory.h"
 #include "base/text.h"
 #include "cli/copies/copy_file.h"
 #include "cli/copies/copy_folder.h"
-#include "domain/file_names/portable_name.h"
+#include "domain/file_names/file_names.h"
 #include "exports/companions.h"
 #include "support/test_random.h"
 
@@ -115,7 +116,7 @@ static void test_names_that_every_system_takes(void **state)
                                        "no extension", "a.tar.gz",
                                        "CONSOLE.jpg",  "com10.jpg",
                                        "it's.jpg",     " a .jpg"};
-    for (size_t i = 0; i < sizeof kept / sizeof *kept; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(kept); i++) {
         assert_portable(kept[i], kept[i]);
     }
     assert_portable("a:b*c?\"d\"<e>|f\\.jpg", "a_b_c__d__e__f_.jpg");
@@ -167,11 +168,10 @@ static void test_random_names(void **state)
     struct ica_error err = {0};
     int parent = open(".", O_RDONLY | O_DIRECTORY);
     assert_int_equal(ica_copy_folder_open(&folder, parent, "out", false, &err), ICA_OK);
-    for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(paths); i++) {
         (void)snprintf(paths[i], MAX_PATH, "%zu/", i);
         for (size_t n = 1 + test_random_below(&random, 5); n > 0; n--) {
-            (void)strncat(paths[i], parts[test_random_below(&random, sizeof parts / sizeof *parts)],
-                          8);
+            (void)strncat(paths[i], parts[test_random_below(&random, ICA_ARRAY_LEN(parts))], 8);
         }
         const struct ica_companions none = {0};
         struct ica_photo_set set = ica_companions_of(&none, paths[i]);
@@ -232,7 +232,7 @@ static void test_companions(void **state)
         "a/IMG_2.JPG",  "a/IMG_2.CR2",  "a/IMG_2.xmp",   "a/IMG_2.txt",      "b/IMG_2.JPG",
         "b/IMG_2.xmp",  "b/IMG_1.JPG",  "b/IMG_1.1.xmp", "b/x.jpg",          "c/x.png",
         "c/x.xmp",      "a/IMG_2.a.xmp"};
-    for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(paths); i++) {
         make_file(paths[i], paths[i]);
     }
     /* What belongs together keeps one stem, which no other photo's file has. */
@@ -247,7 +247,7 @@ static void test_companions_that_are_images_too(void **state)
     (void)state;
     static const char *const paths[] = {"a/1.JPG", "a/1.CR2", "a/1.xmp", "b/1.JPG",
                                         "b/1.CR2", "c/1.JPG", "c/1.png"};
-    for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(paths); i++) {
         make_file(paths[i], paths[i]);
     }
     assert_names((const char *const[]){"a/1.JPG", "b/1.JPG", "a/1.CR2", "b/1.CR2", NULL},

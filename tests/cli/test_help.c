@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "cli/help.h"
 #include "cli/manual.h"
 #include "cli/option.h"
@@ -108,7 +109,7 @@ static void test_short_help_has_own_examples_and_fits(void **state)
 static void check_full_help(struct ica_help_topic topic)
 {
     const struct ica_help_topic levels[] = {topic, {.command = topic.command}, {0}};
-    for (size_t level = 0; level < sizeof levels / sizeof *levels; level++) {
+    for (size_t level = 0; level < ICA_ARRAY_LEN(levels); level++) {
         struct ica_buffer help;
         ica_buffer_init(&help, ICA_MAX_HELP_BYTES);
         assert_int_equal(ica_help_write_all(levels[level], &help, NULL), ICA_OK);

@@ -13,7 +13,7 @@
 #include "adapters/describers/concepts/weight_table.h"
 #include "domain/clustering/clustering.h"
 #include "domain/description/concepts/everyday_classes.h"
-#include "domain/probabilities.h"
+#include "domain/model.h"
 #include "support/cmocka_all.h"
 #include "support/test_photos.h"
 #include "support/test_rounds.h"

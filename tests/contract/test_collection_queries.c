@@ -9,6 +9,7 @@
 
 #include "application/collections/collections.h"
 #include "application/collections/lookups.h"
+#include "base/memory.h"
 #include "support/sql/test_stores.h"
 #include "support/test_random.h"
 #include "support/test_rounds.h"
@@ -194,7 +195,7 @@ static void test_long_lists(void **state)
     const struct ica_image_filter filters[] = {{.numbers = numbers, .n_numbers = N},
                                                {.except = (const int64_t[]){N}, .n_except = 1},
                                                {.name = "x"}};
-    for (size_t i = 0; i < sizeof filters / sizeof *filters; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(filters); i++) {
         const struct ica_image_query query = {
             .grouping = 1, .filter = filters[i], .after = 10, .limit = LIMIT};
         struct ica_number_list found = {0};

@@ -10,12 +10,12 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "adapters/codecs/jpeg/jpeg_encoder.h"
+#include "adapters/codecs/jpeg/jpeg_codec.h"
 #include "adapters/stores/blob_folder/blob_folder.h"
 #include "adapters/system/folder/walked_folder.h"
 #include "adapters/system/system_clock/system_clock.h"
 #include "application/collections/update/collection_update.h"
-#include "application/jobs/upkeep.h"
+#include "application/jobs/maintenance.h"
 #include "support/memory_decoder.h"
 #include "support/memory_embedder.h"
 #include "support/serial_executor.h"
@@ -259,18 +259,18 @@ static void test_sent_images(void **state)
     struct ica_collection collection;
     static const char *const contents[] = {"rgb 250 0 0", "rgb 250 9 0", "rgb 250 0 0",
                                            "rgb 0 0 250", "rgb 0 9 250"};
-    struct ica_sent_file files[5];
+    struct ica_uploaded_file files[5];
     int64_t sent[5];
     assert_int_equal(
         ica_collections_create(f->collections, "Shop", "", "", "", &collection, &f->err), ICA_OK);
     for (size_t i = 0; i < 5; i++) {
-        files[i] = (struct ica_sent_file){.name = i == 2 ? "copy.jpg" : "a.jpg",
-                                          .size_bytes = strlen(contents[i])};
+        files[i] = (struct ica_uploaded_file){.name = i == 2 ? "copy.jpg" : "a.jpg",
+                                              .size_bytes = strlen(contents[i])};
         assert_int_equal(f->config.blobs->ops->put(f->config.blobs, contents[i],
                                                    files[i].size_bytes, files[i].sha256, &f->err),
                          ICA_OK);
     }
-    assert_int_equal(ica_collections_send(f->collections, collection.id, files, 5, sent, &f->err),
+    assert_int_equal(ica_collections_upload(f->collections, collection.id, files, 5, sent, &f->err),
                      ICA_OK);
     update(f, collection.id);
     assert_int_equal(f->summary.n_seen, 5);
@@ -288,8 +288,8 @@ static void test_files_that_nobody_needs(void **state)
 {
     struct fixture *f = *state;
     struct ica_collection collection;
-    struct ica_files_room room;
-    struct ica_sent_file files[2] = {{.name = "a.jpg"}, {.name = "b.jpg"}};
+    struct ica_blob_usage room;
+    struct ica_uploaded_file files[2] = {{.name = "a.jpg"}, {.name = "b.jpg"}};
     int64_t sent;
     assert_int_equal(
         ica_collections_create(f->collections, "Shop", "", "", "", &collection, &f->err), ICA_OK);
@@ -298,21 +298,21 @@ static void test_files_that_nobody_needs(void **state)
             f->config.blobs->ops->put(f->config.blobs, files[i].name, 5, files[i].sha256, &f->err),
             ICA_OK);
     }
-    assert_int_equal(ica_collections_send(f->collections, collection.id, files, 1, &sent, &f->err),
-                     ICA_OK);
+    assert_int_equal(
+        ica_collections_upload(f->collections, collection.id, files, 1, &sent, &f->err), ICA_OK);
     /* The other one's upload may be under way. */
-    assert_int_equal(ica_upkeep_sweep(f->collections, time(NULL) - 60, NULL, &room, &f->err),
+    assert_int_equal(ica_maintenance_sweep(f->collections, time(NULL) - 60, NULL, &room, &f->err),
                      ICA_OK);
     assert_int_equal(room.n, 2);
     assert_int_equal(room.unused_bytes, 5);
     for (size_t i = 0; i < 2; i++) {
-        assert_int_equal(ica_upkeep_sweep(f->collections, time(NULL) + 1, NULL, &room, &f->err),
-                         ICA_OK);
+        assert_int_equal(
+            ica_maintenance_sweep(f->collections, time(NULL) + 1, NULL, &room, &f->err), ICA_OK);
         assert_int_equal(room.n, 1);
         assert_int_equal(room.n_unused, 0);
     }
     assert_int_equal(ica_collections_remove(f->collections, collection.id, &f->err), ICA_OK);
-    assert_int_equal(ica_upkeep_sweep(f->collections, time(NULL) + 1, NULL, &room, &f->err),
+    assert_int_equal(ica_maintenance_sweep(f->collections, time(NULL) + 1, NULL, &room, &f->err),
                      ICA_OK);
     assert_int_equal(room.n, 0);
 }

@@ -12,13 +12,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "adapters/inference/openvino/openvino_error.h"
 #include "adapters/inference/openvino/openvino_inference.h"
+#include "adapters/inference/openvino/openvino_internal.h"
 #include "adapters/model_formats/manifest/manifest_catalogue.h"
+#include "application/models/install_model.h"
 #include "application/models/network_embedder.h"
-#include "application/models/smoke_test.h"
 #include "base/file_io.h"
-#include "domain/model_proof.h"
+#include "domain/model_fingerprint.h"
 #include "support/cmocka_all.h"
 
 #define TINY       ICA_TEST_DATA "/models"

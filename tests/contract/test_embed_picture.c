@@ -5,8 +5,8 @@
 #include <math.h>
 #include <string.h>
 
-#include "domain/image/long_picture.h"
-#include "domain/probabilities.h"
+#include "domain/image/multi_crop.h"
+#include "domain/model.h"
 #include "support/cmocka_all.h"
 #include "support/memory_embedder.h"
 

@@ -9,6 +9,7 @@
 
 #include "adapters/decoding/lcms/lcms_colour.h"
 #include "adapters/decoding/local_decoder/local_decoder.h"
+#include "base/memory.h"
 #include "program/codecs/codecs.h"
 #include "support/test_picture.h"
 
@@ -85,7 +86,7 @@ static void test_grids_in_every_orientation(void **state)
     (void)state;
     const char *names[] = {"grid",   "grid-2", "grid-3", "grid-4",
                            "grid-5", "grid-6", "grid-7", "grid-8"};
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(names); i++) {
         assert_true(uses_thumbnail(names[i], usual));
     }
 }
@@ -105,7 +106,7 @@ static void test_drafts_look_like_exact_pixels(void **state)
 {
     (void)state;
     const char *names[] = {"grid", "grid-5", "grid-709", "grid-444", "grid-ragged"};
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(names); i++) {
         struct ica_decode_request request = {.crop = usual.crop, .main_image_only = true};
         struct ica_decoded draft = decode(names[i], request);
         request.exact = true;

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "adapters/codecs/jpeg/jpeg_codec.h"
-#include "adapters/codecs/jpeg/jpeg_encoder.h"
 #include "support/test_picture.h"
 
 #define MAX_BYTES ((size_t)1 << 20)

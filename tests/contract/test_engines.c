@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "support/cmocka_all.h"
 
 /* An engine that only tells where it was asked to compute. */
@@ -89,7 +90,7 @@ static void test_each_device_has_its_engine(void **state)
     for (size_t n = 1; n <= 2; n++) {
         struct ica_inference *engine;
         assert_int_equal(ica_engines_open(&engine, engines, n, NULL), ICA_OK);
-        for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        for (size_t i = 0; i < ICA_ARRAY_LEN(cases); i++) {
             const struct ica_network_config config = {.device = cases[i][0]};
             const char *expected = cases[i][n == 2 ? 1 : 2];
             struct ica_network *network;

@@ -107,7 +107,7 @@ static bool has(struct fixture *f, int number)
     assert_true(found.sharpness == 0.5 && found.colours.share[0] == 1);
     assert_true(found.numbers[N_NUMBERS - 1] == (float)number + (N_NUMBERS - 1.F) / N_NUMBERS);
     assert_int_equal(found.miniature.colours[0][0][0], 7);
-    bool is_whole = ica_miniature_take(&found.miniature, &miniature); /* which lies elsewhere */
+    bool is_whole = ica_miniature_load(&found.miniature, &miniature); /* which lies elsewhere */
     assert_true(!is_whole || miniature.samples[SIDE * SIDE] == number % 256);
     ica_miniature_clear(&miniature);
     free(found.numbers);

@@ -17,6 +17,7 @@
 
 #include "adapters/network/fetch/curl_fetcher.h"
 #include "adapters/network/fetch/host_list.h"
+#include "base/memory.h"
 #include "support/test_http_server.h"
 
 #define PICTURE  "a picture"
@@ -275,7 +276,7 @@ static void test_other_addresses_are_refused(void **state)
         "http://other.test\\@pictures.test/f",
         "http://",
     };
-    assert_int_equal(fetch_urls(it, "pictures.test", urls, sizeof urls / sizeof *urls), ICA_OK);
+    assert_int_equal(fetch_urls(it, "pictures.test", urls, ICA_ARRAY_LEN(urls)), ICA_OK);
     assert_string_equal(it->found,
                         "/a " SCHEMES "/a " SCHEMES "/b " SCHEMES "/c " HOST
                         "pictures.test on port 99 is not allowed.\n/d " HOST
@@ -315,13 +316,13 @@ static void test_host_lists(void **state)
         ica_host_list_read(&list, " img.example.com,*.example.org:8443 192.168.1.5:9000, [fd00::5]",
                            NULL),
         ICA_OK);
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(rows); i++) {
         if (ica_host_list_has(&list, rows[i].host, rows[i].port) != rows[i].is_there ||
             ica_host_list_names(&list, rows[i].host, rows[i].port) != rows[i].is_named) {
             fail_msg("%s:%u", rows[i].host, rows[i].port);
         }
     }
-    for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(wrong); i++) {
         if (ica_host_list_read(&list, wrong[i], NULL) != ICA_EINVALID) {
             fail_msg("%s is taken for a host", wrong[i]);
         }

@@ -16,7 +16,7 @@
 #include "adapters/model_formats/manifest/manifest_catalogue.h"
 #include "adapters/model_formats/onnx/onnx_graph_files.h"
 #include "adapters/model_formats/tokenizer_json/tokenizer_json.h"
-#include "application/models/add_folder.h"
+#include "application/models/add_model.h"
 #include "domain/stages.h"
 #include "support/test_captions.h"
 #include "support/test_monitor.h"

@@ -8,10 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "adapters/model_formats/onnx/onnx_cut.h"
+#include "adapters/model_formats/onnx/onnx_graph.h"
 #include "adapters/model_formats/onnx/onnx_graph_files.h"
-#include "adapters/model_formats/onnx/onnx_scan.h"
-#include "adapters/model_formats/onnx/onnx_widen.h"
 #include "base/buffer.h"
 #include "base/file_io.h"
 

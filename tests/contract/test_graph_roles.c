@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "application/models/graph_roles.h"
+#include "application/models/install_model.h"
 
 #define ANY ICA_DYNAMIC
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "adapters/metadata/group_list/group_list.h"
+#include "base/memory.h"
 #include "base/text_file.h"
 #include "support/test_random.h"
 
@@ -79,7 +80,7 @@ static const char *const lists[][2] = {
 static void test_known_lists(void **state)
 {
     (void)state;
-    for (size_t i = 0; i < sizeof lists / sizeof *lists; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(lists); i++) {
         struct ica_buffer out;
         struct ica_error err = {0};
         if (read_list(lists[i][0], strlen(lists[i][0]), &out, &err)) {
@@ -104,7 +105,7 @@ static void test_says_what_is_wrong(void **state)
         {"{\"classes\":[\"cats\"],\"labels\":{\"a\":1}}", "there are 1 classes"},
         {"path,label\na.jpg,\"dogs\nb.jpg,cats\n", "Unclosed quote"},
     };
-    for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(bad); i++) {
         struct ica_buffer out;
         struct ica_error err = {0};
         assert_int_equal(read_list(bad[i][0], strlen(bad[i][0]), &out, &err), ICA_EINVALID);
@@ -120,7 +121,7 @@ static void test_damaged_lists(void **state)
     struct test_random random = {.state = 18};
     for (size_t round = 0; round < 2000; round++) {
         char bytes[MAX_BYTES];
-        const char *list = lists[test_random_next(&random) % (sizeof lists / sizeof *lists)][0];
+        const char *list = lists[test_random_next(&random) % ICA_ARRAY_LEN(lists)][0];
         size_t size = strlen(list);
         memcpy(bytes, list, size);
         for (size_t n = test_random_next(&random) % 4; n > 0; n--) {

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/file_io.h"
+#include "base/memory.h"
 #include "program/engines/engines.h"
 #include "support/cmocka_all.h"
 
@@ -253,7 +254,7 @@ static void test_what_cannot_be_opened(void **state)
         {GRAPHS "external.onnx_data", device, ICA_EMODEL},
         {GRAPHS "no-image.onnx", "abacus", ICA_EINVALID},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(cases); i++) {
         struct ica_network *network;
         fixture->err.text[0] = 0;
         assert_int_equal(open_graph(fixture, cases[i].path, cases[i].device, &network),

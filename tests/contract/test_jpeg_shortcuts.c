@@ -4,6 +4,7 @@
 
 #include "adapters/codecs/jpeg/jpeg_codec.h"
 #include "adapters/codecs/jpeg/jpeg_reader.h"
+#include "base/memory.h"
 #include "support/test_jpeg.h"
 #include "support/test_random.h"
 #include "support/test_rounds.h"
@@ -234,7 +235,7 @@ static void test_mpf_preview_is_used_only_if_it_shows_the_image(void **state)
         {200, 150, LARGE_THUMBNAIL, .is_used = false},
     };
     struct file primary = encode(photo);
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(cases); i++) {
         struct recipe preview = photo;
         preview.width = cases[i].width;
         preview.height = cases[i].height;

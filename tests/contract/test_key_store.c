@@ -7,8 +7,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "application/access/new_key.h"
+#include "application/access/access.h"
 #include "base/file_io.h"
+#include "base/memory.h"
 #include "support/cmocka_all.h"
 #include "support/sql/test_stores.h"
 
@@ -116,7 +117,7 @@ static void test_damage_is_told(void **state)
     };
     struct ica_access_keys keys = {0};
     ica_file_make_folders(fixture->path);
-    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(texts); i++) {
         struct ica_error err = {0};
         assert_int_equal(ica_file_replace(fixture->path, texts[i], strlen(texts[i]), NULL), ICA_OK);
         assert_int_equal(fixture->store->ops->load(fixture->store, &keys, &err), ICA_EINVALID);

@@ -7,8 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "adapters/model_formats/manifest/manifest_reader.h"
-#include "adapters/model_formats/manifest/manifest_writer.h"
+#include "adapters/model_formats/manifest/manifest.h"
 #include "base/file_io.h"
 
 #define MAX_BYTES ((size_t)4 * ICA_MAX_MANIFEST_BYTES)

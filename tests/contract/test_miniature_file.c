@@ -38,7 +38,7 @@ static void assert_comes_back(struct ica_miniature_file *file, bool on_disk)
     for (unsigned i = N; i-- > 0;) {
         struct ica_miniature expected = make(i);
         struct ica_miniature taken;
-        assert_true(ica_miniature_take(&kept[i], &taken));
+        assert_true(ica_miniature_load(&kept[i], &taken));
         assert_memory_equal(taken.samples, expected.samples, ica_miniature_size(&expected));
         assert_memory_equal(taken.colours, expected.colours, sizeof taken.colours);
         ica_miniature_clear(&taken);

@@ -12,7 +12,6 @@
 #include <unistd.h>
 
 #include "adapters/codecs/jpeg/jpeg_codec.h"
-#include "adapters/codecs/jpeg/jpeg_encoder.h"
 #include "adapters/describers/openai/openai_describer.h"
 #include "adapters/system/system_clock/system_clock.h"
 #include "base/text.h"

@@ -10,6 +10,7 @@
 #include "adapters/stores/vector_files/vector_files.h"
 #include "application/describing/phrase_vectors.h"
 #include "base/file_io.h"
+#include "base/memory.h"
 #include "domain/vectors/dot.h"
 
 #define CONCEPTS  ICA_DATA_DIR "/concepts"
@@ -57,7 +58,7 @@ static int setup(void **state)
         (struct ica_text_embedder){.ops = &ops, .model = {.weights_sha256 = SIGLIP, .dim = DIM}};
     *state = it;
     static const char *const names[] = {"dog", "goldfish", "great white shark"};
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(names); i++) {
         if (ica_phrases_add(&it->names, names[i], strlen(names[i]), NULL) != ICA_OK) {
             return 1;
         }
@@ -131,7 +132,7 @@ static void test_a_damaged_file_is_ignored(void **state)
     assert_int_equal(ica_file_read(CONCEPTS "/" FILE_NAME, &content, NULL), ICA_OK);
     content.data[content.size - 1] ^= 1;
     const size_t sizes[] = {content.size, content.size - 1, 200, 20, 0};
-    for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(sizes); i++) {
         assert_int_equal(ica_file_replace(path, content.data, sizes[i], NULL), ICA_OK);
         (void)get_rows(it, folder);
         assert_int_equal(it->n_encoded, it->names.n);

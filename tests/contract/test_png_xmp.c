@@ -4,7 +4,7 @@
 
 #include <time.h>
 
-#include "adapters/codecs/png/png_xmp.h"
+#include "adapters/codecs/png/png_chunks.h"
 
 #define MANY          300000 /* texts; 4 MB */
 #define MOST_SECONDS  5      /* of the processor, for what takes a few milliseconds */

@@ -9,7 +9,6 @@
 
 #include "adapters/reports/csv/csv_report.h"
 #include "adapters/reports/gallery/gallery_report.h"
-#include "adapters/reports/json/dataset_reports.h"
 #include "adapters/reports/json/json_report.h"
 #include "base/text.h"
 #include "support/sample_result.h"

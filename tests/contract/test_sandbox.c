@@ -18,6 +18,7 @@
 #include <unistd.h>
 
 #include "adapters/decoding/sandboxed_decoder/decode_worker.h"
+#include "base/memory.h"
 #include "support/sandbox/sandbox.h"
 #include "support/test_picture.h"
 #include "support/test_rounds.h"
@@ -118,7 +119,7 @@ static bool forbid_filters(void)
         BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EPERM),
         BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
     };
-    const struct sock_fprog filter = {.len = sizeof program / sizeof *program, .filter = program};
+    const struct sock_fprog filter = {.len = ICA_ARRAY_LEN(program), .filter = program};
     return prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
            prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) == 0;
 }
@@ -151,7 +152,7 @@ static void test_the_end_of_a_worker_has_a_reason(void **state)
         const char *word;
     } ends[] = {{SIGSEGV, ICA_ECORRUPT, "damaged"}, {SIGXCPU, ICA_ETOOLARGE, "took too long"}};
     (void)state;
-    for (size_t i = 0; i < sizeof ends / sizeof *ends; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(ends); i++) {
         struct ica_decode_worker worker = {0};
         struct ica_error err = {0};
         start(&worker);

@@ -10,8 +10,9 @@
 
 #include "adapters/metadata/xmp/xmp_sidecar.h"
 #include "base/file_io.h"
+#include "base/memory.h"
+#include "domain/image/photo_name.h"
 #include "domain/image/photo_notes.h"
-#include "domain/image/sidecar_name.h"
 #include "support/test_random.h"
 
 #define MAX_BYTES ((size_t)1 << 20)
@@ -71,7 +72,7 @@ static void test_reads_what_programs_write(void **state)
          "Am See\ncolours\nVierecke <4>\nZürich\nAnna\n"},
         {"2022:08:14 07:15:02", "", "NIKON Z 6", 0, -1, "\nanimals\nheron\n"},
     };
-    for (size_t i = 0; i < sizeof samples / sizeof *samples; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(samples); i++) {
         struct ica_buffer sidecar = read_sample(samples[i]);
         struct sidecar_facts said = read_facts(&sidecar);
         assert_string_equal(said.info.taken_at, expected[i].taken_at);
@@ -126,13 +127,13 @@ static void test_keeps_what_others_wrote(void **state)
     static const struct ica_keyword keyword = {{"Image Cluster AI", "water birds"}};
     static const char *const kept[] = {"Am See", "crs:Name=\"Adobe Color\"", "not a keyword",
                                        "crs:Exposure2012=\"+0.35\"", "47,22.2"};
-    for (size_t i = 0; i < sizeof samples / sizeof *samples; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(samples); i++) {
         struct ica_buffer before = read_sample(samples[i]);
         struct ica_buffer after = change(&before, &keyword, 1, NULL);
         struct ica_buffer again = change(&after, &keyword, 1, NULL);
         struct sidecar_facts old = read_facts(&before);
         struct sidecar_facts said = read_facts(&after);
-        for (size_t k = 0; k < sizeof kept / sizeof *kept; k++) {
+        for (size_t k = 0; k < ICA_ARRAY_LEN(kept); k++) {
             assert_int_equal(!strstr(ica_buffer_text(&before), kept[k]),
                              !strstr(ica_buffer_text(&after), kept[k]));
         }
@@ -197,7 +198,7 @@ static void test_refuses_what_it_would_spoil(void **state)
         "xmlns:dc='http://purl.org/dc/elements/1.1/'><dc:subject rdf:nodeID='a'/>"
         "</rdf:Description></rdf:RDF>",
     };
-    for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(bad); i++) {
         const struct ica_keyword_change nothing = {0};
         struct ica_buffer out;
         struct ica_error err = {0};
@@ -249,7 +250,7 @@ static void test_names(void **state)
         {"a.b/scan", "a.b/scan.xmp", "a.b/scan.xmp"},
         {".hidden", ".hidden.xmp", ".hidden.xmp"},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(cases); i++) {
         for (int naming = 0; naming < ICA_N_SIDECAR_NAMINGS; naming++) {
             char *path = ica_sidecar_path(cases[i][0], (enum ica_sidecar_naming)naming);
             assert_string_equal(path, cases[i][naming + 1]);

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "support/sql/statement.h"
 #include "support/sql/test_stores.h"
 
@@ -238,7 +239,7 @@ static void only_transient_failures_are_retried(void **state)
         "SELECT pg_terminate_backend(pg_backend_pid())",
     };
     struct fixture *f = *state;
-    size_t n_transient = test_uses_postgres() ? sizeof transient / sizeof *transient : 0;
+    size_t n_transient = test_uses_postgres() ? ICA_ARRAY_LEN(transient) : 0;
     struct attempts attempts = {"INSERT INTO t VALUES (0)", 0};
     give_back(f);
     assert_int_not_equal(ica_pool_write(f->pool, fail_once, &attempts, &f->err), ICA_OK);

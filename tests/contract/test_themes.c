@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Naming and sorting with the shipped tables. An image's SigLIP embedding is made of the directions
  * of the names that it is said to show. */
-#include "domain/themes/sorting.h"
+#include "domain/themes/label_assignment.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -11,7 +11,6 @@
 #include "domain/description/concept_text.h"
 #include "domain/events/calendar.h"
 #include "domain/vectors/dot.h"
-#include "domain/vectors/unit_length.h"
 #include "support/cmocka_all.h"
 
 #define CONCEPTS     ICA_DATA_DIR "/concepts"
@@ -30,7 +29,7 @@ static struct fixture {
     struct ica_capture captures[MAX_ROWS];
     struct ica_colour_shares colours[MAX_ROWS];
     struct ica_name_scores scores[MAX_ROWS];
-    struct ica_shelf shelves[MAX_ROWS];
+    struct ica_theme_label theme_labels[MAX_ROWS];
     size_t members[MAX_ROWS];
     struct ica_cluster clusters[MAX_CLUSTERS];
     size_t n_clusters;
@@ -290,26 +289,29 @@ static void test_namesakes_are_told_apart_by_their_dates(void **state)
                         "kitchens, 3 May 2024; kitchens, 3 September 2024");
 }
 
-static void sort(const struct ica_shelf given[], size_t n_given)
+static void sort(const struct ica_theme_label given[], size_t n_given)
 {
     score();
-    const struct ica_sorting sorting = {
-        .tree = tree, .scores = it.scores, .n = it.n, .shelves = given, .n_shelves = n_given};
-    assert_int_equal(ica_sort_by_names(&sorting, it.shelves, NULL), ICA_OK);
+    const struct ica_label_assignment assignment = {.tree = tree,
+                                                    .scores = it.scores,
+                                                    .n = it.n,
+                                                    .theme_labels = given,
+                                                    .n_theme_labels = n_given};
+    assert_int_equal(ica_assign_labels(&assignment, it.theme_labels, NULL), ICA_OK);
 }
 
-/* The shelf of that row is written like this, and is found again by what was written. */
-static void expect_shelf(size_t row, const char *expected_theme, const char *expected_text)
+/* The label of that row is written like this, and is found again by what was written. */
+static void expect_label(size_t row, const char *expected_theme, const char *expected_text)
 {
     for (int language = ICA_LANGUAGE_COUNT - 1; language >= 0; language--) {
         char theme[ICA_MAX_THEME];
         char text[ICA_MAX_DESCRIPTION];
-        struct ica_shelf found;
-        ica_theme_write(tree, it.shelves[row].theme, (enum ica_language)language, theme);
-        ica_shelf_write(tree, it.shelves[row], false, (enum ica_language)language, text);
-        assert_true(ica_shelf_find(tree, text, theme, (enum ica_language)language, &found));
-        assert_int_equal(found.theme, it.shelves[row].theme);
-        assert_int_equal(found.name, it.shelves[row].name);
+        struct ica_theme_label found;
+        ica_theme_write(tree, it.theme_labels[row].theme, (enum ica_language)language, theme);
+        ica_theme_label_write(tree, it.theme_labels[row], false, (enum ica_language)language, text);
+        assert_true(ica_theme_label_find(tree, text, theme, (enum ica_language)language, &found));
+        assert_int_equal(found.theme, it.theme_labels[row].theme);
+        assert_int_equal(found.name, it.theme_labels[row].name);
         if (language == ICA_LANGUAGE_EN) {
             assert_string_equal(theme, expected_theme);
             assert_string_equal(text, expected_text);
@@ -326,17 +328,17 @@ static void test_sorting_keeps_the_rest_of_a_theme_together(void **state)
     add(8, "tulip", "");
     add(1, "receipt", "");
     sort(NULL, 0);
-    expect_shelf(0, "Dogs", "dogs in the snow");
-    expect_shelf(10, "Dogs", "dogs on the beach");
-    expect_shelf(20, "Dogs", "more dogs");
-    expect_shelf(22, "Flowers", "tulips");
-    expect_shelf(30, "Other photos", "other photos");
+    expect_label(0, "Dogs", "dogs in the snow");
+    expect_label(10, "Dogs", "dogs on the beach");
+    expect_label(20, "Dogs", "more dogs");
+    expect_label(22, "Flowers", "tulips");
+    expect_label(30, "Other photos", "other photos");
 
-    const struct ica_shelf given[] = {it.shelves[0], it.shelves[10]};
+    const struct ica_theme_label given[] = {it.theme_labels[0], it.theme_labels[10]};
     set_up(state);
     add(1, "dog", "on the beach");
     sort(given, 2);
-    expect_shelf(0, "Dogs", "dogs on the beach");
+    expect_label(0, "Dogs", "dogs on the beach");
 }
 
 static void test_small_groups_pass_their_images_to_a_broader_name(void **state)
@@ -346,9 +348,9 @@ static void test_small_groups_pass_their_images_to_a_broader_name(void **state)
     add(2, "dog", "jumping into the water");
     add(10, "dog", "running in the snow"); /* a hidden scene */
     sort(NULL, 0);
-    expect_shelf(0, "Dogs", "dogs in the water");
-    expect_shelf(2, "Dogs", "dogs in the water");
-    expect_shelf(4, "Dogs", "dogs in the snow");
+    expect_label(0, "Dogs", "dogs in the water");
+    expect_label(2, "Dogs", "dogs in the water");
+    expect_label(4, "Dogs", "dogs in the snow");
 }
 
 static void test_a_new_image_joins_the_rest_of_its_theme(void **state)
@@ -356,18 +358,18 @@ static void test_a_new_image_joins_the_rest_of_its_theme(void **state)
     (void)state;
     const uint16_t surfer = find("surfer", "");
     const uint16_t bather = find("person", "in the water");
-    const struct ica_shelf given[] = {{tree->names[surfer].theme, ICA_NO_NAME},
-                                      {tree->names[bather].theme, bather}};
+    const struct ica_theme_label given[] = {{tree->names[surfer].theme, ICA_NO_NAME},
+                                            {tree->names[bather].theme, bather}};
     const struct ica_name_scores image = {
         .names = {surfer, bather}, .shares = {0.5F, 0.4F}, .n = 2};
-    const struct ica_sorting sorting = {.tree = tree,
-                                        .scores = &image,
-                                        .n = 1,
-                                        .shelves = given,
-                                        .n_shelves = 2,
-                                        .n_library = 1000};
-    assert_int_equal(ica_sort_by_names(&sorting, it.shelves, NULL), ICA_OK);
-    expect_shelf(0, "Surfing", "more surfing");
+    const struct ica_label_assignment assignment = {.tree = tree,
+                                                    .scores = &image,
+                                                    .n = 1,
+                                                    .theme_labels = given,
+                                                    .n_theme_labels = 2,
+                                                    .n_library = 1000};
+    assert_int_equal(ica_assign_labels(&assignment, it.theme_labels, NULL), ICA_OK);
+    expect_label(0, "Surfing", "more surfing");
 }
 
 /* Large enough for each embedding to be averaged with its neighbours. */

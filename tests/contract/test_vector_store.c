@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "support/sql/test_stores.h"
 
 #define ID        "0123456789abcdef"
@@ -247,7 +248,7 @@ static void test_further_embeddings_leave_the_cached_matrices_of_both_models(voi
     assert_true(whole->n == 2 && whole->rows[0] == 1 && whole->rows[DIM] == -1);
     struct ica_vector_matrix *all[] = {before[0], before[1], after[0], after[1],
                                        whole,     of_first,  again};
-    for (size_t i = 0; i < sizeof all / sizeof *all; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(all); i++) {
         ica_vector_matrix_release(all[i]);
     }
 }

@@ -15,7 +15,8 @@
 #include "adapters/inference/vnni/vnni_inference.h"
 #include "adapters/inference/vnni/vnni_network.h"
 #include "base/file_io.h"
-#include "domain/model_proof.h"
+#include "base/memory.h"
+#include "domain/model_fingerprint.h"
 #include "domain/vectors/dot.h"
 #include "support/test_random.h"
 #include "support/test_rounds.h"
@@ -167,7 +168,7 @@ static void test_wrong_tensors_are_refused(void **state)
     struct ica_network *network = open_kernels();
     assert_int_equal(run(network, SIDE - 1, &result), ICA_EMODEL);
     assert_int_equal(ica_network_run(network, 0, NULL, 0, NULL, NULL), ICA_EMODEL);
-    for (size_t i = 0; i < sizeof outputs / sizeof *outputs; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(outputs); i++) {
         assert_int_equal(ica_network_run(network, 1, &input, 1, &outputs[i], NULL), ICA_EMODEL);
     }
     assert_int_equal(ica_network_measure(network, 1, &input, "no", &rank, shape, NULL), ICA_EMODEL);

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "adapters/describers/concepts/table.h"
+#include "base/memory.h"
 #include "support/cmocka_all.h"
 #include "support/test_random.h"
 
@@ -77,7 +78,7 @@ static void test_what_is_wrong_is_named(void **state)
         {"model\teye\tabc\t3\nrow\t0\t1\tAQI=\n", "must have 3 base64-encoded weights"},
         {"model\teye\tabc\t3\nrow\t0\t1\t!!!!\n", "must have 3 base64-encoded weights"},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(cases); i++) {
         struct ica_weight_rows rows = {0};
         struct ica_error err = {0};
         assert_int_equal(read_text(cases[i].text, strlen(cases[i].text), &rows, &err), ICA_EMODEL);

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "adapters/system/system_clock/system_clock.h"
-#include "application/describing/zero_shot_describer.h"
+#include "application/describing/describers.h"
 #include "domain/stages.h"
 #include "support/test_monitor.h"
 

@@ -4,7 +4,7 @@
  */
 #include "adapters/decoding/lcms/lcms_colour.h"
 #include "adapters/decoding/local_decoder/local_decoder.h"
-#include "domain/image/long_picture.h"
+#include "domain/image/multi_crop.h"
 #include "fuzz.h"
 #include "program/codecs/codecs.h"
 

@@ -3,8 +3,7 @@
  * and what is written of a complete one, as when it is installed, is read as the same. */
 #include <string.h>
 
-#include "adapters/model_formats/manifest/manifest_reader.h"
-#include "adapters/model_formats/manifest/manifest_writer.h"
+#include "adapters/model_formats/manifest/manifest.h"
 #include "fuzz.h"
 
 static void check_files(const struct ica_model_package *package)

@@ -6,8 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/model_formats/onnx/onnx_cut.h"
-#include "adapters/model_formats/onnx/onnx_scan.h"
+#include "adapters/model_formats/onnx/onnx_graph.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

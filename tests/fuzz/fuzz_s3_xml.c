@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/stores/s3/s3_profile.h"
+#include "adapters/stores/s3/s3_settings.h"
 #include "adapters/stores/s3/s3_xml.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/memory.h"
 #include "http/request/path_parts.h"
 
 #define GROUP "/v1/things/{id}/groups/{group}"
@@ -38,7 +39,7 @@ static void test_what_does_not_fit(void **state)
         "/V1/things/a/groups/b",
     };
     struct ica_http_path_parts parts;
-    for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(paths); i++) {
         if (ica_http_path_fits(GROUP, paths[i], &parts)) {
             fail_msg("\"%s\" fits", paths[i]);
         }

@@ -12,6 +12,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/memory.h"
 #include "base/text.h"
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
@@ -277,7 +278,7 @@ static void test_members(void **state)
         {"{\"size\":1,\"colours\":1}", "colours",
          "expected one of size, real, flag, colour, sizes."},
     };
-    for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(wrong); i++) {
         char field[64];
         (void)snprintf(field, sizeof field, "\"field\":\"%s\"", wrong[i][1]);
         expect(state, "POST", "/v1/members", JSON, wrong[i][0], 422, field);
@@ -369,7 +370,7 @@ static void test_parameters(void **state)
         {"cursor=", "cursor", "a string"},
         {"limit=6", "limit", "from 1 to 5"},
     };
-    for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(wrong); i++) {
         char path[64];
         char field[64];
         (void)snprintf(path, sizeof path, "/v1/numbers?%s", wrong[i][0]);

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/memory.h"
-#include "domain/vectors/unit_length.h"
+#include "domain/vectors/dot.h"
 #include "support/sql/rows.h"
 #include "support/test_random.h"
 

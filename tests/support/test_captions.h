@@ -5,7 +5,7 @@
 
 #include <jansson.h>
 
-#include "domain/caption/caption.h"
+#include "domain/caption/generation.h"
 #include "domain/image/pixels.h"
 
 /* Nine plain squares with a texture over them, as tools/export_blip.py and export_florence.py draw

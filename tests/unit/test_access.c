@@ -6,34 +6,33 @@
 #include <string.h>
 
 #include "domain/access/access_key.h"
-#include "domain/access/allowance.h"
 
 #define MINUTE_S 60
 
 static void test_allowance_comes_back_evenly(void **state)
 {
     (void)state;
-    struct ica_allowance allowance = {0};
+    struct ica_rate_limit rate_limit = {0};
     for (int i = 0; i < 3; i++) {
-        assert_true(ica_allowance_take(&allowance, 3, MINUTE_S, 1000) == 0);
+        assert_true(ica_rate_limit_take(&rate_limit, 3, MINUTE_S, 1000) == 0);
     }
-    assert_float_equal(ica_allowance_take(&allowance, 3, MINUTE_S, 1000), 20, 1e-9);
-    assert_float_equal(ica_allowance_take(&allowance, 3, MINUTE_S, 1015), 5, 1e-9);
-    assert_true(ica_allowance_take(&allowance, 3, MINUTE_S, 1020) == 0);
-    assert_float_equal(ica_allowance_take(&allowance, 3, MINUTE_S, 1020), 20, 1e-9);
+    assert_float_equal(ica_rate_limit_take(&rate_limit, 3, MINUTE_S, 1000), 20, 1e-9);
+    assert_float_equal(ica_rate_limit_take(&rate_limit, 3, MINUTE_S, 1015), 5, 1e-9);
+    assert_true(ica_rate_limit_take(&rate_limit, 3, MINUTE_S, 1020) == 0);
+    assert_float_equal(ica_rate_limit_take(&rate_limit, 3, MINUTE_S, 1020), 20, 1e-9);
     /* What nobody takes does not add up. */
     for (int i = 0; i < 3; i++) {
-        assert_true(ica_allowance_take(&allowance, 3, MINUTE_S, 9000) == 0);
+        assert_true(ica_rate_limit_take(&rate_limit, 3, MINUTE_S, 9000) == 0);
     }
-    assert_true(ica_allowance_take(&allowance, 3, MINUTE_S, 9000) > 0);
+    assert_true(ica_rate_limit_take(&rate_limit, 3, MINUTE_S, 9000) > 0);
 }
 
 static void test_no_allowance_is_no_limit(void **state)
 {
     (void)state;
-    struct ica_allowance allowance = {0};
+    struct ica_rate_limit rate_limit = {0};
     for (int i = 0; i < 100; i++) {
-        assert_true(ica_allowance_take(&allowance, 0, MINUTE_S, 5) == 0);
+        assert_true(ica_rate_limit_take(&rate_limit, 0, MINUTE_S, 5) == 0);
     }
 }
 

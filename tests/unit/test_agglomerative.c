@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "domain/clustering/agglomerative/agglomerative.h"
-#include "domain/clustering/agglomerative/group_sums.h"
 #include "domain/clustering/agglomerative/nearest_chain.h"
 #include "domain/clustering/agglomerative/silhouette_cut.h"
 #include "domain/clustering/canonical_order.h"

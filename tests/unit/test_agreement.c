@@ -4,7 +4,6 @@
 #include <stdlib.h>
 
 #include "domain/agreement/agreement.h"
-#include "domain/agreement/regrouped.h"
 #include "support/cmocka_all.h"
 #include "support/test_photos.h"
 #include "support/test_random.h"

@@ -8,9 +8,10 @@
 #include <string.h>
 
 #include "base/buffer.h"
-#include "domain/collection/culling.h"
+#include "base/memory.h"
+#include "domain/collection/decision.h"
 #include "domain/image/photo_name.h"
-#include "domain/image/sharpness.h"
+#include "domain/image/pixels.h"
 #include "support/cmocka_all.h"
 #include "support/test_random.h"
 
@@ -205,7 +206,7 @@ static void a_long_session_is_cut_at_its_longest_pause(void **state)
     static const int seconds[] = {0, 5, 11, 21, 27, 35, 36};
     struct roll roll = {0};
     (void)state;
-    for (size_t i = 0; i < sizeof seconds / sizeof *seconds; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(seconds); i++) {
         shoot(&roll, (struct shot){.second = seconds[i]});
     }
     assert_int_equal(assert_bursts(&roll, "[1* 2 3][4* 5 6 7]"), 0);
@@ -214,7 +215,7 @@ static void a_long_session_is_cut_at_its_longest_pause(void **state)
 static void hundreds_of_files_with_one_date_are_not_a_burst(void **state)
 {
     static struct ica_frame frames[260];
-    const size_t n = sizeof frames / sizeof *frames;
+    const size_t n = ICA_ARRAY_LEN(frames);
     struct roll roll = {0};
     struct ica_bursts bursts;
     (void)state;

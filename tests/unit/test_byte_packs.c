@@ -2,6 +2,7 @@
 /* Bounds from a few bits: never below the truth, and near enough to it to be of use. */
 #include <stdlib.h>
 
+#include "base/memory.h"
 #include "domain/vectors/byte_packs.h"
 #include "support/cmocka_all.h"
 #include "support/test_random.h"
@@ -60,7 +61,7 @@ static void test_bounds_hold(void **state)
     for (uint32_t i = 0; i < N; i++) {
         which[i] = i;
     }
-    for (size_t i = 0; i < sizeof dims / sizeof *dims; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(dims); i++) {
         struct ica_cosine_distance rows;
         struct ica_byte_packs packs;
         make_rows(matrix, dims[i]);

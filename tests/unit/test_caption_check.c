@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 
+#include "base/memory.h"
 #include "support/cmocka_all.h"
 
 enum { DOG, BALL, HOT_DOG, ORANGE, TABLE, KNOWN_CLASSES, PERSON = KNOWN_CLASSES, N_CLASSES };
@@ -48,9 +49,9 @@ static void test_what_is_left(void **state)
         .n = 4, .probabilities = probabilities[0], .n_classes = KNOWN_CLASSES};
     (void)state;
     assert_int_equal(
-        ica_taxonomy_init(&taxonomy, classes, N_CLASSES, names, sizeof names / sizeof *names, NULL),
+        ica_taxonomy_init(&taxonomy, classes, N_CLASSES, names, ICA_ARRAY_LEN(names), NULL),
         ICA_OK);
-    for (size_t i = 0; i < sizeof captions / sizeof *captions; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(captions); i++) {
         char text[64];
         (void)snprintf(text, sizeof text, "%s", captions[i][0]);
         ica_caption_check(&taxonomy, &features, &cluster, text);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* One text out of a few captions. */
-#include "domain/caption/caption_phrase.h"
+#include "domain/caption/caption_text.h"
 
 #include <string.h>
 

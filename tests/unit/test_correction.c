@@ -5,7 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "domain/collection/correction.h"
+#include "base/memory.h"
+#include "domain/collection/decision.h"
 
 #define BEFORE "2024:03:10 08:15:00"
 #define ROUNDS 20000
@@ -24,7 +25,7 @@ static const char *const dates[][2] = {
     {"+1h1h", BEFORE},
     {"-9999999y", BEFORE},
 };
-static const size_t n_dates = sizeof dates / sizeof *dates;
+static const size_t n_dates = ICA_ARRAY_LEN(dates);
 
 static unsigned draw(uint64_t *seed, size_t limit)
 {
@@ -90,7 +91,7 @@ static void a_name_means_its_best_known_place(void **state)
         {"Brooklyn", "40."}, {"Santorini", "36."}, {"Monaco", "43."}, {"Italy, Texas", "32."}};
     char stored[ICA_COORDINATES_SIZE];
     (void)state;
-    for (size_t i = 0; i < sizeof places / sizeof *places; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(places); i++) {
         assert_int_equal(ica_correction_resolve_place(places[i][0], stored, NULL), ICA_OK);
         assert_memory_equal(stored, places[i][1], strlen(places[i][1]));
     }

@@ -3,13 +3,13 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "domain/search/date_phrase.h"
 #include "support/cmocka_all.h"
 #include "support/test_random.h"
 #include "support/test_rounds.h"
 
-#define N_ROWS(table) (sizeof(table) / sizeof *(table))
-#define TEXT_SIZE     160
+#define TEXT_SIZE 160
 
 static int64_t day(int year, int month, int day_of_month)
 {
@@ -67,7 +67,7 @@ static void test_dates_are_understood(void **state)
     };
     /* clang-format on */
     (void)state;
-    for (size_t i = 0; i < N_ROWS(cases); i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(cases); i++) {
         struct ica_date_phrase phrase;
         char label[TEXT_SIZE] = "";
         if (!read_all(cases[i][0], &phrase) ||
@@ -87,7 +87,7 @@ static void test_other_numbers_and_words_are_not_dates(void **state)
         "999 years ago"};
     struct ica_date_phrase phrase;
     (void)state;
-    for (size_t i = 0; i < N_ROWS(texts); i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(texts); i++) {
         if (read_all(texts[i], &phrase)) {
             fail_msg("\"%s\" was taken for a date", texts[i]);
         }

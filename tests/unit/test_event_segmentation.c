@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "domain/clustering/clustering.h"
 #include "domain/events/calendar.h"
 #include "domain/events/home.h"
@@ -196,7 +197,7 @@ static void test_real_libraries_fall_into_their_albums(void **state)
     static const char *const paths[] = {ICA_TEST_DATA "/libraries/tuning-1.tsv",
                                         ICA_TEST_DATA "/libraries/tuning-6.tsv"};
     (void)state;
-    for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(paths); i++) {
         struct ica_scratch memory = {0};
         const struct test_roll roll = test_library_read(paths[i], false, &memory);
         const struct ica_features features = {.n = roll.n,
@@ -455,7 +456,7 @@ static void test_finer_groups_lie_within_coarser_ones(void **state)
     struct test_roll roll = make_roll();
     int32_t *coarse = label_roll(&roll, -1, ICA_WORK_ALONE);
     int32_t n_before = 2; /* all that is dated, and the rest */
-    for (size_t step = 0; step < sizeof steps / sizeof *steps; step++) {
+    for (size_t step = 0; step < ICA_ARRAY_LEN(steps); step++) {
         int32_t *fine = label_roll(&roll, steps[step], ICA_WORK_ALONE);
         int32_t *parents = calloc(roll.n, sizeof *parents); /* from 1 */
         int32_t n_groups = 0;

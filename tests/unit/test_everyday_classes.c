@@ -5,7 +5,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "domain/probabilities.h"
+#include "domain/model.h"
 #include "support/cmocka_all.h"
 
 #define DIM       3

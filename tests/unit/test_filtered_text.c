@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "base/text.h"
 #include "domain/search/filtered_text.h"
 #include "domain/search/folded_text.h"
@@ -11,8 +12,7 @@
 #include "support/test_random.h"
 #include "support/test_rounds.h"
 
-#define N_ROWS(table) (sizeof(table) / sizeof *(table))
-#define TEXT_SIZE     512
+#define TEXT_SIZE 512
 
 /* Each is known by the first letter of its path. */
 static const struct photo {
@@ -56,7 +56,7 @@ static int set_up(void **state)
     add_terms(ICA_LANGUAGE_PT, ICA_TERM_NAME, "praia, porto, natal, árvore de natal");
     add_terms(ICA_LANGUAGE_PT, ICA_TERM_STOP, "em, no, de, fotos");
     ica_term_index_sort(&terms);
-    for (size_t i = N_ROWS(roll); i-- > 0;) {
+    for (size_t i = ICA_ARRAY_LEN(roll); i-- > 0;) {
         struct ica_image_info info = {0};
         ica_photo_take_date(&info, ICA_DATE_TAKEN, roll[i].taken, strlen(roll[i].taken), NULL, 0);
         ica_photo_take_place(&info.facts, roll[i].latitude, roll[i].longitude);
@@ -88,8 +88,8 @@ static struct ica_filtered_text understand(const char *text, const struct ica_se
 /* Those that pass only by their name come first. */
 static void select_photos(struct ica_filtered_text *text, int64_t ids[])
 {
-    enum ica_filter_verdict verdicts[N_ROWS(roll)] = {0};
-    for (size_t i = 0; i < N_ROWS(roll); i++) {
+    enum ica_filter_verdict verdicts[ICA_ARRAY_LEN(roll)] = {0};
+    for (size_t i = 0; i < ICA_ARRAY_LEN(roll); i++) {
         char path[TEXT_SIZE];
         const char *name = roll[photos.items[i].id].path;
         (void)ica_text_fold(name, path, sizeof path);
@@ -99,7 +99,7 @@ static void select_photos(struct ica_filtered_text *text, int64_t ids[])
     }
     for (enum ica_filter_verdict wanted = ICA_FILTER_PASSES_BY_NAME; wanted >= ICA_FILTER_PASSES;
          wanted--) {
-        for (size_t i = 0; i < N_ROWS(roll); i++) {
+        for (size_t i = 0; i < ICA_ARRAY_LEN(roll); i++) {
             if (verdicts[i] == wanted) {
                 *ids++ = photos.items[i].id;
             }
@@ -111,7 +111,7 @@ static void select_photos(struct ica_filtered_text *text, int64_t ids[])
 static void describe(const char *text, char out[TEXT_SIZE])
 {
     struct ica_filtered_text found = understand(text, &photos);
-    int64_t ids[N_ROWS(roll)] = {0};
+    int64_t ids[ICA_ARRAY_LEN(roll)] = {0};
     int used = snprintf(out, TEXT_SIZE, "%s", found.content ? found.content : "");
     for (size_t i = 0; i < found.filters.n; i++) {
         used +=
@@ -158,7 +158,7 @@ static void test_places(void **state)
     };
     /* clang-format on */
     (void)state;
-    assert_cases(cases, N_ROWS(cases));
+    assert_cases(cases, ICA_ARRAY_LEN(cases));
     struct ica_filtered_text found = understand("dog in New York", &photos);
     assert_string_equal(found.filters.items[0].text, "in New York");
     assert_string_equal(found.filters.items[0].text_without, "dog");
@@ -177,7 +177,7 @@ static void test_dates(void **state)
     };
     /* clang-format on */
     (void)state;
-    assert_cases(cases, N_ROWS(cases));
+    assert_cases(cases, ICA_ARRAY_LEN(cases));
 }
 
 static void test_ordinary_words_stay_content(void **state)
@@ -189,7 +189,7 @@ static void test_ordinary_words_stay_content(void **state)
         {"Boeing 747"},     {"\"Lisbon\""},    {"dog “July 2025”"},   {"Lisbon.jpg"},
         {"Halloween"},      {"reading"},       {"Sydney and the dog"}};
     (void)state;
-    assert_cases(cases, N_ROWS(cases));
+    assert_cases(cases, ICA_ARRAY_LEN(cases));
 }
 
 static void test_without_any_positions_a_place_is_content(void **state)
@@ -225,12 +225,12 @@ static void test_random_texts_are_split_consistently(void **state)
         for (size_t n = 1 + test_random_below(&random, round % 20 ? 7 : 40); n > 0; n--) {
             size_t used = strlen(text);
             (void)snprintf(text + used, sizeof text - used, "%s%s",
-                           pieces[test_random_below(&random, N_ROWS(pieces))],
-                           gaps[test_random_below(&random, N_ROWS(gaps))]);
+                           pieces[test_random_below(&random, ICA_ARRAY_LEN(pieces))],
+                           gaps[test_random_below(&random, ICA_ARRAY_LEN(gaps))]);
         }
         struct ica_filtered_text found = understand(text, &photos);
         struct ica_filtered_text foreseen = understand(text, NULL);
-        int64_t ids[N_ROWS(roll)] = {0};
+        int64_t ids[ICA_ARRAY_LEN(roll)] = {0};
         select_photos(&found, ids);
         assert_true(found.filters.n > 0 ? foreseen.filters.n > 0 : found.content == text);
         for (size_t i = 0; i < found.filters.n; i++) {

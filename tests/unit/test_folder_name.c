@@ -3,8 +3,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "base/text.h"
-#include "domain/events/folder_name.h"
+#include "domain/events/albums.h"
 #include "support/cmocka_all.h"
 #include "support/test_random.h"
 
@@ -37,7 +38,7 @@ static void test_names_as_people_write_them(void **state)
         {"3f2a9c1e-2019-4b7d", "", 0, 0},
     };
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(cases); i++) {
         struct ica_date date = {.year = cases[i].year_above};
         char title[ICA_MAX_ALBUM_TITLE];
         enum ica_folder_kind kind = ica_folder_name_read(cases[i].name, &date, title);
@@ -58,7 +59,7 @@ static void test_any_name_gives_valid_text_and_a_valid_date(void **state)
         char title[ICA_MAX_ALBUM_TITLE];
         struct ica_date date = {0};
         for (size_t i = 0, used = 0; i < round % 80; i++) {
-            const char *piece = pieces[test_random_below(&random, sizeof pieces / sizeof *pieces)];
+            const char *piece = pieces[test_random_below(&random, ICA_ARRAY_LEN(pieces))];
             used += (size_t)snprintf(name + used, sizeof name - used, "%s", piece);
         }
         (void)ica_folder_name_read(name, &date, title);

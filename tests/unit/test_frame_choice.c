@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/memory.h"
 #include "domain/image/frame_choice.h"
 
 #define PIXELS 64
@@ -39,7 +40,7 @@ static void test_waits_until_a_picture_has_come_in(void **state)
     } frames[] = {{0, true, true},  {-1, false, true}, {2, true, true},
                   {60, true, true}, {200, true, true}, {201, false, false}};
     struct ica_frame_choice choice = {0};
-    for (size_t i = 0; i < sizeof frames / sizeof *frames; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(frames); i++) {
         assert_int_equal(look(&choice, frames[i].level), frames[i].more);
         assert_int_equal(choice.take, frames[i].take);
     }

@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "domain/places/photo_place.h"
 #include "domain/places/place_tables.h"
 #include "domain/search/folded_text.h"
@@ -89,7 +90,7 @@ static void test_remote_positions(void **state)
     expect(-21.1, 55.5, "Cilaos", "Réunion", "Réunion");
     const double nowhere[][2] = {{38, -20}, {0, 0},   {90, 0},      {90, 180},
                                  {91, 0},   {0, 181}, {NAN, 11.57}, {48.1, INFINITY}};
-    for (size_t i = 0; i < sizeof nowhere / sizeof *nowhere; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(nowhere); i++) {
         struct ica_location location;
         assert_false(
             ica_gazetteer_locate(nowhere[i][0], nowhere[i][1], ICA_LANGUAGE_EN, &location));

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "domain/image/ground.h"
+#include "domain/image/pixels.h"
 
 #define PIXELS 100
 

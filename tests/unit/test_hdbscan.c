@@ -5,8 +5,7 @@
 #include <string.h>
 
 #include "domain/clustering/clustering_options.h"
-#include "domain/clustering/density/cluster_selection.h"
-#include "domain/clustering/density/core_distance.h"
+#include "domain/clustering/density/condensed_tree.h"
 #include "domain/clustering/density/hdbscan.h"
 #include "domain/clustering/density/spanning_tree.h"
 #include "domain/stages.h"

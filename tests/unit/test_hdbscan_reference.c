@@ -13,7 +13,6 @@
 
 #include <jansson.h>
 
-#include "domain/clustering/density/core_distance.h"
 #include "domain/clustering/density/hdbscan.h"
 #include "domain/clustering/density/spanning_tree.h"
 #include "domain/vectors/distance_matrix.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "domain/clustering/clustering.h"
-#include "domain/clustering/hierarchy/hierarchy_building.h"
+#include "domain/clustering/hierarchy/dendrogram.h"
 #include "domain/clustering/hierarchy/ward_tree.h"
 #include "domain/stages.h"
 #include "support/cmocka_all.h"

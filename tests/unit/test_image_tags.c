@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/memory.h"
 #include "support/cmocka_all.h"
 
 enum { PUG, TABBY, PORTRAIT, BEACH, KITCHEN, RECEIPT, N_CLASSES };
@@ -32,8 +33,8 @@ static int set_up(void **state)
 {
     static struct ica_taxonomy taxonomy;
     *state = &taxonomy;
-    return ica_taxonomy_init(&taxonomy, classes, N_CLASSES, names, sizeof names / sizeof *names,
-                             NULL) != ICA_OK;
+    return ica_taxonomy_init(&taxonomy, classes, N_CLASSES, names, ICA_ARRAY_LEN(names), NULL) !=
+           ICA_OK;
 }
 
 static int tear_down(void **state)

@@ -7,7 +7,6 @@
 
 #include "domain/clustering/clustering.h"
 #include "domain/clustering/kmeans/centres.h"
-#include "domain/clustering/kmeans/kmeans_seeding.h"
 #include "domain/clustering/kmeans/spherical_kmeans.h"
 #include "support/cmocka_all.h"
 #include "support/test_random.h"

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Which pictures are long, and which squares are looked at. */
-#include "domain/image/long_picture.h"
+#include "domain/image/multi_crop.h"
 
+#include "base/memory.h"
 #include "support/cmocka_all.h"
 
 static void test_photos_are_one_square(void **state)
@@ -18,7 +19,7 @@ static void test_photos_are_one_square(void **state)
         {65535, 65535, 1}, {65535, 32767, 3}, {4294967295U, 1, 5},
     };
     struct ica_crop crop = {.short_side = 297, .size = 260};
-    for (size_t i = 0; i < sizeof shapes / sizeof *shapes; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(shapes); i++) {
         crop.rule = ICA_RESIZE_CROP;
         assert_int_equal(ica_picture_squares(crop, shapes[i].width, shapes[i].height), shapes[i].n);
         assert_int_equal(ica_picture_squares(crop, shapes[i].height, shapes[i].width), shapes[i].n);

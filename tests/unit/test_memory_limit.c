@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "base/file_io.h"
-#include "base/memory_limit.h"
+#include "base/process_memory.h"
 
 #define MAX_PATH_BYTES 256
 
@@ -34,13 +34,13 @@ static void test_least_of_all_around_counts(void **state)
     (void)state;
     char root[] = "/tmp/ica-groups-XXXXXX";
     assert_non_null(mkdtemp(root));
-    assert_true(ica_memory_of_groups(root) == UINT64_MAX);
+    assert_true(ica_cgroup_memory_limit(root) == UINT64_MAX);
     put(root, "proc/self/cgroup", "1:name=systemd:/\n0::/system.slice/images.service\n");
-    assert_true(ica_memory_of_groups(root) == UINT64_MAX);
+    assert_true(ica_cgroup_memory_limit(root) == UINT64_MAX);
     put(root, "sys/fs/cgroup/system.slice/images.service/memory.max", "max\n");
     put(root, "sys/fs/cgroup/system.slice/memory.max", "2000000000\n");
     put(root, "sys/fs/cgroup/memory.max", "3000000000\n");
-    assert_true(ica_memory_of_groups(root) == 2000000000);
+    assert_true(ica_cgroup_memory_limit(root) == 2000000000);
     remove_root(root);
 }
 
@@ -52,7 +52,7 @@ static void test_version_1(void **state)
     assert_non_null(mkdtemp(root));
     put(root, "proc/self/cgroup", "5:cpu,memory:/docker/4f1\n4:pids:/docker/4f1\n0::/\n");
     put(root, "sys/fs/cgroup/memory/memory.limit_in_bytes", "536870912\n");
-    assert_true(ica_memory_of_groups(root) == 536870912);
+    assert_true(ica_cgroup_memory_limit(root) == 536870912);
     remove_root(root);
 }
 

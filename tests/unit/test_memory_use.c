@@ -8,7 +8,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "base/memory_use.h"
+#include "base/process_memory.h"
 
 #define MANY_BYTES ((size_t)32 << 20)
 

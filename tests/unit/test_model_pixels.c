@@ -2,7 +2,7 @@
 /* A model's input: each layout and channel order, with NumPy's numbers. */
 #include "support/cmocka_all.h"
 
-#include "domain/model_pixels.h"
+#include "domain/model.h"
 
 #define WIDTH   3
 #define HEIGHT  2

@@ -4,7 +4,7 @@
 
 #include <stdlib.h>
 
-#include "domain/image/numbered_profile.h"
+#include "domain/image/cicp_profile.h"
 
 enum { SRGB = 13, PQ = 16, HLG = 18, BT_709 = 1, BT_2020 = 9 };
 

@@ -3,11 +3,11 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "base/text.h"
 #include "domain/search/folded_text.h"
-#include "domain/search/match_score.h"
 #include "domain/search/parsed_query.h"
-#include "domain/search/query_settings.h"
+#include "domain/search/query_evidence.h"
 #include "support/cmocka_all.h"
 #include "support/test_random.h"
 #include "support/test_rounds.h"
@@ -71,7 +71,7 @@ static int build_index(void **state)
                 ica_term_index_add(&terms, function_words[role][language], meaning, NULL), ICA_OK);
         }
     }
-    for (size_t i = 0; i < sizeof links / sizeof *links; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(links); i++) {
         assert_int_equal(ica_term_links_add(&terms.names, links[i], NULL), ICA_OK);
     }
     ica_term_index_sort(&terms);
@@ -132,7 +132,7 @@ static void test_folding(void **state)
     };
     char folded[64];
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(cases); i++) {
         assert_int_equal(ica_text_fold(cases[i][0], folded, sizeof folded), strlen(cases[i][1]));
         assert_string_equal(folded, cases[i][1]);
     }
@@ -271,9 +271,8 @@ static void test_any_bytes_give_ordered_terms_within_the_text(void **state)
         char folded[2][2 * sizeof text];
         size_t used = 0;
         for (size_t n = test_random_below(&random, 120); n > 0; n--) {
-            used += (size_t)snprintf(
-                text + used, sizeof text - used, "%s",
-                pieces[test_random_below(&random, sizeof pieces / sizeof *pieces)]);
+            used += (size_t)snprintf(text + used, sizeof text - used, "%s",
+                                     pieces[test_random_below(&random, ICA_ARRAY_LEN(pieces))]);
         }
         size_t length = ica_text_fold(text, folded[0], sizeof folded[0]);
         assert_true(ica_text_is_utf8(folded[0], length));

@@ -5,6 +5,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "base/text.h"
 #include "domain/image/image.h"
 #include "support/test_random.h"
@@ -32,7 +33,7 @@ static void test_cameras(void **state)
         {"Canon", "", "Canon"},
         {"", "", ""},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(cases); i++) {
         struct ica_photo_facts facts = {0};
         ica_photo_take_camera(&facts, cases[i][0], strlen(cases[i][0]), cases[i][1],
                               strlen(cases[i][1]));
@@ -65,7 +66,7 @@ static void test_dates(void **state)
         {"yesterday", "", ""},
         {"", "", ""},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(cases); i++) {
         struct ica_image_info info = {0};
         ica_photo_take_date(&info, ICA_DATE_TAKEN, cases[i][0], strlen(cases[i][0]), NULL, 0);
         assert_string_equal(info.taken_at, cases[i][1]);

@@ -6,7 +6,8 @@
 #include <netinet/in.h>
 #include <string.h>
 
-#include "base/public_address.h"
+#include "base/memory.h"
+#include "base/network_address.h"
 
 static bool is_public(const char *text)
 {
@@ -39,7 +40,7 @@ static void test_special_addresses_are_not_public(void **state)
         "2001:db8::", "2001:db8:ffff::1", "2002::", "2002:7f00:1::", "2620:4f:8000::1", "3fff::1",
         "3fff:fff::1", "4000::", "5f00::1", "fc00::", "fd00:ec2::254", "fdff::1", "fe80::1",
         "febf::1", "fec0::1", "ff02::1"};
-    for (size_t i = 0; i < sizeof special / sizeof *special; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(special); i++) {
         if (is_public(special[i])) {
             fail_msg("%s is taken for public", special[i]);
         }
@@ -58,7 +59,7 @@ static void test_other_addresses_are_public(void **state)
         "64:ff9b::8.8.8.8", "2000::1",         "2001:200::",      "2001:db7::1",
         "2001:db9::1",      "2003::1",         "2620:4f:8001::1", "2a00::1",
         "3ffe::1",          "3fff:1000::1"};
-    for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(others); i++) {
         if (!is_public(others[i])) {
             fail_msg("%s is taken for special", others[i]);
         }

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "domain/quality/assessment.h"
 #include "domain/quality/foreign.h"
 #include "support/cmocka_all.h"
@@ -184,7 +185,7 @@ static void test_lists_of_flags(void **state)
     assert_int_equal(flags, FLAG(FOREIGN) | FLAG(DARK));
     assert_true(ica_quality_read_flags("any", &flags));
     assert_int_equal(flags, ICA_ALL_FLAGS);
-    for (size_t i = 0; i < sizeof invalid / sizeof *invalid; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(invalid); i++) {
         assert_false(ica_quality_read_flags(invalid[i], &flags));
     }
 }

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "domain/image/jpeg_size.h"
+#include "base/memory.h"
 #include "support/cmocka_all.h"
 #include "support/test_picture.h"
 #include "support/test_random.h"
@@ -44,7 +44,7 @@ static void test_knows_other_marks(void **state)
         "MMOR\0\0\0\x08\0\0\0\0\0\0", "IIU\0\x18\0\0\0\0\0\0\0\0\0", "II*\0\x10\0\0\0CR\x02\0\0\0",
     };
     struct ica_raw_photo photo;
-    for (size_t i = 0; i < sizeof heads / sizeof *heads; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(heads); i++) {
         assert_true(ica_raw_photo_read((const uint8_t *)heads[i], 14, &photo));
         assert_null(photo.preview.bytes);
     }
@@ -57,7 +57,7 @@ static void test_other_pictures_are_none(void **state)
                                         "small-first.tiff", "colour.heic", "colour.jpg",
                                         "alpha.tiff",       "palette.tiff"};
     struct ica_raw_photo photo;
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(names); i++) {
         struct test_file file = test_file_read(names[i]);
         assert_false(ica_raw_photo_read(file.bytes, file.size, &photo));
         free(file.bytes);
@@ -70,7 +70,7 @@ static void test_survives_damage(void **state)
     (void)state;
     static const char *const names[] = {"preview.nef", "small-preview.nef", "preview.raf"};
     struct test_random random = {1};
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(names); i++) {
         struct test_file file = test_file_read(names[i]);
         for (int round = 0; round < ROUNDS; round++) {
             size_t size = test_random_below(&random, file.size) + 1;
@@ -99,7 +99,7 @@ static void test_size_of_a_jpeg(void **state)
                                         "cmyk.jpg"};
     uint32_t width;
     uint32_t height;
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(names); i++) {
         struct test_file file = test_file_read(names[i]);
         assert_true(ica_jpeg_size(file.bytes, file.size, &width, &height));
         assert_int_equal(width, TEST_PICTURE_WIDTH);

@@ -6,8 +6,6 @@
 #include <string.h>
 
 #include "domain/clustering/clustering.h"
-#include "domain/clustering/density/core_distance.h"
-#include "domain/clustering/density/reach_tree.h"
 #include "domain/clustering/density/spanning_tree.h"
 #include "support/cmocka_all.h"
 #include "support/test_random.h"

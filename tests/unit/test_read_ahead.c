@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "support/cmocka_all.h"
 
-#include "base/read_ahead.h"
+#include "base/file_io.h"
 
 #define N_FILES 30
 

@@ -5,6 +5,7 @@
 #include <stdint.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "base/text.h"
 #include "support/cmocka_all.h"
 
@@ -73,7 +74,7 @@ static void test_auto(void **state)
           "imagen tiene un 74" NBSP "% de coincidencia con su grupo y un 1" NBSP
           "% con las más parecidas fuera de él. 1 no se comparó con todas las demás."}},
     };
-    check(examples, sizeof examples / sizeof *examples);
+    check(examples, ICA_ARRAY_LEN(examples));
 }
 
 static void test_hdbscan(void **state)
@@ -104,7 +105,7 @@ static void test_hdbscan(void **state)
           "% de los vecinos más cercanos; menos dividido, como se pidió: 2 grupos en vez de 1 "
           "grupo y 2 imágenes sin grupo."}},
     };
-    check(examples, sizeof examples / sizeof *examples);
+    check(examples, ICA_ARRAY_LEN(examples));
 }
 
 static void test_a_number_of_groups(void **state)
@@ -175,7 +176,7 @@ static void test_a_number_of_groups(void **state)
           "K-means esférico (ningún k tiene una silueta mayor que 0, semilla 0): 2 imágenes sin "
           "grupo a partir de 2 imágenes."}},
     };
-    check(examples, sizeof examples / sizeof *examples);
+    check(examples, ICA_ARRAY_LEN(examples));
 }
 
 static void test_events(void **state)
@@ -199,7 +200,7 @@ static void test_events(void **state)
                    "Nenhum evento foi encontrado, porque nenhuma imagem tem data.",
                    "No se encontró ningún evento, porque ninguna imagen tiene fecha."}},
     };
-    check(examples, sizeof examples / sizeof *examples);
+    check(examples, ICA_ARRAY_LEN(examples));
 }
 
 static void test_corrected(void **state)

@@ -3,6 +3,7 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "base/memory.h"
 #include "domain/map/repulsion.h"
 #include "support/cmocka_all.h"
 #include "support/test_random.h"
@@ -98,7 +99,7 @@ static void test_forces(void **state)
     struct ica_repulsion repulsion = {0};
     const double sizes[] = {1e-4, 0.5, 5, 20, 3};
     check(&repulsion, 40, 2);
-    for (size_t i = 0; i < sizeof sizes / sizeof sizes[0]; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(sizes); i++) {
         check(&repulsion, MANY, sizes[i]);
     }
     ica_repulsion_clear(&repulsion);

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "domain/image/orientation.h"
+#include "domain/image/pixels.h"
 #include "domain/image/resize.h"
 
 #define REFERENCE_CROP 16

@@ -6,6 +6,7 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "base/memory.h"
 #include "support/cmocka_all.h"
 
 #define N_LINES 24
@@ -113,7 +114,7 @@ static void test_copies_are_the_same(void **state)
         {.width = 113, .height = 145, .cut = {0, 0.02, 0.04, 0.01}, .brightness = 0.9},
     };
     (void)state;
-    for (size_t i = 0; i < sizeof copies / sizeof *copies; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(copies); i++) {
         assert_true(is_same(scene, scene, 0, &copies[i]));
         assert_true(is_same(page, page, 0, &copies[i]));
     }

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The noun phrase that several captions share. */
-#include "domain/caption/shared_phrase.h"
+#include "domain/caption/caption_text.h"
 
 #include <string.h>
 
+#include "base/memory.h"
 #include "domain/caption/english_words.h"
 #include "support/cmocka_all.h"
 
@@ -38,7 +39,7 @@ static void test_subject_needs_a_majority(void **state)
         {"", {"a winter scene", "a city scene", "a scene"}},
         {"", {"", ". , .", "the"}},
     };
-    check(examples, sizeof examples / sizeof *examples);
+    check(examples, ICA_ARRAY_LEN(examples));
 }
 
 static void test_only_agreed_details_stay(void **state)
@@ -60,7 +61,7 @@ static void test_only_agreed_details_stay(void **state)
         {"mushrooms", {"a mushroom with its cap", "a mushroom with its cap"}},
         {"flowers", {"a flower with tiny flowers", "a flower in the foreground"}},
     };
-    check(examples, sizeof examples / sizeof *examples);
+    check(examples, ICA_ARRAY_LEN(examples));
 }
 
 static void test_people(void **state)
@@ -77,7 +78,7 @@ static void test_people(void **state)
         {"children", {"a boy on a log", "a girl in a field", "a child"}},
         {"women", {"a woman walking down a street", "a woman dancing down a street"}},
     };
-    check(examples, sizeof examples / sizeof *examples);
+    check(examples, ICA_ARRAY_LEN(examples));
 }
 
 static void test_single_caption(void **state)
@@ -87,7 +88,7 @@ static void test_single_caption(void **state)
         {"an old bus on a road", {"a photograph of an old bus parked on a road. The bus is"}},
         {"a clock", {"a clock in the middle of the image"}},
     };
-    check(examples, sizeof examples / sizeof *examples);
+    check(examples, ICA_ARRAY_LEN(examples));
 }
 
 static void test_limits(void **state)
@@ -116,7 +117,7 @@ static void test_plurals(void **state)
         {"bus", "buses"},   {"city", "cities"},   {"toy", "toys"},      {"woman", "women"},
         {"sheep", "sheep"}, {"shelf", "shelves"}, {"beach", "beaches"}, {"tomato", "tomatoes"},
     };
-    for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(pairs); i++) {
         char plural[ICA_MAX_WORD];
         ica_word_plural(pairs[i][0], plural);
         assert_string_equal(plural, pairs[i][1]);

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "base/memory.h"
 #include "base/text_file.h"
 #include "support/test_random.h"
 #include "support/test_rounds.h"
@@ -66,7 +67,7 @@ static void random_text(uint32_t *text, size_t size, struct test_random *random)
 {
     static const uint32_t some[] = {'a', '#', '"', '=', ' ', '\n', 0xE9, 0x3A9, 0x20AC, 0x1F600};
     for (size_t i = 0; i < size; i++) {
-        text[i] = i ? some[test_random_below(random, sizeof some / sizeof some[0])] : 'x';
+        text[i] = i ? some[test_random_below(random, ICA_ARRAY_LEN(some))] : 'x';
     }
     text[size] = 0;
 }
@@ -140,7 +141,7 @@ static void test_lines(void **state)
         size_t number;
         const char *line;
     } expected[] = {{3, "a b"}, {6, "="}, {7, "end"}};
-    for (size_t i = 0; i < sizeof expected / sizeof expected[0]; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(expected); i++) {
         assert_string_equal(ica_text_lines_next(&lines), expected[i].line);
         assert_int_equal(lines.number, expected[i].number);
     }
@@ -167,7 +168,7 @@ static void test_values(void **state)
         {"the \"a\"", "the \"a\""},
         {"it's", "it's"},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(cases); i++) {
         char text[64];
         (void)snprintf(text, sizeof text, "%s", cases[i][0]);
         assert_string_equal(ica_text_value(text), cases[i][1]);

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "domain/events/calendar.h"
 #include "domain/events/title.h"
 
@@ -239,7 +240,7 @@ static void test_the_date_can_be_cut_off(void **state)
         {"", ""},
     };
     (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(cases); i++) {
         assert_int_equal(ica_title_length_without_date(cases[i][0]), strlen(cases[i][1]));
     }
 }
@@ -256,7 +257,7 @@ static void test_calendar(void **state)
     assert_int_equal(ica_weekday(ica_day_number((struct ica_date){2025, 5, 3})), 5);
     static const struct ica_date easters[] = {
         {1954, 4, 18}, {1981, 4, 19}, {2008, 3, 23}, {2025, 4, 20}};
-    for (size_t i = 0; i < sizeof easters / sizeof *easters; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(easters); i++) {
         assert_int_equal(ica_day_number(ica_easter(easters[i].year)), ica_day_number(easters[i]));
     }
 }

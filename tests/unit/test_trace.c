@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "base/trace.h"
 
 #define TRACE  "4bf92f3577b34da6a3ce929d0e0e4736"
@@ -22,7 +23,7 @@ static void test_a_trace_goes_on(void **state)
         {"00-" TRACE "-" PARENT "-fb", true},
         {"cc-" TRACE "-" PARENT "-01-what comes later", true},
     };
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(rows); i++) {
         struct ica_trace trace;
         char header[ICA_TRACEPARENT_SIZE];
         char expected[ICA_TRACEPARENT_SIZE];
@@ -57,7 +58,7 @@ static void test_what_is_malformed_begins_a_new_one(void **state)
         "00-00000000000000000000000000000000-" PARENT "-01",
         "00-" TRACE "-0000000000000000-01",
     };
-    for (size_t i = 0; i < sizeof headers / sizeof *headers; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(headers); i++) {
         struct ica_trace trace;
         ica_trace_begin(&trace, headers[i]);
         assert_string_not_equal(trace.trace_id, TRACE);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "domain/events/venue.h"
 
+#include "base/memory.h"
 #include "support/cmocka_all.h"
 
 #define MAX_PHOTOS 256
@@ -86,7 +87,7 @@ static void test_the_better_known_name_wins(void **state)
         {{22.3167, 114.1833}, "Hong Kong"}, {{-16.8, -179.99}, "Taveuni, Fiji"},
         {{64.9, -18.5}, "Iceland"},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(cases); i++) {
         struct trip trip = {0};
         shoot(&trip, 16, 0, 4, cases[i].at);
         expect(&trip, berlin, cases[i].name);

@@ -5,12 +5,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/collections/collection_images.h"
 #include "application/collections/collection_run.h"
 #include "application/collections/derived/copy_check.h"
 #include "application/collections/derived/derived_result.h"
 #include "application/collections/derived/stored_scores.h"
 #include "application/collections/grouping_settings.h"
-#include "application/collections/previews.h"
 #include "application/collections/shown_images.h"
 #include "application/runs/copy_confirmation.h"
 #include "base/memory.h"
@@ -18,7 +18,7 @@
 #include "base/text.h"
 #include "domain/clustering/index_sort.h"
 #include "domain/image/image_id.h"
-#include "domain/image/name_date.h"
+#include "domain/image/local_time.h"
 #include "domain/reason.h"
 #include "domain/themes/contents.h"
 
@@ -333,13 +333,13 @@ static enum ica_status add_images(struct ica_collection_result *out,
 static enum ica_status compute_scores(struct ica_collection_result *out,
                                       struct ica_collections *collections,
                                       const struct ica_snapshot *snapshot,
-                                      const struct ica_result_wish *wish,
+                                      const struct ica_result_options *result_options,
                                       struct ica_shown_images *shown,
                                       struct ica_grouping_options options, struct ica_error *err)
 {
     struct ica_collection_run run;
-    size_t n_groups = snapshot->groups[wish->grouping].n_groups;
-    if (wish->only_duplicates) {
+    size_t n_groups = snapshot->groups[result_options->grouping].n_groups;
+    if (result_options->only_duplicates) {
         options.describer = ICA_NO_DESCRIBER;
         options.clustering.hierarchy = false;
         /* One group for all: scoring each copy against each group would take quadratic time. */
@@ -347,7 +347,7 @@ static enum ica_status compute_scores(struct ica_collection_result *out,
         n_groups = 1;
     }
     enum ica_status status = ica_collection_run_open(&run, collections, snapshot, shown->numbers,
-                                                     shown->n, wish->monitor, err);
+                                                     shown->n, result_options->monitor, err);
     if (!status && run.n == 0) {
         status = ica_error_set(err, ICA_ENOTFOUND,
                                "The collection has no embedded images that are not hidden.");
@@ -366,12 +366,12 @@ static enum ica_status compute_scores(struct ica_collection_result *out,
 /* Scoring every image against every group is slow, so it is done once for the same groups. */
 static enum ica_status
 find_scores(struct ica_collection_result *out, struct ica_collections *collections,
-            const struct ica_snapshot *snapshot, const struct ica_result_wish *wish,
+            const struct ica_snapshot *snapshot, const struct ica_result_options *result_options,
             struct ica_shown_images *shown, const struct ica_grouping_options *options,
             struct ica_error *err)
 {
-    const struct ica_derived_result stored =
-        ica_stored_scores_of(collections, snapshot, wish->grouping, shown, options->describer);
+    const struct ica_derived_result stored = ica_stored_scores_of(
+        collections, snapshot, result_options->grouping, shown, options->describer);
     const struct ica_model *model = &ica_collections_config(collections)->engine->embedder->model;
     size_t n_wanted = shown->n;
     enum ica_status status = add_images(out, snapshot, shown, err);
@@ -379,7 +379,7 @@ find_scores(struct ica_collection_result *out, struct ica_collections *collectio
         return status;
     }
     ica_collection_result_clear(out);
-    status = compute_scores(out, collections, snapshot, wish, shown, *options, err);
+    status = compute_scores(out, collections, snapshot, result_options, shown, *options, err);
     if (!status && shown->n == n_wanted) {
         ica_stored_scores_save(&stored, &out->result);
     }
@@ -398,56 +398,60 @@ static bool are_all_named(const struct ica_decided_groups *groups,
 }
 
 static enum ica_status make(struct ica_collection_result *out, struct ica_collections *collections,
-                            const struct ica_snapshot *snapshot, const struct ica_result_wish *wish,
+                            const struct ica_snapshot *snapshot,
+                            const struct ica_result_options *result_options,
                             struct ica_shown_images *shown, struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(collections);
-    const char *settings = snapshot->groupings->items[wish->grouping].settings;
+    const char *settings = snapshot->groupings->items[result_options->grouping].settings;
     struct ica_grouping_options options;
     enum ica_status status = ica_grouping_settings_read(settings, &config->grouping, &options, err);
-    if (!wish->finds_duplicates) {
+    if (!result_options->finds_duplicates) {
         options.clustering.duplicate_threshold = 0;
     }
-    if (wish->only_names && are_all_named(&snapshot->groups[wish->grouping], shown)) {
+    if (result_options->only_names &&
+        are_all_named(&snapshot->groups[result_options->grouping], shown)) {
         options.describer = ICA_NO_DESCRIBER;
     }
-    if (!status && wish->only_duplicates) {
-        status = compute_scores(out, collections, snapshot, wish, shown, options, err);
+    if (!status && result_options->only_duplicates) {
+        status = compute_scores(out, collections, snapshot, result_options, shown, options, err);
     } else if (!status) {
-        status = find_scores(out, collections, snapshot, wish, shown, &options, err);
-        status = status ? status : name_clusters(out, snapshot, wish->grouping, shown, err);
+        status = find_scores(out, collections, snapshot, result_options, shown, &options, err);
+        status =
+            status ? status : name_clusters(out, snapshot, result_options->grouping, shown, err);
     }
     if (status) {
         return status;
     }
-    if (is_as_found(snapshot, wish->grouping)) {
+    if (is_as_found(snapshot, result_options->grouping)) {
         (void)snprintf(out->result.reason, sizeof out->result.reason, "%s",
-                       snapshot->groupings->items[wish->grouping].reason);
+                       snapshot->groupings->items[result_options->grouping].reason);
     } else {
         ica_reason_write_corrected(&out->result.clustering, options.language, out->result.reason);
     }
     narrow_sets(out, snapshot);
-    if (wish->trusts_stamps) {
+    if (result_options->trusts_stamps) {
         ica_copies_trust_stamps(config, &snapshot->collection, out->images, &out->result);
     }
-    status = confirm_copies(out, collections, &snapshot->collection, wish->monitor, err);
+    status = confirm_copies(out, collections, &snapshot->collection, result_options->monitor, err);
     status = status
                  ? status
                  : ica_copies_check(config, &snapshot->collection, out->images, &out->result, err);
     status = status ? status : choose_copies(out, snapshot, err);
-    return !status && wish->previews ? add_previews(out, config, snapshot, err) : status;
+    return !status && result_options->previews ? add_previews(out, config, snapshot, err) : status;
 }
 
 enum ica_status ica_collection_result_make(struct ica_collection_result *out,
                                            struct ica_collections *collections,
                                            const struct ica_snapshot *snapshot,
-                                           const struct ica_result_wish *wish,
+                                           const struct ica_result_options *result_options,
                                            struct ica_error *err)
 {
     struct ica_shown_images shown = {0};
-    enum ica_status status = ica_shown_images_find(&shown, collections, snapshot, wish, err);
+    enum ica_status status =
+        ica_shown_images_find(&shown, collections, snapshot, result_options, err);
     if (!status && (!shown.is_narrowed || shown.n > 0)) {
-        status = make(out, collections, snapshot, wish, &shown, err);
+        status = make(out, collections, snapshot, result_options, &shown, err);
     }
     ica_shown_images_clear(&shown);
     return status;
@@ -499,11 +503,11 @@ static enum ica_status add_clusters(struct ica_result *result, const struct ica_
 enum ica_status ica_collection_result_outline(struct ica_collection_result *out,
                                               struct ica_collections *collections,
                                               const struct ica_snapshot *snapshot,
-                                              const struct ica_result_wish *wish,
+                                              const struct ica_result_options *result_options,
                                               struct ica_error *err)
 {
-    const char *settings = snapshot->groupings->items[wish->grouping].settings;
-    size_t n_groups = snapshot->groups[wish->grouping].n_groups;
+    const char *settings = snapshot->groupings->items[result_options->grouping].settings;
+    size_t n_groups = snapshot->groups[result_options->grouping].n_groups;
     struct ica_result *result = &out->result;
     struct ica_grouping_options options;
     struct ica_shown_images shown = {0};
@@ -512,10 +516,11 @@ enum ica_status ica_collection_result_outline(struct ica_collection_result *out,
     result->language = options.language;
     put_text(result->clustering.strategy, sizeof result->clustering.strategy,
              ica_strategy_name(options.clustering.strategy));
-    status = status ? status : ica_shown_images_find(&shown, collections, snapshot, wish, err);
+    status =
+        status ? status : ica_shown_images_find(&shown, collections, snapshot, result_options, err);
     status = status ? status : add_images(out, snapshot, &shown, err);
     status = status ? status : add_clusters(result, &shown, n_groups, err);
-    status = status ? status : name_clusters(out, snapshot, wish->grouping, &shown, err);
+    status = status ? status : name_clusters(out, snapshot, result_options->grouping, &shown, err);
     ica_shown_images_clear(&shown);
     return status;
 }

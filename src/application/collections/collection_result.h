@@ -20,7 +20,7 @@ struct ica_collection_result {
  * marked as distinct are never near-duplicates. With `previews`, each image has its thumbnail.
  * Fails with ICA_ENOTFOUND (no readable image), ICA_ECANCELLED, ICA_ENOMEM, or an error of the
  * store. */
-struct ica_result_wish {
+struct ica_result_options {
     size_t grouping; /* index in the snapshot */
     bool finds_duplicates;
     bool only_duplicates; /* only images with a near-duplicate, as one group; may leave none */
@@ -34,7 +34,7 @@ struct ica_result_wish {
 enum ica_status ica_collection_result_make(struct ica_collection_result *out,
                                            struct ica_collections *collections,
                                            const struct ica_snapshot *snapshot,
-                                           const struct ica_result_wish *wish,
+                                           const struct ica_result_options *result_options,
                                            struct ica_error *err) ICA_MUST_CHECK;
 
 /* Like ica_collection_result_make(), but with only the images, groups, names and themes, which
@@ -43,7 +43,7 @@ enum ica_status ica_collection_result_make(struct ica_collection_result *out,
 enum ica_status ica_collection_result_outline(struct ica_collection_result *out,
                                               struct ica_collections *collections,
                                               const struct ica_snapshot *snapshot,
-                                              const struct ica_result_wish *wish,
+                                              const struct ica_result_options *result_options,
                                               struct ica_error *err) ICA_MUST_CHECK;
 
 /* Accepts an all-zero struct. */

@@ -3,8 +3,8 @@
 #ifndef ICA_APPLICATION_COLLECTIONS_COLLECTION_RUN_H
 #define ICA_APPLICATION_COLLECTIONS_COLLECTION_RUN_H
 
+#include "application/collections/collection_images.h"
 #include "application/collections/collections.h"
-#include "application/collections/original_files.h"
 
 struct ica_collection_run {
     struct ica_run *run;

@@ -8,13 +8,12 @@
 #include <stddef.h>
 
 #include "application/collections/snapshot.h"
-#include "application/collections/vector_table.h"
 #include "application/folders/outside_facts.h"
 #include "application/runs/cluster_images.h"
 #include "ports/blob_store.h"
 #include "ports/collection_store.h"
 #include "ports/image_folder.h"
-#include "ports/takeout.h"
+#include "ports/sidecar.h"
 
 #define ICA_MAX_COLLECTION_IMAGES 1000000
 
@@ -22,7 +21,7 @@
 struct ica_collections_config {
     struct ica_collection_store *store;
     struct ica_blob_store *blobs;
-    bool offloads_previews;          /* new previews go to the blob store: previews.h */
+    bool offloads_previews;          /* new previews go to the blob store: collection_images.h */
     const struct ica_engine *engine; /* copied */
     struct ica_embedder *background; /* second model, run on all images when idle; may be NULL */
     struct ica_grouping_options grouping; /* defaults for options that a grouping does not set */
@@ -107,7 +106,7 @@ enum ica_status ica_collections_remove(struct ica_collections *self, const char 
                                        struct ica_error *err) ICA_MUST_CHECK;
 
 /* An upload that is already in the blob store. */
-struct ica_sent_file {
+struct ica_uploaded_file {
     const char *name; /* any bytes but 0 */
     char sha256[ICA_SHA256_TEXT_SIZE];
     uint64_t size_bytes;
@@ -118,9 +117,9 @@ struct ica_sent_file {
  * numbers. A file with the name and bytes of an image is that image; it only gains a sidecar that
  * comes with it. Fails with ICA_EINVALID (the collection is folder-based or full), ICA_ENOTFOUND,
  * or an error of the store. */
-enum ica_status ica_collections_send(struct ica_collections *self, const char *id,
-                                     const struct ica_sent_file files[], size_t n,
-                                     int64_t numbers[], struct ica_error *err) ICA_MUST_CHECK;
+enum ica_status ica_collections_upload(struct ica_collections *self, const char *id,
+                                       const struct ica_uploaded_file files[], size_t n,
+                                       int64_t numbers[], struct ica_error *err) ICA_MUST_CHECK;
 
 /* Change a grouping, or create one if `*grouping` is 0 and return its id there. New settings mark
  * it for recomputation. A NULL name or settings stays unchanged. Fails with ICA_EINVALID,

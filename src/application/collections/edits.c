@@ -9,7 +9,7 @@
 #include "application/collections/lookups.h"
 #include "base/memory.h"
 #include "base/text.h"
-#include "domain/collection/correction.h"
+#include "domain/collection/decision.h"
 #include "domain/dataset/dataset.h"
 #include "domain/description/description.h"
 

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/collections/update/grouping_growth.h"
+#include "application/collections/update/grouping_steps.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/clustering/index_sort.h"

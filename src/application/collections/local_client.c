@@ -5,13 +5,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/access/share_collection.h"
+#include "application/access/access.h"
 #include "application/collections/derived/burst_list.h"
 #include "application/collections/derived/outliers.h"
 #include "application/collections/naming/group_names.h"
 #include "application/collections/search/collection_search.h"
 #include "application/collections/update/grouping_update.h"
-#include "application/jobs/upkeep.h"
+#include "application/jobs/maintenance.h"
 #include "base/log.h"
 #include "base/memory.h"
 
@@ -65,7 +65,7 @@ static enum ica_status relocate(struct ica_collection_client *self, const char *
 static enum ica_status remove_collection(struct ica_collection_client *self, const char *id,
                                          struct ica_error *err)
 {
-    return ica_upkeep_remove(collections_of(self), id, err);
+    return ica_maintenance_remove(collections_of(self), id, err);
 }
 
 static enum ica_status update(struct ica_collection_client *self, const char *id,

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "base/memory.h"
-#include "domain/collection/culling.h"
+#include "domain/collection/decision.h"
 
 enum ica_status ica_number_list_add(struct ica_number_list *list, int64_t number,
                                     struct ica_error *err)

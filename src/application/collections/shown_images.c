@@ -11,9 +11,10 @@
 
 static enum ica_status find_shown(struct ica_shown_images *shown,
                                   const struct ica_snapshot *snapshot,
-                                  const struct ica_result_wish *wish, struct ica_error *err)
+                                  const struct ica_result_options *result_options,
+                                  struct ica_error *err)
 {
-    const struct ica_decided_groups *groups = &snapshot->groups[wish->grouping];
+    const struct ica_decided_groups *groups = &snapshot->groups[result_options->grouping];
     int32_t *label_of = ica_array_new(snapshot->images->n, sizeof *label_of);
     shown->numbers = ica_array_new(snapshot->images->n, sizeof *shown->numbers);
     shown->labels = ica_array_new(snapshot->images->n, sizeof *shown->labels);
@@ -30,9 +31,9 @@ static enum ica_status find_shown(struct ica_shown_images *shown,
         }
     }
     for (size_t i = 0; i < snapshot->images->n; i++) {
-        bool is_hidden =
-            label_of[i] != ICA_NOISE && groups->items[label_of[i]].is_hidden && !wish->with_hidden;
-        bool is_aside = snapshot->marks[i].is_aside && !wish->with_aside;
+        bool is_hidden = label_of[i] != ICA_NOISE && groups->items[label_of[i]].is_hidden &&
+                         !result_options->with_hidden;
+        bool is_aside = snapshot->marks[i].is_aside && !result_options->with_aside;
         if (snapshot->images->items[i].is_embedded && !is_hidden && !is_aside) {
             if (shown->sets) {
                 shown->sets[shown->n] = shown->sets[i];
@@ -62,16 +63,17 @@ static int32_t find_named_group(const struct ica_decided_groups *groups, const c
 static enum ica_status relabel_shown(struct ica_shown_images *shown,
                                      struct ica_collections *collections,
                                      const struct ica_snapshot *snapshot,
-                                     const struct ica_result_wish *wish, struct ica_error *err)
+                                     const struct ica_result_options *result_options,
+                                     struct ica_error *err)
 {
-    const struct ica_grouping *grouping = &snapshot->groupings->items[wish->grouping];
-    const struct ica_decided_groups *groups = &snapshot->groups[wish->grouping];
+    const struct ica_grouping *grouping = &snapshot->groupings->items[result_options->grouping];
+    const struct ica_decided_groups *groups = &snapshot->groups[result_options->grouping];
     if (strcmp(grouping->reason, ICA_IMPORTED_REASON) != 0) {
         return ICA_OK;
     }
     struct ica_dataset dataset;
     enum ica_status status =
-        ica_corrected_labels_find(&dataset, collections, snapshot, wish->monitor, err);
+        ica_corrected_labels_find(&dataset, collections, snapshot, result_options->monitor, err);
     for (size_t i = 0; i < shown->n && !status; i++) {
         const struct ica_sample *sample =
             &dataset.samples[ica_snapshot_find_image(snapshot, shown->numbers[i])];
@@ -173,14 +175,16 @@ void ica_shown_images_match(struct ica_shown_images *shown, const struct ica_col
 enum ica_status ica_shown_images_find(struct ica_shown_images *shown,
                                       struct ica_collections *collections,
                                       const struct ica_snapshot *snapshot,
-                                      const struct ica_result_wish *wish, struct ica_error *err)
+                                      const struct ica_result_options *result_options,
+                                      struct ica_error *err)
 {
-    enum ica_status status = wish->finds_duplicates
-                                 ? ica_duplicate_sets_find(collections, snapshot, wish->grouping,
-                                                           wish->monitor, &shown->sets, err)
-                                 : ICA_OK;
-    status = status ? status : find_shown(shown, snapshot, wish, err);
-    status = status ? status : relabel_shown(shown, collections, snapshot, wish, err);
-    shown->is_narrowed = wish->only_duplicates && shown->sets && shown->n > 0;
+    enum ica_status status =
+        result_options->finds_duplicates
+            ? ica_duplicate_sets_find(collections, snapshot, result_options->grouping,
+                                      result_options->monitor, &shown->sets, err)
+            : ICA_OK;
+    status = status ? status : find_shown(shown, snapshot, result_options, err);
+    status = status ? status : relabel_shown(shown, collections, snapshot, result_options, err);
+    shown->is_narrowed = result_options->only_duplicates && shown->sets && shown->n > 0;
     return !status && shown->is_narrowed ? keep_duplicates(shown, snapshot, err) : status;
 }

@@ -20,7 +20,7 @@ struct ica_shown_images {
 enum ica_status ica_shown_images_find(struct ica_shown_images *shown,
                                       struct ica_collections *collections,
                                       const struct ica_snapshot *snapshot,
-                                      const struct ica_result_wish *wish,
+                                      const struct ica_result_options *result_options,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
 /* Drop the images that the run lacks because they are not embedded yet. */

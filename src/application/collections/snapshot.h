@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A whole collection at one revision, in memory: for jobs, exports and the command line. Requests
- * use queries instead (ports/collection_queries.h). Never changes. */
+/* A collection and its embeddings in memory. */
 #ifndef ICA_APPLICATION_COLLECTIONS_SNAPSHOT_H
 #define ICA_APPLICATION_COLLECTIONS_SNAPSHOT_H
 
@@ -8,9 +7,16 @@
 #include <stddef.h>
 
 #include "domain/collection/collection.h"
-#include "domain/collection/culling.h"
 #include "domain/collection/decided_groups.h"
+#include "domain/collection/decision.h"
+#include "domain/model.h"
+#include "domain/vectors/vector_matrix.h"
 #include "ports/collection_store.h"
+
+/* ---- The snapshot ---- */
+
+/* A whole collection at one revision, in memory: for jobs, exports and the command line. Requests
+ * use queries instead (ports/collection_queries.h). Never changes. */
 
 struct ica_snapshot_images {
     size_t n;
@@ -77,5 +83,28 @@ struct ica_cull_mark ica_snapshot_mark(const struct ica_snapshot *snapshot, int6
 
 /* The user's name for a group, else its generated name, else "". */
 const char *ica_snapshot_group_name(const struct ica_decided_group *group);
+
+/* ---- The embeddings of a snapshot's images: a view of the vector store's matrix ---- */
+
+struct ica_vector_table {
+    size_t dim;
+    size_t n;
+    size_t *images;    /* owned, n, ascending: index of each row's image in the snapshot */
+    const float *rows; /* n x dim unit vectors; points into `matrix` */
+    struct ica_vector_matrix *matrix;
+};
+
+/* The embeddings by `model`; to be released. ICA_ENOMEM, and what the store fails with. */
+enum ica_status ica_vector_table_load(struct ica_vector_table **out,
+                                      struct ica_collection_store *store,
+                                      const struct ica_snapshot *snapshot,
+                                      const struct ica_model *model,
+                                      struct ica_error *err) ICA_MUST_CHECK;
+
+/* The row of an image of the snapshot, or NULL. */
+const float *ica_vector_table_find(const struct ica_vector_table *table, size_t image);
+
+/* Accepts NULL. */
+void ica_vector_table_release(struct ica_vector_table *table);
 
 #endif

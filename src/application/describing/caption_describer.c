@@ -7,7 +7,7 @@
  * are, are looked at once. Pictures are decoded one batch at a time, so that a handful of them is
  * in memory however many clusters there are. One that cannot be had is left out: the others of its
  * cluster speak for it. */
-#include "application/describing/caption_describer.h"
+#include "application/describing/describers.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -16,8 +16,7 @@
 
 #include "base/memory.h"
 #include "base/text.h"
-#include "domain/caption/caption_phrase.h"
-#include "domain/caption/shared_phrase.h"
+#include "domain/caption/caption_text.h"
 #include "domain/stages.h"
 
 struct caption_describer {

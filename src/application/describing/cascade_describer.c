@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "application/describing/cascade_describer.h"
+/* The describer `cascade`: the same as `concepts`, after the run has embedded images with SigLIP
+ * (runs/run_scores.h). */
+#include "application/describing/describers.h"
 
 #include <stdlib.h>
 

@@ -12,7 +12,7 @@
 #include "base/memory.h"
 #include "base/scratch.h"
 #include "domain/stages.h"
-#include "domain/vectors/unit_length.h"
+#include "domain/vectors/dot.h"
 
 #define ENCODING_VERSION "2" /* raise it when the same model gives a text another vector */
 

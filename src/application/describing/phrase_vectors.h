@@ -9,7 +9,7 @@
 #include "base/error.h"
 #include "base/parallel.h"
 #include "domain/description/words/phrases.h"
-#include "ports/text_embedder.h"
+#include "ports/embedder.h"
 #include "ports/vector_cache.h"
 
 #define ICA_DEFAULT_PROMPT                                                                         \

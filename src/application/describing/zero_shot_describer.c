@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "application/describing/zero_shot_describer.h"
+#include "application/describing/describers.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -8,10 +8,9 @@
 #include "application/describing/phrase_vectors.h"
 #include "base/memory.h"
 #include "domain/description/distinct_texts.h"
-#include "domain/probabilities.h"
+#include "domain/model.h"
 #include "domain/stages.h"
 #include "domain/vectors/dot.h"
-#include "domain/vectors/unit_length.h"
 #include "ports/describer.h"
 
 /* What the words of a model with a text tower say about the images of clusters: probabilities of

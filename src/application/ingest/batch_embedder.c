@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "application/ingest/image_content.h"
-#include "base/read_ahead.h"
+#include "base/file_io.h"
 #include "ports/codec.h"
 
 struct embedding {

@@ -9,11 +9,10 @@
 #include <time.h>
 
 #include "application/ingest/scheduler.h"
-#include "application/jobs/background_pass.h"
-#include "application/jobs/indexer.h"
+#include "application/jobs/background_work.h"
 #include "application/jobs/job_owner.h"
+#include "application/jobs/maintenance.h"
 #include "application/jobs/shared_batches.h"
-#include "application/jobs/upkeep.h"
 #include "base/deadline.h"
 #include "base/log.h"
 #include "domain/stages.h"
@@ -310,7 +309,7 @@ static bool is_sweeper(const struct ica_jobs *jobs)
 /* Remove unused files, if a sweep is due. */
 static void sweep(struct ica_jobs *jobs, const atomic_bool *stop)
 {
-    struct ica_files_room room;
+    struct ica_blob_usage usage;
     struct ica_error error = {0};
     if (ica_now_s() - jobs->swept_s < SWEEP_S) {
         return;
@@ -319,8 +318,8 @@ static void sweep(struct ica_jobs *jobs, const atomic_bool *stop)
     if (!is_sweeper(jobs)) {
         return;
     }
-    enum ica_status status = ica_upkeep_sweep(
-        jobs->config.collections, (int64_t)time(NULL) - ICA_FILE_GRACE_S, stop, &room, &error);
+    enum ica_status status = ica_maintenance_sweep(
+        jobs->config.collections, (int64_t)time(NULL) - ICA_FILE_GRACE_S, stop, &usage, &error);
     if (status && status != ICA_ECANCELLED) {
         ica_log(ICA_LOG_WARNING, AREA, "%s", error.text);
     }
@@ -384,7 +383,7 @@ static void resume(struct ica_jobs *jobs)
     struct ica_error error = {0};
     release_dead(jobs->config.store);
     enum ica_status status =
-        ica_upkeep_resume(jobs->config.collections, jobs->config.store, &error);
+        ica_maintenance_resume(jobs->config.collections, jobs->config.store, &error);
     jobs->has_resumed = status != ICA_EBUSY;
     if (status && !jobs->has_failed) {
         ica_log(ICA_LOG_WARNING, AREA, "%s", error.text);

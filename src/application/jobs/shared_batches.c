@@ -1,16 +1,201 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Several processes embed the images of one job. */
 #include "application/jobs/shared_batches.h"
 
+#include <inttypes.h>
 #include <limits.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
+#include "application/collections/update/image_steps.h"
 #include "application/ingest/scheduler.h"
-#include "application/jobs/batch_tasks.h"
 #include "base/log.h"
 #include "base/memory.h"
 #include "domain/stages.h"
+
+/* ---- Serialised tasks ---- */
+
+/* Image tasks as bytes, so that another process can run them without listing the folder or loading
+ * the collection.
+ *
+ * Each field is a text that ends with a 0 byte; numbers are decimal. An empty path or the number 0
+ * stands for a part that the task does not have. */
+
+#define MAX_BATCH_BYTES ((size_t)4 << 20)
+
+/* Points into itself, and into the bytes that it was decoded from. */
+struct batch_tasks {
+    struct ica_image_task items[ICA_IMAGE_CHUNK];
+    size_t n;
+    struct ica_task_parts {
+        struct ica_collection_image known;
+        struct ica_folder_file file;
+        struct ica_folder_file beside[3];
+    } parts[ICA_IMAGE_CHUNK];
+};
+
+/* Whether the task can be encoded: a readable new file, or an unchanged image that lacks its
+ * embedding. The others need all that is stored of their image. */
+static bool task_is_shareable(const struct ica_image_task *task)
+{
+    const struct ica_collection_image *known = task->known;
+    return !(task->file && task->file->failure) &&
+           (!known || (task->is_same && !known->is_embedded && !known->problem));
+}
+
+/* ---- Encoding ---- */
+
+struct writer {
+    struct ica_buffer *out;
+    enum ica_status status; /* the first failure */
+    struct ica_error *err;
+};
+
+static void put_text(struct writer *writer, const char *text)
+{
+    if (!writer->status) {
+        writer->status = ica_buffer_append(writer->out, text, strlen(text) + 1, writer->err);
+    }
+}
+
+static void put_number(struct writer *writer, int64_t number)
+{
+    char text[24];
+    (void)snprintf(text, sizeof text, "%" PRId64, number);
+    put_text(writer, text);
+}
+
+static void put_file(struct writer *writer, const struct ica_folder_file *file)
+{
+    put_text(writer, file ? file->path : "");
+    if (file) {
+        put_number(writer, (int64_t)file->size_bytes);
+        put_number(writer, file->mtime_ns);
+        put_number(writer, file->ctime_ns);
+        put_number(writer, file->named);
+    }
+}
+
+/* Write only the fields that embedding does not replace. */
+static void put_image(struct writer *writer, const struct ica_collection_image *image)
+{
+    put_number(writer, image ? image->number : 0);
+    if (image) {
+        put_text(writer, image->path);
+        put_text(writer, image->sha256);
+        put_number(writer, (int64_t)image->size_bytes);
+        put_number(writer, image->mtime_ns);
+        put_text(writer, image->tags ? image->tags : "");
+        put_text(writer, image->sidecar.sha256);
+        put_number(writer, image->sidecar.naming);
+    }
+}
+
+/* Append up to ICA_IMAGE_CHUNK shareable tasks to `out`. ICA_ETOOLARGE, ICA_ENOMEM. */
+static enum ica_status batch_tasks_encode(const struct ica_image_task tasks[], size_t n,
+                                          struct ica_buffer *out, struct ica_error *err)
+{
+    struct writer writer = {.out = out, .err = err};
+    for (const struct ica_image_task *task = tasks; task < tasks + n; task++) {
+        put_image(&writer, task->known);
+        put_file(&writer, task->file);
+        put_file(&writer, task->beside.json);
+        put_file(&writer, task->beside.xmp[0]);
+        put_file(&writer, task->beside.xmp[1]);
+        put_number(&writer, (int64_t)task->beside.title_bytes);
+        put_number(&writer, task->facts_stamp);
+    }
+    return writer.status;
+}
+
+/* ---- Decoding ---- */
+
+struct reader {
+    char *next;
+    size_t left;
+    bool is_damaged;
+    char nothing[1];
+};
+
+static char *get_text(struct reader *reader)
+{
+    char *text = reader->next;
+    const char *end = reader->left ? memchr(text, 0, reader->left) : NULL;
+    if (!end) {
+        reader->is_damaged = true;
+        return reader->nothing;
+    }
+    reader->left -= (size_t)(end + 1 - text);
+    reader->next += end + 1 - text;
+    return text;
+}
+
+static int64_t get_number(struct reader *reader)
+{
+    const char *text = get_text(reader);
+    char *end = NULL;
+    int64_t number = strtoll(text, &end, 10);
+    reader->is_damaged |= end == text || *end;
+    return number;
+}
+
+static const struct ica_folder_file *get_file(struct reader *reader, struct ica_folder_file *file)
+{
+    file->path = get_text(reader);
+    if (!*file->path) {
+        return NULL;
+    }
+    file->size_bytes = (uint64_t)get_number(reader);
+    file->mtime_ns = get_number(reader);
+    file->ctime_ns = get_number(reader);
+    file->named = get_number(reader) != 0;
+    return file;
+}
+
+static const struct ica_collection_image *get_image(struct reader *reader,
+                                                    struct ica_collection_image *image)
+{
+    image->number = get_number(reader);
+    if (image->number == 0) {
+        return NULL;
+    }
+    image->info = (struct ica_image_info){.format = "", .orientation = ICA_ORIENTATION_UPRIGHT};
+    image->path = get_text(reader);
+    (void)snprintf(image->sha256, sizeof image->sha256, "%s", get_text(reader));
+    image->size_bytes = (uint64_t)get_number(reader);
+    image->mtime_ns = get_number(reader);
+    image->tags = get_text(reader);
+    (void)snprintf(image->sidecar.sha256, sizeof image->sidecar.sha256, "%s", get_text(reader));
+    image->sidecar.naming = (enum ica_sidecar_naming)get_number(reader);
+    return image;
+}
+
+/* Fill the all-zero `out`. ICA_ECORRUPT. */
+static enum ica_status batch_tasks_decode(const struct ica_buffer *bytes, struct batch_tasks *out,
+                                          struct ica_error *err)
+{
+    struct reader reader = {.next = (char *)bytes->data, .left = bytes->size};
+    while (reader.left > 0 && !reader.is_damaged && out->n < ICA_IMAGE_CHUNK) {
+        struct ica_task_parts *parts = &out->parts[out->n];
+        struct ica_image_task *task = &out->items[out->n++];
+        task->known = get_image(&reader, &parts->known);
+        task->is_same = task->known != NULL;
+        task->file = get_file(&reader, &parts->file);
+        task->beside.json = get_file(&reader, &parts->beside[0]);
+        task->beside.xmp[0] = get_file(&reader, &parts->beside[1]);
+        task->beside.xmp[1] = get_file(&reader, &parts->beside[2]);
+        task->beside.title_bytes = (size_t)get_number(&reader);
+        task->facts_stamp = get_number(&reader);
+        reader.is_damaged |= !task->known && !task->file;
+    }
+    return reader.is_damaged || reader.left > 0 || out->n == 0
+               ? ica_error_set(err, ICA_ECORRUPT, "A batch of the job is damaged.")
+               : ICA_OK;
+}
+
+/* ---- Sharing ---- */
 
 #define POLL_MS         100 /* polling interval while other processes finish the last batches */
 #define BEATS_PER_LEASE 4
@@ -26,12 +211,12 @@ static const struct ica_model *model_of(const struct ica_collections *collection
 static enum ica_status run_batch(struct ica_image_intake *intake, const struct ica_job_batch *batch,
                                  struct ica_error *err)
 {
-    struct ica_batch_tasks *tasks = calloc(1, sizeof *tasks);
+    struct batch_tasks *tasks = calloc(1, sizeof *tasks);
     if (!tasks) {
         return ica_error_nomem(err, "a batch");
     }
     intake->batch = batch->id;
-    enum ica_status status = ica_batch_tasks_decode(&batch->tasks, tasks, err);
+    enum ica_status status = batch_tasks_decode(&batch->tasks, tasks, err);
     if (!status) {
         status = ica_image_chunks_take(intake, tasks->items, tasks->n, err);
     }
@@ -60,8 +245,8 @@ static enum ica_status publish(const struct sharing *sharing, const struct ica_i
     for (size_t i = 0; i < n && !status; i++) {
         size_t first = i * ICA_IMAGE_CHUNK;
         batches[i].n_tasks = ica_size_min(ICA_IMAGE_CHUNK, n_tasks - first);
-        ica_buffer_init(&batches[i].tasks, ICA_MAX_BATCH_BYTES);
-        status = ica_batch_tasks_encode(tasks + first, batches[i].n_tasks, &batches[i].tasks, err);
+        ica_buffer_init(&batches[i].tasks, MAX_BATCH_BYTES);
+        status = batch_tasks_encode(tasks + first, batches[i].n_tasks, &batches[i].tasks, err);
     }
     if (!status) {
         status = sharing->store->ops->add_batches(sharing->store, sharing->lease->job,
@@ -90,7 +275,7 @@ static enum ica_status run_or_wait(const struct sharing *sharing, struct ica_err
                                       .done = whole->done + sharing->totals.n_done,
                                       .total = whole->total};
     struct ica_job_batch batch = {0};
-    ica_buffer_init(&batch.tasks, ICA_MAX_BATCH_BYTES);
+    ica_buffer_init(&batch.tasks, MAX_BATCH_BYTES);
     enum ica_status status = sharing->store->ops->take_batch(sharing->store, &request, &batch, err);
     if (!status && batch.id) {
         status = run_batch(&intake, &batch, err);
@@ -138,7 +323,7 @@ static size_t select_tasks(const struct ica_image_work *work, bool shareable,
 {
     size_t n = 0;
     for (size_t i = 0; i < work->n_tasks; i++) {
-        if (ica_task_is_shareable(&work->tasks[i]) == shareable) {
+        if (task_is_shareable(&work->tasks[i]) == shareable) {
             out[n++] = work->tasks[i];
         }
     }
@@ -254,7 +439,7 @@ bool ica_shared_batches_help(struct ica_batch_worker *worker, const atomic_bool 
                                               .except_job = worker->failed_job};
     struct ica_error error = {0};
     struct ica_job_batch batch = {0};
-    ica_buffer_init(&batch.tasks, ICA_MAX_BATCH_BYTES);
+    ica_buffer_init(&batch.tasks, MAX_BATCH_BYTES);
     enum ica_status status =
         worker->store->ops->take_batch(worker->store, &request, &batch, &error);
     bool has_batch = !status && batch.id != 0;

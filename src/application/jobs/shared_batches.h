@@ -6,7 +6,7 @@
 
 #include <stdatomic.h>
 
-#include "application/collections/update/image_chunk.h"
+#include "application/collections/update/image_steps.h"
 #include "ports/job_store.h"
 
 /* For the owner of a job: return when all tasks of `work` are stored, by whichever process. The

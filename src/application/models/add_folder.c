@@ -1,10 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "application/models/add_folder.h"
+/* Use cases: install a folder as a model of the store. */
+#include "application/models/add_model.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "application/models/install_model.h"
 #include "base/file_io.h"
+#include "base/memory.h"
+
+/* ---- Folders with a manifest ---- */
 
 /* Override the manifest's values with those of the request. */
 static enum ica_status change_identity(const struct ica_add_request *request,
@@ -23,7 +28,7 @@ static enum ica_status change_identity(const struct ica_add_request *request,
         {"--title", request->title, package->title, sizeof package->title},
     };
     enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < sizeof texts / sizeof *texts && !status; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(texts) && !status; i++) {
         if (*texts[i].text) {
             status = ica_model_copy_text(texts[i].option, texts[i].text, texts[i].out,
                                          texts[i].size, err);
@@ -91,6 +96,57 @@ enum ica_status ica_add_folder(const struct ica_model_tools *tools,
     }
     if (!status) {
         status = ica_install_model(tools, staging, NULL, monitor, model, package, err);
+    }
+    ica_model_store_end(tools->store, staging);
+    return status;
+}
+
+/* ---- Checkpoints ---- */
+
+static enum ica_status put_files(const struct ica_model_tools *tools, struct ica_staging *staging,
+                                 const char *folder, struct ica_checkpoint_files wanted,
+                                 const struct ica_monitor *monitor,
+                                 struct ica_model_package *package, struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < wanted.n && !status; i++) {
+        struct ica_model_file *file = &package->files[package->n_files];
+        const char *advice = wanted.files[i].advice;
+        (void)snprintf(file->name, sizeof file->name, "%s", wanted.files[i].name);
+        char *path = ica_file_path(folder, file->name);
+        status = path ? ica_model_store_put(tools->store, staging, path, file, monitor, err)
+                      : ica_error_nomem(err, "a path");
+        free(path);
+        package->n_files += !status;
+        if (status == ICA_ENOTFOUND) {
+            status = advice ? ica_error_set(err, status, "%.200s has no %s. %s", folder, file->name,
+                                            advice)
+                            : ICA_OK;
+        }
+    }
+    return status;
+}
+
+enum ica_status ica_add_checkpoint(const struct ica_model_tools *tools,
+                                   const struct ica_add_request *request,
+                                   const struct ica_monitor *monitor, struct ica_model *model,
+                                   struct ica_model_package *package, struct ica_error *err)
+{
+    const char *folder = request->graph;
+    const struct ica_model_preset *preset = NULL;
+    struct ica_checkpoint_kind kind;
+    struct ica_staging *staging = NULL;
+    enum ica_status status = tools->checkpoints->identify(folder, &kind, err);
+    status = status ? status : ica_name_checkpoint(request, model, package, &preset, err);
+    if (!status) {
+        status = ica_model_store_begin(tools->store, model->name, ICA_STAGING_NEW, &staging, err);
+    }
+    if (status) {
+        return status;
+    }
+    status = put_files(tools, staging, folder, ica_checkpoint_files(kind), monitor, package, err);
+    if (!status) {
+        status = ica_install_model(tools, staging, preset, monitor, model, package, err);
     }
     ica_model_store_end(tools->store, staging);
     return status;

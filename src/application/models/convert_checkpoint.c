@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "application/models/convert_checkpoint.h"
+/* The steps of an installation that only a checkpoint has (ports/checkpoint.h). */
+#include "application/models/install_model.h"
 
 #include <stdlib.h>
 

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 
 #include "base/memory.h"
-#include "domain/image/long_picture.h"
-#include "domain/probabilities.h"
+#include "domain/image/multi_crop.h"
+#include "domain/model.h"
 
 /* A model may overflow on a single strange image, which must not spoil the distances of all. */
 static bool all_finite(const float *values, size_t n)

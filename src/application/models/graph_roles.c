@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "application/models/graph_roles.h"
+#include "application/models/install_model.h"
 
 #include <stdbool.h>
 #include <stdio.h>

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "application/models/hub_entry.h"
+/* A catalogue entry for any checkpoint on the Hugging Face hub, so that it can be pulled like a
+ * model of the catalogue. */
+#include "application/models/add_model.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/models/convert_checkpoint.h"
+#include "application/models/install_model.h"
 #include "base/file_io.h"
 
 #define HUB      "https://huggingface.co/"

@@ -5,11 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/models/convert_checkpoint.h"
-#include "application/models/graph_roles.h"
-#include "application/models/smoke_test.h"
-#include "application/models/split_decoder.h"
-#include "application/models/split_towers.h"
 #include "base/file_io.h"
 
 /* A model that is being installed. */

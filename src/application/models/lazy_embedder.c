@@ -4,7 +4,6 @@
 #include <stddef.h>
 
 #include "application/models/network_embedder.h"
-#include "application/models/network_text_embedder.h"
 #include "domain/description/concepts/everyday_classes.h"
 
 static struct ica_network_config network_config(const struct ica_model_set_config *config,

@@ -16,7 +16,6 @@
 #include "ports/embedder.h"
 #include "ports/inference.h"
 #include "ports/model_catalogue.h"
-#include "ports/text_embedder.h"
 #include "ports/tokenizer.h"
 
 struct ica_model_set;

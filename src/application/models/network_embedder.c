@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "base/memory.h"
-#include "domain/model_pixels.h"
-#include "domain/model_proof.h"
+#include "domain/model.h"
+#include "domain/model_fingerprint.h"
 
 struct network_embedder {
     struct ica_embedder base;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Every text is a run of its own with the whole context, as the towers were trained. */
-#include "application/models/network_text_embedder.h"
+#include "application/models/network_embedder.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/models/convert_checkpoint.h"
 #include "application/models/install_model.h"
 #include "base/file_io.h"
 #include "domain/model_preset.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "application/models/smoke_test.h"
+#include "application/models/install_model.h"
 
 #include <math.h>
 #include <stdbool.h>
@@ -7,9 +7,8 @@
 #include <string.h>
 
 #include "application/models/network_embedder.h"
-#include "application/models/network_text_embedder.h"
 #include "base/memory.h"
-#include "domain/model_proof.h"
+#include "domain/model_fingerprint.h"
 
 #define GREY 128
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "application/runs/cache_lookup.h"
+/* Looks up a run's files in the feature cache. */
+#include "application/runs/run_steps.h"
 
 #include <string.h>
 

@@ -7,10 +7,10 @@
 
 #include "application/models/model_set.h"
 #include "base/text.h"
-#include "domain/search/english_text.h"
+#include "domain/search/parsed_query.h"
 #include "domain/stages.h"
 #include "domain/themes/contents.h"
-#include "domain/vectors/unit_length.h"
+#include "domain/vectors/dot.h"
 #include "ports/tokenizer.h"
 
 #define N_SUGGESTIONS 3

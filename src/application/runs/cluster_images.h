@@ -26,15 +26,15 @@
 #include "domain/description/concepts/own_concepts.h"
 #include "domain/result.h"
 #include "ports/clock.h"
+#include "ports/codec.h"
 #include "ports/concept_store.h"
 #include "ports/decoder.h"
 #include "ports/describer.h"
 #include "ports/description_cache.h"
 #include "ports/embedder.h"
-#include "ports/encoder.h"
 #include "ports/executor.h"
 #include "ports/feature_cache.h"
-#include "ports/file_source.h"
+#include "ports/pictures.h"
 #include "ports/vocabulary.h"
 
 /* The ports that runs work with; all borrowed, all thread-safe. */

@@ -5,10 +5,10 @@
 #include <string.h>
 
 #include "base/memory.h"
-#include "domain/copy_worth.h"
+#include "domain/best_copy.h"
 #include "domain/image/embedded_preview.h"
+#include "domain/image/pixels.h"
 #include "domain/image/same_picture.h"
-#include "domain/image/sharpness.h"
 #include "domain/stages.h"
 
 #define FILES_PER_WORKER 4 /* files between checks for cancellation */

@@ -5,6 +5,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "domain/description/words/name_tree.h"
 #include "ports/describer.h"
 
@@ -85,7 +86,7 @@ static const struct ica_option options[] = {
 };
 /* clang-format on */
 
-#define N_OPTIONS (sizeof options / sizeof options[0])
+#define N_OPTIONS ICA_ARRAY_LEN(options)
 
 const struct ica_option *ica_grouping_option_at(size_t i)
 {

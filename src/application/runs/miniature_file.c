@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/temporary_file.h"
+#include "base/file_io.h"
 
 static bool read_samples(const struct ica_miniature_source *self, uint64_t place, uint8_t *samples,
                          size_t size)

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "application/runs/run_categories.h"
+/* Grouping a run's images by aspects, or into the user's own categories. */
+#include "application/runs/run_steps.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -14,7 +15,7 @@
 /* The images' categories at one level. The arrays have an entry per row. */
 struct level {
     const struct ica_categories *categories;
-    struct ica_shelf *shelves; /* only for the aspect `subject` */
+    struct ica_theme_label *theme_labels; /* only for the aspect `subject` */
     int32_t *examples;
     int32_t *labels;
     float *confidences;
@@ -59,11 +60,12 @@ static void add_level(struct job *job, const struct ica_categories *categories,
     struct level *level = &job->levels[job->n_levels++];
     bool is_subject = categories->n == 1;
     level->categories = categories;
-    level->shelves = is_subject ? ica_scratch_array(scratch, job->n, sizeof *level->shelves) : NULL;
+    level->theme_labels =
+        is_subject ? ica_scratch_array(scratch, job->n, sizeof *level->theme_labels) : NULL;
     level->examples = ica_scratch_array(scratch, job->n, sizeof *level->examples);
     level->labels = ica_scratch_array(scratch, job->n, sizeof *level->labels);
     level->confidences = ica_scratch_array(scratch, job->n, sizeof *level->confidences);
-    level->n_labels = is_subject ? 1 + ica_shelf_count(categories->tree) : categories->n;
+    level->n_labels = is_subject ? 1 + ica_theme_label_count(categories->tree) : categories->n;
     job->n_groups *= level->n_labels;
     for (size_t row = 0; row < job->n && !scratch->failed; row++) {
         const char *text = examples ? examples[result->images[row].source] : NULL;
@@ -76,14 +78,15 @@ static enum ica_status sort_subjects(const struct job *job, const struct level *
                                      struct ica_error *err)
 {
     const struct ica_run_scores *scores = job->grouping->scores;
-    const struct ica_sorting sorting = {
+    const struct ica_label_assignment assignment = {
         .tree = scores->rows.tree, .scores = scores->scores, .n = job->n};
-    enum ica_status status = ica_sort_by_names(&sorting, level->shelves, err);
+    enum ica_status status = ica_assign_labels(&assignment, level->theme_labels, err);
     for (size_t row = 0; row < job->n && !status; row++) {
-        struct ica_shelf shelf = level->shelves[row];
-        bool is_other = shelf.theme == ICA_NO_THEME && shelf.name == ICA_NO_NAME;
+        struct ica_theme_label theme_label = level->theme_labels[row];
+        bool is_other = theme_label.theme == ICA_NO_THEME && theme_label.name == ICA_NO_NAME;
         level->labels[row] =
-            is_other ? ICA_OTHER_CATEGORY : 1 + (int32_t)ica_shelf_number(sorting.tree, shelf);
+            is_other ? ICA_OTHER_CATEGORY
+                     : 1 + (int32_t)ica_theme_label_number(assignment.tree, theme_label);
         level->confidences[row] = 1;
     }
     return status;
@@ -98,12 +101,12 @@ static enum ica_status classify_level(const struct job *job, const struct level 
                                              .colours = job->grouping->features->colours,
                                              .scores = scores->scores,
                                              .examples = level->examples};
-    bool needs_names = level->shelves || ica_classification_needs_scores(level->categories);
+    bool needs_names = level->theme_labels || ica_classification_needs_scores(level->categories);
     enum ica_status status = needs_names ? ica_run_scores_update(scores, err) : ICA_OK;
     if (status) {
         return status;
     }
-    return level->shelves
+    return level->theme_labels
                ? sort_subjects(job, level, err)
                : ica_classify(&input, scores->work, level->labels, level->confidences, err);
 }
@@ -154,18 +157,19 @@ static void write_name(const struct job *job, const struct level *level, size_t 
                        char name[ICA_MAX_THEME])
 {
     char subject[ICA_MAX_DESCRIPTION];
-    bool is_shelf = level->shelves && level->labels[row] != ICA_OTHER_CATEGORY;
-    if (is_shelf) {
-        struct ica_shelf shelf = level->shelves[row];
-        bool is_alone = shelf.name == ICA_NO_NAME;
+    bool has_theme_label = level->theme_labels && level->labels[row] != ICA_OTHER_CATEGORY;
+    if (has_theme_label) {
+        struct ica_theme_label theme_label = level->theme_labels[row];
+        bool is_alone = theme_label.name == ICA_NO_NAME;
         for (size_t i = 0; i < job->n && is_alone; i++) {
-            is_alone =
-                level->shelves[i].theme != shelf.theme || level->shelves[i].name == ICA_NO_NAME;
+            is_alone = level->theme_labels[i].theme != theme_label.theme ||
+                       level->theme_labels[i].name == ICA_NO_NAME;
         }
-        ica_shelf_write(level->categories->tree, shelf, is_alone, job->grouping->options->language,
-                        subject);
+        ica_theme_label_write(level->categories->tree, theme_label, is_alone,
+                              job->grouping->options->language, subject);
     }
-    const char *text = is_shelf ? subject : level->categories->items[level->labels[row]].name;
+    const char *text =
+        has_theme_label ? subject : level->categories->items[level->labels[row]].name;
     (void)snprintf(name, ICA_MAX_THEME, "%.*s", (int)ica_text_cut(text, ICA_MAX_THEME - 1), text);
 }
 

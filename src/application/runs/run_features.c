@@ -7,7 +7,7 @@
 
 #include "base/memory.h"
 #include "base/text.h"
-#include "domain/image/name_date.h"
+#include "domain/image/local_time.h"
 
 #define RETURN_EVERY 512 /* images */
 #define MAX_SHOWN_ID 200 /* bytes of a file's name in a message, so that the reason has room */

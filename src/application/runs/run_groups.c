@@ -1,12 +1,75 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "application/runs/run_groups.h"
+/* Finding a run's groups and themes. */
+#include "application/runs/run_steps.h"
 
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
-#include "application/runs/class_roots.h"
+#include "application/runs/run_features.h"
+#include "base/file_io.h"
 #include "base/memory.h"
 #include "domain/clustering/canonical_order.h"
+
+/* ---- Roots of class probabilities ---- */
+
+/* Grouping compares the square roots of class probabilities, describing needs the probabilities. In
+ * a large run the two take the same memory, one after the other: meanwhile the probabilities are
+ * spilled to an unlinked temporary file. */
+
+static size_t count(const struct ica_run_features *features)
+{
+    return features->view.n * features->view.n_classes;
+}
+
+/* Replace the probabilities with their square roots. Returns the spill file's descriptor, or 0,
+ * with nothing changed, if it cannot be written. */
+static int class_roots_begin(struct ica_run_features *features)
+{
+    const char *folder;
+    size_t n = count(features);
+    int file = features->view.n > ICA_SMALL_RUN && n > 0 ? ica_temporary_file_open(&folder) : 0;
+    if (file <= 0) {
+        return 0;
+    }
+    if (ica_file_write_all(file, features->probabilities, n * sizeof(float), NULL)) {
+        (void)close(file);
+        return 0;
+    }
+    for (size_t i = 0; i < n; i++) {
+        features->probabilities[i] = sqrtf(features->probabilities[i]);
+    }
+    features->view.class_roots = features->probabilities;
+    return file;
+}
+
+static bool read_all(int file, float *numbers, size_t size)
+{
+    size_t done = 0;
+    for (ssize_t n = 1; n > 0 && done<size; done += n> 0 ? (size_t)n : 0) {
+        n = pread(file, (char *)numbers + done, size - done, (off_t)done);
+    }
+    return done == size;
+}
+
+/* Restore the probabilities from `file` and close it. Does nothing for 0. */
+static void class_roots_end(struct ica_run_features *features, int file)
+{
+    size_t n = count(features);
+    if (file == 0) {
+        return;
+    }
+    if (!read_all(file, features->probabilities, n * sizeof(float))) {
+        for (size_t i = 0; i < n; i++) { /* squaring restores them, up to rounding */
+            features->probabilities[i] *= features->probabilities[i];
+        }
+    }
+    (void)close(file);
+    features->view.class_roots = NULL;
+}
+
+/* ---- Grouping ---- */
 
 #define MIN_SORTED_IMAGES 100
 #define MAX_LISTED_GROUPS 30 /* a longer flat list is hard to read */
@@ -95,15 +158,16 @@ static enum ica_status needs_sorting(const struct ica_run_grouping *grouping,
     return status;
 }
 
-static enum ica_status sort_once(struct ica_run_scores *scores, struct ica_shelf shelves[],
-                                 int32_t labels[], struct ica_error *err)
+static enum ica_status assign_once(struct ica_run_scores *scores,
+                                   struct ica_theme_label theme_labels[], int32_t labels[],
+                                   struct ica_error *err)
 {
-    const struct ica_sorting sorting = {
+    const struct ica_label_assignment assignment = {
         .tree = scores->rows.tree, .scores = scores->scores, .n = scores->features->n};
     enum ica_status status = ica_run_scores_update(scores, err);
-    status = status ? status : ica_sort_by_names(&sorting, shelves, err);
-    for (size_t row = 0; row < sorting.n && !status; row++) {
-        labels[row] = (int32_t)ica_shelf_number(sorting.tree, shelves[row]);
+    status = status ? status : ica_assign_labels(&assignment, theme_labels, err);
+    for (size_t row = 0; row < assignment.n && !status; row++) {
+        labels[row] = (int32_t)ica_theme_label_number(assignment.tree, theme_labels[row]);
     }
     return status;
 }
@@ -116,19 +180,23 @@ static enum ica_status sort_by_names(const struct ica_run_grouping *grouping,
     struct ica_run_scores *scores = grouping->scores;
     const struct ica_name_tree *tree = scores->rows.tree;
     size_t n = scores->features->n;
-    struct ica_shelf *shelves = ica_scratch_array(&scores->scratch, n, sizeof *shelves);
+    struct ica_theme_label *theme_labels =
+        ica_scratch_array(&scores->scratch, n, sizeof *theme_labels);
     int32_t *labels = ica_scratch_array(&scores->scratch, n, sizeof *labels);
     if (scores->scratch.failed) {
         return ica_error_nomem(err, "the themes");
     }
-    enum ica_status status = sort_once(scores, shelves, labels, err);
-    status = status ? status
-                    : ica_run_scores_embed_spread(scores, labels, ica_shelf_count(tree), n, err);
+    enum ica_status status = assign_once(scores, theme_labels, labels, err);
+    status = status
+                 ? status
+                 : ica_run_scores_embed_spread(scores, labels, ica_theme_label_count(tree), n, err);
     if (!status && scores->is_stale) {
-        status = sort_once(scores, shelves, labels, err);
+        status = assign_once(scores, theme_labels, labels, err);
     }
-    const struct ica_found_groups found = {labels, ica_shelf_count(tree), {.is_by_names = true}};
-    scores->rows.shelves = grouping->options->clustering.granularity == 0 ? shelves : NULL;
+    const struct ica_found_groups found = {
+        labels, ica_theme_label_count(tree), {.is_by_names = true}};
+    scores->rows.theme_labels =
+        grouping->options->clustering.granularity == 0 ? theme_labels : NULL;
     return status ? status
                   : ica_clustering_of_found(scores->features, &found,
                                             &grouping->options->clustering, scores->work, out, err);
@@ -186,11 +254,11 @@ static enum ica_status run_strategy(const struct ica_run_grouping *grouping,
 {
     const struct ica_clustering_options *options = &grouping->options->clustering;
     bool compares_roots = options->strategy == ICA_STRATEGY_AUTO && !features->for_duplicates;
-    int file = compares_roots ? ica_class_roots_begin(grouping->features) : 0;
+    int file = compares_roots ? class_roots_begin(grouping->features) : 0;
     enum ica_status status =
         ica_clustering_run(features->for_duplicates ? features : &grouping->features->view, options,
                            grouping->scores->work, out, err);
-    ica_class_roots_end(grouping->features, file);
+    class_roots_end(grouping->features, file);
     return status;
 }
 
@@ -256,12 +324,12 @@ void ica_run_add_themes(const struct ica_run_grouping *grouping, struct ica_resu
         n_groups += !clustering->clusters[c].unclustered;
     }
     if (!rows->scores || wanted == ICA_THEMES_OFF || ica_clustering_has_events(clustering) ||
-        (wanted == ICA_THEMES_AUTO && !rows->shelves && n_groups <= MAX_LISTED_GROUPS)) {
+        (wanted == ICA_THEMES_AUTO && !rows->theme_labels && n_groups <= MAX_LISTED_GROUPS)) {
         return;
     }
     size_t counts[ICA_MAX_THEMES] = {0};
     struct ica_theme_choice choice = {0};
-    for (size_t c = 0; c < clustering->n_clusters && !rows->shelves; c++) {
+    for (size_t c = 0; c < clustering->n_clusters && !rows->theme_labels; c++) {
         uint16_t theme = narrowest_theme(rows, &clustering->clusters[c]);
         if (theme != ICA_NO_THEME) {
             counts[theme] += clustering->clusters[c].n_members;
@@ -270,9 +338,9 @@ void ica_run_add_themes(const struct ica_run_grouping *grouping, struct ica_resu
     ica_themes_choose(rows->tree, counts, clustering->n, &choice);
     for (size_t c = 0; c < clustering->n_clusters; c++) {
         const struct ica_cluster *cluster = &clustering->clusters[c];
-        uint16_t theme =
-            rows->shelves ? rows->shelves[cluster->medoid].theme
-                          : ica_listed_theme(rows->tree, &choice, narrowest_theme(rows, cluster));
+        uint16_t theme = rows->theme_labels ? rows->theme_labels[cluster->medoid].theme
+                                            : ica_listed_theme(rows->tree, &choice,
+                                                               narrowest_theme(rows, cluster));
         ica_theme_write(rows->tree, theme, result->language, result->descriptions[c].theme);
     }
 }

@@ -7,8 +7,8 @@
 
 #include "application/models/embed_picture.h"
 #include "base/memory.h"
-#include "domain/image/long_picture.h"
-#include "domain/image/sharpness.h"
+#include "domain/image/multi_crop.h"
+#include "domain/image/pixels.h"
 
 #define MAX_THUMBNAIL_BYTES ((size_t)256 << 10)
 

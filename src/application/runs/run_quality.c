@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "application/runs/run_quality.h"
+/* The quality steps that involve a run's whole image set: outlier scores and the choice of
+ * covers. */
+#include "application/runs/run_steps.h"
 
 #include <stdlib.h>
 
 #include "base/memory.h"
-#include "domain/clustering/covers.h"
+#include "domain/clustering/arrangement.h"
 #include "domain/quality/foreign.h"
 
 enum ica_status ica_run_find_foreign(const struct ica_features *features, struct ica_work work,

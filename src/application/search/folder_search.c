@@ -5,12 +5,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/search/index_chunk.h"
 #include "application/search/index_generation.h"
+#include "application/search/index_steps.h"
 #include "base/memory.h"
 #include "base/scratch.h"
 #include "base/text.h"
-#include "domain/vectors/unit_length.h"
+#include "domain/vectors/dot.h"
 
 #define MAX_LEVEL 127  /* largest int8 value; its square times ICA_MAX_DIM fits in an int32_t */
 #define BLOCK     1024 /* rows that a worker compares at a time */

@@ -12,8 +12,8 @@
 #include "application/runs/cluster_images.h"
 #include "base/path_pattern.h"
 #include "domain/search/search_filters.h"
+#include "ports/embedder.h"
 #include "ports/image_index.h"
-#include "ports/text_embedder.h"
 
 #define ICA_MAX_SEARCH_HITS 10000
 

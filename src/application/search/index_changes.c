@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "application/search/index_changes.h"
+#include "application/search/index_steps.h"
 
 #include <stdint.h>
 #include <stdlib.h>
 
 #include "application/folders/outside_facts.h"
 #include "application/ingest/folder_diff.h"
-#include "application/search/index_reading.h"
 #include "base/memory.h"
 #include "base/text.h"
 

@@ -1,15 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Some files of a folder on their way into its index. */
-#include "application/search/index_chunk.h"
+#include "application/search/index_steps.h"
 
 #include <stdlib.h>
 
-#include "application/search/index_reading.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/image/format.h"
 #include "domain/stages.h"
-#include "domain/vectors/unit_length.h"
+#include "domain/vectors/dot.h"
 
 struct chunk {
     const struct ica_index_update *update;

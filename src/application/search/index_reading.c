@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "application/search/index_reading.h"
+/* Decides whether index entries written by an older release are still valid. */
+#include "application/search/index_steps.h"
 
 #include <stdint.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "domain/image/format.h"
-#include "domain/image/long_picture.h"
+#include "domain/image/multi_crop.h"
 
 #define HEAD_BYTES ((size_t)256 << 10) /* enough for the header of most files */
 
@@ -31,7 +33,7 @@ int ica_reading_of_failures(void)
 static bool is_read_as_before(const char *format)
 {
     static const char *const formats[] = {"jpeg", "heic", "avif"};
-    for (size_t i = 0; i < sizeof formats / sizeof *formats; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(formats); i++) {
         if (strcmp(format, formats[i]) == 0) {
             return true;
         }

@@ -7,11 +7,10 @@
 
 #include "application/folders/folder_files.h"
 #include "application/ingest/folder_diff.h"
-#include "application/search/index_changes.h"
-#include "application/search/index_chunk.h"
 #include "application/search/index_generation.h"
+#include "application/search/index_steps.h"
 #include "base/memory.h"
-#include "domain/vectors/unit_length.h"
+#include "domain/vectors/dot.h"
 
 struct work {
     const struct ica_index_update *update;

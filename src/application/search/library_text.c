@@ -1,9 +1,61 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* A library's text search, and what its thread does for it between updates: it keeps a large
+ * library's embeddings in memory, and has SigLIP embed all images, the latest candidates first. */
 #include "application/search/library_text.h"
+
+#include <stdio.h>
+#include <stdlib.h>
 
 #include "application/search/index_generation.h"
 #include "application/search/index_update.h"
 #include "base/log.h"
+#include "base/text.h"
+
+/* ---- Urgent paths ---- */
+
+static void urgent_paths_init(struct ica_urgent_paths *urgent)
+{
+    *urgent = (struct ica_urgent_paths){0};
+    (void)pthread_mutex_init(&urgent->mutex, NULL);
+}
+
+/* A copy of `path` becomes the most urgent one. */
+static void urgent_paths_add(struct ica_urgent_paths *urgent, const char *path)
+{
+    (void)pthread_mutex_lock(&urgent->mutex);
+    urgent->top = (urgent->top + 1) % ICA_MAX_URGENT_PATHS;
+    free(urgent->ring[urgent->top]);
+    urgent->ring[urgent->top] = ica_text_copy(path); /* out of memory only loses the priority */
+    (void)pthread_mutex_unlock(&urgent->mutex);
+}
+
+/* Take the most urgent one out; false if there is none. `context` is the struct, so that this can
+ * be an index update's `next_urgent`. */
+static bool urgent_paths_next(void *context, char path[ICA_MAX_INDEX_PATH])
+{
+    struct ica_urgent_paths *urgent = context;
+    (void)pthread_mutex_lock(&urgent->mutex);
+    char *next = urgent->ring[urgent->top];
+    urgent->ring[urgent->top] = NULL;
+    urgent->top = (urgent->top + ICA_MAX_URGENT_PATHS - 1) % ICA_MAX_URGENT_PATHS;
+    (void)pthread_mutex_unlock(&urgent->mutex);
+    if (!next) {
+        return false;
+    }
+    (void)snprintf(path, ICA_MAX_INDEX_PATH, "%s", next);
+    free(next);
+    return true;
+}
+
+static void urgent_paths_clear(struct ica_urgent_paths *urgent)
+{
+    for (size_t i = 0; i < ICA_MAX_URGENT_PATHS; i++) {
+        free(urgent->ring[i]);
+    }
+    (void)pthread_mutex_destroy(&urgent->mutex);
+}
+
+/* ---- The search ---- */
 
 #define MIN_PACKED_IMAGES 10000 /* fewer are read from the index in 30 ms */
 #define BATCH_FILES       8     /* a search's candidates wait for one batch at most */
@@ -11,7 +63,7 @@
 void ica_library_text_init(struct ica_library_text *text, const struct ica_library_config *config)
 {
     *text = (struct ica_library_text){.config = config};
-    ica_urgent_paths_init(&text->urgent);
+    urgent_paths_init(&text->urgent);
     (void)pthread_rwlock_init(&text->lock, NULL);
 }
 
@@ -117,7 +169,7 @@ enum ica_status ica_library_text_complete(struct ica_library_text *text,
         .forgets_missing = true, /* the update before has already looked for an unmounted disk */
         .is_background = true,
         .batch_files = BATCH_FILES,
-        .next_urgent = ica_urgent_paths_next,
+        .next_urgent = urgent_paths_next,
         .urgent_context = &text->urgent,
     };
     struct ica_index_summary summary;
@@ -152,7 +204,7 @@ enum ica_status ica_library_text_search(struct ica_library_text *text,
         answer->text.n_pending = 0;
     }
     for (size_t i = answer->text.n_pending; i-- > 0;) {
-        ica_urgent_paths_add(&text->urgent, ica_index_view_path(view, answer->text.pending[i]));
+        urgent_paths_add(&text->urgent, ica_index_view_path(view, answer->text.pending[i]));
     }
     (void)pthread_rwlock_unlock(&text->lock);
     ica_index_view_free(own);
@@ -162,6 +214,6 @@ enum ica_status ica_library_text_search(struct ica_library_text *text,
 void ica_library_text_clear(struct ica_library_text *text)
 {
     ica_index_view_free(text->packed);
-    ica_urgent_paths_clear(&text->urgent);
+    urgent_paths_clear(&text->urgent);
     (void)pthread_rwlock_destroy(&text->lock);
 }

@@ -4,9 +4,26 @@
 #ifndef ICA_APPLICATION_SEARCH_LIBRARY_TEXT_H
 #define ICA_APPLICATION_SEARCH_LIBRARY_TEXT_H
 
+#include <pthread.h>
+
 #include "application/search/folder_search.h"
+#include "application/search/image_search.h"
 #include "application/search/library.h"
-#include "application/search/urgent_paths.h"
+
+/* ---- Urgent paths ---- */
+
+/* The images that searches want embedded before all others: the latest search's first. Thread-safe.
+ */
+
+#define ICA_MAX_URGENT_PATHS 512 /* beyond this the oldest are dropped */
+
+struct ica_urgent_paths {
+    pthread_mutex_t mutex;
+    char *ring[ICA_MAX_URGENT_PATHS]; /* owned; a stack that overwrites its bottom */
+    size_t top;
+};
+
+/* ---- The search ---- */
 
 struct ica_library_text {
     const struct ica_library_config *config; /* borrowed */

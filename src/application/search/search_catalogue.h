@@ -8,7 +8,7 @@
 #include <pthread.h>
 
 #include "base/buffer.h"
-#include "domain/search/searched_photos.h"
+#include "domain/search/filter_rules.h"
 
 #define ICA_MAX_FOLDED_LABEL 2048
 

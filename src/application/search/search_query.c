@@ -5,7 +5,7 @@
 
 #include "application/search/image_search.h"
 #include "base/memory.h"
-#include "domain/vectors/unit_length.h"
+#include "domain/vectors/dot.h"
 
 static enum ica_status init(struct ica_search_query *out, const struct ica_model *model,
                             struct ica_error *err)

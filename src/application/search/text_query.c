@@ -9,11 +9,9 @@
 #include "application/search/image_search.h"
 #include "base/memory.h"
 #include "base/text.h"
-#include "domain/search/english_text.h"
 #include "domain/search/label_matcher.h"
-#include "domain/search/match_score.h"
+#include "domain/search/parsed_query.h"
 #include "domain/search/query_evidence.h"
-#include "domain/search/query_settings.h"
 #include "domain/vectors/dot.h"
 #include "ports/tokenizer.h"
 

@@ -7,7 +7,7 @@
 #include "application/search/search_catalogue.h"
 #include "application/search/text_query.h"
 #include "domain/search/filtered_text.h"
-#include "ports/search_report.h"
+#include "ports/report.h"
 
 #define ICA_REFINE_BATCH 10
 #define ICA_MAX_PENDING  500

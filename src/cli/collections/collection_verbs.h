@@ -24,8 +24,9 @@ enum ica_status ica_collection_find(const struct ica_collection_command *command
 
 /* Fails with ICA_EINVALID for remote collections (--server), because the operation `what` needs
  * local embeddings and files. */
-enum ica_status ica_collection_demand_here(const struct ica_collection_command *command,
-                                           const char *what, struct ica_error *err) ICA_MUST_CHECK;
+enum ica_status ica_collection_require_local(const struct ica_collection_command *command,
+                                             const char *what,
+                                             struct ica_error *err) ICA_MUST_CHECK;
 
 /* Fails with ICA_EINVALID if the output folder `target` is, or is inside, the collection's folder
  * or the store. "" passes. */
@@ -44,9 +45,9 @@ enum ica_status ica_collection_load(const struct ica_collection_command *command
                                     struct ica_error *err) ICA_MUST_CHECK;
 
 /* The snapshot of the collection that the first argument names; to be released. */
-enum ica_status ica_collection_look(const struct ica_collection_command *command,
-                                    struct ica_snapshot **snapshot, size_t *grouping,
-                                    struct ica_error *err) ICA_MUST_CHECK;
+enum ica_status ica_collection_load_argument(const struct ica_collection_command *command,
+                                             struct ica_snapshot **snapshot, size_t *grouping,
+                                             struct ica_error *err) ICA_MUST_CHECK;
 
 /* A grouping's display name: its own name, or else its strategy's. */
 const char *ica_collection_grouping_name(const struct ica_grouping *grouping);

@@ -3,11 +3,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/commands.h"
 #include "cli/interrupt.h"
 #include "cli/listing.h"
-#include "domain/file_names/portable_name.h"
+#include "domain/file_names/file_names.h"
 #include "exports/confined_path.h"
 
 typedef enum ica_status run_verb(const struct ica_collection_command *command,
@@ -84,7 +85,7 @@ static const struct verb verbs[] = {
 
 static const struct verb *find_verb(const char *name)
 {
-    for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(verbs); i++) {
         if (strcmp(verbs[i].name, name) == 0) {
             return &verbs[i];
         }
@@ -116,7 +117,7 @@ enum ica_status ica_command_collections(struct ica_program *program,
                              verb->takes);
     }
     enum ica_status status =
-        verb->needs & HERE ? ica_collection_demand_here(&command, verb->name, err) : ICA_OK;
+        verb->needs & HERE ? ica_collection_require_local(&command, verb->name, err) : ICA_OK;
     if (!status && !(verb->needs & REPORTS)) {
         status =
             ica_format_check(settings, verb->name,
@@ -130,8 +131,8 @@ enum ica_status ica_command_collections(struct ica_program *program,
     return status ? status : verb->run(&command, err);
 }
 
-enum ica_status ica_collection_demand_here(const struct ica_collection_command *command,
-                                           const char *what, struct ica_error *err)
+enum ica_status ica_collection_require_local(const struct ica_collection_command *command,
+                                             const char *what, struct ica_error *err)
 {
     return *command->settings->server
                ? ica_error_set(err, ICA_EINVALID,
@@ -271,9 +272,9 @@ enum ica_status ica_collection_load(const struct ica_collection_command *command
     return status ? status : ica_snapshot_load(snapshot, reader, err);
 }
 
-enum ica_status ica_collection_look(const struct ica_collection_command *command,
-                                    struct ica_snapshot **snapshot, size_t *grouping,
-                                    struct ica_error *err)
+enum ica_status ica_collection_load_argument(const struct ica_collection_command *command,
+                                             struct ica_snapshot **snapshot, size_t *grouping,
+                                             struct ica_error *err)
 {
     char id[ICA_COLLECTION_ID_SIZE];
     enum ica_status status = ica_collection_find(command, command->arguments[0], id, err);

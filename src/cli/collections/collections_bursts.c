@@ -204,7 +204,7 @@ enum ica_status ica_collections_bursts_verb(const struct ica_collection_command 
     struct ica_collection_client *client = command->tools.client;
     struct ica_snapshot *snapshot;
     size_t grouping;
-    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }

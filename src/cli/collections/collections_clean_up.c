@@ -4,14 +4,14 @@
 #include <string.h>
 
 #include "application/collections/derived/clean_up.h"
-#include "base/choice_list.h"
+#include "base/choice.h"
 #include "base/memory.h"
 #include "cli/collections/copy_moves.h"
 #include "cli/console.h"
 #include "cli/json_text.h"
 #include "cli/listing.h"
 #include "cli/progress.h"
-#include "support/json/quality_json.h"
+#include "support/json/domain_json.h"
 
 #define MAX_TEXT_BYTES 4096
 #define MB             1e6
@@ -223,7 +223,7 @@ enum ica_status ica_collections_clean_up_verb(const struct ica_collection_comman
     size_t grouping;
     unsigned accepted = 0;
     enum ica_status status = check_options(settings, &accepted, err);
-    status = status ? status : ica_collection_look(command, &snapshot, &grouping, err);
+    status = status ? status : ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }

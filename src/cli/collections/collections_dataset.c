@@ -13,7 +13,7 @@
 #include "cli/copies/copy_file.h"
 #include "cli/folders.h"
 #include "cli/listing.h"
-#include "support/json/dataset_json.h"
+#include "support/json/listing_rows.h"
 
 #define MAX_TEXT_BYTES ((size_t)1 << 30)
 
@@ -276,7 +276,7 @@ static enum ica_status run(const struct ica_collection_command *command, enum ic
                                   .drops_duplicates = settings->drop_duplicates}};
     struct ica_progress progress;
     size_t grouping;
-    enum ica_status status = ica_collection_look(command, &plan.snapshot, &grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, &plan.snapshot, &grouping, err);
     if (status) {
         return status;
     }

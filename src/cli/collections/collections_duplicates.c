@@ -227,12 +227,12 @@ static enum ica_status judge(const struct ica_collection_command *command,
     struct ica_collection_result made = {0};
     struct ica_progress progress;
     ica_progress_init(&progress, command->tools.clock, snapshot->images->n, settings->quiet);
-    const struct ica_result_wish wish = {.grouping = grouping,
-                                         .finds_duplicates = true,
-                                         .only_duplicates =
-                                             *snapshot->collection.folder && !*settings->move_rest,
-                                         .with_aside = true,
-                                         .monitor = &progress.monitor};
+    const struct ica_result_options wish = {.grouping = grouping,
+                                            .finds_duplicates = true,
+                                            .only_duplicates = *snapshot->collection.folder &&
+                                                               !*settings->move_rest,
+                                            .with_aside = true,
+                                            .monitor = &progress.monitor};
     enum ica_status status =
         ica_collection_result_make(&made, command->tools.collections, snapshot, &wish, err);
     ica_progress_erase(&progress);
@@ -277,7 +277,7 @@ enum ica_status ica_collections_duplicates_verb(const struct ica_collection_comm
     const char *source = command->settings->move_back;
     struct ica_snapshot *snapshot;
     size_t grouping;
-    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }

@@ -9,8 +9,8 @@
 #include "base/text.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
-#include "domain/collection/correction.h"
-#include "domain/dataset/classes.h"
+#include "domain/collection/decision.h"
+#include "domain/dataset/dataset.h"
 #include "domain/places/photo_place.h"
 
 /* ---- Resolving arguments --------------------------------------------------------------------- */
@@ -87,7 +87,7 @@ static enum ica_status set_text(const struct ica_collection_command *command,
     struct ica_snapshot *snapshot;
     size_t grouping;
     struct ica_edit edit = {.kind = kind, .theme = theme, .text = command->arguments[2]};
-    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }
@@ -126,8 +126,9 @@ enum ica_status ica_collections_merge_verb(const struct ica_collection_command *
     size_t grouping;
     size_t n = command->n_arguments - 1;
     int64_t *groups = ica_array_new(n, sizeof *groups);
-    enum ica_status status = groups ? ica_collection_look(command, &snapshot, &grouping, err)
-                                    : ica_error_nomem(err, "the groups");
+    enum ica_status status = groups
+                                 ? ica_collection_load_argument(command, &snapshot, &grouping, err)
+                                 : ica_error_nomem(err, "the groups");
     if (status) {
         free(groups);
         return status;
@@ -154,8 +155,9 @@ static enum ica_status gather(const struct ica_collection_command *command, size
     size_t grouping;
     size_t n = command->n_arguments - first;
     int64_t *images = ica_array_new(n, sizeof *images);
-    enum ica_status status = images ? ica_collection_look(command, &snapshot, &grouping, err)
-                                    : ica_error_nomem(err, "the images");
+    enum ica_status status = images
+                                 ? ica_collection_load_argument(command, &snapshot, &grouping, err)
+                                 : ica_error_nomem(err, "the images");
     if (status) {
         free(images);
         return status;
@@ -216,7 +218,7 @@ static enum ica_status correct(const struct ica_collection_command *command,
     struct ica_collection_client *client = command->tools.client;
     struct ica_snapshot *snapshot;
     size_t grouping;
-    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }
@@ -331,7 +333,7 @@ static enum ica_status set_fact(const struct ica_collection_command *command,
     struct ica_snapshot *snapshot;
     struct ica_number_list images = {0};
     size_t grouping;
-    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }
@@ -378,7 +380,7 @@ static enum ica_status turn_back(const struct ica_collection_command *command, b
     struct ica_snapshot *snapshot;
     struct ica_snapshot *now = NULL;
     size_t grouping;
-    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }

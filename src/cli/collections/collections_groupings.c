@@ -7,8 +7,8 @@
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
 #include "cli/listing.h"
-#include "domain/agreement/regrouped.h"
-#include "support/json/agreement_json.h"
+#include "domain/agreement/agreement.h"
+#include "support/json/domain_json.h"
 
 #define MAX_TEXT_BYTES ((size_t)64 << 20)
 
@@ -102,7 +102,7 @@ enum ica_status ica_collections_groupings_verb(const struct ica_collection_comma
 {
     struct ica_snapshot *snapshot;
     size_t grouping;
-    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }
@@ -253,7 +253,7 @@ enum ica_status ica_collections_compare_verb(const struct ica_collection_command
     struct ica_snapshot *snapshot;
     size_t before;
     size_t after = 0;
-    enum ica_status status = ica_collection_look(command, &snapshot, &before, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &before, err);
     if (status) {
         return status;
     }

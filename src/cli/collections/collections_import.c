@@ -9,7 +9,7 @@
 #include "cli/collections/collection_verbs.h"
 #include "cli/collections/image_names.h"
 #include "cli/console.h"
-#include "domain/file_names/taken_names.h"
+#include "domain/file_names/file_names.h"
 
 #define MAX_LIST_BYTES ((size_t)1 << 30)
 #define MAX_NAMED      10 /* warnings printed per kind of problem */
@@ -145,7 +145,7 @@ enum ica_status ica_collections_import_verb(const struct ica_collection_command 
     struct ica_snapshot *snapshot;
     size_t grouping;
     int64_t made;
-    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }

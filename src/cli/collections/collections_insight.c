@@ -12,8 +12,7 @@
 #include "cli/listing.h"
 #include "cli/progress.h"
 #include "cli/search/search_output.h"
-#include "support/json/agreement_json.h"
-#include "support/json/search_filters_json.h"
+#include "support/json/domain_json.h"
 
 #define MAX_TEXT_BYTES ((size_t)64 << 20)
 
@@ -129,7 +128,7 @@ enum ica_status ica_collections_search_verb(const struct ica_collection_command 
     struct ica_collection_hits hits = {0};
     struct ica_progress progress;
     struct ica_buffer text;
-    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }
@@ -176,7 +175,7 @@ static enum ica_status append_labels(struct ica_buffer *out, const struct ica_sn
         agreement->purity, labels->doubts.n, labels->doubts.n == 1 ? " is" : "s are",
         labels->doubts.n ? ", most likely first:" : ".");
     for (size_t i = 0; i < labels->doubts.n && i < limit && !status; i++) {
-        const struct ica_label_doubt *doubt = &labels->doubts.items[i];
+        const struct ica_label_error *doubt = &labels->doubts.items[i];
         char rest[ICA_MAX_COLLECTION_PATH];
         (void)snprintf(rest, sizeof rest, "  looks like %s", labels->classes.names[doubt->likely]);
         status = append_line(out, doubt->certainty, snapshot->images->items[doubt->image].path,
@@ -219,7 +218,7 @@ static json_t *labels_json(const struct ica_snapshot *snapshot,
 {
     json_t *rows = json_array();
     for (size_t i = 0; i < labels->doubts.n && (!settings->has_limit || i < settings->limit); i++) {
-        const struct ica_label_doubt *doubt = &labels->doubts.items[i];
+        const struct ica_label_error *doubt = &labels->doubts.items[i];
         ica_listing_add(&rows,
                         json_pack("{s:o, s:o, s:o, s:f}", "path",
                                   ica_listing_text(snapshot->images->items[doubt->image].path),
@@ -239,7 +238,7 @@ enum ica_status ica_collections_labels_verb(const struct ica_collection_command 
     size_t grouping;
     struct ica_folder_labels labels = {0};
     struct ica_buffer text;
-    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }

@@ -4,7 +4,8 @@
 #include <string.h>
 
 #include "application/collections/grouping_settings.h"
-#include "application/jobs/upkeep.h"
+#include "application/jobs/maintenance.h"
+#include "base/memory.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
 #include "cli/interrupt.h"
@@ -75,11 +76,11 @@ static enum ica_status append_room(struct ica_buffer *table, struct ica_collecti
                                    struct ica_error *err)
 {
     struct ica_collection_store *store = ica_collections_config(collections)->store;
-    struct ica_files_room room;
+    struct ica_blob_usage room;
     uint64_t bytes;
     enum ica_status status = store->ops->size(store, &bytes, err);
     if (!status) {
-        status = ica_upkeep_sweep(collections, 0, NULL, &room, err);
+        status = ica_maintenance_sweep(collections, 0, NULL, &room, err);
     }
     if (!status) {
         status = ica_buffer_printf(table, err, "Storage: %.1f MB", (double)bytes / MB);
@@ -312,11 +313,11 @@ static void keep_kind(const char *old, const struct ica_grouping_options *wanted
     char value[ICA_MAX_OPTION_LIST];
     bool keeps = ica_grouping_is_by_event(old) || ica_grouping_is_by_category(old);
     for (size_t i = 0; i < ica_n_grouping_options(); i++) {
-        for (size_t k = 0; k < sizeof names / sizeof *names && wanted->given >> i & 1; k++) {
+        for (size_t k = 0; k < ICA_ARRAY_LEN(names) && wanted->given >> i & 1; k++) {
             keeps &= strcmp(ica_grouping_option_at(i)->name, names[k]) != 0;
         }
     }
-    for (size_t k = 0; k < sizeof names / sizeof *names && keeps; k++) {
+    for (size_t k = 0; k < ICA_ARRAY_LEN(names) && keeps; k++) {
         ica_settings_text_get(old, names[k], value, sizeof value);
         if (*value) {
             (void)ica_settings_text_add(settings, names[k], value);
@@ -330,7 +331,7 @@ enum ica_status ica_collections_regroup_verb(const struct ica_collection_command
     char options[ICA_MAX_GROUPING_SETTINGS + 1];
     struct ica_snapshot *snapshot;
     size_t index;
-    enum ica_status status = ica_collection_look(command, &snapshot, &index, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &index, err);
     if (status) {
         return status;
     }

@@ -44,7 +44,7 @@ enum ica_status ica_collections_issues_verb(const struct ica_collection_command 
     size_t grouping;
     unsigned flags;
     enum ica_status status = ica_quality_list_check(command->settings, &flags, err);
-    status = status ? status : ica_collection_look(command, &snapshot, &grouping, err);
+    status = status ? status : ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }
@@ -100,7 +100,7 @@ enum ica_status ica_collections_outliers_verb(const struct ica_collection_comman
         *command->settings->flag
             ? ica_error_set(err, ICA_EINVALID, "--flag is for `collections issues`.")
             : ICA_OK;
-    status = status ? status : ica_collection_look(command, &snapshot, &grouping, err);
+    status = status ? status : ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }

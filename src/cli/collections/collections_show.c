@@ -358,7 +358,7 @@ enum ica_status ica_collections_themes_verb(const struct ica_collection_command 
 {
     struct ica_snapshot *snapshot;
     size_t grouping;
-    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }
@@ -388,7 +388,7 @@ static enum ica_status write_result(const struct ica_collection_command *command
     const struct ica_settings *settings = command->settings;
     ica_progress_init(&progress, command->tools.clock, snapshot->images->n,
                       command->settings->quiet);
-    const struct ica_result_wish wish = {
+    const struct ica_result_options wish = {
         .grouping = grouping,
         .finds_duplicates = true,
         .trusts_stamps = true,
@@ -406,8 +406,8 @@ static enum ica_status write_result(const struct ica_collection_command *command
             ica_collection_result_make(&made, command->tools.collections, snapshot, &wish, err);
     }
     if (!status && ica_output_has_files(settings)) {
-        const struct ica_result_wish visible = {.grouping = grouping,
-                                                .monitor = &ica_interrupt_monitor};
+        const struct ica_result_options visible = {.grouping = grouping,
+                                                   .monitor = &ica_interrupt_monitor};
         status =
             ica_collection_files_find(&files, command->tools.collections, snapshot, &visible, err);
         files.sources.by_theme = settings->theme_folders;
@@ -435,9 +435,9 @@ enum ica_status ica_collections_show_verb(const struct ica_collection_command *c
     struct ica_snapshot *snapshot;
     size_t grouping;
     enum ica_status status =
-        is_table ? ICA_OK : ica_collection_demand_here(command, "show with a report", err);
+        is_table ? ICA_OK : ica_collection_require_local(command, "show with a report", err);
     if (!status) {
-        status = ica_collection_look(command, &snapshot, &grouping, err);
+        status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     }
     if (status) {
         return status;

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "base/file_io.h"
+#include "base/memory.h"
 #include "base/scratch.h"
 #include "cli/collections/sidecar_sources.h"
 #include "cli/console.h"
@@ -126,7 +127,7 @@ static enum ica_status compose(const struct writing *writing,
         .n_keywords = *group ? 1 : 0,
         .top = TOP_KEYWORD,
         .sources = more,
-        .n_sources = sizeof more / sizeof *more,
+        .n_sources = ICA_ARRAY_LEN(more),
         .location = has_location ? &location : NULL,
         .corrected = corrections.has_any ? &corrections.info : NULL,
     };
@@ -262,7 +263,7 @@ enum ica_status ica_collections_sidecars_verb(const struct ica_collection_comman
 {
     struct ica_snapshot *snapshot;
     size_t grouping;
-    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }

@@ -8,7 +8,7 @@
 
 #include "base/memory.h"
 #include "base/text.h"
-#include "domain/file_names/portable_name.h"
+#include "domain/file_names/file_names.h"
 
 struct ica_image_name {
     const char *text; /* part of a key; not terminated */

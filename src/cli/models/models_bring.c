@@ -7,10 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "application/models/add_checkpoint.h"
-#include "application/models/add_folder.h"
 #include "application/models/add_model.h"
-#include "application/models/hub_entry.h"
 #include "application/models/pull_model.h"
 #include "base/file_io.h"
 #include "cli/console.h"

@@ -14,7 +14,7 @@
 #include "cli/folders.h"
 #include "cli/listing.h"
 #include "cli/output_file.h"
-#include "support/files/path.h"
+#include "support/files/folders.h"
 
 #define TABLE            "table"
 #define PATHS            "paths"

@@ -7,7 +7,7 @@
 #include "cli/progress.h"
 #include "cli/settings.h"
 #include "ports/image_folder.h"
-#include "ports/search_report.h"
+#include "ports/report.h"
 
 /* Starts all zero. */
 struct ica_search_findings {

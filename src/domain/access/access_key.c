@@ -1,10 +1,32 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* The server's API keys, with their rights and rate limits. */
 #include "domain/access/access_key.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/memory.h"
+
+/* ---- Rate limits ---- */
+
+double ica_rate_limit_take(struct ica_rate_limit *rate_limit, uint64_t max, double period_s,
+                           double now_s)
+{
+    static const double rounding_s = 1e-6;
+    if (max == 0) {
+        return 0;
+    }
+    double begins_s = rate_limit->full_at_s > now_s ? rate_limit->full_at_s : now_s;
+    double full_at_s = begins_s + period_s / (double)max;
+    double wait_s = full_at_s - now_s - period_s;
+    if (wait_s > rounding_s) {
+        return wait_s;
+    }
+    rate_limit->full_at_s = full_at_s;
+    return 0;
+}
+
+/* ---- Keys ---- */
 
 const struct ica_choice ica_rights_names[] = {
     {"read", ICA_RIGHTS_READ},
@@ -75,7 +97,8 @@ void ica_access_keys_clear(struct ica_access_keys *keys)
     *keys = (struct ica_access_keys){0};
 }
 
-bool ica_secret_is(const char *a, const char *b, size_t size)
+/* Whether two strings of `size` bytes are equal, in constant time. */
+static bool secret_is(const char *a, const char *b, size_t size)
 {
     unsigned char difference = 0;
     for (size_t i = 0; i < size; i++) {
@@ -95,7 +118,7 @@ const struct ica_access_key *ica_access_keys_find(const struct ica_access_keys *
     ica_sha256_add(&hash, secret, strlen(secret));
     ica_sha256_text(&hash, text);
     for (size_t i = 0; i < keys->n; i++) {
-        found = ica_secret_is(keys->items[i].sha256, text, sizeof text) ? &keys->items[i] : found;
+        found = secret_is(keys->items[i].sha256, text, sizeof text) ? &keys->items[i] : found;
     }
     return found;
 }

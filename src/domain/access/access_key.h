@@ -12,6 +12,23 @@
 #include "base/random_id.h"
 #include "base/sha256.h"
 
+/* ---- Rate limits ---- */
+
+/* A rate limit such as "100 images a day". The whole quota may be used at once, and refills evenly
+ * (GCRA, the generic cell rate algorithm). */
+
+/* All zero = unused. */
+struct ica_rate_limit {
+    double full_at_s; /* when the quota will be full again */
+};
+
+/* Take one unit from a quota of `max` per `period_s`; unlimited if `max` is 0. Returns 0 on
+ * success. Otherwise takes nothing and returns the seconds to wait. */
+double ica_rate_limit_take(struct ica_rate_limit *rate_limit, uint64_t max, double period_s,
+                           double now_s);
+
+/* ---- Keys ---- */
+
 #define ICA_MAX_ACCESS_KEYS     1000
 #define ICA_MAX_ACCESS_KEY_NAME 64
 
@@ -58,9 +75,6 @@ enum ica_status ica_access_keys_resolve(const struct ica_access_keys *keys, cons
 bool ica_access_keys_remove(struct ica_access_keys *keys, const char *id);
 
 void ica_access_keys_clear(struct ica_access_keys *keys);
-
-/* Whether two strings of `size` bytes are equal, in constant time. */
-bool ica_secret_is(const char *a, const char *b, size_t size);
 
 /* The key with this secret, or NULL. The timing reveals only the number of keys. */
 const struct ica_access_key *ica_access_keys_find(const struct ica_access_keys *keys,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The groups of both groupings are renumbered from 0 and matched by ica_cluster_ids_carry_over(). A
  * new group that receives an old id continues that group. */
-#include "domain/agreement/regrouped.h"
+#include "domain/agreement/agreement.h"
 
 #include <stdbool.h>
 #include <stdlib.h>

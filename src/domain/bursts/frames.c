@@ -1,19 +1,118 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Blur moves an embedding far but leaves the coarse picture as it is; a subject that moves does the
- * opposite. So either one may be the evidence, if the other does not contradict it. The limits come
- * from the `tune` half of bench/bench_bursts.py. */
+/* Compares the photos that may form a burst. */
 #include "domain/bursts/frames.h"
 
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
-#include "domain/bursts/best_shot.h"
+#include "base/memory.h"
 #include "domain/bursts/same_scene.h"
 #include "domain/image/local_time.h"
 #include "domain/image/photo_date.h"
 #include "domain/image/photo_name.h"
 #include "domain/image/same_picture.h"
 #include "domain/vectors/dot.h"
+
+/* ---- Which shot of a burst to keep, and why ---- */
+
+#define MID_GREY        118
+#define USUAL_EXPOSURE  0.15 /* log ratio of brightness that costs nothing */
+#define EXPOSURE_WEIGHT 2    /* a shot half as bright has to be three times as sharp */
+#define SHARPER         1.05 /* smallest ratio of sharpness that is reported as a merit */
+
+/* Like ica_sharpness(), for one pyramid level of a miniature (thumbnail). */
+static double detail_of(const struct ica_miniature *miniature, unsigned index)
+{
+    const struct ica_miniature_level level = ica_miniature_level(miniature, index);
+    double sum = 0;
+    for (int y = 1; y + 1 < level.height; y++) {
+        for (int x = 1; x + 1 < level.width; x++) {
+            const uint8_t *p = &level.samples[y * level.width + x];
+            int rest = 4 * p[0] - p[-1] - p[1] - p[level.width] - p[-level.width];
+            sum += rest * rest;
+        }
+    }
+    return (sum + 1) / (16.0 * level.width * level.height);
+}
+
+/* Two ratios, so that the exposure cancels out. The sharpness of the model input relative to its
+ * contrast notices the slightest blur, but takes sensor noise for detail; the miniature's finest
+ * level against the next one has the noise averaged away. */
+struct ica_shot_measures ica_shot_measure(const struct ica_miniature *miniature, double sharpness,
+                                          int rating)
+{
+    const struct ica_miniature_level level = ica_miniature_level(miniature, 1);
+    int n = level.width * level.height;
+    double sum = 0;
+    double squares = 0;
+    for (int i = 0; i < n; i++) {
+        sum += level.samples[i];
+        squares += level.samples[i] * level.samples[i];
+    }
+    double mean = sum / n;
+    double fine = (sharpness + 0.01) / (squares / n - mean * mean + 1);
+    double coarse = detail_of(miniature, 0) / detail_of(miniature, 1);
+    return (struct ica_shot_measures){rating, sqrt(fine) * coarse * coarse, mean + 1};
+}
+
+static int compare_numbers(const void *a, const void *b)
+{
+    double x = *(const double *)a;
+    double y = *(const double *)b;
+    return (x > y) - (x < y);
+}
+
+/* The median, which suits night scenes, snow and brackets alike. Mid-grey breaks a tie. */
+static double usual_brightness(const struct ica_shot_measures shots[], size_t n, double scratch[])
+{
+    for (size_t i = 0; i < n; i++) {
+        scratch[i] = shots[i].brightness;
+    }
+    scratch[n] = MID_GREY;
+    qsort(scratch, n | 1, sizeof *scratch, compare_numbers);
+    return scratch[n / 2];
+}
+
+static double exposure_error(const struct ica_shot_measures *shot, double usual)
+{
+    return fmax(0, fabs(log(shot->brightness / usual)) - USUAL_EXPOSURE);
+}
+
+static double worth(const struct ica_shot_measures *shot, double usual)
+{
+    return log(shot->sharpness) - EXPOSURE_WEIGHT * exposure_error(shot, usual);
+}
+
+struct ica_best_shot ica_best_shot(const struct ica_shot_measures shots[], size_t n,
+                                   double scratch[])
+{
+    double usual = usual_brightness(shots, n, scratch);
+    const struct ica_shot_measures *best = shots;
+    for (const struct ica_shot_measures *shot = shots + 1; shot < shots + n; shot++) {
+        bool is_better = shot->rating != best->rating ? shot->rating > best->rating
+                                                      : worth(shot, usual) > worth(best, usual);
+        best = is_better ? shot : best;
+    }
+    /* A merit counts if some shot falls short in it, and none is clearly better. */
+    unsigned ahead = 0;
+    unsigned behind = 0;
+    for (const struct ica_shot_measures *shot = shots; shot < shots + n; shot++) {
+        double exposure = exposure_error(shot, usual) - exposure_error(best, usual);
+        ahead |= best->rating > shot->rating ? ICA_SHOT_RATING : 0U;
+        ahead |= best->sharpness > SHARPER * shot->sharpness ? ICA_SHOT_SHARPNESS : 0U;
+        behind |= shot->sharpness > SHARPER * best->sharpness ? ICA_SHOT_SHARPNESS : 0U;
+        ahead |= exposure > USUAL_EXPOSURE / 2 ? ICA_SHOT_EXPOSURE : 0U;
+        behind |= exposure < -USUAL_EXPOSURE / 2 ? ICA_SHOT_EXPOSURE : 0U;
+    }
+    return (struct ica_best_shot){(size_t)(best - shots), ahead & ~behind};
+}
+
+/* ---- Whether two photos are files of one shot, or shots of one scene ---- */
+
+/* Blur moves an embedding far but leaves the coarse picture as it is; a subject that moves does the
+ * opposite. So either one may be the evidence, if the other does not contradict it. The limits come
+ * from the `tune` half of bench/bench_bursts.py. */
 
 #define COPY_DISTANCE 0.2 /* largest cosine distance between copies of one shot */
 #define MIN_OVERLAP   0.7 /* smallest correlation of overlapping views */
@@ -94,8 +193,8 @@ static struct difference compare(const struct ica_frame *a, const struct ica_fra
     struct difference found = {.distance = distance_of(a, b)};
     struct ica_miniature of_a = {0};
     struct ica_miniature of_b = {0};
-    if (found.distance < MAX_DISTANCE && ica_miniature_take(&a->miniature, &of_a) &&
-        ica_miniature_take(&b->miniature, &of_b)) {
+    if (found.distance < MAX_DISTANCE && ica_miniature_load(&a->miniature, &of_a) &&
+        ica_miniature_load(&b->miniature, &of_b)) {
         double ratio = ica_shot_measure(&of_a, a->sharpness, 0).sharpness /
                        ica_shot_measure(&of_b, b->sharpness, 0).sharpness;
         found.match = ica_scene_match(&of_a, &of_b);
@@ -117,7 +216,7 @@ bool ica_frames_show_one_scene(const struct ica_frame *a, const struct ica_frame
     if (found.match.is_paper) {
         return false; /* miniatures cannot tell two pages of text apart */
     }
-    for (const struct rule *rule = rules; rule < rules + sizeof rules / sizeof *rules; rule++) {
+    for (const struct rule *rule = rules; rule < rules + ICA_ARRAY_LEN(rules); rule++) {
         fits |= pause_s <= rule->max_pause_s && found.distance < rule->max_distance &&
                 found.match.correlation > rule->min_correlation &&
                 found.match.local_change < rule->max_local_change &&

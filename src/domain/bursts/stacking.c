@@ -12,7 +12,7 @@
 
 #include "base/memory.h"
 #include "base/scratch.h"
-#include "domain/bursts/best_shot.h"
+#include "domain/bursts/frames.h"
 #include "domain/clustering/cancellation.h"
 #include "domain/image/photo_name.h"
 
@@ -232,7 +232,7 @@ static bool measure(const struct finder *f, size_t shot, struct ica_shot_measure
         int stars = f->frames[i].info->facts.rating;
         rating = stars > 0 && stars > rating ? stars : rating;
     }
-    if (!ica_miniature_take(&face->miniature, &miniature)) {
+    if (!ica_miniature_load(&face->miniature, &miniature)) {
         return false;
     }
     *out = ica_shot_measure(&miniature, face->sharpness, rating);

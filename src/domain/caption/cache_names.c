@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "domain/caption/cache_names.h"
+/* Tensor names of the key-value cache in text decoders exported by Hugging Face's Optimum. */
+#include "domain/caption/caption_decoder.h"
 
 #include <stdio.h>
 

@@ -7,6 +7,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/* ---- The manifest's settings ---- */
+
 #define ICA_MAX_CAPTION_LAYERS     48
 #define ICA_MAX_CAPTION_HEADS      64
 #define ICA_MAX_CAPTION_HEAD_SIZE  256
@@ -32,5 +34,20 @@ struct ica_caption_decoder {
     uint32_t special[ICA_MAX_SPECIAL_TOKENS]; /* tokens omitted from the text */
     size_t n_special;
 };
+
+/* ---- Cache names (cache_names.c) ---- */
+
+/* Tensor names of the key-value cache in text decoders exported by Hugging Face's Optimum. */
+
+#define ICA_CACHE_IN     "past_key_values"
+#define ICA_CACHE_OUT    "present"
+#define ICA_CACHE_TOKENS "decoder" /* self-attention: the previous tokens */
+/* cross-attention: the encoder's output, constant across steps */
+#define ICA_CACHE_MEMORY   "encoder"
+#define ICA_MAX_CACHE_NAME 48
+
+/* Write the name of cache tensor `part`. Each layer has two: keys, then values. */
+void ica_cache_name(const char *direction, const char *kind, size_t part,
+                    char out[ICA_MAX_CACHE_NAME]);
 
 #endif

@@ -3,7 +3,7 @@
  * the nearness. Captions of the pictures of one cluster name the same thing and differ in what is
  * beside it, so the medoid names it without what only one of them has. Captions are short: words
  * are compared each with each. */
-#include "domain/caption/caption_phrase.h"
+#include "domain/caption/caption_text.h"
 
 #include <stdbool.h>
 #include <string.h>

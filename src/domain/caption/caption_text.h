@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Turns a language model's raw output into a description. */
+/* Turns captions into the description of a group. */
 #ifndef ICA_DOMAIN_CAPTION_CAPTION_TEXT_H
 #define ICA_DOMAIN_CAPTION_CAPTION_TEXT_H
 
@@ -7,11 +7,42 @@
 
 #include "domain/description/description.h"
 
+/* ---- Turns a language model's raw output into a description (caption_text.c) ---- */
+
 /* Write the first meaningful line of the `size` bytes at `said` to `out`. Strips reasoning
  * (<think>...</think>), fences, headings, bullets, quotation marks, emphasis, the full stop,
  * control and invisible characters and invalid UTF-8, and collapses spaces. A line that ends in a
  * colon only introduces the next. Long lines are cut between words. `out` is "" if nothing is
  * left. */
 void ica_caption_text_clean(const char *said, size_t size, char out[ICA_MAX_DESCRIPTION]);
+
+/* ---- Caption phrase (caption_phrase.c) ---- */
+
+/* Combines the captions of some of a cluster's pictures into one description. */
+
+#define ICA_CAPTION_SEPARATOR " / "
+
+/* Of `n` > 0 captions, write the one that shares the most words with the others (the first in a
+ * tie), ignoring stop words. An opening such as "there is" or "a picture of" is dropped. At most
+ * `size` - 1 bytes, cut after a word. Returns the mean fraction of its words that the captions
+ * share: 1 for a single caption or identical ones, 1 / n if it shares none. */
+double ica_captions_summarise(const char *const captions[], size_t n, char *text, size_t size);
+
+/* Write all captions, separated by " / ": as the proof of concept described a cluster. At most
+ * `size` - 1 bytes, cut after a word. */
+void ica_captions_join(const char *const captions[], size_t n, char *text, size_t size);
+
+/* ---- Shared phrase (shared_phrase.c) ---- */
+
+/* A short noun phrase for what the English captions of a group's pictures have in common. */
+
+#define ICA_MAX_SHARED_CAPTIONS 8
+
+/* Write the subject that most of the `n` captions (1 to ICA_MAX_SHARED_CAPTIONS, the most typical
+ * first) name, in the plural and with the details they agree on: "a brown dog running in the snow"
+ * and "two dogs playing in the snow" give "dogs in the snow". A single caption gives its first noun
+ * phrase, in the singular. At most `size` - 1 bytes of whole words. Returns the fraction of
+ * captions that name the subject; 0, with an empty text, if there is no such subject. */
+double ica_captions_shared_phrase(const char *const captions[], size_t n, char *text, size_t size);
 
 #endif

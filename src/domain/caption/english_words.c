@@ -5,6 +5,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/memory.h"
+
 static const char *const lists[] = {
     [ICA_WORDS_ARTICLE] = "a an one",
     [ICA_WORDS_DETERMINER] =
@@ -89,7 +91,7 @@ static size_t plural_ending(const char *noun, const char **ending)
         {"y", "ies"},         {"s", "ses"},          {"x", "xes"},        {"ch", "ches"},
         {"sh", "shes"},
     };
-    for (size_t i = 0; i < sizeof irregular / sizeof *irregular; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(irregular); i++) {
         if (ends_with(noun, irregular[i][0])) {
             *ending = irregular[i][1];
             return strlen(irregular[i][0]);

@@ -9,6 +9,8 @@
 
 #include "base/error.h"
 
+/* ---- Generation (generation.c) ---- */
+
 #define ICA_MAX_CAPTION_TOKENS 64
 #define ICA_MAX_BEAMS          8
 
@@ -45,5 +47,14 @@ struct ica_token_model {
 enum ica_status ica_generate(struct ica_token_model *model,
                              const struct ica_generation_options *options, size_t n_captions,
                              struct ica_token_row *out, struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- A captioning model's output for one picture ---- */
+
+#define ICA_MAX_CAPTION 256
+
+struct ica_caption {
+    struct ica_token_row tokens;
+    char text[ICA_MAX_CAPTION]; /* "a dog running on the beach" */
+};
 
 #endif

@@ -7,10 +7,10 @@
  *   4. the strategy                                       hdbscan.h, auto_clustering.h,
  *                                                         agglomerative.h, spherical_kmeans.h,
  *                                                         events.h
- *   5. finer or coarser, if asked for                     regrouping.h
+ *   5. finer or coarser, if asked for                     dendrogram.h
  *   6. what to do with noise                              noise_policy.h
  *   7. order of clusters and members, nearest cluster     arrangement.h
- *   8. how clusters split and join, if asked for          hierarchy_building.h
+ *   8. how clusters split and join, if asked for          dendrogram.h
  *   9. near-duplicates, if asked for                      near_duplicates.h
  *
  * All sums are in double in a fixed order, and threads only share out whole results, so that the
@@ -27,8 +27,7 @@
 #include "domain/clustering/auto/auto_clustering.h"
 #include "domain/clustering/canonical_order.h"
 #include "domain/clustering/density/hdbscan.h"
-#include "domain/clustering/hierarchy/hierarchy_building.h"
-#include "domain/clustering/hierarchy/regrouping.h"
+#include "domain/clustering/hierarchy/dendrogram.h"
 #include "domain/clustering/kmeans/spherical_kmeans.h"
 #include "domain/clustering/noise_policy.h"
 #include "domain/clustering/rating.h"

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "domain/clustering/covers.h"
+/* Keeps images with a quality flag from representing their group. */
+#include "domain/clustering/arrangement.h"
 
 #include <stdlib.h>
 

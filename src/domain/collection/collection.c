@@ -1,11 +1,88 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* A collection is a stored set of images, with its groupings and the decisions (manual edits) of
+ * its users. */
 #include "domain/collection/collection.h"
 
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "domain/collection/settings_text.h"
 #include "domain/themes/contents.h"
+
+/* ---- Member sample ---- */
+
+struct ica_member_sample ica_member_sample_take(const int64_t members[], size_t n)
+{
+    struct ica_member_sample sample = {.n_members = n,
+                                       .n = ica_size_min(n, ICA_MEMBER_SAMPLE_SIZE)};
+    for (size_t i = 0; i < sample.n; i++) {
+        sample.images[i] = members[i * n / sample.n];
+    }
+    return sample;
+}
+
+size_t ica_member_sample_overlap(const struct ica_member_sample *sample, const int64_t members[],
+                                 size_t n)
+{
+    size_t n_found = 0;
+    for (size_t i = 0; i < sample->n; i++) {
+        n_found += ica_number_find(members, n, sample->images[i]) != SIZE_MAX;
+    }
+    return n_found ? ica_size_min(n, sample->n_members * n_found / sample->n) : 0;
+}
+
+bool ica_group_changed_much(size_t n_before, size_t n_now, size_t n_shared)
+{
+    return 5 * n_shared < 4 * (n_before > n_now ? n_before : n_now);
+}
+
+/* ---- Which access keys may use a collection, and for what ---- */
+
+const struct ica_choice ica_role_names[] = {
+    {"none", ICA_ROLE_NONE},
+    {"read", ICA_ROLE_READ},
+    {"write", ICA_ROLE_WRITE},
+    {"owner", ICA_ROLE_OWNER},
+    {0},
+};
+
+static size_t index_of(const struct ica_grants *grants, const char *key)
+{
+    size_t i = 0;
+    while (i < grants->n && strcmp(grants->items[i].key, key) != 0) {
+        i++;
+    }
+    return i;
+}
+
+enum ica_role ica_grants_role(const struct ica_grants *grants, const char *key)
+{
+    size_t i = index_of(grants, key);
+    return i < grants->n ? grants->items[i].role : ICA_ROLE_NONE;
+}
+
+enum ica_status ica_grants_put(struct ica_grants *grants, const struct ica_grant *grant,
+                               struct ica_error *err)
+{
+    size_t i = index_of(grants, grant->key);
+    if (grant->role != ICA_ROLE_READ && grant->role != ICA_ROLE_WRITE) {
+        if (i < grants->n) {
+            grants->items[i] = grants->items[--grants->n];
+        }
+        return ICA_OK;
+    }
+    if (i == ICA_MAX_GRANTS) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "A collection can be shared with at most %d API keys.",
+                             ICA_MAX_GRANTS);
+    }
+    grants->items[i] = *grant;
+    grants->n += i == grants->n;
+    return ICA_OK;
+}
+
+/* ---- Collections ---- */
 
 static int compare(int64_t a, int64_t b)
 {

@@ -10,12 +10,71 @@
 
 #include "base/random_id.h"
 #include "base/sha256.h"
+#include "domain/access/access_key.h"
 #include "domain/clustering/growth/cluster_ids.h"
-#include "domain/collection/member_sample.h"
-#include "domain/collection/sharing.h"
 #include "domain/image/image.h"
-#include "domain/image/sidecar_name.h"
+#include "domain/image/photo_name.h"
 #include "domain/quality/quality.h"
+
+/* ---- Member sample ---- */
+
+/* A fixed-size record of a group's members, to tell later whether its text still describes it. */
+
+#define ICA_MEMBER_SAMPLE_SIZE 48
+
+struct ica_member_sample {
+    size_t n_members; /* size of the whole group */
+    size_t n;
+    int64_t images[ICA_MEMBER_SAMPLE_SIZE]; /* ascending */
+};
+
+/* An even sample of `n` ascending images; all of them if they fit. */
+struct ica_member_sample ica_member_sample_take(const int64_t members[], size_t n);
+
+/* Estimate how many of the sampled group's images are among the `n` ascending `members`. */
+size_t ica_member_sample_overlap(const struct ica_member_sample *sample, const int64_t members[],
+                                 size_t n);
+
+/* Whether a group needs a new text: more than a fifth of its images have left or are new. The page
+ * has the same rule (web/js/collection/texts.js). */
+bool ica_group_changed_much(size_t n_before, size_t n_now, size_t n_shared);
+
+/* ---- Which access keys may use a collection, and for what ---- */
+
+#define ICA_MAX_GRANTS 64 /* keys that one collection is shared with */
+
+/* Each role includes those before it. */
+enum ica_role {
+    ICA_ROLE_NONE,
+    ICA_ROLE_READ,
+    ICA_ROLE_WRITE,
+    ICA_ROLE_OWNER, /* may also share, transfer and remove the collection */
+};
+
+extern const struct ica_choice ica_role_names[];
+
+/* The role of one key. */
+struct ica_grant {
+    char key[ICA_RANDOM_ID_SIZE];       /* id of the access key */
+    char name[ICA_MAX_ACCESS_KEY_NAME]; /* set only by remote stores; local ones hold only ids */
+    enum ica_role role;
+};
+
+/* The keys that a collection is shared with, excluding its owner. All zero = none. */
+struct ica_grants {
+    struct ica_grant items[ICA_MAX_GRANTS];
+    size_t n;
+};
+
+/* ICA_ROLE_NONE if the key has no grant. */
+enum ica_role ica_grants_role(const struct ica_grants *grants, const char *key);
+
+/* Add or replace a grant to read or write; any other role removes it. Fails with ICA_EINVALID if
+ * there are too many. */
+enum ica_status ica_grants_put(struct ica_grants *grants, const struct ica_grant *grant,
+                               struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- Collections ---- */
 
 #define ICA_COLLECTION_ID_SIZE  ICA_RANDOM_ID_SIZE
 #define ICA_MAX_COLLECTION_NAME 200

@@ -229,7 +229,7 @@ static bool gather(struct fold *fold, const struct ica_decision *decision)
         slot = group.slot;
     }
     fold->last_target = slot == NOWHERE ? ICA_NO_CLUSTER : fold->ids[slot];
-    if (fold->has_themes && ica_decision_founds_group(decision)) {
+    if (fold->has_themes && ica_decision_creates_group(decision)) {
         inherit_theme(fold, decision, slot);
     }
     bool holds = false;
@@ -320,7 +320,7 @@ static bool apply(struct fold *fold, const struct ica_decision *decision)
 static void follow_founders(struct fold *fold, const struct ica_decision *decision)
 {
     size_t slot = ica_number_find(fold->ids, fold->n_slots, decision->group);
-    if (!decision->is_undone || !ica_decision_founds_group(decision)) {
+    if (!decision->is_undone || !ica_decision_creates_group(decision)) {
         return;
     }
     int64_t founders[ICA_MAX_WITNESSES];

@@ -1,11 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Decisions: the log of manual edits to a collection. */
 #include "domain/collection/decision.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/memory.h"
 #include "base/text.h"
+#include "domain/collection/collection.h"
+#include "domain/events/calendar.h"
+#include "domain/events/period.h"
+#include "domain/image/local_time.h"
+#include "domain/places/photo_place.h"
+
+/* ---- The log ---- */
 
 const struct ica_choice ica_decision_kinds[] = {
     {"gather", ICA_DECISION_GATHER},     {"name", ICA_DECISION_NAME},
@@ -30,7 +39,7 @@ bool ica_decision_is_correction(enum ica_decision_kind kind)
     return kind == ICA_DECISION_DATE || kind == ICA_DECISION_PLACE;
 }
 
-bool ica_decision_founds_group(const struct ica_decision *decision)
+bool ica_decision_creates_group(const struct ica_decision *decision)
 {
     return decision->kind == ICA_DECISION_GATHER && decision->group >= 0 &&
            decision->group_size == 0;
@@ -119,7 +128,7 @@ bool ica_decisions_for_grouping(const struct ica_decision decisions[], size_t n,
     bool has_memory = founded && is_hidden;
     size_t n_founded = 0;
     for (size_t i = 0; i < n && has_memory; i++) {
-        if (ica_decision_founds_group(&decisions[i])) {
+        if (ica_decision_creates_group(&decisions[i])) {
             founded[n_founded++] = decisions[i].group;
         }
     }
@@ -146,4 +155,201 @@ bool ica_decisions_for_grouping(const struct ica_decision decisions[], size_t n,
     free(founded);
     free(is_hidden);
     return has_memory;
+}
+
+/* ---- Manual corrections to the dates and places of photos ---- */
+
+#define DAY_LENGTH (sizeof "1979-06-15" - 1)
+#define MAX_DIGITS 7 /* This keeps the sums of a shift far from overflowing. */
+#define MAX_YEAR   9999
+#define MAX_QUOTED 100
+
+struct shift {
+    int years; /* These are calendar years, for a camera that was set to the wrong one. */
+    int64_t seconds;
+};
+
+static bool parse_shift(const char *text, struct shift *out)
+{
+    static const char units[] = "ydhms";
+    static const int64_t unit_s[] = {0, ICA_DAY_S, ICA_HOUR_S, ICA_MINUTE_S, 1};
+    if ((*text != '+' && *text != '-') || !text[1]) {
+        return false;
+    }
+    int sign = *text++ == '-' ? -1 : 1;
+    *out = (struct shift){0};
+    for (const char *unit = units; *text; unit++, text++) {
+        text += strspn(text, " ");
+        size_t n_digits = strspn(text, "0123456789");
+        unit = strchr(unit, text[n_digits]);
+        if (n_digits == 0 || n_digits > MAX_DIGITS || !unit || !*unit) {
+            return false;
+        }
+        int count = 0;
+        while (*text != *unit) {
+            count = 10 * count + sign * (*text++ - '0');
+        }
+        out->years += *unit == 'y' ? count : 0;
+        out->seconds += count * unit_s[unit - units];
+    }
+    return true;
+}
+
+static bool shift_date(struct shift shift, struct ica_image_info *info)
+{
+    int64_t clock_s;
+    if (ica_date_precision(info->taken_at) || !ica_photo_clock_s(info, &clock_s)) {
+        return false;
+    }
+    int64_t day = ica_day_of_time(clock_s);
+    struct ica_date date = ica_date_of_day(day);
+    date.year += shift.years;
+    clock_s += (ica_day_number(date) - day) * ICA_DAY_S + shift.seconds;
+    int year = ica_date_of_day(ica_day_of_time(clock_s)).year;
+    if (year < 1 || year > MAX_YEAR) {
+        return false;
+    }
+    ica_clock_write(clock_s, false, info->taken_at);
+    return true;
+}
+
+static bool set_date(const char *text, struct ica_image_info *info)
+{
+    struct ica_image_info given = {0};
+    size_t length = strlen(text);
+    ica_photo_take_date(&given, ICA_DATE_TAKEN, text, length, NULL, 0);
+    /* That parser ignores what follows the time, so it would take "02:30 pm" for the night. */
+    if (!*given.taken_at || *given.facts.utc_offset || text[strspn(text, "0123456789-: T")]) {
+        return false;
+    }
+    if (length == DAY_LENGTH && !ica_date_precision(given.taken_at)) {
+        /* Midnight would count for the evening before, or as a placeholder. */
+        const char *time = info->taken_at + DAY_LENGTH;
+        bool has_time = *info->taken_at && strcmp(time, " 00:00:00") != 0;
+        memcpy(given.taken_at + DAY_LENGTH, has_time ? time : " 12:00:00",
+               ICA_TAKEN_AT_SIZE - DAY_LENGTH);
+    }
+    memcpy(info->taken_at, given.taken_at, sizeof info->taken_at);
+    return true;
+}
+
+static bool parse_degrees(const char *text, size_t length, double limit, double *out)
+{
+    char number[ICA_COORDINATES_SIZE];
+    ica_photo_text(text, length, number, sizeof number);
+    return length < sizeof number && ica_text_parse_double(number, -limit, limit, out);
+}
+
+static bool set_place(const char *text, struct ica_photo_facts *facts)
+{
+    const char *comma = strchr(text, ',');
+    double latitude;
+    double longitude;
+    if (!comma || !parse_degrees(text, (size_t)(comma - text), 90, &latitude) ||
+        !parse_degrees(comma + 1, strlen(comma + 1), 180, &longitude)) {
+        return false;
+    }
+    ica_photo_take_place(facts, latitude, longitude);
+    return facts->has_place;
+}
+
+bool ica_correction_apply(enum ica_decision_kind kind, const char *text,
+                          struct ica_image_info *info)
+{
+    if (kind == ICA_DECISION_PLACE) {
+        return set_place(text, &info->facts);
+    }
+    struct shift shift;
+    bool is_applied = parse_shift(text, &shift) ? shift_date(shift, info) : set_date(text, info);
+    if (is_applied) {
+        info->facts.date_kind = ICA_DATE_TAKEN;
+        info->facts.utc_offset[0] = '\0'; /* A wrong clock often has the wrong time zone too. */
+    }
+    return is_applied;
+}
+
+enum ica_status ica_correction_check_date(const char *text, struct ica_error *err)
+{
+    struct ica_image_info any = {.taken_at = "2000:06:15 12:00:00"};
+    return ica_correction_apply(ICA_DECISION_DATE, text, &any)
+               ? ICA_OK
+               : ica_error_set(err, ICA_EINVALID,
+                               "\"%.*s\" is not a date such as 1978, 1979-06, 1979-06-15 or "
+                               "1979-06-15 14:30, or a shift such as +1y, -2d or +5h30m.",
+                               (int)ica_text_cut(text, MAX_QUOTED), text);
+}
+
+enum ica_status ica_correction_resolve_place(const char *text, char out[ICA_COORDINATES_SIZE],
+                                             struct ica_error *err)
+{
+    struct ica_photo_facts at = {0};
+    if (!set_place(text, &at) && !ica_town_position(text, &at.latitude, &at.longitude)) {
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "Cannot place photos at \"%.*s\". Give a town such as \"Lagos, Portugal\", "
+            "or coordinates such as \"37.10, -8.67\".",
+            (int)ica_text_cut(text, MAX_QUOTED), text);
+    }
+    (void)snprintf(out, ICA_COORDINATES_SIZE, "%.6f, %.6f", at.latitude, at.longitude);
+    return ICA_OK;
+}
+
+/* ---- Culling: which images users have kept or set aside (rejected) while cleaning up ---- */
+
+const struct ica_choice ica_clean_up_sections[] = {
+    {"duplicates", ICA_CLEAN_UP_DUPLICATES},
+    {"bursts", ICA_CLEAN_UP_BURSTS},
+    {"bad_shots", ICA_CLEAN_UP_BAD_SHOTS},
+    {0},
+};
+
+bool ica_decision_marks_images(const struct ica_decision *decision)
+{
+    return !decision->is_undone &&
+           (decision->kind == ICA_DECISION_CULL || decision->kind == ICA_DECISION_FINE ||
+            decision->kind == ICA_DECISION_KEEP);
+}
+
+static void apply(const struct ica_decision *decision, size_t i, struct ica_cull_mark *mark)
+{
+    bool culls = decision->kind == ICA_DECISION_CULL;
+    mark->is_aside = culls && decision->instead[i] != decision->images[i];
+    mark->instead = mark->is_aside ? decision->instead[i] : 0;
+    if (decision->kind == ICA_DECISION_FINE) {
+        mark->is_fine = true;
+    } else {
+        mark->decision = culls ? decision->number : 0;
+        mark->decided_s = culls ? decision->decided_s : 0;
+    }
+}
+
+void ica_cull_marks_make(const struct ica_decisions *decisions, const int64_t numbers[], size_t n,
+                         struct ica_cull_mark marks[])
+{
+    memset(marks, 0, n * sizeof *marks);
+    for (size_t d = 0; d < decisions->n; d++) {
+        const struct ica_decision *decision = &decisions->items[d];
+        for (size_t i = 0; i < decision->n_images && ica_decision_marks_images(decision); i++) {
+            size_t image = ica_number_find(numbers, n, decision->images[i]);
+            if (image != SIZE_MAX) {
+                apply(decision, i, &marks[image]);
+            }
+        }
+    }
+}
+
+/* A replacement is not aside when it is named, so each step leads to a later decision. */
+bool ica_cull_find_keeper(const struct ica_cull_mark marks[], const int64_t numbers[], size_t n,
+                          size_t image, size_t *keeper)
+{
+    while (marks[image].instead) {
+        size_t next = ica_number_find(numbers, n, marks[image].instead);
+        if (next == SIZE_MAX ||
+            (marks[next].is_aside && marks[next].decision <= marks[image].decision)) {
+            return false;
+        }
+        image = next;
+    }
+    *keeper = marks[image].is_aside ? SIZE_MAX : image;
+    return true;
 }

@@ -10,7 +10,10 @@
 #include <stdint.h>
 
 #include "base/choice.h"
+#include "base/error.h"
 #include "domain/collection/collection.h"
+
+/* ---- The log ---- */
 
 #define ICA_MAX_DECISION_TEXT 2000
 #define ICA_MAX_WITNESSES     256
@@ -31,7 +34,7 @@ enum ica_decision_kind {
     ICA_DECISION_CULL,     /* keep or set aside each image: see `instead` */
     ICA_DECISION_FINE,     /* keep the images and dismiss their quality flags */
     ICA_DECISION_THEME,    /* rename `theme` to `text`; if NULL, move the group to theme `text` */
-    ICA_DECISION_DATE,     /* `text` sets or shifts the date of these images: correction.h */
+    ICA_DECISION_DATE,     /* `text` sets or shifts the date of these images: decision.h */
     ICA_DECISION_PLACE,    /* set the images' position to the coordinates in `text` */
 };
 
@@ -92,7 +95,7 @@ bool ica_decision_has_group(enum ica_decision_kind kind);
 bool ica_decision_is_correction(enum ica_decision_kind kind);
 
 /* Whether the decision moves images into a new group. */
-bool ica_decision_founds_group(const struct ica_decision *decision);
+bool ica_decision_creates_group(const struct ica_decision *decision);
 
 bool ica_decision_names(const struct ica_decision *decision, int64_t image);
 
@@ -118,5 +121,70 @@ void ica_decisions_clear(struct ica_decisions *decisions);
 
 /* Sample up to ICA_MAX_WITNESSES of the `n` images evenly; returns how many. */
 size_t ica_witnesses_choose(const int64_t images[], size_t n, int64_t out[ICA_MAX_WITNESSES]);
+
+/* ---- Manual corrections to the dates and places of photos ---- */
+
+#define ICA_COORDINATES_SIZE 32
+
+/* Apply the text of a date or place decision to a photo. A date is "1978", "1979-06", "1979-06-15"
+ * (which keeps the time of day), "1979-06-15 14:30" or a shift such as "-1y2d3h4m5s". A place is
+ * "38.71, -9.14". Returns false and changes nothing if the text is invalid, or shifts a photo
+ * that has no full date. */
+bool ica_correction_apply(enum ica_decision_kind kind, const char *text,
+                          struct ica_image_info *info);
+
+/* Fails with ICA_EINVALID unless the text is a date or shift in one of the forms above. */
+enum ica_status ica_correction_check_date(const char *text, struct ica_error *err) ICA_MUST_CHECK;
+
+/* Turn coordinates or the name of a town into the text of a decision. Names are not stored, because
+ * later tables may resolve them differently. ICA_EINVALID. */
+enum ica_status ica_correction_resolve_place(const char *text, char out[ICA_COORDINATES_SIZE],
+                                             struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- Culling: which images users have kept or set aside (rejected) while cleaning up ---- */
+
+enum ica_clean_up_section {
+    ICA_CLEAN_UP_DUPLICATES,
+    ICA_CLEAN_UP_BURSTS,
+    ICA_CLEAN_UP_BAD_SHOTS,
+    ICA_N_CLEAN_UP_SECTIONS,
+};
+
+extern const struct ica_choice ica_clean_up_sections[];
+
+struct ica_clean_up_tally {
+    size_t n_images;
+    uint64_t size_bytes;
+};
+
+/* Each image counts once. The suggested ones include the certain ones. */
+struct ica_clean_up_summary {
+    struct ica_clean_up_tally aside;
+    struct ica_clean_up_tally suggested[ICA_N_CLEAN_UP_SECTIONS];
+    struct ica_clean_up_tally certain[ICA_N_CLEAN_UP_SECTIONS];
+};
+
+/* The culling state of one image. All zero: undecided. */
+struct ica_cull_mark {
+    int64_t decision;  /* number of the cull decision in force; 0: none */
+    int64_t decided_s; /* time of that decision, since the epoch */
+    int64_t instead;   /* if it is set aside: the image that was kept in its place, or 0 */
+    bool is_aside;     /* exports leave it out, and its file may be moved */
+    bool is_fine;      /* its quality flags are dismissed */
+};
+
+/* Whether the decision is in force and of a kind that changes marks. */
+bool ica_decision_marks_images(const struct ica_decision *decision);
+
+/* Replay the decisions into a mark for each of the `n` ascending image `numbers`. The latest
+ * decision wins: `keep` and `fine` bring an image back. */
+void ica_cull_marks_make(const struct ica_decisions *decisions, const int64_t numbers[], size_t n,
+                         struct ica_cull_mark marks[]);
+
+/* For the set-aside image of index `image`: follow its replacements, which may have been set aside
+ * in turn. `*keeper` gets the index of the one that stays, or SIZE_MAX if the user wanted none.
+ * False if a replacement has left the collection. */
+bool ica_cull_find_keeper(const struct ica_cull_mark marks[], const int64_t numbers[], size_t n,
+                          size_t image, size_t *keeper);
 
 #endif

@@ -8,6 +8,8 @@
 #include "domain/collection/collection.h"
 #include "domain/collection/decision.h"
 
+/* ---- Samples ---- */
+
 /* The text of a label decision that names a class begins with this: "class:cat". */
 #define ICA_CLASS_PREFIX   "class:"
 #define ICA_MAX_CLASS_NAME 255 /* bytes */
@@ -79,8 +81,6 @@ enum ica_status ica_dataset_make(struct ica_dataset *out,
 void ica_samples_mark_duplicates(struct ica_sample *const set[], size_t n, size_t number,
                                  const struct ica_dataset_query *query);
 
-bool ica_sample_is_relabelled(const struct ica_sample *sample);
-
 /* Whether the query lists the sample. */
 bool ica_sample_is_selected(const struct ica_sample *sample, const struct ica_dataset_query *query);
 
@@ -91,5 +91,34 @@ const char *ica_sample_status(const struct ica_sample *sample);
 char *ica_sample_folder(const struct ica_sample *sample);
 
 void ica_dataset_clear(struct ica_dataset *dataset);
+
+/* ---- The classes of a dataset: their numbers and their folders ---- */
+
+/* Starts all zero. */
+struct ica_classes {
+    size_t n;
+    const char **names; /* sorted; the array is owned, the names are borrowed from the samples */
+};
+
+enum ica_class_source {
+    ICA_CLASSES_ORIGINAL, /* the folders of all images */
+    ICA_CLASSES_KEPT,     /* the corrected labels of the images that are not omitted */
+    ICA_CLASSES_ALL,      /* both */
+};
+
+/* ICA_ENOMEM. */
+enum ica_status ica_classes_find(struct ica_classes *out, const struct ica_dataset *dataset,
+                                 enum ica_class_source source,
+                                 struct ica_error *err) ICA_MUST_CHECK;
+
+/* The index of the class, or -1. */
+int64_t ica_class_number(const struct ica_classes *classes, const char *name);
+
+void ica_classes_clear(struct ica_classes *classes);
+
+/* Give each sample that is not omitted a `target`, "SPLIT/CLASS/FILE". It is unique and valid on
+ * any file system, and cannot leave the folder that it is written to. ICA_ENOMEM. */
+enum ica_status ica_dataset_name_targets(struct ica_dataset *dataset,
+                                         struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -9,8 +9,8 @@
 
 #include "base/memory.h"
 #include "domain/description/concepts/cluster_concepts.h"
-#include "domain/description/contrast.h"
 #include "domain/description/distinct_texts.h"
+#include "domain/description/draft.h"
 #include "domain/description/zero_shot/true_names.h"
 #include "domain/events/occasion_finder.h"
 #include "domain/stages.h"
@@ -231,32 +231,32 @@ static void describe_events(const struct namer *namer, struct ica_description *o
     }
 }
 
-/* A shelf is a theme and name that images were sorted under, so its text is given. The score is the
+/* The images of these groups were assigned to a label, so the text is given. The score is the
  * fraction of members that fit it. */
-static void describe_shelves(struct namer *namer, struct ica_description *out)
+static void describe_labels(struct namer *namer, struct ica_description *out)
 {
     const struct ica_naming_input *input = namer->input;
     const struct ica_scored_rows *scored = &input->scored;
     const struct ica_cluster *clusters = input->clustering->clusters;
     bool has_groups[ICA_MAX_THEMES] = {false};
     for (size_t c = 0; c < input->clustering->n_clusters; c++) {
-        struct ica_shelf shelf = scored->shelves[clusters[c].medoid];
-        if (shelf.name != ICA_NO_NAME) {
-            has_groups[shelf.theme] = true;
+        struct ica_theme_label theme_label = scored->theme_labels[clusters[c].medoid];
+        if (theme_label.name != ICA_NO_NAME) {
+            has_groups[theme_label.theme] = true;
         }
     }
     for (size_t c = 0; c < input->clustering->n_clusters; c++) {
-        struct ica_shelf shelf = scored->shelves[clusters[c].medoid];
+        struct ica_theme_label theme_label = scored->theme_labels[clusters[c].medoid];
         const struct ica_tested_members members = ica_tested_members(scored->scores, &clusters[c]);
         size_t n_fitting = 0;
         for (size_t m = 0; m < members.n; m++) {
-            n_fitting += ica_shelf_is_plausible(scored->tree, shelf, members.scores[m],
-                                                &namer->tester.image);
+            n_fitting += ica_theme_label_is_plausible(scored->tree, theme_label, members.scores[m],
+                                                      &namer->tester.image);
         }
         out[c].score = (double)n_fitting / (double)members.n;
-        ica_shelf_write(scored->tree, shelf,
-                        shelf.theme != ICA_NO_THEME && !has_groups[shelf.theme], input->language,
-                        out[c].text);
+        ica_theme_label_write(scored->tree, theme_label,
+                              theme_label.theme != ICA_NO_THEME && !has_groups[theme_label.theme],
+                              input->language, out[c].text);
     }
 }
 
@@ -266,8 +266,8 @@ static enum ica_status tell_apart(struct namer *namer, struct ica_description *o
     const struct ica_naming_input *input = namer->input;
     size_t n = input->clustering->n_clusters;
     enum ica_status status = ICA_OK;
-    if (input->scored.shelves) {
-        describe_shelves(namer, out);
+    if (input->scored.theme_labels) {
+        describe_labels(namer, out);
     } else {
         status = ica_drafts_contrast(namer->drafts, n, namer->wording, out, err);
     }

@@ -11,14 +11,14 @@
 #include "domain/description/description.h"
 #include "domain/description/words/lexicon.h"
 #include "domain/features.h"
-#include "domain/themes/sorting.h"
+#include "domain/themes/label_assignment.h"
 
 /* Zero-shot classification results per row. Everything is borrowed. */
 struct ica_scored_rows {
     const struct ica_name_tree *tree;
     const struct ica_name_scores *scores; /* NULL if unavailable */
     /* themes and names, if the clusters were sorted by them; else NULL */
-    const struct ica_shelf *shelves;
+    const struct ica_theme_label *theme_labels;
     const struct ica_capture *captures;
 };
 

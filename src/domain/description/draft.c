@@ -1,10 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Renders a draft as text. In English adjectives precede their noun, "black leather boots"; in
- * Portuguese and Spanish they follow and agree with it, "botas pretas de couro". */
+/* Drafts of descriptions, and the details that tell equal ones apart. */
 #include "domain/description/draft.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+
+#include "base/memory.h"
+#include "domain/clustering/index_sort.h"
+#include "domain/events/period.h"
+#include "domain/places/gazetteer.h"
+
+/* ---- Drafts ---- */
+
+/* Renders a draft as text. In English adjectives precede their noun, "black leather boots"; in
+ * Portuguese and Spanish they follow and agree with it, "botas pretas de couro". */
 
 /* Append words, with a space if needed. Names are so short (ICA_MAX_CONCEPT_NAME) that nothing is
  * cut off. */
@@ -77,4 +87,183 @@ void ica_draft_write(const struct ica_draft *draft, const struct ica_wording *wo
         put_adjectives(draft, wording, text);
     }
     put(text, draft->n_said == 1 ? draft->said[0].phrase : "");
+}
+
+/* ---- Contrast ---- */
+
+#define SHARED_FACT     0.8 /* share of the members that must have the named town or dates */
+#define MAX_LOCATED     16  /* members whose town is looked up */
+#define MAX_PERIOD_DAYS 366
+
+struct contrast {
+    struct ica_description *out;
+    size_t n;
+    struct ica_draft *drafts;
+    const struct ica_wording *wording;
+    const struct ica_clustering *clustering;
+    const struct ica_capture *captures;
+    enum ica_language language;
+    char (*taken)[ICA_MAX_DESCRIPTION]; /* the texts when the step began, sorted */
+};
+
+/* Write a more specific text for a cluster whose name others share (its namesakes), or leave `text`
+ * unchanged. */
+typedef void propose_fn(struct contrast *contrast, size_t cluster, char text[ICA_MAX_DESCRIPTION]);
+
+static int compare_descriptions(const void *context, size_t a, size_t b)
+{
+    const struct ica_description *descriptions = context;
+    return strcmp(descriptions[a].text, descriptions[b].text);
+}
+
+static int compare_texts(const void *a, const void *b)
+{
+    return strcmp(a, b);
+}
+
+static bool is_taken(const struct contrast *contrast, const char *text)
+{
+    return bsearch(text, contrast->taken, contrast->n, ICA_MAX_DESCRIPTION, compare_texts) != NULL;
+}
+
+/* A proposal that all namesakes share distinguishes nothing, and is dropped. */
+static void tell_apart(struct contrast *contrast, const size_t same[], size_t n,
+                       propose_fn *propose)
+{
+    char shared[ICA_MAX_DESCRIPTION];
+    bool differ = false;
+    memcpy(shared, contrast->out[same[0]].text, sizeof shared);
+    for (size_t k = 0; k < n; k++) {
+        propose(contrast, same[k], contrast->out[same[k]].text);
+        differ |= compare_descriptions(contrast->out, same[0], same[k]) != 0;
+    }
+    for (size_t k = 0; k < n && !differ; k++) {
+        memcpy(contrast->out[same[k]].text, shared, sizeof shared);
+    }
+}
+
+static enum ica_status run_step(struct contrast *contrast, propose_fn *propose,
+                                struct ica_error *err)
+{
+    size_t *order = ica_array_new(contrast->n, sizeof *order);
+    contrast->taken = ica_array_new(contrast->n, sizeof *contrast->taken);
+    bool has_memory = order && contrast->taken;
+    if (has_memory) {
+        ica_index_fill(order, contrast->n);
+        has_memory = ica_index_sort(order, contrast->n, compare_descriptions, contrast->out);
+    }
+    for (size_t i = 0; i < contrast->n && has_memory; i++) {
+        memcpy(contrast->taken[i], contrast->out[order[i]].text, ICA_MAX_DESCRIPTION);
+    }
+    for (size_t start = 0, end = 0; start < contrast->n && has_memory; start = end) {
+        while (end < contrast->n && strcmp(contrast->taken[start], contrast->taken[end]) == 0) {
+            end++;
+        }
+        if (end - start > 1) {
+            tell_apart(contrast, order + start, end - start, propose);
+        }
+    }
+    free(order);
+    free(contrast->taken);
+    return has_memory ? ICA_OK : ica_error_nomem(err, "the descriptions");
+}
+
+static void propose_alternative(struct contrast *contrast, size_t cluster,
+                                char text[ICA_MAX_DESCRIPTION])
+{
+    struct ica_draft draft = contrast->drafts[cluster];
+    char proposal[ICA_MAX_DESCRIPTION];
+    for (size_t i = 0; i < draft.n_alternatives; i++) {
+        draft.said[0] = draft.alternatives[i];
+        draft.colours.n_terms = draft.said[0].has_colour ? draft.colours.n_terms : 0;
+        ica_draft_write(&draft, contrast->wording, proposal);
+        if (!is_taken(contrast, proposal)) {
+            memcpy(text, proposal, sizeof proposal);
+            contrast->drafts[cluster] = draft;
+            return;
+        }
+    }
+}
+
+static void propose_colour(struct contrast *contrast, size_t cluster,
+                           char text[ICA_MAX_DESCRIPTION])
+{
+    struct ica_draft draft = contrast->drafts[cluster];
+    if (draft.colours.n_terms == 0 && draft.weak_colours.n_terms > 0) {
+        draft.colours = draft.weak_colours;
+        ica_draft_write(&draft, contrast->wording, text);
+    }
+}
+
+enum ica_status ica_drafts_contrast(struct ica_draft drafts[], size_t n,
+                                    const struct ica_wording *wording, struct ica_description out[],
+                                    struct ica_error *err)
+{
+    struct contrast contrast = {.out = out, .n = n, .drafts = drafts, .wording = wording};
+    for (size_t c = 0; c < n; c++) {
+        ica_draft_write(&drafts[c], wording, out[c].text);
+    }
+    enum ica_status status = run_step(&contrast, propose_alternative, err);
+    return status ? status : run_step(&contrast, propose_colour, err);
+}
+
+static void append(char text[ICA_MAX_DESCRIPTION], const char *fact)
+{
+    size_t used = strlen(text);
+    if (used + strlen(", ") + strlen(fact) < ICA_MAX_DESCRIPTION) {
+        (void)snprintf(text + used, ICA_MAX_DESCRIPTION - used, ", %s", fact);
+    }
+}
+
+static void propose_town(struct contrast *contrast, size_t c, char text[ICA_MAX_DESCRIPTION])
+{
+    const struct ica_cluster *cluster = &contrast->clustering->clusters[c];
+    size_t n = ica_size_min(cluster->n_members, MAX_LOCATED);
+    struct ica_place town = {0};
+    size_t n_there = 0;
+    for (size_t i = 0; i < n; i++) {
+        const struct ica_capture *capture =
+            &contrast->captures[cluster->members[i * cluster->n_members / n]];
+        struct ica_location location;
+        if (capture->has_position &&
+            ica_gazetteer_locate(capture->position.latitude, capture->position.longitude,
+                                 contrast->language, &location)) {
+            town = town.id ? town : location.town;
+            n_there += town.id && location.town.id == town.id;
+        }
+    }
+    if ((double)n_there >= SHARED_FACT * (double)n) {
+        append(text, town.name);
+    }
+}
+
+static void propose_dates(struct contrast *contrast, size_t c, char text[ICA_MAX_DESCRIPTION])
+{
+    const struct ica_cluster *cluster = &contrast->clustering->clusters[c];
+    struct ica_period period;
+    size_t n_dated = 0;
+    for (size_t m = 0; m < cluster->n_members; m++) {
+        n_dated += contrast->captures[cluster->members[m]].has_date;
+    }
+    if ((double)n_dated >= SHARED_FACT * (double)cluster->n_members &&
+        ica_period_find(contrast->captures, cluster->members, cluster->n_members, &period) &&
+        ica_period_days(&period) <= MAX_PERIOD_DAYS) {
+        char dates[ICA_PERIOD_TEXT_SIZE];
+        ica_period_write(&period, contrast->language, dates);
+        append(text, dates);
+    }
+}
+
+enum ica_status ica_texts_add_captures(struct ica_description descriptions[],
+                                       const struct ica_clustering *clustering,
+                                       const struct ica_capture captures[],
+                                       enum ica_language language, struct ica_error *err)
+{
+    struct contrast contrast = {.out = descriptions,
+                                .n = clustering->n_clusters,
+                                .clustering = clustering,
+                                .captures = captures,
+                                .language = language};
+    enum ica_status status = run_step(&contrast, propose_town, err);
+    return status ? status : run_step(&contrast, propose_dates, err);
 }

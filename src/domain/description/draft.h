@@ -1,14 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A draft description: the terms chosen for one cluster, and their rendering as text. */
+/* Drafts of descriptions, and the details that tell equal ones apart. */
 #ifndef ICA_DOMAIN_DESCRIPTION_DRAFT_H
 #define ICA_DOMAIN_DESCRIPTION_DRAFT_H
 
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "base/error.h"
+#include "domain/clustering/clustering.h"
 #include "domain/description/colours/colour_words.h"
 #include "domain/description/description.h"
 #include "domain/description/words/wording.h"
+#include "domain/events/capture.h"
+
+/* ---- Drafts ---- */
+
+/* A draft description: the terms chosen for one cluster, and their rendering as text. */
 
 #define ICA_MAX_SAID_TERMS   3
 #define ICA_MAX_ALTERNATIVES 4
@@ -41,5 +48,24 @@ struct ica_draft {
 
 void ica_draft_write(const struct ica_draft *draft, const struct ica_wording *wording,
                      char text[ICA_MAX_DESCRIPTION]);
+
+/* ---- Contrast ---- */
+
+/* Distinguishes namesakes (clusters with the same name) by something that a person can see or
+ * check. */
+
+/* Write the texts of the `n` drafts into `out`, with another true name or a colour where that tells
+ * namesakes apart. Some may stay equal. ICA_ENOMEM. */
+enum ica_status ica_drafts_contrast(struct ica_draft drafts[], size_t n,
+                                    const struct ica_wording *wording, struct ica_description out[],
+                                    struct ica_error *err) ICA_MUST_CHECK;
+
+/* Append to equal texts the town, or else the dates, of their clusters where those differ: "dogs,
+ * Lisbon". `captures` has one entry per row. ICA_ENOMEM. */
+enum ica_status ica_texts_add_captures(struct ica_description descriptions[],
+                                       const struct ica_clustering *clustering,
+                                       const struct ica_capture captures[],
+                                       enum ica_language language,
+                                       struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Each sampled photo votes for the offset to its best match among the trusted photos. A clock is
  * judged twice: as a whole, for errors of any size, and then for each outing, for time zones. */
-#include "domain/events/camera_clocks.h"
+#include "domain/events/event_steps.h"
 
 #include <stdlib.h>
 
@@ -37,7 +37,7 @@ struct vote {
 
 struct correction {
     struct ica_roll *roll;
-    const struct ica_lookalikes *lookalikes;
+    const struct ica_simhash_index *simhash;
     size_t n_trusted;
     size_t *trusted_rows; /* sorted by time */
     bool *is_trusted;     /* per row */
@@ -78,10 +78,10 @@ static size_t count_before(const struct correction *job, int64_t utc_s)
 static const struct ica_shot *find_match(const struct correction *job, const struct ica_shot *shot,
                                          const struct rule *rule)
 {
-    struct ica_lookalike found[ICA_MAX_LOOKALIKES];
+    struct ica_simhash_match found[ICA_MAX_SIMHASH_MATCHES];
     size_t n = 0;
     if (rule == &whole_clock) {
-        n = ica_lookalikes_find(job->lookalikes, shot->row, job->is_trusted, SEARCH_EFFORT, found);
+        n = ica_simhash_find(job->simhash, shot->row, job->is_trusted, SEARCH_EFFORT, found);
     } else {
         size_t rows[MAX_CANDIDATES];
         size_t first = count_before(job, shot->utc_s - MAX_ZONE_S);
@@ -90,7 +90,7 @@ static const struct ica_shot *find_match(const struct correction *job, const str
         for (size_t i = 0; i < n_rows; i++) {
             rows[i] = job->trusted_rows[first + i * n_near / n_rows];
         }
-        n = ica_lookalikes_among(job->lookalikes, shot->row, rows, n_rows, found);
+        n = ica_simhash_find_among(job->simhash, shot->row, rows, n_rows, found);
     }
     bool is_match = n > 0 && found[0].distance < MAX_DISTANCE * job->roll->typical_distance;
     return is_match ? shot_of(job, found[0].row) : NULL;
@@ -279,14 +279,14 @@ static enum ica_status judge_clocks(const struct correction *job, struct ica_err
     return ICA_OK;
 }
 
-enum ica_status ica_roll_correct_clocks(struct ica_roll *roll, struct ica_lookalikes *lookalikes,
+enum ica_status ica_roll_correct_clocks(struct ica_roll *roll, struct ica_simhash_index *simhash,
                                         size_t *n_moved, struct ica_error *err)
 {
     struct ica_scratch scratch = {0};
     struct camera *cameras = ica_scratch_array(&scratch, roll->n_cameras, sizeof *cameras);
     struct correction job = {
         .roll = roll,
-        .lookalikes = lookalikes,
+        .simhash = simhash,
         .trusted_rows = ica_scratch_array(&scratch, roll->n, sizeof *job.trusted_rows),
         .is_trusted = ica_scratch_array(&scratch, roll->n, sizeof *job.is_trusted),
         .shot_of_row = ica_scratch_array(&scratch, roll->n, sizeof *job.shot_of_row),
@@ -301,7 +301,7 @@ enum ica_status ica_roll_correct_clocks(struct ica_roll *roll, struct ica_lookal
         divide_shots(&job, cameras);
     }
     if (job.n_trusted > 0 && job.n_suspects >= MIN_VOTES) {
-        status = ica_lookalikes_prepare(lookalikes, err);
+        status = ica_simhash_prepare(simhash, err);
         status = status ? status : judge_clocks(&job, err);
         for (size_t i = 0; i < roll->n; i++) {
             *n_moved += job.is_moved[i];

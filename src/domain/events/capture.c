@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/memory.h"
 #include "domain/events/albums.h"
 #include "domain/events/calendar.h"
 #include "domain/image/local_time.h"
@@ -61,7 +62,7 @@ bool ica_capture_has_default_date(const struct ica_capture *capture)
 {
     static const int first_days[] = {0, 3652, 10957}; /* 1 January 1970, 1980 and 2000 */
     bool is_default = false;
-    for (size_t i = 0; i < sizeof first_days / sizeof *first_days; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(first_days); i++) {
         int64_t days = ica_day_of_time(capture->clock_s) - first_days[i];
         is_default |= days >= 0 && days <= ICA_RESET_DAYS;
     }
@@ -84,7 +85,7 @@ int ica_capture_compare(const struct ica_capture *a, const struct ica_capture *b
         {a->position.longitude, b->position.longitude},
         {a->album ? (double)a->album->index : -1, b->album ? (double)b->album->index : -1},
     };
-    for (size_t k = 0; k < sizeof keys / sizeof *keys; k++) {
+    for (size_t k = 0; k < ICA_ARRAY_LEN(keys); k++) {
         if (keys[k][0] != keys[k][1]) {
             return keys[k][0] < keys[k][1] ? -1 : 1;
         }

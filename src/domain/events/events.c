@@ -2,11 +2,11 @@
 /* The steps:
  *
  *   1. all images on one time axis                 roll.h
- *   2. wrong clocks are corrected                  camera_clocks.h
- *   3. where home is, and the rhythm               home.h, rhythm.h
- *   4. trips, occasions, albums and snapshots      segmentation.h, sessions.h, trips.h
- *   5. undated images join by content              undated.h
- *   6. the tree, and the cut that was asked for    event_tree.h */
+ *   2. wrong clocks are corrected                  event_steps.h
+ *   3. where home is, and the rhythm               home.h, home.h
+ *   4. trips, occasions, albums and snapshots      event_steps.h, sessions.h, sessions.h
+ *   5. undated images join by content              event_steps.h
+ *   6. the tree, and the cut that was asked for    event_steps.h */
 #include "domain/events/events.h"
 
 #include <stdlib.h>
@@ -16,17 +16,13 @@
 #include "domain/clustering/hierarchy/dendrogram.h"
 #include "domain/clustering/hierarchy/hierarchy.h"
 #include "domain/clustering/rating.h"
-#include "domain/events/camera_clocks.h"
-#include "domain/events/event_tree.h"
-#include "domain/events/partial_dates.h"
-#include "domain/events/segmentation.h"
-#include "domain/events/undated.h"
+#include "domain/events/event_steps.h"
 
 #define DAYS_GRANULARITY    0.25
 #define MOMENTS_GRANULARITY 0.5
 
 static enum ica_status find_events(struct ica_roll *roll, const struct ica_events_input *input,
-                                   struct ica_lookalikes *lookalikes, struct ica_work work,
+                                   struct ica_simhash_index *simhash, struct ica_work work,
                                    struct ica_error *err)
 {
     struct ica_homes homes = {0};
@@ -36,7 +32,7 @@ static enum ica_status find_events(struct ica_roll *roll, const struct ica_event
     status = status ? status : ica_clustering_look(work.monitor, roll->n, roll->n, err);
     ica_homes_clear(&homes);
     status = status ? status : ica_roll_place_partial(roll, err);
-    return status ? status : ica_roll_place_undated(roll, lookalikes, err);
+    return status ? status : ica_roll_place_undated(roll, simhash, err);
 }
 
 static void take_groups(struct ica_roll *roll, const struct ica_events_input *input)
@@ -120,18 +116,17 @@ enum ica_status ica_events_run(const struct ica_events_input *input, struct ica_
                                struct ica_error *err)
 {
     struct ica_roll roll = {0};
-    struct ica_lookalikes lookalikes = {.rows = input->rows};
+    struct ica_simhash_index simhash = {.rows = input->rows};
     enum ica_status status = ica_partition_init(out, input->rows->base.n, err);
     out->is_sequence = true;
     status =
         status ? status : ica_roll_init(&roll, input->captures, input->order, input->rows, err);
-    status =
-        status ? status : ica_roll_correct_clocks(&roll, &lookalikes, &findings->n_retimed, err);
+    status = status ? status : ica_roll_correct_clocks(&roll, &simhash, &findings->n_retimed, err);
     if (!status && input->groups) {
         status = ica_roll_place_partial(&roll, err);
         take_groups(&roll, input);
     } else if (!status) {
-        status = find_events(&roll, input, &lookalikes, work, err);
+        status = find_events(&roll, input, &simhash, work, err);
     }
     status =
         status ? status : label_rows(out, &roll, input->groups ? input->n_groups : roll.n, err);
@@ -140,7 +135,7 @@ enum ica_status ica_events_run(const struct ica_events_input *input, struct ica_
         findings->found = ica_partition_tally(out);
         status = apply_granularity(out, &roll, input->granularity, findings, err);
     }
-    ica_lookalikes_clear(&lookalikes);
+    ica_simhash_clear(&simhash);
     ica_roll_clear(&roll);
     return status ? status : ica_rate(out, input->rows, work, err);
 }

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Days are counted, not photos: a holiday has more photos than a year at home. Each place is judged
- * in windows that begin or end with one of its days, so a move shows within weeks. */
+/* The photographer's habits: where they live, and how regularly they take photos. */
 #include "domain/events/home.h"
 
 #include <math.h>
@@ -9,6 +8,11 @@
 #include "base/memory.h"
 #include "base/scratch.h"
 #include "domain/events/calendar.h"
+
+/* ---- Homes ---- */
+
+/* Days are counted, not photos: a holiday has more photos than a year at home. Each place is judged
+ * in windows that begin or end with one of its days, so a move shows within weeks. */
 
 #define CELL_DEGREES    0.05
 #define MAX_PLACES      256 /* the most visited ones; a home is among them */
@@ -198,7 +202,7 @@ static bool add_homes(struct ica_homes *out, struct search *search, size_t place
 {
     const int64_t *days = search->days;
     for (size_t i = 0; i < n_days; i++) {
-        for (size_t w = 0; w < sizeof window_days / sizeof *window_days; w++) {
+        for (size_t w = 0; w < ICA_ARRAY_LEN(window_days); w++) {
             judge_window(search, n_days, days[i], days[i] + window_days[w]);
             judge_window(search, n_days, days[i] - window_days[w], days[i]);
         }
@@ -296,4 +300,67 @@ void ica_homes_clear(struct ica_homes *homes)
 {
     free(homes->items);
     *homes = (struct ica_homes){0};
+}
+
+/* ---- Rhythm ---- */
+
+/* A year around the day, so that a journey of months is not taken for a habit. The share is between
+ * that of the real libraries of albums and that of the simulated phones (bench/quality.md). */
+#define REACH_WEEKS    26
+#define EVERYDAY_SHARE 0.6
+#define MIN_WEEKS      5
+
+static bool find_week(const struct ica_capture *capture, int64_t *week)
+{
+    *week = ica_day_of_time(capture->clock_s) / 7;
+    return capture->has_date && !capture->precision && !ica_capture_has_default_date(capture);
+}
+
+enum ica_status ica_rhythm_find(struct ica_rhythm *out, const struct ica_capture captures[],
+                                size_t n, struct ica_error *err)
+{
+    int64_t first = INT64_MAX;
+    int64_t last = INT64_MIN;
+    int64_t week = 0;
+    for (size_t i = 0; i < n; i++) {
+        if (find_week(&captures[i], &week)) {
+            first = week < first ? week : first;
+            last = week > last ? week : last;
+        }
+    }
+    *out =
+        first <= last ? (struct ica_rhythm){first, last - first + 1, NULL} : (struct ica_rhythm){0};
+    out->counts = ica_array_new((size_t)out->n_weeks + 1, sizeof *out->counts);
+    if (!out->counts) {
+        return ica_error_nomem(err, "the events");
+    }
+    for (size_t i = 0; i < n; i++) {
+        if (find_week(&captures[i], &week)) {
+            out->counts[week - first + 1] = 1;
+        }
+    }
+    for (int64_t i = 0; i < out->n_weeks; i++) {
+        out->counts[i + 1] += out->counts[i];
+    }
+    return ICA_OK;
+}
+
+static int64_t clamp(int64_t value, int64_t most)
+{
+    return value < 0 ? 0 : value > most ? most : value;
+}
+
+bool ica_rhythm_is_sparse(const struct ica_rhythm *rhythm, int64_t day)
+{
+    int64_t week = day / 7 - rhythm->first_week;
+    int64_t begin = clamp(week - REACH_WEEKS, rhythm->n_weeks);
+    int64_t end = clamp(week + REACH_WEEKS + 1, rhythm->n_weeks);
+    size_t n = rhythm->counts[end] - rhythm->counts[begin];
+    return n < MIN_WEEKS || (double)n < EVERYDAY_SHARE * (double)(end - begin);
+}
+
+void ica_rhythm_clear(struct ica_rhythm *rhythm)
+{
+    free(rhythm->counts);
+    *rhythm = (struct ica_rhythm){0};
 }

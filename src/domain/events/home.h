@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Where the photographer lives: a place that photos come from week after week. There can be several
- * homes, one after another or at once, and there is none in a set of holiday photos. */
+/* The photographer's habits: where they live, and how regularly they take photos. */
 #ifndef ICA_DOMAIN_EVENTS_HOME_H
 #define ICA_DOMAIN_EVENTS_HOME_H
 
@@ -9,6 +8,11 @@
 
 #include "base/error.h"
 #include "domain/events/capture.h"
+
+/* ---- Homes ---- */
+
+/* Where the photographer lives: a place that photos come from week after week. There can be several
+ * homes, one after another or at once, and there is none in a set of holiday photos. */
 
 #define ICA_HOME_RADIUS_KM 40.0 /* beyond it a photo is taken away from home */
 
@@ -35,5 +39,26 @@ double ica_homes_distance_km(const struct ica_homes *homes, int64_t day,
 
 /* Accepts an all-zero struct. */
 void ica_homes_clear(struct ica_homes *homes);
+
+/* ---- Rhythm ---- */
+
+/* A library's rhythm: whether it has photos week after week, as a phone's roll does, or is sparse,
+ * with silent weeks between its events. That can change over the years. */
+
+/* Starts all zero. */
+struct ica_rhythm {
+    int64_t first_week;
+    int64_t n_weeks;
+    size_t *counts; /* owned; counts[i] of the first i weeks have photos */
+};
+
+/* ICA_ENOMEM. */
+enum ica_status ica_rhythm_find(struct ica_rhythm *out, const struct ica_capture captures[],
+                                size_t n, struct ica_error *err) ICA_MUST_CHECK;
+
+/* Whether the library lacks everyday photos around that day number. */
+bool ica_rhythm_is_sparse(const struct ica_rhythm *rhythm, int64_t day);
+
+void ica_rhythm_clear(struct ica_rhythm *rhythm);
 
 #endif

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "domain/events/occasions.h"
 
+#include "base/memory.h"
+
 const struct ica_occasion ica_occasions[] = {
     [ICA_OCCASION_CHRISTMAS] = {{"Christmas", "Natal", "Navidad"},
                                 ICA_OCCASION_HOLIDAY,
@@ -105,4 +107,4 @@ const struct ica_occasion ica_occasions[] = {
      .signs = {"amusement park", "roller coaster", "fairground ride", "Ferris wheel", "carousel"}},
 };
 
-const size_t ica_n_occasions = sizeof ica_occasions / sizeof *ica_occasions;
+const size_t ica_n_occasions = ICA_ARRAY_LEN(ica_occasions);

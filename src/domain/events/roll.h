@@ -9,7 +9,7 @@
 
 #include "base/error.h"
 #include "domain/events/calendar.h"
-#include "domain/events/rhythm.h"
+#include "domain/events/home.h"
 #include "domain/vectors/cosine_distance.h"
 
 struct ica_shot {

@@ -2,14 +2,14 @@
 /* Only a camera's own (firsthand) shots decide where events begin and end. Screenshots and received
  * pictures then join the event that they fall into, or make one of their own if there are many.
  * Albums overrule all that. An event is known by the index of one of its shots. */
-#include "domain/events/segmentation.h"
+#include "domain/events/event_steps.h"
 
 #include <stdlib.h>
 
 #include "base/memory.h"
 #include "domain/events/albums.h"
 #include "domain/events/calendar.h"
-#include "domain/events/trips.h"
+#include "domain/events/sessions.h"
 
 #define MARGIN_S            (30 * ICA_MINUTE_S) /* a screenshot this close to an event joins it */
 #define MIN_RECEIVED_SHOTS  8 /* received pictures needed to form their own event */

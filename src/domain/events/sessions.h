@@ -7,6 +7,8 @@
 #include "domain/events/home.h"
 #include "domain/events/roll.h"
 
+/* ---- Sessions (sessions.c) ---- */
+
 #define ICA_SAME_SPOT_KM 1.0
 
 /* Without a home, every position is away. */
@@ -49,5 +51,12 @@ double ica_sessions_change(const struct ica_sessions *sessions, const struct ica
                            const struct ica_session *b);
 
 void ica_sessions_clear(struct ica_sessions *sessions);
+
+/* ---- Joining sessions into events that may last for days (trips.c) ---- */
+
+/* Give an event to each session that is part of a trip or an occasion: the index of one of the
+ * event's sessions. The others are everyday snapshots and keep ICA_NO_EVENT. ICA_ENOMEM. */
+enum ica_status ica_sessions_join(struct ica_sessions *sessions,
+                                  struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

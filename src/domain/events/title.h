@@ -8,7 +8,6 @@
 #include "domain/description/description.h"
 #include "domain/events/home.h"
 #include "domain/events/period.h"
-#include "domain/events/rhythm.h"
 
 /* What all titles of a camera roll share. */
 struct ica_title_context {

@@ -3,7 +3,7 @@
  * photographer is back home, or has taken no photo for longer than is plausible that far from home.
  * Where there are no positions, a run of busy days is a trip; in a sparse library, any run of days
  * is. */
-#include "domain/events/trips.h"
+#include "domain/events/sessions.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -152,7 +152,7 @@ static size_t take_sample(const struct ica_capture captures[], const size_t memb
 
 static void apply_rules(const struct tally tallies[], size_t n_photos, struct ica_venue *venue)
 {
-    for (size_t r = 0; r < sizeof rules / sizeof *rules && venue->n_places == 0; r++) {
+    for (size_t r = 0; r < ICA_ARRAY_LEN(rules) && venue->n_places == 0; r++) {
         const struct tally *tally = &tallies[rules[r].level];
         size_t n = ica_size_min(rules[r].n_places, tally->n);
         size_t covered = 0;

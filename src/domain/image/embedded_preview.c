@@ -4,7 +4,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "domain/image/orientation.h"
+#include "domain/image/pixels.h"
 
 #define MIN_SHRINK 2    /* a preview's side must be this many times shorter */
 #define MAX_SKEW   0.01 /* tolerance of the aspect ratio: encoders round the sides */

@@ -4,6 +4,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/memory.h"
+
 /* Formats whose libraries are optional at build time. */
 #ifdef ICA_WITH_JXL
 #define WITH_JXL ICA_FORMAT_READ
@@ -66,7 +68,7 @@ const struct ica_format ica_formats[] = {
     {0},
 };
 
-_Static_assert(sizeof ica_formats / sizeof *ica_formats <= ICA_MAX_FORMATS, "rows of the table");
+_Static_assert(ICA_ARRAY_LEN(ica_formats) <= ICA_MAX_FORMATS, "rows of the table");
 
 /* Magic bytes; the first match wins. */
 #define MARK(name, offset, bytes)                                                                  \
@@ -171,7 +173,7 @@ bool ica_is_video_name(const char *path)
 
 static const struct ica_format *by_content(const uint8_t *head, size_t size)
 {
-    for (size_t i = 0; i < sizeof marks / sizeof *marks; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(marks); i++) {
         const struct mark *mark = &marks[i];
         if (mark->offset + mark->size <= size &&
             memcmp(head + mark->offset, mark->bytes, mark->size) == 0) {

@@ -133,7 +133,7 @@ struct ica_miniature_level ica_miniature_level(const struct ica_miniature *minia
     return found;
 }
 
-bool ica_miniature_take(const struct ica_miniature *miniature, struct ica_miniature *out)
+bool ica_miniature_load(const struct ica_miniature *miniature, struct ica_miniature *out)
 {
     size_t size = ica_miniature_size(miniature);
     const struct ica_miniature_source *shelf = miniature->shelf;

@@ -61,7 +61,7 @@ size_t ica_miniature_size(const struct ica_miniature *miniature);
 
 /* Copy the miniature to `out` with its samples in memory; the caller clears it. False if there are
  * no samples. */
-bool ica_miniature_take(const struct ica_miniature *miniature, struct ica_miniature *out);
+bool ica_miniature_load(const struct ica_miniature *miniature, struct ica_miniature *out);
 
 /* One level of the pyramid; 0 is the finest. */
 struct ica_miniature_level ica_miniature_level(const struct ica_miniature *miniature,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* EXIF orientation: each of the eight is a flip of either axis, then perhaps a swap of the axes. */
-#include "domain/image/orientation.h"
+#include "domain/image/pixels.h"
 
 #include <string.h>
 

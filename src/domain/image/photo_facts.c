@@ -6,6 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/memory.h"
 #include "base/text.h"
 #include "domain/image/image.h"
 #include "domain/image/photo_date.h"
@@ -52,7 +53,7 @@ void ica_photo_text(const char *bytes, size_t n_bytes, char *out, size_t size)
 
 static bool is_legal_word(const char *word, size_t length)
 {
-    for (size_t i = 0; i < sizeof legal_words / sizeof *legal_words; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(legal_words); i++) {
         if (strlen(legal_words[i]) == length && strncasecmp(word, legal_words[i], length) == 0) {
             return true;
         }
@@ -153,7 +154,7 @@ bool ica_photo_caption_is_personal(const char *caption)
     static const char *const boilerplate[] = {" CAMERA", "SONY DSC", "SAMSUNG", "DCIM",
                                               "Exif_JPEG"};
     bool is_personal = *caption && strcmp(caption, "default") != 0;
-    for (size_t i = 0; i < sizeof boilerplate / sizeof *boilerplate; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(boilerplate); i++) {
         is_personal = is_personal && !strstr(caption, boilerplate[i]);
     }
     return is_personal;

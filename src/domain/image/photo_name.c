@@ -1,8 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* What file names say about photos and their sidecars. */
 #include "domain/image/photo_name.h"
 
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+
+#include "base/memory.h"
+#include "domain/image/format.h"
+
+/* ---- Related photos ---- */
 
 #define SEPARATORS "-_ (.~"
 #define DIGITS     "0123456789"
@@ -52,7 +61,7 @@ bool ica_photo_name_is_edit(const char *path)
     const char *name = ica_photo_name(path);
     for (const char *at = name; (at = strpbrk(at, SEPARATORS)) != NULL;) {
         at++;
-        for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
+        for (size_t i = 0; i < ICA_ARRAY_LEN(words); i++) {
             if (strncasecmp(at, words[i], strlen(words[i])) == 0) {
                 return true;
             }
@@ -106,4 +115,33 @@ bool ica_photo_names_are_serial(const char *a, const char *b)
         y += n_y ? n_y : 1;
     }
     return differ && !*x && !*y;
+}
+
+/* ---- File names of XMP sidecars ---- */
+
+char *ica_sidecar_path(const char *path, enum ica_sidecar_naming naming)
+{
+    static const char suffix[] = ".xmp";
+    const char *slash = strrchr(path, '/');
+    const char *name = slash ? slash + 1 : path;
+    const char *dot = strrchr(name, '.');
+    bool has_suffix = dot && dot != name;
+    size_t length =
+        naming == ICA_SIDECAR_OF_NAME && has_suffix ? (size_t)(dot - path) : strlen(path);
+    char *sidecar = malloc(length + sizeof suffix);
+    if (sidecar) {
+        memcpy(sidecar, path, length);
+        memcpy(sidecar + length, suffix, sizeof suffix);
+    }
+    return sidecar;
+}
+
+enum ica_sidecar_naming ica_sidecar_naming_of(const char *sidecar)
+{
+    char end[32]; /* the end of the name, without the sidecar's extension */
+    const char *dot = strrchr(sidecar, '.');
+    size_t length = dot ? (size_t)(dot - sidecar) : 0;
+    size_t from = length < sizeof end ? 0 : length - sizeof end + 1;
+    (void)snprintf(end, sizeof end, "%.*s", (int)(length - from), sidecar + from);
+    return ica_format_by_suffix(end) ? ICA_SIDECAR_OF_FILE : ICA_SIDECAR_OF_NAME;
 }

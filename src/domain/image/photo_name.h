@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Infers from file names how photos are related. Folders in a path are ignored. */
+/* What file names say about photos and their sidecars. */
 #ifndef ICA_DOMAIN_IMAGE_PHOTO_NAME_H
 #define ICA_DOMAIN_IMAGE_PHOTO_NAME_H
 
 #include <stdbool.h>
+
+/* ---- Related photos ---- */
+
+/* Infers from file names how photos are related. Folders in a path are ignored. */
 
 /* What follows the last slash. */
 const char *ica_photo_name(const char *path);
@@ -18,5 +22,20 @@ bool ica_photo_names_are_versions(const char *a, const char *b);
 /* Whether they differ in digits only, as a camera numbers its frames: IMG_0009.JPG, IMG_0010.JPG.
  */
 bool ica_photo_names_are_serial(const char *a, const char *b);
+
+/* ---- File names of XMP sidecars ---- */
+
+enum ica_sidecar_naming {
+    ICA_SIDECAR_OF_FILE, /* IMG.JPG.xmp: digiKam, darktable, immich */
+    ICA_SIDECAR_OF_NAME, /* IMG.xmp: Lightroom, Camera Raw; immich reads it as well */
+    ICA_N_SIDECAR_NAMINGS,
+};
+
+/* The path of the sidecar of the photo at `path`, to be freed by the caller. Programs that know
+ * both names look for them in the order of the enum. NULL when out of memory. */
+char *ica_sidecar_path(const char *path, enum ica_sidecar_naming naming);
+
+/* How a sidecar is named after its photo. */
+enum ica_sidecar_naming ica_sidecar_naming_of(const char *sidecar);
 
 #endif

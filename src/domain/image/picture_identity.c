@@ -2,7 +2,7 @@
 /* Works on miniatures (small grey thumbnails). An edit is found by fitting a window of one picture
  * to the whole of the other: a coarse search over positions and sizes, then hill climbing, which
  * may also tilt the window. */
-#include "domain/image/picture_identity.h"
+#include "domain/image/same_picture.h"
 
 #include <math.h>
 #include <stdlib.h>

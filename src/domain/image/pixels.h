@@ -1,12 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Pixels: a rectangle of 8-bit samples, rows from the top, no padding. */
+/* Pictures in memory, and simple operations on them. */
 #ifndef ICA_DOMAIN_IMAGE_PIXELS_H
 #define ICA_DOMAIN_IMAGE_PIXELS_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 #include "base/error.h"
+
+/* ---- Pixels (pixels.c) ---- */
+
+/* Pixels: a rectangle of 8-bit samples, rows from the top, no padding. */
 
 enum ica_pixel_layout {
     ICA_PIXELS_UNSET,
@@ -39,5 +44,34 @@ static inline uint8_t *ica_pixels_row(const struct ica_pixels *pixels, uint32_t 
 {
     return pixels->samples + (size_t)y * ica_pixels_row_bytes(pixels);
 }
+
+/* ---- EXIF orientation (orientation.c) ---- */
+
+/* Turn and mirror `pixels` in place (its sides swap for 5 to 8) so that it is upright.
+ * `orientation` is EXIF's 1 to 8; anything else counts as 1. ICA_ENOMEM. */
+enum ica_status ica_orientation_apply(struct ica_pixels *pixels, unsigned orientation,
+                                      struct ica_error *err) ICA_MUST_CHECK;
+
+/* Whether making the picture upright reverses the order of its stored columns, or rows. */
+bool ica_orientation_reverses_columns(unsigned orientation);
+bool ica_orientation_reverses_rows(unsigned orientation);
+
+/* ---- Background (background.c) ---- */
+
+/* The background ("ground") for a transparent picture: white, unless that would hide the
+ * picture. */
+
+/* Turn `n` pixels into RGB, in place. They come as four samples: red, green and blue as they look
+ * on white, and how much of the ground shows through, 0 to 255. White art (logos, icons,
+ * signatures) gets a dark ground; the choice rests on these pixels alone. */
+void ica_ground_lay(uint8_t *samples, size_t n);
+
+/* ---- Sharpness (sharpness.c) ---- */
+
+/* A sharpness measure, comparable only between copies of a picture at the same size. */
+
+/* Mean squared difference between each RGB pixel's green and the mean of its four neighbours; 0 for
+ * pictures with fewer than three pixels a side. */
+double ica_sharpness(const struct ica_pixels *pixels);
 
 #endif

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "base/memory.h"
-#include "domain/image/ground.h"
+#include "domain/image/pixels.h"
 
 #define RECIPROCAL_BITS 42
 

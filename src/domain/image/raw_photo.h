@@ -8,6 +8,14 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/* ---- Reads the size from a JPEG's frame header ---- */
+
+/* Width and height of an ordinary JPEG, baseline or progressive. False for anything else, including
+ * the lossless JPEG in which raw photos store sensor data. */
+bool ica_jpeg_size(const uint8_t *bytes, size_t size, uint32_t *width, uint32_t *height);
+
+/* ---- Raw files ---- */
+
 struct ica_raw_photo {
     bool has_exif;  /* the file itself can be read with ica_exif_read() */
     uint32_t width; /* size of the sensor data, as stored; 0 = unknown */

@@ -11,8 +11,6 @@
 
 #include <string.h>
 
-#include "domain/image/row_sums.h"
-
 #define BAND_ROWS 32 /* of RGB: whole blocks of the sums */
 
 /* Resample along the columns of `from`: every output is a sum of whole rows. */

@@ -5,7 +5,7 @@
  * digital image processing") with a = -0.5, stretched by the scale when shrinking so that every
  * input counts. Distances are ratios of whole numbers, hence the weights are computed in integers:
  * all processors give the same pixels. */
-#include "domain/image/resample_axis.h"
+#include "domain/image/resample.h"
 
 #include <stdlib.h>
 

@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <string.h>
 
-#include "domain/image/orientation.h"
+#include "domain/image/pixels.h"
 #include "domain/image/resample.h"
 
 /* A part of a scaled picture. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Weighted sums of rows: AVX2 where the processor has it, plain code elsewhere and at the ends. */
-#include "domain/image/row_sums.h"
+#include "domain/image/resample.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Aligns two miniatures (small grey thumbnails) and tests their residual, called "rest" below:
+/* Aligns two miniatures (small grey thumbnails) and tests their residual:
  *
  *   1. From the coarsest level to the finest, Gauss-Newton steps fit scale, shift and brightness
  *      (Lucas, Kanade 1981), once as is and once mirrored. A large residual on any level means a
@@ -24,28 +24,28 @@
 #define NOISE       36  /* variance that re-encoding may add */
 #define COARSEST    (ICA_MINIATURE_LEVELS - 1)
 
-#define COLOURS        ICA_MINIATURE_COLOURS
-#define MAX_TILE_REST  0.5 /* a tile's residual, as a share of its variance */
-#define TILE_NOISE     200 /* variance that re-encoding and shifting add to a tile */
-#define MAX_COLOUR_GAP 12  /* mean difference of the chroma cells, which are at half scale */
-#define MAX_SCALE      1.2
-#define MAX_SHIFT      0.08
-#define MIDDLE         128 /* brightness */
-#define MAX_LIGHT      80
-#define MAX_GAIN       2
+#define COLOURS           ICA_MINIATURE_COLOURS
+#define MAX_TILE_RESIDUAL 0.5 /* a tile's residual, as a share of its variance */
+#define TILE_NOISE        200 /* variance that re-encoding and shifting add to a tile */
+#define MAX_COLOUR_GAP    12  /* mean difference of the chroma cells, which are at half scale */
+#define MAX_SCALE         1.2
+#define MAX_SHIFT         0.08
+#define MIDDLE            128 /* brightness */
+#define MAX_LIGHT         80
+#define MAX_GAIN          2
 
 /* What resizing and re-encoding may change; more is an edit. */
-#define LOOK_COLOUR_GAP 2
-#define LOOK_CHROMA     0.7 /* smallest ratio of the two pictures' chroma */
-#define LOOK_SCALE      0.01
-#define LOOK_SHIFT      0.006
-#define LOOK_LIGHT      3
-#define LOOK_SPOT       3  /* side of the spots that are compared */
-#define LOOK_SPOT_REST  14 /* largest mean residual in a spot */
-#define LOOK_GAIN       0.06
+#define LOOK_COLOUR_GAP    2
+#define LOOK_CHROMA        0.7 /* smallest ratio of the two pictures' chroma */
+#define LOOK_SCALE         0.01
+#define LOOK_SHIFT         0.006
+#define LOOK_LIGHT         3
+#define LOOK_SPOT          3  /* side of the spots that are compared */
+#define LOOK_SPOT_RESIDUAL 14 /* largest mean residual in a spot */
+#define LOOK_GAIN          0.06
 
 /* The largest residual of a whole picture, as a share of its variance, per level. */
-static const double max_rests[ICA_MINIATURE_LEVELS] = {0.15, 0.1, 0.1, 0.25};
+static const double max_residuals[ICA_MINIATURE_LEVELS] = {0.15, 0.1, 0.1, 0.25};
 
 /* Maps positions in `a` to `b`, measured from the centre as fractions of the sides, and the
  * brightness of `b` to that of `a`. */
@@ -69,7 +69,7 @@ struct place {
     struct sample b;
     double a;
     double expected; /* brightness of `a` as predicted from `b` */
-    double rest;     /* a - expected; 0 if clipping explains it */
+    double residual; /* a - expected; 0 if clipping explains it */
 };
 
 #define INLINE static inline __attribute__((always_inline))
@@ -110,9 +110,9 @@ INLINE bool find_place(const struct ica_miniature_level *a, const struct ica_min
     }
     out->a = a->samples[y * a->width + x];
     out->expected = warp->gain * out->b.value + warp->offset;
-    out->rest = out->a - out->expected;
-    if ((out->b.value >= WHITE && out->rest > 0) || (out->a >= WHITE && out->rest < 0)) {
-        out->rest = 0;
+    out->residual = out->a - out->expected;
+    if ((out->b.value >= WHITE && out->residual > 0) || (out->a >= WHITE && out->residual < 0)) {
+        out->residual = 0;
     }
     return true;
 }
@@ -156,7 +156,7 @@ typedef float lanes __attribute__((vector_size(LANES * sizeof(float))));
 struct sums {
     lanes m[N_UNKNOWNS][N_UNKNOWNS]; /* the lower triangle */
     lanes v[N_UNKNOWNS];
-    lanes rests;
+    lanes residuals;
     double n;
     double light;
     double squares;
@@ -168,7 +168,7 @@ static void add_places(struct sums *sums, const struct ica_miniature_level *a,
                        int stride)
 {
     lanes slopes[N_UNKNOWNS] = {0};
-    lanes rest = {0};
+    lanes residual = {0};
     for (int i = 0; i < LANES && x < a->width; i++, x += stride) {
         struct place p;
         if (!find_place(a, b, warp, x, y, &p)) {
@@ -177,7 +177,7 @@ static void add_places(struct sums *sums, const struct ica_miniature_level *a,
         sums->n++;
         sums->light += p.a;
         sums->squares += p.a * p.a;
-        if (p.rest != 0) {
+        if (p.residual != 0) {
             double gx = warp->gain * p.b.dx * b->span_x;
             double gy = warp->gain * p.b.dy * b->span_y;
             slopes[0][i] = (float)(gx * p.from[0]);
@@ -186,16 +186,16 @@ static void add_places(struct sums *sums, const struct ica_miniature_level *a,
             slopes[3][i] = (float)gy;
             slopes[4][i] = (float)p.b.value;
             slopes[5][i] = 1;
-            rest[i] = (float)p.rest;
+            residual[i] = (float)p.residual;
         }
     }
     for (int i = 0; i < N_UNKNOWNS; i++) {
-        sums->v[i] += slopes[i] * rest;
+        sums->v[i] += slopes[i] * residual;
         for (int j = 0; j <= i; j++) {
             sums->m[i][j] += slopes[i] * slopes[j];
         }
     }
-    sums->rests += rest * rest;
+    sums->residuals += residual * residual;
 }
 
 static double total(const lanes *values)
@@ -234,7 +234,8 @@ static double improve(const struct ica_miniature_level *a, const struct ica_mini
                           {warp->shift[0] + v[1], warp->shift[1] + v[3]},
                           warp->gain + v[4],
                           warp->offset + v[5]};
-    return total(&sums.rests) / (sums.squares - sums.light * sums.light / sums.n + NOISE * sums.n);
+    return total(&sums.residuals) /
+           (sums.squares - sums.light * sums.light / sums.n + NOISE * sums.n);
 }
 
 /* The level of `b` that is about `span` pixels wide. */
@@ -248,8 +249,9 @@ static struct ica_miniature_level find_like(const struct ica_miniature *b, doubl
 }
 
 /* The variance of a tile's residual, relative to the sum of its variances in both pictures. */
-static double tile_rest(const struct ica_miniature_level *a, const struct ica_miniature_level *b,
-                        const struct warp *warp, int left, int top)
+static double tile_residual(const struct ica_miniature_level *a,
+                            const struct ica_miniature_level *b, const struct warp *warp, int left,
+                            int top)
 {
     double n = 0;
     double sums[3] = {0};
@@ -258,7 +260,7 @@ static double tile_rest(const struct ica_miniature_level *a, const struct ica_mi
         for (int x = left; x < left + TILE && x < a->width; x++) {
             struct place p;
             if (find_place(a, b, warp, x, y, &p)) {
-                const double values[3] = {p.a, p.expected, p.rest};
+                const double values[3] = {p.a, p.expected, p.residual};
                 for (int i = 0; i < 3; i++) {
                     sums[i] += values[i];
                     squares[i] += values[i] * values[i];
@@ -282,7 +284,7 @@ static bool is_plausible(const struct warp *warp)
     double down = warp->scale[1];
     return across > 1 / MAX_SCALE && across < MAX_SCALE && down > 1 / MAX_SCALE &&
            down < MAX_SCALE && fabs(warp->shift[0]) < MAX_SHIFT &&
-           fabs(warp->shift[1]) < MAX_SHIFT && warp->gain > 1 / MAX_GAIN && warp->gain < MAX_GAIN &&
+           fabs(warp->shift[1]) < MAX_SHIFT && warp->gain > 0 && warp->gain < MAX_GAIN &&
            fabs(warp->gain * MIDDLE + warp->offset - MIDDLE) < MAX_LIGHT;
 }
 
@@ -297,16 +299,16 @@ static bool lay_over(const struct ica_miniature *a, const struct ica_miniature *
             continue;
         }
         struct ica_miniature_level of_b = find_like(b, of_a.span_x);
-        double rest = 0;
+        double residual = 0;
         int n_steps = level == COARSEST ? FIRST_STEPS : STEPS;
         for (int step = 0; step < n_steps; step++) {
-            rest = improve(&of_a, &of_b, level == 0 ? 2 : 1, warp);
-            if (is_bright && rest > HOPELESS * max_rests[level]) {
+            residual = improve(&of_a, &of_b, level == 0 ? 2 : 1, warp);
+            if (is_bright && residual > HOPELESS * max_residuals[level]) {
                 return false;
             }
             is_bright = true;
         }
-        if (!(rest < max_rests[level]) || !is_plausible(warp)) {
+        if (!(residual < max_residuals[level]) || !is_plausible(warp)) {
             return false;
         }
     }
@@ -338,7 +340,7 @@ static bool is_same(const struct ica_miniature *a, const struct ica_miniature *b
     struct ica_miniature_level of_b = find_like(b, of_a.span_x);
     for (int y = 0; y < of_a.height; y += TILE) {
         for (int x = 0; x < of_a.width; x += TILE) {
-            if (tile_rest(&of_a, &of_b, &warp, x, y) > MAX_TILE_REST) {
+            if (tile_residual(&of_a, &of_b, &warp, x, y) > MAX_TILE_RESIDUAL) {
                 return false;
             }
         }
@@ -358,7 +360,7 @@ bool ica_same_picture(const struct ica_miniature *a, const struct ica_miniature 
     }
     struct ica_miniature first = {0};
     struct ica_miniature second = {0};
-    bool same = ica_miniature_take(from, &first) && ica_miniature_take(to, &second) &&
+    bool same = ica_miniature_load(from, &first) && ica_miniature_load(to, &second) &&
                 ((straight && is_same(&first, &second, false)) ||
                  (mirrored && is_same(&first, &second, true)));
     ica_miniature_clear(&first);
@@ -395,16 +397,16 @@ static bool has_other_spot(const struct ica_miniature *a, const struct ica_minia
     struct ica_miniature_level of_b = find_like(b, of_a.span_x);
     for (int top = 0; top < of_a.height; top += LOOK_SPOT) {
         for (int left = 0; left < of_a.width; left += LOOK_SPOT) {
-            double rest = 0;
+            double residual = 0;
             for (int i = 0; i < LOOK_SPOT * LOOK_SPOT; i++) {
                 int x = left + i % LOOK_SPOT;
                 int y = top + i / LOOK_SPOT;
                 struct place p;
                 if (x < of_a.width && y < of_a.height && find_place(&of_a, &of_b, warp, x, y, &p)) {
-                    rest += p.a - p.expected;
+                    residual += p.a - p.expected;
                 }
             }
-            if (fabs(rest) > LOOK_SPOT_REST * LOOK_SPOT * LOOK_SPOT) {
+            if (fabs(residual) > LOOK_SPOT_RESIDUAL * LOOK_SPOT * LOOK_SPOT) {
                 return true;
             }
         }
@@ -436,8 +438,8 @@ bool ica_same_look(const struct ica_miniature *a, const struct ica_miniature *b)
     bool smaller = (uint32_t)a->width * a->height <= (uint32_t)b->width * b->height;
     struct ica_miniature first = {0};
     struct ica_miniature second = {0};
-    bool same = ica_miniature_take(smaller ? a : b, &first) &&
-                ica_miniature_take(smaller ? b : a, &second) && is_unedited(&first, &second);
+    bool same = ica_miniature_load(smaller ? a : b, &first) &&
+                ica_miniature_load(smaller ? b : a, &second) && is_unedited(&first, &second);
     ica_miniature_clear(&first);
     ica_miniature_clear(&second);
     return same;

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "domain/image/sharpness.h"
+/* A sharpness measure, comparable only between copies of a picture at the same size. */
+#include "domain/image/pixels.h"
 
 double ica_sharpness(const struct ica_pixels *pixels)
 {

@@ -2,6 +2,8 @@
 /* All reads go through `ica_tiff_block_uint`, which refuses to leave the block. */
 #include "domain/image/tiff_block.h"
 
+#include "base/memory.h"
+
 #define ENTRY_BYTES        12
 #define INLINE_BYTES       4   /* values up to this size are stored in the entry itself */
 #define MAX_DIRECTORY_SIZE 512 /* entries; cameras write fewer than 100 */
@@ -32,7 +34,7 @@ bool ica_tiff_block_open(struct ica_tiff_block *block, const uint8_t *bytes, siz
     if (!ica_tiff_block_uint(block, 2, 2, &mark)) {
         return false;
     }
-    for (size_t i = 0; i < sizeof marks / sizeof *marks; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(marks); i++) {
         if (mark == marks[i]) {
             return ica_tiff_block_uint(block, 4, 4, directory);
         }

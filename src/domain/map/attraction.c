@@ -10,9 +10,9 @@
 
 #include "base/memory.h"
 
-#define COUNTING 13 /* the perplexity, given enough images */
-#define HALVINGS 40
-#define BLOCK    256
+#define PERPLEXITY 13 /* smaller sets use less */
+#define HALVINGS   40
+#define BLOCK      256
 
 struct weighing {
     const struct ica_neighbour_lists *lists;
@@ -39,7 +39,7 @@ static double weigh(const struct ica_neighbour *list, size_t k, double steepness
 
 void ica_attraction_weigh(const struct ica_neighbour *list, size_t k, size_t n, double *weights)
 {
-    double wanted = log(fmin(COUNTING, 1 + (double)n / 3));
+    double wanted = log(fmin(PERPLEXITY, 1 + (double)n / 3));
     double low = 0;
     double high = 1;
     while (high < 1e12 && weigh(list, k, high, weights) > wanted) {

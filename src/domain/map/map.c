@@ -1,19 +1,142 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* t-SNE on the nearest-neighbour graph. Images are sorted by content, and identical ones are
+/* A 2-D map of images (t-SNE), on which similar embeddings lie together.
+ *
+ * t-SNE on the nearest-neighbour graph. Images are sorted by content, and identical ones are
  * merged, since they would otherwise be each other's only neighbours. */
 #include "domain/map/map.h"
 
 #include <math.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
 #include <stdlib.h>
 
+#include "base/error.h"
 #include "base/memory.h"
 #include "domain/clustering/canonical_order.h"
+#include "domain/clustering/neighbours/list_search.h"
 #include "domain/clustering/neighbours/neighbour_graph.h"
 #include "domain/map/attraction.h"
 #include "domain/map/layout.h"
-#include "domain/map/principal_plane.h"
-#include "domain/map/spacing.h"
+#include "domain/map/point.h"
 #include "domain/stages.h"
+
+/* ---- Keeps the points of a map from overlapping ---- */
+
+/* Points are found by the cell they are in, a square as wide as the gap, through a hash table. The
+ * spiral is that of a sunflower (Vogel 1979): its places are about equally far apart. */
+
+#define GAP_SHARE    0.05
+#define GOLDEN_ANGLE 2.39996322972865332
+#define NOBODY       SIZE_MAX
+
+struct taken {
+    double gap;
+    struct ica_point *points; /* in insertion order */
+    size_t n_points;
+    size_t *heads; /* per slot of the table: the last point in it, or NOBODY */
+    size_t *next;  /* per point: the one before it in its slot */
+    size_t n_slots;
+};
+
+static int64_t cell_of(const struct taken *taken, double value)
+{
+    return (int64_t)floor(value / taken->gap);
+}
+
+static size_t slot_of(const struct taken *taken, int64_t column, int64_t row)
+{
+    uint64_t hash = (uint64_t)column * UINT64_C(0x9E3779B97F4A7C15) ^
+                    (uint64_t)row * UINT64_C(0xC2B2AE3D27D4EB4F);
+    return (size_t)((hash ^ hash >> 32) % taken->n_slots);
+}
+
+static bool is_free(const struct taken *taken, struct ica_point place)
+{
+    int64_t column = cell_of(taken, place.x);
+    int64_t row = cell_of(taken, place.y);
+    for (int64_t cell = 0; cell < 9; cell++) {
+        size_t slot = slot_of(taken, column + cell % 3 - 1, row + cell / 3 - 1);
+        for (size_t i = taken->heads[slot]; i != NOBODY; i = taken->next[i]) {
+            double x = taken->points[i].x - place.x;
+            double y = taken->points[i].y - place.y;
+            if (x * x + y * y < taken->gap * taken->gap) {
+                return false;
+            }
+        }
+    }
+    return true;
+}
+
+static void take(struct taken *taken, struct ica_point place)
+{
+    size_t slot = slot_of(taken, cell_of(taken, place.x), cell_of(taken, place.y));
+    taken->points[taken->n_points] = place;
+    taken->next[taken->n_points] = taken->heads[slot];
+    taken->heads[slot] = taken->n_points++;
+}
+
+/* The first free place of the spiral from `*step` on. */
+static struct ica_point find_free(const struct taken *taken, struct ica_point wanted, size_t *step)
+{
+    for (;; (*step)++) {
+        double radius = 1.01 * taken->gap * sqrt((double)*step);
+        double angle = GOLDEN_ANGLE * (double)*step;
+        struct ica_point place = {wanted.x + radius * cos(angle), wanted.y + radius * sin(angle)};
+        if (fabs(place.x) <= 1 && fabs(place.y) <= 1 && is_free(taken, place)) {
+            return place;
+        }
+    }
+}
+
+static enum ica_status init(struct taken *taken, size_t n, struct ica_error *err)
+{
+    *taken = (struct taken){
+        .gap = GAP_SHARE * 2 / sqrt((double)n + 1),
+        .points = ica_array_new(n, sizeof *taken->points),
+        .next = ica_array_new(n, sizeof *taken->next),
+        .n_slots = 2 * n + 1,
+    };
+    taken->heads = ica_array_new(taken->n_slots, sizeof *taken->heads);
+    if (!taken->points || !taken->next || !taken->heads) {
+        return ica_error_nomem(err, "the points of a map");
+    }
+    for (size_t i = 0; i < taken->n_slots; i++) {
+        taken->heads[i] = NOBODY;
+    }
+    return ICA_OK;
+}
+
+/* Take the points order[0], order[1] and so on of `wanted`, and put each where it is or, if that is
+ * within a small gap of an earlier one or of one of the `n_fixed` points at `fixed`, at the nearest
+ * free place of a spiral around it. All coordinates are from -1 to 1, and stay there. The gap is a
+ * twentieth of the distance that points have when they fill the map evenly. ICA_ENOMEM. */
+static enum ica_status separate_points(const struct ica_point *fixed, size_t n_fixed,
+                                       const size_t *order, size_t n, struct ica_point *wanted,
+                                       struct ica_error *err)
+{
+    struct taken taken;
+    struct ica_point last = {0};
+    size_t step = 0;
+    enum ica_status status = init(&taken, n_fixed + n, err);
+    for (size_t i = 0; !status && i < n_fixed; i++) {
+        take(&taken, fixed[i]);
+    }
+    for (size_t i = 0; !status && i < n; i++) {
+        struct ica_point *point = wanted + order[i];
+        /* Points with the same position continue along the spiral from the previous one. */
+        step = i > 0 && point->x == last.x && point->y == last.y ? step + 1 : 0;
+        last = *point;
+        *point = find_free(&taken, last, &step);
+        take(&taken, *point);
+    }
+    free(taken.points);
+    free(taken.next);
+    free(taken.heads);
+    return status;
+}
+
+/* ---- A new map ---- */
 
 #define STEPS       100
 #define GRAPH_STEPS 50 /* progress steps spent on the neighbour graph */
@@ -162,9 +285,144 @@ enum ica_status ica_map_lay_out(const struct ica_features *images, struct ica_wo
         points[sorted.order[i]] = places[kind];
     }
     if (!status) {
-        status = ica_spacing_make(NULL, 0, sorted.order, sorted.n, points, err);
+        status = separate_points(NULL, 0, sorted.order, sorted.n, points, err);
     }
     free(places);
     clear(&sorted);
+    return status;
+}
+
+/* ---- Adding images ---- */
+
+/* A new image goes to a place among its neighbours on the map, not between two crowds of them:
+ * where the pull of t-SNE, which fades with the distance, is strongest. Mean shift (Fukunaga,
+ * Hostetler 1975) finds it. */
+
+#define REACH         3.0 /* range of the pull, in spacings of an evenly filled map */
+#define PLACING_STEPS 20
+
+struct placing {
+    const struct ica_point *known_points;
+    size_t n_known;
+    struct ica_neighbour_lists near; /* each new image's nearest known images */
+    struct ica_point *places;
+};
+
+/* One mean-shift step: returns the neighbours' total weight at `at`; `*to` gets their weighted
+ * mean. */
+static double feel(const struct placing *placing, const struct ica_neighbour *list,
+                   const double *weights, struct ica_point at, struct ica_point *to)
+{
+    double reach = 4 * REACH * REACH / (double)placing->n_known;
+    struct ica_point sum = {0};
+    double strength = 0;
+    for (size_t j = 0; j < placing->near.k; j++) {
+        if (list[j].row == ICA_NO_NEIGHBOUR) {
+            continue;
+        }
+        struct ica_point point = placing->known_points[list[j].row];
+        double x = point.x - at.x;
+        double y = point.y - at.y;
+        double weight = weights[j] / (1 + (x * x + y * y) / reach);
+        sum.x += weight * point.x;
+        sum.y += weight * point.y;
+        strength += weight;
+    }
+    *to = (struct ica_point){sum.x / strength, sum.y / strength};
+    return strength;
+}
+
+/* Run mean shift, starting from the neighbour in the densest spot. */
+static void place_one(void *context, size_t i)
+{
+    const struct placing *placing = context;
+    const struct ica_neighbour *list = ica_neighbours_of(&placing->near, i);
+    double weights[ICA_MAP_NEIGHBOURS];
+    struct ica_point best = {0};
+    struct ica_point next;
+    double strongest = 0;
+    ica_attraction_weigh(list, placing->near.k, placing->n_known, weights);
+    for (size_t j = 0; j < placing->near.k && list[j].row != ICA_NO_NEIGHBOUR; j++) {
+        struct ica_point point = placing->known_points[list[j].row];
+        double strength = feel(placing, list, weights, point, &next);
+        best = strength > strongest ? point : best;
+        strongest = fmax(strength, strongest);
+    }
+    for (size_t step = 0; step < PLACING_STEPS; step++) {
+        (void)feel(placing, list, weights, best, &next);
+        best = next;
+    }
+    placing->places[i] = best;
+}
+
+static enum ica_status check(const struct ica_features *known, const struct ica_point *known_points,
+                             const struct ica_features *images, struct ica_error *err)
+{
+    if (known->dim != images->dim) {
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "The similarity map's embeddings have %zu dimensions, but the new ones have %zu.",
+            known->dim, images->dim);
+    }
+    for (size_t i = 0; i < known->n; i++) {
+        if (!(fabs(known_points[i].x) <= 1 && fabs(known_points[i].y) <= 1)) {
+            return ica_error_set(err, ICA_EINVALID,
+                                 "The position of image %zu is outside the similarity map: %g, %g.",
+                                 i, known_points[i].x, known_points[i].y);
+        }
+    }
+    return ICA_OK;
+}
+
+static enum ica_status find_neighbours(const struct ica_features *known,
+                                       const struct ica_features *images, struct ica_work work,
+                                       struct ica_neighbour_lists *near, struct ica_error *err)
+{
+    struct ica_cosine_distance rows = {0};
+    struct ica_cosine_distance others = {0};
+
+    enum ica_status status =
+        ica_cosine_distance_init(&rows, images->embeddings, images->n, images->dim, NULL, err);
+    if (!status) {
+        status =
+            ica_cosine_distance_init(&others, known->embeddings, known->n, known->dim, NULL, err);
+    }
+    if (!status) {
+        status = ica_cross_search(&rows, &others, ICA_MAP_NEIGHBOURS, work, ICA_STAGE_MAPPING, near,
+                                  err);
+    }
+    ica_cosine_distance_clear(&others);
+    ica_cosine_distance_clear(&rows);
+    return status;
+}
+
+enum ica_status ica_map_place(const struct ica_features *known,
+                              const struct ica_point *known_points,
+                              const struct ica_features *images, struct ica_work work,
+                              struct ica_point *points, struct ica_error *err)
+{
+    if (known->n == 0) {
+        return ica_map_lay_out(images, work, points, err);
+    }
+    const struct ica_features vectors = {
+        .n = images->n, .dim = images->dim, .embeddings = images->embeddings};
+    struct placing placing = {.known_points = known_points, .n_known = known->n, .places = points};
+    size_t *order = ica_array_new(images->n, sizeof *order);
+    enum ica_status status = order ? ICA_OK : ica_error_nomem(err, "places on a map");
+    if (!status) {
+        status = check(known, known_points, images, err);
+    }
+    if (!status) {
+        status = find_neighbours(known, images, work, &placing.near, err);
+    }
+    if (!status) {
+        ica_parallel_run(work.parallel, images->n, place_one, &placing);
+        status = ica_canonical_order(&vectors, order, err);
+    }
+    if (!status) {
+        status = separate_points(known_points, known->n, order, images->n, points, err);
+    }
+    ica_neighbour_lists_clear(&placing.near);
+    free(order);
     return status;
 }

@@ -1,10 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The place names of a photo, and filtering photos by place. */
+/* The places of photos: names from a position, and a position from a name. */
 #ifndef ICA_DOMAIN_PLACES_PHOTO_PLACE_H
 #define ICA_DOMAIN_PLACES_PHOTO_PLACE_H
 
+#include <stdbool.h>
+
 #include "domain/image/photo_facts.h"
 #include "domain/places/gazetteer.h"
+
+/* ---- The place names of a photo, and filtering photos by place ---- */
 
 #define ICA_LOCATION_TEXT_SIZE (2 * ICA_PLACE_NAME_SIZE + 1)
 #define ICA_MAX_NAMESAKES      256 /* places of one name; the smallest are left out */
@@ -33,5 +37,11 @@ bool ica_place_filter_init(struct ica_place_filter *filter, const char *text);
 
 bool ica_place_filter_matches(const struct ica_place_filter *filter, double latitude,
                               double longitude);
+
+/* ---- Finds the position of a town, district, island or park by its name ---- */
+
+/* A point in the largest such place that `text` names, which is read as by ica_place_filter_init().
+ * Returns false if there is none, or if the name is best known as a region or a country. */
+bool ica_town_position(const char *text, double *latitude, double *longitude);
 
 #endif

@@ -6,7 +6,7 @@
  * They are also taken per direction, from each tile's structure tensor, and the worst direction
  * counts: motion blur leaves edges along the motion sharp. The quietest tiles give the level of
  * noise, which would otherwise pass for detail. */
-#include "domain/quality/focus.h"
+#include "domain/quality/measurements.h"
 
 #include <math.h>
 #include <stdlib.h>

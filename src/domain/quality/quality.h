@@ -7,7 +7,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/buffer.h"
 #include "base/choice.h"
+
+/* ---- Scores and flags ---- */
 
 /* The values are stored. */
 enum ica_fault {
@@ -80,5 +83,20 @@ struct ica_quality ica_quality_from_bytes(const uint8_t scores[ICA_N_FAULTS]);
 /* Move the flagged `members`, indices into `is_flagged`, behind the others, keeping the order of
  * both. Covers are taken from the front. `scratch` has room for `n`. */
 void ica_put_flagged_last(size_t members[], size_t n, const bool is_flagged[], size_t scratch[]);
+
+/* ---- Text ---- */
+
+/* The quality of an image as text. The functions pass on the buffer's errors. */
+
+/* The header of ica_quality_append_csv(). */
+#define ICA_QUALITY_COLUMNS "flags,blurred,dark,overexposed,blank,tiny,odd_aspect_ratio,foreign"
+
+/* "blurred 0.93, dark 0.71"; nothing without flags. */
+enum ica_status ica_quality_append_flags(struct ica_buffer *out, const struct ica_quality *quality,
+                                         struct ica_error *err) ICA_MUST_CHECK;
+
+/* "blurred; dark,0.93,0.71,0.00,...", or empty fields if the quality is unknown. */
+enum ica_status ica_quality_append_csv(struct ica_buffer *out, const struct ica_quality *quality,
+                                       struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -2,7 +2,7 @@
 /* A night shot has lights, and an underexposed photo has none. A product on white, a document or
  * snow has dark tones too, and white only around its subject; an overexposed photo has neither, and
  * clips one or two channels on the way to white. */
-#include "domain/quality/tones.h"
+#include "domain/quality/measurements.h"
 
 #include <math.h>
 
@@ -146,13 +146,13 @@ double ica_tones_measure(const struct ica_pixels *picture, double features[ICA_N
     struct tally tally = {0};
     double *out = features;
     count(picture, &tally);
-    for (size_t i = 0; i < sizeof luma_shares / sizeof *luma_shares; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(luma_shares); i++) {
         *out++ = quantile(&tally.luma, luma_shares[i]);
     }
-    for (size_t i = 0; i < sizeof peak_shares / sizeof *peak_shares; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(peak_shares); i++) {
         *out++ = quantile(&tally.peak, peak_shares[i]);
     }
-    for (size_t i = 0; i < sizeof subject_shares / sizeof *subject_shares; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(subject_shares); i++) {
         *out++ = quantile(&tally.subject, subject_shares[i]);
     }
     *out++ = white_share(&tally, true);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "domain/search/date_phrase.h"
 
-#include "domain/search/single_date.h"
+#include "base/memory.h"
 
 #define ARTICLES "the|o|a|os|as|el|la|los|las"
 #define FROM     "from|de|do|da|desde|del"
@@ -166,7 +166,7 @@ static struct ica_day_range apply_limit(const struct limit *limit, struct ica_da
 static struct ica_date_phrase read_open_range(const struct reader *reader, size_t at)
 {
     struct ica_date_phrase phrase = {0};
-    for (size_t i = 0; i < sizeof limits / sizeof *limits; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(limits); i++) {
         size_t n = ica_query_words_match(reader->words, at, limits[i].phrases);
         struct ica_single_date date = n ? read_date(reader, at + n) : (struct ica_single_date){0};
         if (ica_single_date_is_valid(&date) && date.certainty != ICA_DATE_FRAGMENT) {
@@ -187,7 +187,7 @@ struct ica_date_phrase ica_date_phrase_read(const struct ica_query_words *words,
     const struct ica_date_phrase readings[] = {read_single(&reader, at), read_range(&reader, at),
                                                read_open_range(&reader, at)};
     struct ica_date_phrase best = {0};
-    for (size_t i = 0; i < sizeof readings / sizeof *readings; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(readings); i++) {
         if (readings[i].n_words > best.n_words &&
             ica_query_words_stand_alone(words, at, at + readings[i].n_words)) {
             best = readings[i];

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/memory.h"
+
 #define FIRST_YEAR 1826
 
 #define SURE(part, value, phrases)                                                                 \
@@ -137,7 +139,7 @@ static struct ica_date_word look_up(const struct ica_query_words *words, size_t 
                                     enum ica_date_part part)
 {
     struct ica_date_word best = {0};
-    for (size_t i = 0; i < sizeof entries / sizeof *entries; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(entries); i++) {
         const struct entry *entry = &entries[i];
         size_t n = entry->part == part ? ica_query_words_match(words, at, entry->phrases) : 0;
         if (n > best.n_words) {

@@ -354,7 +354,7 @@ static bool take_phrase(const struct finder *finder, size_t first, struct candid
     size_t n_cue = ica_query_words_match(words, start, CUES);
     size_t after = start + (n_cue ? n_cue : ica_query_words_match(words, start, PREPOSITIONS));
     const size_t names[] = {start, after, after + ica_query_words_match(words, after, ARTICLES)};
-    for (size_t i = 0; i < sizeof names / sizeof *names && names[i] < words->n; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(names) && names[i] < words->n; i++) {
         *out = (struct candidate){
             .phrase = {.first = first, .name = names[i], .rule.is_excluded = is_excluded},
             .has_cue = n_cue > 0 && i > 0};

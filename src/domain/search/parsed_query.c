@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Splits a search text into terms of the vocabulary, and finds out its language. */
 #include "domain/search/parsed_query.h"
 
 #include <stdio.h>
@@ -6,6 +7,8 @@
 
 #include "base/memory.h"
 #include "domain/search/folded_text.h"
+
+/* ---- Parsing ---- */
 
 #define MAX_PHRASE_WORDS 6
 #define MIN_FOREIGN_WORD 6 /* shorter words mean something else in too many languages */
@@ -281,4 +284,144 @@ uint32_t ica_query_terms(const struct ica_parsed_query *query, bool excluded)
         terms |= (uint32_t)(query->terms[i].is_excluded == excluded) << i;
     }
     return terms;
+}
+
+/* ---- Settings of a scene ---- */
+
+static bool is_setting(const struct ica_vocabulary *vocabulary, uint32_t entry)
+{
+    return entry != ICA_NO_TERM && (vocabulary->entries[entry].kind == ICA_ENTRY_SETTING ||
+                                    vocabulary->entries[entry].kind == ICA_ENTRY_TIME);
+}
+
+/* Whether a name is wanted besides the term and its alternatives. */
+static bool has_other_name(const struct ica_parsed_query *query, size_t term)
+{
+    size_t first = term;
+    size_t end = term + 1;
+    while (first > 0 && query->terms[first].is_alternative) {
+        first--;
+    }
+    while (end < query->n_terms && query->terms[end].is_alternative) {
+        end++;
+    }
+    for (size_t i = 0; i < query->n_terms; i++) {
+        const struct ica_query_term *other = &query->terms[i];
+        if ((i < first || i >= end) && other->entry != ICA_NO_TERM && !other->is_modifier &&
+            !other->is_excluded) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* How well `term` fits the object of the setting `phrase`: 0 not at all, more for the same word
+ * than for the same name, and for a main phrase than for a synonym. */
+static int fit(const struct ica_term_index *index, const struct ica_term *phrase,
+               const struct ica_query_term *term)
+{
+    const char *object = ica_term_index_object(index, phrase);
+    int is_main = phrase->meaning.rank == ICA_TERM_MAIN;
+    if (strcmp(object, term->folded) == 0) {
+        return 3 + is_main;
+    }
+    size_t n = 0;
+    const struct ica_term *named = ica_term_index_find(index, object, phrase->meaning.language, &n);
+    return named && term->entry != ICA_NO_TERM && named->meaning.entry == term->entry ? 1 + is_main
+                                                                                      : 0;
+}
+
+static uint32_t find_setting(const struct ica_query_term *term, enum ica_language language,
+                             const struct ica_term_index *index,
+                             const struct ica_vocabulary *vocabulary)
+{
+    uint32_t setting = ICA_NO_TERM;
+    int best = 0;
+    for (size_t i = 0; i < index->n_terms; i++) {
+        const struct ica_term_meaning *meaning = &index->terms[i].meaning;
+        bool is_spoken = meaning->language == language || meaning->language == ICA_LANGUAGE_EN;
+        int found = is_spoken && is_setting(vocabulary, meaning->entry)
+                        ? fit(index, &index->terms[i], term)
+                        : 0;
+        if (found > best) {
+            best = found;
+            setting = meaning->entry;
+        }
+    }
+    return setting;
+}
+
+void ica_query_find_settings(struct ica_parsed_query *query, const struct ica_term_index *index,
+                             const struct ica_vocabulary *vocabulary)
+{
+    for (size_t i = 0; i < query->n_terms; i++) {
+        struct ica_query_term *term = &query->terms[i];
+        if (term->is_excluded || term->is_modifier || !has_other_name(query, i)) {
+            continue;
+        }
+        uint32_t setting = find_setting(term, query->language, index, vocabulary);
+        if (term->entry != ICA_NO_TERM) {
+            term->setting = setting;
+        } else if (setting != ICA_NO_TERM) {
+            term->entry = setting;
+            term->is_modifier = true;
+        }
+    }
+}
+
+/* ---- A parsed query as an English phrase for a text encoder ---- */
+
+struct writer {
+    const struct ica_vocabulary *vocabulary;
+    struct ica_buffer *out;
+    const char *link; /* goes before the next word */
+};
+
+static bool is_adjective(const struct writer *writer, const struct ica_query_term *term)
+{
+    if (!term->is_modifier) {
+        return false;
+    }
+    enum ica_entry_kind kind = writer->vocabulary->entries[term->entry].kind;
+    return kind == ICA_ENTRY_COLOUR || kind == ICA_ENTRY_MATERIAL || kind == ICA_ENTRY_PATTERN ||
+           kind == ICA_ENTRY_QUALITY;
+}
+
+static enum ica_status write_term(struct writer *writer, const struct ica_query_term *term,
+                                  struct ica_error *err)
+{
+    if (term->is_excluded) {
+        return ICA_OK;
+    }
+    const char *link = writer->out->size > 0 ? writer->link : "";
+    writer->link = " ";
+    return term->entry == ICA_NO_TERM
+               ? ica_buffer_printf(writer->out, err, "%s%.*s", link, (int)term->typed_size,
+                                   term->typed)
+               : ica_buffer_printf(writer->out, err, "%s%s", link,
+                                   writer->vocabulary->entries[term->entry].english);
+}
+
+enum ica_status ica_query_write_english(const struct ica_parsed_query *query,
+                                        const struct ica_vocabulary *vocabulary,
+                                        struct ica_buffer *out, struct ica_error *err)
+{
+    struct writer writer = {vocabulary, out, ""};
+    enum ica_status status = ICA_OK;
+    for (size_t first = 0, end = 0; first < query->n_terms && !status; first = end) {
+        const struct ica_query_term *head = &query->terms[first];
+        bool leads = query->language != ICA_LANGUAGE_EN && !head->is_modifier;
+        if (head->is_alternative) {
+            writer.link = " or ";
+        } else if (!head->is_adjacent && !head->is_modifier) {
+            writer.link = " with ";
+        }
+        end = first + 1;
+        while (leads && end < query->n_terms && is_adjective(&writer, &query->terms[end]) &&
+               !status) {
+            status = write_term(&writer, &query->terms[end++], err);
+        }
+        status = status ? status : write_term(&writer, head, err);
+    }
+    return status;
 }

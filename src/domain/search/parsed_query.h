@@ -7,7 +7,11 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/buffer.h"
+#include "domain/description/words/vocabulary.h"
 #include "domain/search/term_index.h"
+
+/* ---- Parsing ---- */
 
 /* Further words are ignored, so that each term has a bit in a uint32_t. */
 #define ICA_MAX_QUERY_WORDS 32
@@ -42,5 +46,25 @@ void ica_query_parse(struct ica_parsed_query *out, const struct ica_term_index *
 
 /* A bit for each term that is excluded, or for each that is not. */
 uint32_t ica_query_terms(const struct ica_parsed_query *query, bool excluded);
+
+/* ---- Settings of a scene ---- */
+
+/* Reads "dog beach" as "dog on the beach". As a name, "beach" would have to be the main subject. */
+
+/* Find the wanted terms that are the object of a setting or time, where the query requires another
+ * name too. A known term gets that modifier as its `setting` and keeps its entry, because "table
+ * and chairs" are not on a table. An unknown word becomes the modifier. */
+void ica_query_find_settings(struct ica_parsed_query *query, const struct ica_term_index *index,
+                             const struct ica_vocabulary *vocabulary);
+
+/* ---- A parsed query as an English phrase for a text encoder ---- */
+
+/* Append the terms in English word order: "cachorro preto na praia" gives "black dog on the beach".
+ * Unknown words stay as typed. Excluded terms are left out, because text encoders overlook
+ * "without". Passes on the buffer's errors. */
+enum ica_status ica_query_write_english(const struct ica_parsed_query *query,
+                                        const struct ica_vocabulary *vocabulary,
+                                        struct ica_buffer *out,
+                                        struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "domain/search/single_date.h"
+/* Reads one date, which may be an end of a range: "12 July 2025", "July", "last summer". */
+#include "domain/search/date_phrase.h"
 
 #include <string.h>
+
+#include "base/memory.h"
 
 #define MAX_PARTS 5
 #define LEAP_YEAR 2000
@@ -314,5 +317,5 @@ static struct ica_single_date read_by(const struct rule *first, size_t n_rules,
 struct ica_single_date ica_single_date_read(const struct ica_query_words *words, size_t at,
                                             int64_t today)
 {
-    return read_by(rules, sizeof rules / sizeof *rules, words, at, today);
+    return read_by(rules, ICA_ARRAY_LEN(rules), words, at, today);
 }

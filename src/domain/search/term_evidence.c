@@ -6,7 +6,6 @@
 #include "base/memory.h"
 #include "base/top_k.h"
 #include "domain/vectors/dot.h"
-#include "domain/vectors/unit_length.h"
 
 #define SHARPNESS              100.0 /* inverse temperature of the soft maximum over the rivals' cosines */
 #define LEAST_CLASS_EVIDENCE   (-10.0)

@@ -9,7 +9,10 @@
 #include <stdint.h>
 
 #include "base/error.h"
+#include "domain/description/concepts/concept_graph.h"
 #include "domain/description/words/language.h"
+
+/* ---- The index ---- */
 
 #define ICA_MAX_TERM_BYTES 64 /* per folded phrase, with the final 0; longer ones are left out */
 #define ICA_NO_TERM        UINT32_MAX
@@ -92,5 +95,13 @@ void ica_term_index_mark_broader(const struct ica_term_index *index, bool marked
 
 /* Free everything and return to all zero. */
 void ica_term_index_clear(struct ica_term_index *index);
+
+/* ---- Adds the taxonomy's is-a relations to the term index ---- */
+
+/* Fill the index's links from the graph. A name's entry is the number of its row. ICA_ENOMEM.
+ */
+enum ica_status ica_term_index_link_names(struct ica_term_index *index,
+                                          const struct ica_concept_graph *graph,
+                                          struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

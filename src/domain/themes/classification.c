@@ -17,7 +17,6 @@
 #include "domain/description/zero_shot/estimator.h"
 #include "domain/stages.h"
 #include "domain/vectors/dot.h"
-#include "domain/vectors/unit_length.h"
 
 #define ROUNDS         5
 #define TYPICAL_COSINE 0.3    /* a member's cosine to the mean of the others */

@@ -8,7 +8,10 @@
 #ifndef ICA_DOMAIN_VECTORS_DOT_H
 #define ICA_DOMAIN_VECTORS_DOT_H
 
+#include <stdbool.h>
 #include <stddef.h>
+
+/* ---- Dot products (dot.c) ---- */
 
 /* Dot product of two rows of `dim` floats. */
 double ica_dot(const float *a, const float *b, size_t dim);
@@ -32,5 +35,14 @@ double ica_dot_mixed(const double *a, const float *b, size_t dim);
 
 /* sum[k] += scale * row[k], rounded as in a plain loop. */
 void ica_add_scaled(double *sum, const float *row, double scale, size_t dim);
+
+/* ---- L2 normalisation of rows (unit_length.c) ---- */
+
+/* Put the `dim` finite floats at `row`, divided by their length, into `out`, which may be `row`.
+ * False, and zeros, for a row of zeros: it has no direction. */
+bool ica_unit_length(const float *row, size_t dim, float *out);
+
+/* Whether the row has length one, up to rounding, or is all zero. */
+bool ica_is_unit_length(const float *row, size_t dim);
 
 #endif

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Half a matrix of floats, filled in blocks of rows and columns. */
-#include "domain/vectors/float_matrix.h"
+#include "domain/vectors/distance_matrix.h"
 
 #include <stdlib.h>
 

@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "domain/vectors/unit_length.h"
+#include "domain/vectors/dot.h"
 
 #include <math.h>
-
-#include "domain/vectors/dot.h"
 
 #define MAX_ERROR 0.01 /* of the square of a length */
 

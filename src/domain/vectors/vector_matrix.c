@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/memory.h"
-#include "domain/vectors/unit_length.h"
+#include "domain/vectors/dot.h"
 
 #define MIN_SPARE_ROWS 256
 

@@ -8,14 +8,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "domain/access/allowance.h"
+#include "domain/access/access_key.h"
 
 #define MAX_ADDRESSES 1024
 #define MINUTE_S      60
 
 struct caller {
     uint64_t address;
-    struct ica_allowance requests;
+    struct ica_rate_limit requests;
 };
 
 struct ica_http_address_rates {
@@ -52,14 +52,14 @@ double ica_http_address_rates_take(struct ica_http_address_rates *rates,
     for (size_t i = 0; i < MAX_ADDRESSES && caller->address != number; i++) {
         struct caller *other = &rates->callers[i];
         bool is_better =
-            other->address == number || other->requests.whole_s < caller->requests.whole_s;
+            other->address == number || other->requests.full_at_s < caller->requests.full_at_s;
         caller = is_better ? other : caller;
     }
     if (caller->address != number) {
         *caller = (struct caller){.address = number}; /* evict the least throttled address */
     }
     double wait_s =
-        ica_allowance_take(&caller->requests, max, MINUTE_S, ica_clock_now_s(rates->clock));
+        ica_rate_limit_take(&caller->requests, max, MINUTE_S, ica_clock_now_s(rates->clock));
     (void)pthread_mutex_unlock(&rates->mutex);
     return wait_s;
 }

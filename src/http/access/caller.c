@@ -8,7 +8,7 @@
 #include <strings.h>
 
 #include "base/log.h"
-#include "base/loopback.h"
+#include "base/network_address.h"
 #include "http/access/address_rates.h"
 #include "http/access/keyring.h"
 #include "http/access/same_origin.h"
@@ -81,7 +81,7 @@ static bool find_key(const struct ica_http_request *request, struct ica_access_k
     const char *header = ica_http_header(request, MHD_HTTP_HEADER_AUTHORIZATION);
     char sha256[ICA_SHA256_TEXT_SIZE];
     if (header && strncasecmp(header, SCHEME, strlen(SCHEME)) == 0) {
-        caller->is_stranger = true;
+        caller->has_invalid_key = true;
         return ica_http_keyring_find(service->keyring, header + strlen(SCHEME), key);
     }
     const char *token = *session = ica_http_session_token(request);
@@ -104,7 +104,7 @@ struct ica_http_caller ica_http_caller_of(const struct ica_http_request *request
     bool is_known = find_key(request, &key, &caller, &session);
     /* Another server may have rotated the key a moment ago. If none has, this costs a stat() or a
      * small query. */
-    if (!is_known && (caller.is_stranger || session)) {
+    if (!is_known && (caller.has_invalid_key || session)) {
         enum ica_status status = is_store_down(request->service)
                                      ? ICA_EBUSY
                                      : ica_http_keyring_refresh(request->service->keyring, NULL);
@@ -206,7 +206,7 @@ bool ica_http_caller_may(struct ica_http_request *request)
         ica_http_refuse(
             request, MHD_HTTP_SERVICE_UNAVAILABLE, 0,
             "The key cannot be checked while the database is unavailable: try again soon.");
-    } else if (caller->is_stranger) {
+    } else if (caller->has_invalid_key) {
         ica_http_refuse(request, MHD_HTTP_UNAUTHORIZED, 0,
                         "Invalid API key. It may have been revoked.");
     } else if (caller->rights == ICA_RIGHTS_NONE) {

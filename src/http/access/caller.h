@@ -22,7 +22,7 @@ struct ica_http_caller {
     uint64_t max_requests;               /* the key's limit per minute; 0 = unlimited */
     uint64_t max_images;                 /* the key's limit per day; 0 = unlimited */
     bool has_collections;                /* collections are available to this caller */
-    bool is_stranger;                    /* sent an unknown or revoked key */
+    bool has_invalid_key;                /* sent an unknown or revoked key */
     bool is_unchecked; /* sent a key or cookie that cannot be checked during an outage */
 };
 

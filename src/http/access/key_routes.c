@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "application/access/new_key.h"
+#include "application/access/access.h"
 #include "base/log.h"
 #include "http/access/keyring.h"
 #include "http/collections/collection_events.h"

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/loopback.h"
+#include "base/network_address.h"
 #include "http/access/origin_list.h"
 #include "http/routes/routes.h"
 

@@ -4,7 +4,7 @@
 #ifndef ICA_HTTP_ACCESS_SESSIONS_H
 #define ICA_HTTP_ACCESS_SESSIONS_H
 
-#include "ports/login_store.h"
+#include "ports/server_state.h"
 
 #define ICA_HTTP_SESSION_SIZE (2 * ICA_RANDOM_ID_SIZE - 1) /* 32 hex digits and the final 0 */
 

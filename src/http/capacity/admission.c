@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "base/log.h"
-#include "base/memory_use.h"
+#include "base/process_memory.h"
 
 struct ica_http_admission {
     struct ica_http_upkeep *upkeep;

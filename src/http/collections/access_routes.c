@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "application/access/share_collection.h"
+#include "application/access/access.h"
 #include "http/access/keyring.h"
 #include "http/collections/collection_events.h"
 #include "http/collections/collection_request.h"

@@ -9,7 +9,7 @@
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
 #include "http/server/client_monitor.h"
-#include "support/json/quality_json.h"
+#include "support/json/domain_json.h"
 
 static const struct ica_choice trait_names[] = {
     {"chosen", ICA_TRAIT_CHOSEN}, {"described", ICA_TRAIT_DESCRIBED}, {"edited", ICA_TRAIT_EDITED},

@@ -13,9 +13,7 @@
 #include "domain/places/photo_place.h"
 #include "http/replies/json_reply.h"
 #include "http/server/server_paths.h"
-#include "support/json/place_json.h"
-#include "support/json/quality_json.h"
-#include "support/json/settings_json.h"
+#include "support/json/domain_json.h"
 
 #define SECOND_MS        1000
 #define MAX_FACET_VALUES 200

@@ -7,7 +7,7 @@
 
 #include "application/collections/grouping_settings.h"
 #include "application/jobs/jobs.h"
-#include "application/jobs/upkeep.h"
+#include "application/jobs/maintenance.h"
 #include "http/collections/access_routes.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
@@ -261,7 +261,7 @@ enum MHD_Result ica_http_collection_remove_reply(struct ica_http_request *reques
     if (!ica_http_knows_collection(request, id)) {
         return ica_http_reply_problem(request);
     }
-    return ica_upkeep_remove(request->service->config.collections, id, &error)
+    return ica_maintenance_remove(request->service->config.collections, id, &error)
                ? ica_http_reply_failure(request, &error)
                : ica_http_reply_empty(request, MHD_HTTP_NO_CONTENT);
 }

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* GET /v1/collections/{id}/dataset */
 #include "application/collections/derived/dataset_export.h"
+#include "base/memory.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/collection_routes.h"
 #include "http/replies/json_reply.h"
 #include "http/request/parameters.h"
 #include "http/server/client_monitor.h"
-#include "support/json/dataset_json.h"
 #include "support/json/listing_rows.h"
 
 #define MAX_REPLY_BYTES ((size_t)1 << 30)
@@ -72,7 +72,7 @@ enum MHD_Result ica_http_dataset_reply(struct ica_http_request *request)
 {
     struct parameters wanted = {0};
     struct ica_snapshot *snapshot =
-        ica_http_begin_snapshot(request, options, sizeof options / sizeof *options, &wanted);
+        ica_http_begin_snapshot(request, options, ICA_ARRAY_LEN(options), &wanted);
     if (!snapshot) {
         return ica_http_reply_problem(request);
     }

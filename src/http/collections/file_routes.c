@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/memory.h"
 #include "exports/collection_files.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/collection_routes.h"
@@ -93,13 +94,13 @@ static enum ica_status add_entry(void *context, const struct ica_export_entry *e
 enum MHD_Result ica_http_files_reply(struct ica_http_request *request)
 {
     struct parameters wanted = {0};
-    struct ica_snapshot *snapshot = ica_http_begin_snapshot(
-        request, list_options, sizeof list_options / sizeof *list_options, &wanted);
+    struct ica_snapshot *snapshot =
+        ica_http_begin_snapshot(request, list_options, ICA_ARRAY_LEN(list_options), &wanted);
     if (!snapshot) {
         return ica_http_reply_problem(request);
     }
     const struct ica_monitor monitor = ica_http_client_monitor(request);
-    const struct ica_result_wish wish = {
+    const struct ica_result_options wish = {
         .grouping = ica_snapshot_find_grouping(snapshot, (int64_t)wanted.grouping),
         .with_aside = wanted.all,
         .with_hidden = wanted.all,
@@ -154,7 +155,7 @@ static enum ica_status take_path(void *context, const struct ica_collection_imag
 enum MHD_Result ica_http_related_file_reply(struct ica_http_request *request)
 {
     struct parameters wanted = {0};
-    size_t n_options = sizeof content_options / sizeof *content_options;
+    size_t n_options = ICA_ARRAY_LEN(content_options);
     struct ica_collection_queries *queries =
         ica_http_parameters_read(request, content_options, n_options, &wanted)
             ? ica_http_open_queries(request)

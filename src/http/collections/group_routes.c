@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "base/text.h"
 #include "domain/collection/theme_list.h"
 #include "http/collections/collection_json.h"
@@ -40,8 +41,6 @@ static const struct ica_option groups_options[] = {
     {.name = "theme", .type = ICA_OPTION_TEXT, INTO(theme)},
 };
 /* clang-format on */
-
-#define N_ROWS(table) (sizeof(table) / sizeof *(table))
 
 struct group_page {
     struct ica_collection_queries *queries;
@@ -108,7 +107,8 @@ enum MHD_Result ica_http_groups_reply(struct ica_http_request *request)
     char list[64];
     uint64_t first = 0;
     json_t *answer;
-    if (!ica_http_parameters_read(request, groups_options, N_ROWS(groups_options), &parameters)) {
+    if (!ica_http_parameters_read(request, groups_options, ICA_ARRAY_LEN(groups_options),
+                                  &parameters)) {
         return ica_http_reply_problem(request);
     }
     (void)snprintf(list, sizeof list, "%s/groups/%llu", ica_http_path_part(&request->parts, "id"),

@@ -39,8 +39,8 @@ enum ica_status ica_http_image_batch_send(struct ica_http_image_batch *batch, st
         status = ica_error_set(err, ICA_EBUSY, "The upload stalled for hours: send it again.");
     }
     if (!status) {
-        status = ica_collections_send(batch->collections, batch->id, batch->files, batch->n,
-                                      numbers, err);
+        status = ica_collections_upload(batch->collections, batch->id, batch->files, batch->n,
+                                        numbers, err);
     }
     for (size_t i = 0; i < batch->n && !status; i++) {
         (void)json_array_append_new(batch->images, json_integer(numbers[i]));
@@ -85,9 +85,10 @@ enum ica_status ica_http_image_batch_add(struct ica_http_image_batch *batch, con
     if (!clean) {
         return ica_error_nomem(err, "an image's name");
     }
-    struct ica_sent_file *file = &batch->files[batch->n];
+    struct ica_uploaded_file *file = &batch->files[batch->n];
     batch->begun_s = batch->n ? batch->begun_s : ica_now_s();
-    *file = (struct ica_sent_file){.name = clean, .size_bytes = content->size, .sidecar = *sidecar};
+    *file =
+        (struct ica_uploaded_file){.name = clean, .size_bytes = content->size, .sidecar = *sidecar};
     enum ica_status status =
         blobs->ops->put(blobs, ica_buffer_text(content), content->size, file->sha256, err);
     if (status) {

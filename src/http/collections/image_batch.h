@@ -12,9 +12,9 @@
 #define ICA_HTTP_IMAGE_BATCH 64 /* at most this many images are lost if the process is killed */
 
 struct ica_http_image_batch {
-    struct ica_collections *collections;              /* borrowed */
-    const char *id;                                   /* collection id; borrowed */
-    struct ica_sent_file files[ICA_HTTP_IMAGE_BATCH]; /* names are owned */
+    struct ica_collections *collections;                  /* borrowed */
+    const char *id;                                       /* collection id; borrowed */
+    struct ica_uploaded_file files[ICA_HTTP_IMAGE_BATCH]; /* names are owned */
     size_t n;
     double begun_s;
     json_t *images; /* numbers of all images added */

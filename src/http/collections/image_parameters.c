@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "application/collections/derived/duplicate_list.h"
+#include "base/memory.h"
 #include "base/text.h"
 #include "http/replies/failure.h"
 #include "http/request/parameters.h"
@@ -46,7 +47,7 @@ static const struct ica_option options[] = {
 };
 /* clang-format on */
 
-#define N_OPTIONS (sizeof options / sizeof *options)
+#define N_OPTIONS ICA_ARRAY_LEN(options)
 
 /* Any other text names a group that does not exist. */
 static int64_t read_group(const char *text)

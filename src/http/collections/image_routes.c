@@ -3,8 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "application/collections/original_files.h"
-#include "application/collections/previews.h"
+#include "application/collections/collection_images.h"
 #include "application/runs/grouping_options.h"
 #include "base/memory.h"
 #include "base/text.h"
@@ -39,13 +38,11 @@ static const struct ica_option images_options[] = {
      .offset = offsetof(struct images_parameters, images)},
 };
 
-#define N_ROWS(table) (sizeof(table) / sizeof *(table))
-
 /* False if the request is refused. */
 static bool read_parameters(struct ica_http_request *request, struct images_parameters *wanted)
 {
     struct ica_image_filter *filter = &wanted->shared.filter;
-    if (!ica_http_image_parameters_read(request, images_options, N_ROWS(images_options),
+    if (!ica_http_image_parameters_read(request, images_options, ICA_ARRAY_LEN(images_options),
                                         &wanted->shared)) {
         return false;
     }
@@ -341,7 +338,7 @@ static const char *media_type(const char *format)
         {"jpeg", "image/jpeg"}, {"png", "image/png"},   {"webp", "image/webp"},
         {"gif", "image/gif"},   {"avif", "image/avif"}, {"bmp", "image/bmp"},
     };
-    for (size_t i = 0; i < sizeof types / sizeof *types; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(types); i++) {
         if (strcmp(types[i][0], format) == 0) {
             return types[i][1];
         }

@@ -4,7 +4,8 @@
 #include <string.h>
 
 #include "application/collections/derived/folder_labels.h"
-#include "domain/agreement/regrouped.h"
+#include "base/memory.h"
+#include "domain/agreement/agreement.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/collection_routes.h"
@@ -12,11 +13,10 @@
 #include "http/request/parameters.h"
 #include "http/request/validators.h"
 #include "http/server/client_monitor.h"
-#include "support/json/agreement_json.h"
+#include "support/json/domain_json.h"
 #include "support/json/listing_rows.h"
 
-#define N_ROWS(table) (sizeof(table) / sizeof *(table))
-#define MAX_GROUPING  1000000
+#define MAX_GROUPING 1000000
 
 static const char no_grouping[] = "Grouping not found in this collection.";
 
@@ -56,7 +56,7 @@ static json_t *classes_json(const struct ica_dataset *dataset)
 }
 
 static json_t *doubt_json(const struct ica_folder_labels *labels,
-                          const struct ica_label_doubt *doubt)
+                          const struct ica_label_error *doubt)
 {
     const struct ica_sample *sample = &labels->dataset.samples[doubt->image];
     return json_pack("{s:I, s:o, s:o, s:o, s:f, s:o, s:b}",                               //
@@ -95,7 +95,7 @@ enum MHD_Result ica_http_labels_reply(struct ica_http_request *request)
     struct ica_folder_labels labels = {0};
     struct ica_error error = {0};
     struct ica_snapshot *snapshot =
-        ica_http_begin_snapshot(request, labels_options, N_ROWS(labels_options), &wanted);
+        ica_http_begin_snapshot(request, labels_options, ICA_ARRAY_LEN(labels_options), &wanted);
     if (!snapshot) {
         return ica_http_reply_problem(request);
     }
@@ -169,8 +169,8 @@ enum MHD_Result ica_http_comparison_reply(struct ica_http_request *request)
     struct ica_agreement agreement = {0};
     struct ica_regrouped regrouped = {0};
     struct ica_error error = {0};
-    struct ica_snapshot *snapshot =
-        ica_http_begin_snapshot(request, comparison_options, N_ROWS(comparison_options), &wanted);
+    struct ica_snapshot *snapshot = ica_http_begin_snapshot(
+        request, comparison_options, ICA_ARRAY_LEN(comparison_options), &wanted);
     if (!snapshot) {
         return ica_http_reply_problem(request);
     }

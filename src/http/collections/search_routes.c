@@ -14,12 +14,11 @@
 #include "http/request/body_members.h"
 #include "http/request/parameters.h"
 #include "http/server/client_monitor.h"
-#include "support/json/search_filters_json.h"
+#include "support/json/domain_json.h"
 
-#define N_ROWS(table) (sizeof(table) / sizeof *(table))
-#define MAX_HITS      10000
-#define MAX_FILTER    1024  /* bytes in a JSON body */
-#define MAX_NUMBERS   65536 /* dimensions of a query vector */
+#define MAX_HITS    10000
+#define MAX_FILTER  1024  /* bytes in a JSON body */
+#define MAX_NUMBERS 65536 /* dimensions of a query vector */
 
 static const char bad_images[] =
     "\"images\" must list up to 100 image numbers from this collection, such as 12,15.";
@@ -178,7 +177,7 @@ enum MHD_Result ica_http_collection_search_reply(struct ica_http_request *reques
     struct search_parameters wanted = {0};
     int64_t images[ICA_MAX_HTTP_IMAGES];
     struct ica_collection collection;
-    if (!ica_http_image_parameters_read(request, search_options, N_ROWS(search_options),
+    if (!ica_http_image_parameters_read(request, search_options, ICA_ARRAY_LEN(search_options),
                                         &wanted.shared) ||
         !ica_http_find_collection(request, &collection)) {
         return ica_http_reply_problem(request);
@@ -294,7 +293,7 @@ enum MHD_Result ica_http_outliers_reply(struct ica_http_request *request)
     struct ica_error error = {0};
     size_t n = 0;
     struct ica_snapshot *snapshot =
-        ica_http_begin_snapshot(request, outlier_options, N_ROWS(outlier_options), &wanted);
+        ica_http_begin_snapshot(request, outlier_options, ICA_ARRAY_LEN(outlier_options), &wanted);
     if (!snapshot) {
         return ica_http_reply_problem(request);
     }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "http/collections/settings_member.h"
 
-#include "support/json/settings_json.h"
+#include "support/json/domain_json.h"
 
 #define MEMBER "settings"
 

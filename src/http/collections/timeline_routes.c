@@ -132,8 +132,8 @@ enum MHD_Result ica_http_timeline_reply(struct ica_http_request *request)
     struct ica_found_grouping grouping;
     struct ica_error error = {0};
     struct ica_collection_queries *queries =
-        ica_http_parameters_read(request, timeline_options,
-                                 sizeof timeline_options / sizeof *timeline_options, &wanted)
+        ica_http_parameters_read(request, timeline_options, ICA_ARRAY_LEN(timeline_options),
+                                 &wanted)
             ? ica_http_open_grouping(request, wanted.grouping, &grouping)
             : NULL;
     if (!queries) {

@@ -21,10 +21,10 @@ static const unsigned codes[] = {200, 201, 202, 204, 304, 400, 401,
                                  403, 404, 405, 409, 412, 413, 415,
                                  422, 428, 429, 500, 503, 507, ICA_HTTP_CLIENT_GONE,
                                  0};
-#define N_CODES (sizeof codes / sizeof *codes)
+#define N_CODES ICA_ARRAY_LEN(codes)
 
 static const double buckets_s[] = {0.005, 0.025, 0.1, 0.5, 2.5, 10, 60, 300};
-#define N_BUCKETS (sizeof buckets_s / sizeof *buckets_s)
+#define N_BUCKETS ICA_ARRAY_LEN(buckets_s)
 
 enum stage { EMBEDDING, CLUSTERING, DESCRIBING, N_STAGES };
 static const char *const stages[N_STAGES] = {"embedding", "clustering", "describing"};

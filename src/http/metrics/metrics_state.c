@@ -3,7 +3,8 @@
 
 #include <sys/resource.h>
 
-#include "base/memory_use.h"
+#include "base/memory.h"
+#include "base/process_memory.h"
 #include "http/capacity/memory_budget.h"
 #include "http/capacity/semaphore.h"
 #include "http/capacity/thread_pool.h"
@@ -35,7 +36,7 @@ static void write_requests(struct ica_metrics_text *text, const struct ica_http_
           (double)atomic_load(&service->shared->n_active));
     ica_metrics_head(text, name, "gauge",
                      "Requests waiting for a thread or for their turn to be grouped.");
-    for (size_t i = 0; i < sizeof queues / sizeof *queues; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(queues); i++) {
         ICA_METRICS_WRITE(text, "%s{queue=\"%s\"} %zu\n", name, queues[i].queue, queues[i].n);
     }
 }
@@ -53,7 +54,7 @@ static void write_queue(struct ica_metrics_text *text, const struct ica_queue_le
     };
     ica_metrics_head(text, name, "gauge",
                      "Unfinished jobs and batches of the store; the same on all its servers.");
-    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(kinds); i++) {
         ICA_METRICS_WRITE(text,
                           "%s{kind=\"%s\",state=\"waiting\"} %zu\n"
                           "%s{kind=\"%s\",state=\"running\"} %zu\n",
@@ -73,7 +74,7 @@ static void write_caches(struct ica_metrics_text *text, const struct ica_engine 
         {"descriptions", engine->descriptions ? &engine->descriptions->counts : NULL},
     };
     ica_metrics_head(text, name, "counter", "Lookups in the image and description caches.");
-    for (size_t i = 0; i < sizeof caches / sizeof *caches; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(caches); i++) {
         const struct ica_cache_counts *counts = caches[i].counts;
         ICA_METRICS_WRITE(text,
                           "%s{cache=\"%s\",outcome=\"hit\"} %llu\n"

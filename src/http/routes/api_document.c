@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "http/replies/json_reply.h"
 #include "http/uploads/option_fields.h"
 
@@ -138,7 +139,7 @@ static int add_types(json_t *properties, const json_t *options)
     {
         const json_t *option = json_object_get(options, name);
         bool is_told = json_object_get(member, "type") || json_object_get(member, "$ref");
-        for (size_t k = 0; option && !is_told && k < sizeof keys / sizeof keys[0]; k++) {
+        for (size_t k = 0; option && !is_told && k < ICA_ARRAY_LEN(keys); k++) {
             json_t *value = json_object_get(option, keys[k]);
             failures += value && json_object_set(member, keys[k], value);
         }
@@ -150,7 +151,7 @@ static int add_types(json_t *properties, const json_t *options)
 static void settle_urls(json_t *schemas, bool are_fetched)
 {
     static const char *const forms[] = {"ClusterForm", "CollectionForm"};
-    for (size_t i = 0; i < sizeof forms / sizeof forms[0]; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(forms); i++) {
         json_t *form = json_object_get(schemas, forms[i]);
         (void)(are_fetched ? json_object_del(form, "required")
                            : json_object_del(json_object_get(form, "properties"), "url"));

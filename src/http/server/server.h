@@ -20,7 +20,6 @@
 #include "ports/fetcher.h"
 #include "ports/key_store.h"
 #include "ports/report.h"
-#include "ports/search_report.h"
 #include "ports/server_state.h"
 #include "ports/tracer.h"
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "base/log.h"
-#include "base/memory_limit.h"
+#include "base/process_memory.h"
 #include "http/access/address_rates.h"
 #include "http/access/keyring.h"
 #include "http/capacity/admission.h"
@@ -73,7 +73,7 @@ static uint64_t least(uint64_t one, uint64_t other)
 
 static enum ica_status open_parts(struct ica_http_service *service, struct ica_error *err)
 {
-    const uint64_t memory = least(ica_memory_of_machine(), ica_memory_of_groups(""));
+    const uint64_t memory = least(ica_memory_of_machine(), ica_cgroup_memory_limit(""));
     service->max_json_bytes = (size_t)least(memory / JSON_MEMORY_SHARE, JSON_MEMORY_BYTES);
     enum ica_status status =
         ica_http_api_document_make(&service->api_document, &service->config, err);

@@ -8,8 +8,8 @@
 #include <unistd.h>
 
 #include "application/runs/cluster_images.h"
+#include "base/file_io.h"
 #include "base/memory.h"
-#include "base/temporary_file.h"
 
 static enum ica_status read_file(struct ica_file_source *self, size_t file, struct ica_buffer *out,
                                  struct ica_error *err)

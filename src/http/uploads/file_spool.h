@@ -7,7 +7,7 @@
 #include <stddef.h>
 #include <sys/types.h>
 
-#include "ports/file_source.h"
+#include "ports/pictures.h"
 
 /* Starts all zero. */
 struct ica_file_spool {

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/memory.h"
 #include "domain/stages.h"
 #include "http/capacity/semaphore.h"
 #include "http/metrics/metrics.h"
@@ -30,7 +31,7 @@ static void trace_stages(struct ica_tracer *tracer, const struct ica_timings *ti
         {ICA_STAGE_EMBEDDING, timings->embed_s},
     };
     double ended_s = 0;
-    for (size_t i = 0; i < sizeof stages / sizeof stages[0]; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(stages); i++) {
         const struct ica_span span = {.trace = ica_trace_current(),
                                       .stage = stages[i].name,
                                       .began_s = ended_s + stages[i].duration_s,

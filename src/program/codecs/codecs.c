@@ -13,6 +13,7 @@
 #include "adapters/codecs/svg/svg_codec.h"
 #include "adapters/codecs/tiff/tiff_codec.h"
 #include "adapters/codecs/webp/webp_codec.h"
+#include "base/memory.h"
 
 const struct ica_codec *const ica_codecs[] = {
     &ica_jpeg_codec, &ica_png_codec,  &ica_webp_codec, &ica_heif_codec,     &ica_gif_codec,
@@ -25,7 +26,7 @@ const struct ica_codec *const ica_codecs[] = {
 #endif
 };
 
-const size_t ica_n_codecs = sizeof ica_codecs / sizeof *ica_codecs;
+const size_t ica_n_codecs = ICA_ARRAY_LEN(ica_codecs);
 
 static const struct ica_codec *find_codec(const uint8_t *bytes, size_t size)
 {

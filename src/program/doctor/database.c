@@ -6,7 +6,7 @@
 
 #ifdef ICA_WITH_POSTGRES
 #include "adapters/stores/postgres/inspection.h"
-#include "adapters/stores/postgres/tables.h"
+#include "adapters/stores/postgres/schema.h"
 
 #define WITHOUT_INDEX "Searches scan all embeddings until then."
 

@@ -2,11 +2,12 @@
 /* Checks the image decoders and their sandbox. */
 #include <stdio.h>
 
-#include "adapters/codecs/jpeg/jpeg_encoder.h"
+#include "adapters/codecs/jpeg/jpeg_codec.h"
 #include "adapters/decoding/sandboxed_decoder/sandboxed_decoder.h"
 #include "base/helper.h"
+#include "base/memory.h"
 #include "domain/image/format.h"
-#include "domain/model_proof.h"
+#include "domain/model_fingerprint.h"
 #include "program/doctor/checks.h"
 
 #define SIDE            64
@@ -36,7 +37,7 @@ static void check_helpers(struct ica_checkup *checkup)
     } helpers[] = {{"develop-raw", "Raw photos without a large embedded JPEG", "libraw-dev"},
                    {"decode-jxl", "JPEG XL images", "libjxl-dev"},
                    {"draw-svg", "SVG drawings", "librsvg2-dev"}};
-    for (size_t i = 0; i < sizeof helpers / sizeof *helpers; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(helpers); i++) {
         if (!ica_helper_exists(helpers[i].name)) {
             ica_checkup_add(checkup, "formats", ICA_CHECK_NOTE,
                             "%s cannot be read because the helper %s is missing. Install %s and "

@@ -9,7 +9,7 @@
 #include "adapters/stores/blob_folder/blob_folder.h"
 #include "adapters/stores/sqlite/backup.h"
 #include "adapters/stores/sqlite/check.h"
-#include "base/temporary_file.h"
+#include "base/file_io.h"
 #include "program/database.h"
 #include "program/doctor/checks.h"
 

@@ -7,6 +7,7 @@
 
 #include "adapters/inference/openvino/openvino_inference.h"
 #include "adapters/inference/vnni/vnni_inference.h"
+#include "base/memory.h"
 
 /* OpenVINO, with the built-in kernels in front of it for the graphs that they run faster. */
 static enum ica_status open_openvino(struct ica_inference **out, struct ica_error *err)
@@ -16,7 +17,7 @@ static enum ica_status open_openvino(struct ica_inference **out, struct ica_erro
 }
 
 ica_open_inference *const ica_engines[] = {open_openvino};
-const size_t ica_n_engines = sizeof ica_engines / sizeof *ica_engines;
+const size_t ica_n_engines = ICA_ARRAY_LEN(ica_engines);
 
 struct registry {
     struct ica_inference base;

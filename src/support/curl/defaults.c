@@ -1,7 +1,35 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* The libcurl options common to all transfers. */
 #include "support/curl/defaults.h"
 
-#include "support/curl/authorities.h"
+#include <curl/curl.h>
+#include <stdlib.h>
+
+#include "base/network_address.h"
+
+/* ---- Certificates ---- */
+
+const char *ica_curl_ca_bundle(void)
+{
+    const char *file = getenv("CURL_CA_BUNDLE");
+    file = file && *file ? file : getenv("SSL_CERT_FILE");
+    return file && *file ? file : NULL;
+}
+
+/* ---- Loopback ---- */
+
+bool ica_curl_is_near(const char *url)
+{
+    CURLU *address = curl_url();
+    char *host = NULL;
+    bool is_near = address && !curl_url_set(address, CURLUPART_URL, url, 0) &&
+                   !curl_url_get(address, CURLUPART_HOST, &host, 0) && ica_is_loopback(host);
+    curl_free(host);
+    curl_url_cleanup(address);
+    return is_near;
+}
+
+/* ---- Options ---- */
 
 #define SET(option, value) code = code ? code : curl_easy_setopt(curl, option, value)
 
@@ -22,8 +50,8 @@ CURLcode ica_curl_set_defaults(CURL *curl, bool is_direct)
     if (is_direct) {
         SET(CURLOPT_PROXY, "");
     }
-    if (ica_curl_authorities()) {
-        SET(CURLOPT_CAINFO, ica_curl_authorities());
+    if (ica_curl_ca_bundle()) {
+        SET(CURLOPT_CAINFO, ica_curl_ca_bundle());
     }
     return code;
 }

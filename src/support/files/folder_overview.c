@@ -9,7 +9,7 @@
 
 #include "base/deadline.h"
 #include "domain/image/format.h"
-#include "support/files/folder_entries.h"
+#include "support/files/folders.h"
 #include "support/files/system_folder.h"
 #include "support/files/walk.h"
 

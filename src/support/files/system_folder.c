@@ -9,6 +9,8 @@
 #include <strings.h>
 #include <unistd.h>
 
+#include "base/memory.h"
+
 static const char *const names[] = {
     /* Thumbnails of Synology, QNAP and Android */
     "@eaDir",
@@ -38,7 +40,7 @@ static const char *const names[] = {
 
 bool ica_is_system_folder(const char *name)
 {
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(names); i++) {
         if (strcasecmp(name, names[i]) == 0) {
             return true;
         }
@@ -49,7 +51,7 @@ bool ica_is_system_folder(const char *name)
 bool ica_is_no_media_folder(const char *path)
 {
     static const char *const marks[] = {".nomedia", ".noimage"};
-    for (size_t i = 0; i < sizeof marks / sizeof *marks; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(marks); i++) {
         char mark[PATH_MAX];
         int length = snprintf(mark, sizeof mark, "%s/%s", path, marks[i]);
         if (length > 0 && (size_t)length < sizeof mark && access(mark, F_OK) == 0) {

@@ -20,9 +20,8 @@
 #include "base/text.h"
 #include "domain/image/format.h"
 #include "domain/stages.h"
-#include "support/files/folder_entries.h"
+#include "support/files/folders.h"
 #include "support/files/inode_set.h"
-#include "support/files/path.h"
 #include "support/files/system_folder.h"
 
 #define NS_PER_S    INT64_C(1000000000)

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Lists as arrays of JSON objects, which can also be written as CSV. */
 #include "support/json/listing_rows.h"
 
 #include <stdio.h>
@@ -6,7 +7,10 @@
 #include <string.h>
 
 #include "base/csv_field.h"
+#include "base/memory.h"
 #include "base/text.h"
+
+/* ---- Rows ---- */
 
 #define MAX_TEXT_BYTES  ((size_t)1 << 30)
 #define MAX_COLUMN_NAME 64
@@ -96,4 +100,60 @@ enum ica_status ica_listing_append_csv(struct ica_buffer *out, const json_t *row
         status = append_record(out, json_array_get(rows, i), columns, err);
     }
     return status;
+}
+
+/* ---- The samples of a dataset, as the command line and the API list them ---- */
+
+static int compare_paths(const void *a, const void *b)
+{
+    return strcmp((*(const struct ica_sample *const *)a)->image->path,
+                  (*(const struct ica_sample *const *)b)->image->path);
+}
+
+static int compare_sets(const void *a, const void *b)
+{
+    size_t left = (*(const struct ica_sample *const *)a)->duplicate_set;
+    size_t right = (*(const struct ica_sample *const *)b)->duplicate_set;
+    return left == right ? compare_paths(a, b) : (left > right) - (left < right);
+}
+
+static json_t *text_or_null(const char *text)
+{
+    return ica_listing_text(*text ? text : NULL);
+}
+
+static json_t *sample_json(const struct ica_sample *sample)
+{
+    json_t *set =
+        sample->duplicate_set ? json_integer((json_int_t)sample->duplicate_set) : json_null();
+    return json_pack("{s:I, s:o, s:o, s:o, s:o, s:s, s:o, s:s?}",            //
+                     "image", (json_int_t)sample->image->number,             //
+                     "path", ica_listing_text(sample->image->path),          //
+                     "split", text_or_null(sample->split),                   //
+                     "label", text_or_null(sample->label),                   //
+                     "original_label", text_or_null(sample->original_label), //
+                     "status", ica_sample_status(sample),                    //
+                     "duplicate_set", set, "target", sample->target);
+}
+
+json_t *ica_json_samples(const struct ica_dataset *dataset, const struct ica_dataset_query *query)
+{
+    const struct ica_sample **selected = ica_array_new(dataset->n, sizeof *selected);
+    size_t n = 0;
+    if (!selected) {
+        return NULL;
+    }
+    for (size_t i = 0; i < dataset->n; i++) {
+        if (ica_sample_is_selected(&dataset->samples[i], query)) {
+            selected[n++] = &dataset->samples[i];
+        }
+    }
+    qsort(selected, n, sizeof *selected,
+          query->rows == ICA_ROWS_LEAKS ? compare_sets : compare_paths);
+    json_t *rows = json_array();
+    for (size_t i = 0; i < n; i++) {
+        ica_listing_add(&rows, sample_json(selected[i]));
+    }
+    free(selected);
+    return rows;
 }

@@ -6,6 +6,9 @@
 #include <jansson.h>
 
 #include "base/buffer.h"
+#include "domain/dataset/dataset.h"
+
+/* ---- Rows ---- */
 
 /* A JSON string of any bytes, such as a path; null for NULL. */
 json_t *ica_listing_text(const char *bytes);
@@ -18,5 +21,13 @@ void ica_listing_add(json_t **rows, json_t *row);
  * texts or integers is joined by spaces. Fails like the buffer. */
 enum ica_status ica_listing_append_csv(struct ica_buffer *out, const json_t *rows,
                                        const char *columns, struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- The samples of a dataset, as the command line and the API list them ---- */
+
+#define ICA_DATASET_COLUMNS "path,split,label,original_label,status,duplicate_set,target"
+
+/* An array of the query's samples, sorted by path; leaks by their set first. NULL when memory is
+ * short. */
+json_t *ica_json_samples(const struct ica_dataset *dataset, const struct ica_dataset_query *query);
 
 #endif

@@ -17,6 +17,8 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "base/memory.h"
+
 #if defined(__x86_64__)
 #define ARCHITECTURE AUDIT_ARCH_X86_64
 #elif defined(__aarch64__)
@@ -104,9 +106,8 @@ static const struct rule reading[] = {
     ANY(mprotect),
 };
 
-#define N_OF(rules)  (sizeof(rules) / sizeof *(rules))
 #define MAX_PER_RULE 6 /* instructions */
-#define MAX_PROGRAM  ((N_OF(computing) + N_OF(reading)) * MAX_PER_RULE + 5)
+#define MAX_PROGRAM  ((ICA_ARRAY_LEN(computing) + ICA_ARRAY_LEN(reading)) * MAX_PER_RULE + 5)
 
 #define LOAD(offset)        (struct sock_filter) BPF_STMT(BPF_LD | BPF_W | BPF_ABS, (uint32_t)(offset))
 #define UNLESS(value, skip) (struct sock_filter) BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, value, 0, skip)
@@ -142,10 +143,10 @@ static bool filter_calls(enum ica_sandbox_files files)
     program[n++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, ARCHITECTURE, 1, 0);
     program[n++] = RETURN(REFUSE); /* calls of 32-bit programs have other numbers */
     program[n++] = LOAD(offsetof(struct seccomp_data, nr));
-    for (size_t i = 0; files == ICA_SANDBOX_SYSTEM_FILES && i < N_OF(reading); i++) {
+    for (size_t i = 0; files == ICA_SANDBOX_SYSTEM_FILES && i < ICA_ARRAY_LEN(reading); i++) {
         n = add_rule(program, n, &reading[i]);
     }
-    for (size_t i = 0; i < N_OF(computing); i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(computing); i++) {
         n = add_rule(program, n, &computing[i]);
     }
     program[n++] = RETURN(REFUSE);
@@ -166,7 +167,7 @@ static const char *const system_folders[] = {
 
 static void allow_system_files(int ruleset)
 {
-    for (size_t i = 0; i < N_OF(system_folders); i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(system_folders); i++) {
         int folder = open(system_folders[i], O_PATH | O_CLOEXEC);
         struct landlock_path_beneath_attr rule = {.allowed_access = READ_FOLDER,
                                                   .parent_fd = folder};

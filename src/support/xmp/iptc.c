@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Datasets are those of IIM 4.2, mapped as the IPTC Photo Metadata Standard does. Photoshop's image
  * resources hold them in JPEG and PSD; a TIFF has a tag for either. */
-#include "support/xmp/iptc.h"
+#include "support/xmp/embedded_metadata.h"
 
 #include <string.h>
 
+#include "base/memory.h"
 #include "base/text.h"
 #include "domain/image/tiff_block.h"
 #include "support/xmp/xml_text.h"
@@ -190,7 +191,7 @@ static enum ica_status append_packet(struct ica_buffer *out, struct span dataset
                                "<rdf:RDF " ICA_XMLNS_RDF
                                "><rdf:Description xmlns:dc=\"http://purl.org/dc/elements/1.1/\">",
                                err);
-    for (size_t i = 0; i < sizeof properties / sizeof *properties && !status; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(properties) && !status; i++) {
         status = append_property(out, &properties[i], datasets, err);
     }
     return status ? status : ica_buffer_append_text(out, "</rdf:Description></rdf:RDF>", err);

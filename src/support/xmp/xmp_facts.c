@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Collects XMP properties first and then combines them: a camera's make and model, for example, are
  * separate properties. */
-#include "support/xmp/xmp_facts.h"
+#include "support/xmp/embedded_metadata.h"
 
 #include <ctype.h>
 #include <math.h>
@@ -9,6 +9,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/memory.h"
 #include "base/text.h"
 #include "domain/image/photo_date.h"
 #include "domain/image/photo_notes.h"
@@ -177,7 +178,7 @@ static void on_text(void *context, enum ica_xmp_property property, const char *t
 
 static unsigned trait_of(const char *name)
 {
-    for (const struct sign *sign = signs; sign < signs + sizeof signs / sizeof *signs; sign++) {
+    for (const struct sign *sign = signs; sign < signs + ICA_ARRAY_LEN(signs); sign++) {
         size_t length = strlen(sign->name);
         if (strncmp(name, sign->name, length) == 0 && (!name[length] || name[length - 1] == ' ')) {
             return sign->trait;

@@ -10,10 +10,9 @@
 
 #include "adapters/stores/postgres/connection.h"
 #include "adapters/stores/postgres/driver.h"
-#include "adapters/stores/postgres/pgvector/halfvec.h"
+#include "adapters/stores/postgres/pgvector/index_tables.h"
 #include "base/top_k.h"
 #include "domain/vectors/dot.h"
-#include "domain/vectors/unit_length.h"
 #include "ports/vector_index.h"
 #include "support/clustered_collection.h"
 #include "support/sql/rows.h"

@@ -14,7 +14,6 @@
 #ifdef ICA_WITH_POSTGRES
 #include <libpq-fe.h>
 
-#include "adapters/stores/postgres/key_store.h"
 #include "adapters/stores/postgres/pool.h"
 #include "adapters/stores/postgres/stores.h"
 #endif

@@ -15,7 +15,7 @@ import { changed } from "./group.js";
 
 /**
  * Whether more than a fifth of the images have left or are new; the server has the same rule
- * (src/domain/collection/member_sample.h).
+ * (src/domain/collection/collection.h).
  * @type {(before: string[], now: string[]) => boolean}
  */
 function changedMuch(before, now) {

@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "adapters/codecs/gif/gif_frames.h"
-#include "adapters/codecs/gif/gif_lzw.h"
 #include "base/memory.h"
 #include "domain/image/frame_choice.h"
 

@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The blocks of a GIF: its canvas and its frames, one after the other. */
+/* Parses a GIF: its canvas, its frames one after the other, and their LZW data. */
 #ifndef ICA_ADAPTERS_CODECS_GIF_GIF_FRAMES_H
 #define ICA_ADAPTERS_CODECS_GIF_GIF_FRAMES_H
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+
+/* ---- Blocks ---- */
+
+/* The blocks of a GIF: its canvas and its frames, one after the other. */
 
 struct ica_gif_palette {
     const uint8_t *rgb; /* NULL if there is none */
@@ -26,7 +30,7 @@ struct ica_gif_frame {
     unsigned disposal;
     int transparent; /* transparent palette index, or -1 */
     struct ica_gif_palette palette;
-    const uint8_t *data; /* compressed: see gif_lzw.h */
+    const uint8_t *data; /* compressed: see gif_frames.h */
     size_t size;         /* bytes from `data` to the end of the file */
 };
 
@@ -56,5 +60,12 @@ enum ica_gif_step ica_gif_next(struct ica_gif *gif, struct ica_gif_frame *frame)
 /* Interlacing: map the `i`th stored row to its y coordinate, and `y` back to the stored row. */
 uint32_t ica_gif_place_of(const struct ica_gif_frame *frame, uint32_t i);
 uint32_t ica_gif_find_row(const struct ica_gif_frame *frame, uint32_t y);
+
+/* ---- LZW decompression for GIF ---- */
+
+/* Decompress a frame's data, which begins with the minimum code size, into at most `n` palette
+ * indexes. Returns their count: fewer than `n` if the data ends early. `*damaged` says whether a
+ * code was invalid. */
+size_t ica_gif_unpack(const uint8_t *data, size_t size, uint8_t *indexes, size_t n, bool *damaged);
 
 #endif

@@ -9,7 +9,6 @@
 #include <libheif/heif.h>
 
 #include "adapters/codecs/heif/heif_file.h"
-#include "adapters/codecs/heif/heif_thumbnail.h"
 #include "domain/image/exif.h"
 
 /* The library holds a picture twice while it turns or interleaves it, and a tile of a large one, or

@@ -10,9 +10,9 @@
 #include "adapters/codecs/heif/heif_draft.h"
 #include "base/log.h"
 #include "base/memory.h"
+#include "domain/image/cicp_profile.h"
 #include "domain/image/image.h"
-#include "domain/image/numbered_profile.h"
-#include "domain/image/orientation.h"
+#include "domain/image/pixels.h"
 
 #define MAX_DECODING_THREADS 0 /* decode on the calling thread: callers bring the parallelism */
 #define MIN_DRAFT_SHRINK     3 /* least downscaling at which loop filters are skipped */

@@ -1,11 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A HEIC or AVIF file that is open in libheif, and the decoding of its images. */
+/* Reads HEIC and AVIF files with libheif. */
 #ifndef ICA_ADAPTERS_CODECS_HEIF_HEIF_FILE_H
 #define ICA_ADAPTERS_CODECS_HEIF_HEIF_FILE_H
 
 #include <libheif/heif.h>
 
 #include "domain/image/raster_sink.h"
+#include "ports/codec.h"
+
+/* ---- Heif file (heif_file.c) ---- */
+
+/* A HEIC or AVIF file that is open in libheif, and the decoding of its images. */
 
 struct ica_heif_file {
     struct heif_context *context;
@@ -54,5 +59,13 @@ struct ica_heif_tile {
 enum ica_status ica_heif_decode_tile(const struct heif_image_handle *image,
                                      struct ica_heif_tile tile, struct ica_pixels *strip,
                                      struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- Heif thumbnail (heif_thumbnail.c) ---- */
+
+/* The embedded thumbnail of a HEIC or AVIF file as a stand-in for its primary image. */
+
+/* The codec's `decode_preview`. */
+bool ica_heif_decode_thumbnail(const uint8_t *bytes, size_t size, const struct ica_image_info *info,
+                               uint32_t min_short_side, struct ica_raster_sink *sink);
 
 #endif

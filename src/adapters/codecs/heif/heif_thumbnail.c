@@ -2,13 +2,12 @@
 /* A thumbnail must agree with the primary image in shape, orientation and colour space. Cameras
  * store that image as a grid of tiles, so one tile is decoded to see whether the thumbnail is
  * stale. An image in one piece has no part that is cheap to decode. */
-#include "adapters/codecs/heif/heif_thumbnail.h"
+#include "adapters/codecs/heif/heif_file.h"
 
 #include <string.h>
 
 #include <libheif/heif_items.h>
 
-#include "adapters/codecs/heif/heif_file.h"
 #include "domain/image/embedded_preview.h"
 
 #define MAX_THUMBNAILS 8

@@ -4,7 +4,7 @@
  * The library writes into a chunk of ours, which is appended to a buffer whenever it is full. (Its
  * own destination in memory would leave a freed block behind when memory runs out.) As in the
  * codec, a failure jumps out of the library to the only place that sets the jump's target. */
-#include "adapters/codecs/jpeg/jpeg_encoder.h"
+#include "adapters/codecs/jpeg/jpeg_codec.h"
 
 /* jpeglib.h needs stdio.h before it. */
 #include <stdio.h>

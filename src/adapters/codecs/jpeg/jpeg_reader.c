@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* JPEG through libjpeg-turbo. The picture is scaled inside the inverse DCT: only as many
+/* Reads one JPEG image.
+ *
+ * JPEG through libjpeg-turbo. The picture is scaled inside the inverse DCT: only as many
  * frequencies are computed as the wanted size can show, which saves most of the time of a large
- * photo. At 1/8, entropy decoding is nearly all that is left, and eighth_scale.h and scan_filter.h
+ * photo. At 1/8, entropy decoding is nearly all that is left, and eighth_scale.h and jpeg_reader.c
  * avoid most of that.
  *
  * The library reports errors by calling back; the callbacks jump out of it to `read_guarded`, the
@@ -9,20 +11,104 @@
  * `struct session`, which is cleared after the jump, so that nothing leaks. */
 #include "adapters/codecs/jpeg/jpeg_reader.h"
 
+#include <jerror.h>
+#include <jpeglib.h>
 #include <setjmp.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <jpeglib.h>
-
-#include <jerror.h>
-
 #include "adapters/codecs/jpeg/eighth_scale.h"
-#include "adapters/codecs/jpeg/scan_filter.h"
 #include "base/buffer.h"
 #include "base/log.h"
 #include "domain/image/exif.h"
+
+/* ---- Scan filter ---- */
+
+/* Leaves out the scans of a progressive JPEG that have no effect at 1/8 scale: the AC scans of
+ * every component whose blocks become single pixels. They are most of the file. */
+
+struct jpeg_decompress_struct;
+
+#define MARKER_BYTES  2
+#define LENGTH_BYTES  2
+#define START_OF_SCAN 0xda
+#define MAX_SHIFT     13
+
+/* The header of a scan of one component, from its marker on. */
+enum { N_COMPONENTS = 4, COMPONENT, TABLES, FIRST, LAST, SHIFTS, SCAN_HEADER_BYTES };
+
+/* The next marker other than a restart marker; NULL if there is none. */
+static const uint8_t *find_marker(const uint8_t *at, const uint8_t *end)
+{
+    while (end - at >= MARKER_BYTES && (at = memchr(at, 0xff, (size_t)(end - at) - 1))) {
+        if (at[1] != 0 && at[1] != 0xff && (at[1] & ~7) != JPEG_RST0) {
+            return at;
+        }
+        at++;
+    }
+    return NULL;
+}
+
+/* The library gives larger blocks to components that are subsampled in both directions. */
+static bool has_single_pixel_blocks(const struct jpeg_decompress_struct *jpeg, int id)
+{
+    for (int i = 0; i < jpeg->num_components; i++) {
+        const jpeg_component_info *component = &jpeg->comp_info[i];
+        if (component->component_id == id) {
+            return jpeg->max_h_samp_factor % (2 * component->h_samp_factor) != 0 ||
+                   jpeg->max_v_samp_factor % (2 * component->v_samp_factor) != 0;
+        }
+    }
+    return false;
+}
+
+/* An invalid header stays, so that the library reports it. */
+static bool is_needless(const struct jpeg_decompress_struct *jpeg, const uint8_t *segment,
+                        size_t size)
+{
+    if (segment[1] != START_OF_SCAN || size != SCAN_HEADER_BYTES || segment[N_COMPONENTS] != 1) {
+        return false;
+    }
+    unsigned previous_shift = segment[SHIFTS] >> 4;
+    unsigned shift = segment[SHIFTS] & 15;
+    return segment[FIRST] > 0 && segment[FIRST] <= segment[LAST] && segment[LAST] < DCTSIZE2 &&
+           shift <= MAX_SHIFT && (previous_shift == 0 || previous_shift == shift + 1) &&
+           has_single_pixel_blocks(jpeg, segment[COMPONENT]);
+}
+
+/* `jpeg` has read its header from memory. Append the rest of its input to `out`, without those
+ * scans. False if the file is truncated or has more than `max_scans` scans, or `out` is full. */
+static bool filter_scans(const struct jpeg_decompress_struct *jpeg, unsigned max_scans,
+                         struct ica_buffer *out)
+{
+    const uint8_t *kept = jpeg->src->next_input_byte; /* start of the input not yet appended */
+    const uint8_t *end = kept + jpeg->src->bytes_in_buffer;
+    const uint8_t *marker = find_marker(kept, end);
+    unsigned n_scans = 1;
+    while (marker && marker[1] != JPEG_EOI) {
+        if (end - marker < MARKER_BYTES + LENGTH_BYTES) {
+            return false;
+        }
+        size_t size = MARKER_BYTES + ((size_t)marker[2] << 8 | marker[3]);
+        n_scans += marker[1] == START_OF_SCAN;
+        if (size > (size_t)(end - marker) || n_scans > max_scans) {
+            return false;
+        }
+        const uint8_t *next = find_marker(marker + size, end);
+        if (is_needless(jpeg, marker, size)) {
+            if (ica_buffer_append(out, kept, (size_t)(marker - kept), NULL)) {
+                return false;
+            }
+            kept = next;
+        }
+        marker = next;
+    }
+    return marker && !ica_buffer_append(out, kept, (size_t)(marker + MARKER_BYTES - kept), NULL);
+}
+
+/* ---- Reading ---- */
 
 #define EXIF_MARKER       (JPEG_APP0 + 1)
 #define ICC_MARKER        (JPEG_APP0 + 2)
@@ -211,7 +297,7 @@ static void end_early(struct session *session)
 static void drop_needless_scans(struct session *session)
 {
     struct jpeg_decompress_struct *jpeg = &session->jpeg;
-    if (ica_jpeg_filter_scans(jpeg, MAX_SCANS, &session->scans)) {
+    if (filter_scans(jpeg, MAX_SCANS, &session->scans)) {
         jpeg->src->next_input_byte = session->scans.data;
         jpeg->src->bytes_in_buffer = session->scans.size;
         jpeg->do_block_smoothing = FALSE; /* it would make up for the missing scans */

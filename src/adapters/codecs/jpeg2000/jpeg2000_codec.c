@@ -1,17 +1,223 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* JPEG 2000 through OpenJPEG, which decodes the whole picture at once. If 1/2, 1/4, ... of its size
+/* Codec for JPEG 2000 (OpenJPEG): JP2 and JPX files, bare codestreams.
+ *
+ * JPEG 2000 through OpenJPEG, which decodes the whole picture at once. If 1/2, 1/4, ... of its size
  * is enough, the finer resolution levels are skipped. */
 #include "adapters/codecs/jpeg2000/jpeg2000_codec.h"
+
 #include <openjpeg.h>
 #include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/codecs/jpeg2000/jpeg2000_memory.h"
 #include "base/error.h"
+#include "base/log.h"
 #include "base/memory.h"
 #include "domain/image/exif.h"
 #include "domain/image/raster_sink.h"
+
+/* ---- The file ---- */
+
+/* Opens an in-memory JPEG 2000 file with OpenJPEG, and finds metadata in its boxes. */
+
+struct jpeg2000_file {
+    const uint8_t *bytes; /* borrowed */
+    size_t size;
+    size_t position; /* OpenJPEG's read offset */
+    opj_stream_t *stream;
+    opj_codec_t *codec;
+    opj_image_t *image; /* set when the header has been read */
+};
+
+#define STREAM_BYTES     65536
+#define BOX_HEADER_BYTES 8
+#define LONG_SIZE_BYTES  8 /* 64-bit size after a box header whose size is 1 */
+#define UUID_BYTES       16
+
+static const uint8_t boxed[] = {0, 0, 0, 12, 'j', 'P', ' ', ' ', '\r', '\n', 0x87, '\n'};
+static const uint8_t codestream[] = {0xff, 0x4f, 0xff, 0x51};
+static const uint8_t end_mark[] = {0xff, 0xd9};
+
+/* Whether a file begins as JP2 or JPX, or as a bare codestream. */
+static bool jpeg2000_is_boxed(const uint8_t *bytes, size_t size)
+{
+    return size >= sizeof boxed && memcmp(bytes, boxed, sizeof boxed) == 0;
+}
+
+static bool jpeg2000_is_bare(const uint8_t *bytes, size_t size)
+{
+    return size >= sizeof codestream && memcmp(bytes, codestream, sizeof codestream) == 0;
+}
+
+/* ---- Stream callbacks ------------------------------------------------------------------------ */
+
+static OPJ_SIZE_T read_bytes(void *to, OPJ_SIZE_T size, void *context)
+{
+    struct jpeg2000_file *file = context;
+    size_t left = file->size - file->position;
+    size_t count = size < left ? size : left;
+    memcpy(to, file->bytes + file->position, count);
+    file->position += count;
+    return count > 0 ? count : (OPJ_SIZE_T)-1;
+}
+
+static OPJ_OFF_T skip_bytes(OPJ_OFF_T size, void *context)
+{
+    struct jpeg2000_file *file = context;
+    size_t left = file->size - file->position;
+    if (size < 0 || left == 0) {
+        return -1;
+    }
+    size_t count = (uint64_t)size < left ? (size_t)size : left;
+    file->position += count;
+    return (OPJ_OFF_T)count;
+}
+
+static OPJ_BOOL seek(OPJ_OFF_T position, void *context)
+{
+    struct jpeg2000_file *file = context;
+    if (position < 0 || (uint64_t)position > file->size) {
+        return OPJ_FALSE;
+    }
+    file->position = (size_t)position;
+    return OPJ_TRUE;
+}
+
+static void note(const char *message, void *context)
+{
+    (void)context;
+    ica_log(ICA_LOG_DEBUG, "jpeg2000", "%.*s", (int)strcspn(message, "\n"), message);
+}
+
+/* ---- Opening ---- */
+
+static opj_stream_t *open_stream(struct jpeg2000_file *file)
+{
+    opj_stream_t *stream = opj_stream_create(STREAM_BYTES, OPJ_TRUE);
+    if (stream) {
+        opj_stream_set_read_function(stream, read_bytes);
+        opj_stream_set_skip_function(stream, skip_bytes);
+        opj_stream_set_seek_function(stream, seek);
+        opj_stream_set_user_data(stream, file, NULL);
+        opj_stream_set_user_data_length(stream, file->size);
+    }
+    return stream;
+}
+
+/* Fill the all-zero `file`, which must stay where it is, and read its header. ICA_ECORRUPT,
+ * ICA_ENOMEM. To be closed whatever is returned. */
+static enum ica_status jpeg2000_open(struct jpeg2000_file *file, const uint8_t *bytes, size_t size,
+                                     struct ica_error *err)
+{
+    opj_dparameters_t parameters;
+    opj_set_default_decoder_parameters(&parameters);
+    file->bytes = bytes;
+    file->size = size;
+    file->stream = open_stream(file);
+    file->codec =
+        opj_create_decompress(jpeg2000_is_boxed(bytes, size) ? OPJ_CODEC_JP2 : OPJ_CODEC_J2K);
+    if (!file->stream || !file->codec || !opj_setup_decoder(file->codec, &parameters)) {
+        return ica_error_nomem(err, "a JPEG 2000 image");
+    }
+    (void)opj_set_warning_handler(file->codec, note, NULL);
+    (void)opj_set_error_handler(file->codec, note, NULL);
+    return opj_read_header(file->stream, file->codec, &file->image)
+               ? ICA_OK
+               : ica_error_set(err, ICA_ECORRUPT, "The JPEG 2000 data is damaged or truncated.");
+}
+
+static void jpeg2000_close(struct jpeg2000_file *file)
+{
+    opj_image_destroy(file->image);
+    if (file->codec) {
+        opj_destroy_codec(file->codec);
+    }
+    if (file->stream) {
+        opj_stream_destroy(file->stream);
+    }
+}
+
+/* ---- Boxes ---- */
+
+static uint64_t read_be(const uint8_t *bytes, size_t count)
+{
+    uint64_t value = 0;
+    for (size_t i = 0; i < count; i++) {
+        value = value << 8 | bytes[i];
+    }
+    return value;
+}
+
+/* The content of the box at `bytes`, and the box's total size; NULL if it is truncated or
+ * damaged. */
+static const uint8_t *open_box(const uint8_t *bytes, size_t size, size_t *content, size_t *whole)
+{
+    size_t header = BOX_HEADER_BYTES;
+    if (size < header) {
+        return NULL;
+    }
+    uint64_t length = read_be(bytes, 4);
+    if (length == 1 && size >= header + LONG_SIZE_BYTES) {
+        length = read_be(bytes + header, LONG_SIZE_BYTES);
+        header += LONG_SIZE_BYTES;
+    } else if (length == 0) { /* the box extends to the end of the file */
+        length = size;
+    }
+    if (length < header || length > size) {
+        return NULL;
+    }
+    *whole = (size_t)length;
+    *content = *whole - header;
+    return bytes + header;
+}
+
+/* The content of the vendor box with this UUID. */
+static const uint8_t *find_extension(const uint8_t *bytes, size_t size,
+                                     const uint8_t uuid[UUID_BYTES], size_t *length)
+{
+    const uint8_t *content;
+    size_t whole;
+    while ((content = open_box(bytes, size, length, &whole))) {
+        if (memcmp(bytes + 4, "uuid", 4) == 0 && *length > UUID_BYTES &&
+            memcmp(content, uuid, UUID_BYTES) == 0) {
+            *length -= UUID_BYTES;
+            return content + UUID_BYTES;
+        }
+        bytes += whole;
+        size -= whole;
+    }
+    return NULL;
+}
+
+/* The EXIF block, a TIFF structure; NULL without one. */
+static const uint8_t *jpeg2000_exif(const uint8_t *bytes, size_t size, size_t *length)
+{
+    static const char name[] = "JpgTiffExif->JP2"; /* the customary UUID for EXIF */
+    _Static_assert(sizeof name - 1 == UUID_BYTES, "a name as a number");
+    return find_extension(bytes, size, (const uint8_t *)name, length);
+}
+
+/* The XMP packet; NULL without one. */
+static const uint8_t *jpeg2000_xmp(const uint8_t *bytes, size_t size, size_t *length)
+{
+    static const uint8_t uuid[UUID_BYTES] = {0xbe, 0x7a, 0xcf, 0xcb, 0x97, 0xa9, 0x42, 0xe8,
+                                             0x9c, 0x71, 0x99, 0x94, 0x91, 0xe3, 0xaf, 0xac};
+    return find_extension(bytes, size, uuid, length);
+}
+
+/* Whether the codestream has its end marker.
+ *
+ * Search only the codestream: a marker's bytes cannot occur in pixel data, but can in earlier
+ * boxes. */
+static bool jpeg2000_is_complete(const uint8_t *bytes, size_t size)
+{
+    const uint8_t *begin = memmem(bytes, size, codestream, sizeof codestream);
+    return begin && memmem(begin, size - (size_t)(begin - bytes), end_mark, sizeof end_mark);
+}
+
+/* ---- The codec ---- */
 
 #define SAMPLE_BYTES 4u /* memory per decoded sample */
 #define PIXEL_BYTES  2u /* additional working memory per pixel */
@@ -186,7 +392,7 @@ static enum ica_status jpeg2000_put_rows(const opj_image_t *image, struct ica_ra
 
 static bool sniff(const uint8_t *bytes, size_t size)
 {
-    return ica_jpeg2000_is_boxed(bytes, size) || ica_jpeg2000_is_bare(bytes, size);
+    return jpeg2000_is_boxed(bytes, size) || jpeg2000_is_bare(bytes, size);
 }
 
 /* How often all planes can be halved. */
@@ -206,8 +412,8 @@ static unsigned count_halvings(opj_codec_t *codec, uint32_t n_planes)
 static enum ica_status read_header(const uint8_t *bytes, size_t size, struct ica_image_info *info,
                                    struct ica_error *err)
 {
-    struct ica_jpeg2000_file file = {0};
-    enum ica_status status = ica_jpeg2000_open(&file, bytes, size, err);
+    struct jpeg2000_file file = {0};
+    enum ica_status status = jpeg2000_open(&file, bytes, size, err);
     if (!status) {
         status = jpeg2000_check(file.image, err);
     }
@@ -215,7 +421,7 @@ static enum ica_status read_header(const uint8_t *bytes, size_t size, struct ica
         const opj_image_comp_t *plane = &file.image->comps[0];
         uint64_t pixels = (uint64_t)plane->w * plane->h;
         size_t length = 0;
-        const uint8_t *exif = ica_jpeg2000_exif(bytes, size, &length);
+        const uint8_t *exif = jpeg2000_exif(bytes, size, &length);
         *info = (struct ica_image_info){
             .format = ica_jpeg2000_codec.name,
             .foreign = true,
@@ -229,14 +435,14 @@ static enum ica_status read_header(const uint8_t *bytes, size_t size, struct ica
             ica_exif_read(exif, length, info);
         }
     }
-    ica_jpeg2000_close(&file);
+    jpeg2000_close(&file);
     return status;
 }
 
 static void find_xmp(const uint8_t *bytes, size_t size, struct ica_buffer *packet)
 {
     size_t length = 0;
-    const uint8_t *xmp = ica_jpeg2000_xmp(bytes, size, &length);
+    const uint8_t *xmp = jpeg2000_xmp(bytes, size, &length);
     if (xmp) {
         (void)!ica_buffer_append(packet, xmp, length, NULL);
     }
@@ -245,8 +451,8 @@ static void find_xmp(const uint8_t *bytes, size_t size, struct ica_buffer *packe
 static enum ica_status decode(const uint8_t *bytes, size_t size, const struct ica_image_info *info,
                               struct ica_raster_sink *sink, struct ica_error *err)
 {
-    struct ica_jpeg2000_file file = {0};
-    enum ica_status status = ica_jpeg2000_open(&file, bytes, size, err);
+    struct jpeg2000_file file = {0};
+    enum ica_status status = jpeg2000_open(&file, bytes, size, err);
     if (status) {
         goto out;
     }
@@ -257,11 +463,11 @@ static enum ica_status decode(const uint8_t *bytes, size_t size, const struct ic
         goto out;
     }
     status = jpeg2000_put_rows(file.image, sink, err);
-    if (!status && (ica_jpeg2000_is_complete(bytes, size) || !ica_raster_sink_end_early(sink))) {
+    if (!status && (jpeg2000_is_complete(bytes, size) || !ica_raster_sink_end_early(sink))) {
         status = ica_raster_sink_end(sink, err);
     }
 out:
-    ica_jpeg2000_close(&file);
+    jpeg2000_close(&file);
     return status;
 }
 

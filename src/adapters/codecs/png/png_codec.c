@@ -8,11 +8,10 @@
 #include <spng.h>
 
 #include "adapters/codecs/png/png_chunks.h"
-#include "adapters/codecs/png/png_xmp.h"
 #include "base/log.h"
 #include "base/memory.h"
+#include "domain/image/cicp_profile.h"
 #include "domain/image/exif.h"
-#include "domain/image/numbered_profile.h"
 
 #define RGBA_BYTES 4
 

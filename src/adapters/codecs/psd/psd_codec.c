@@ -1,14 +1,69 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Decodes Photoshop's merged (composite) picture a row at a time. The layers are skipped. */
+/* Codec for Photoshop's files, PSD and PSB: the merged picture at their end.
+ *
+ * Decodes Photoshop's merged (composite) picture a row at a time. The layers are skipped. */
 #include "adapters/codecs/psd/psd_codec.h"
 
+#include <math.h>
+#include <stddef.h>
+#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/codecs/psd/psd_colours.h"
 #include "adapters/codecs/psd/psd_file.h"
 #include "base/memory.h"
 #include "domain/image/exif.h"
+
+/* ---- Conversions to sRGB that need no ICC profile: from linear light and from CIELAB ---- */
+
+#define PSD_CURVE_STEPS 4096
+
+/* Lookup table of the sRGB transfer function, from black to white. */
+struct psd_curve {
+    uint8_t levels[PSD_CURVE_STEPS + 1];
+};
+
+static void psd_curve_init(struct psd_curve *curve)
+{
+    for (size_t i = 0; i <= PSD_CURVE_STEPS; i++) {
+        double light = (double)i / PSD_CURVE_STEPS;
+        double level = light <= 0.0031308 ? 12.92 * light : 1.055 * pow(light, 1 / 2.4) - 0.055;
+        curve->levels[i] = (uint8_t)lround(255 * level);
+    }
+}
+
+/* Encode linear `light` (1 is white) as an sRGB level. */
+static uint8_t psd_encode(const struct psd_curve *curve, double light)
+{
+    double within = fmin(fmax(light, 0), 1); /* NaN becomes 0 */
+    return curve->levels[(size_t)(within * PSD_CURVE_STEPS + 0.5)];
+}
+
+/* The inverse of CIELAB's f(t), a cube root that is linear near black (CIE 15). */
+static double unroot(double f)
+{
+    return f > 6.0 / 29 ? f * f * f : 3 * (6.0 / 29) * (6.0 / 29) * (f - 4.0 / 29);
+}
+
+/* Turn a pixel from CIELAB (lightness; a and b around 128) to sRGB, in place. */
+static void psd_lab_to_rgb(const struct psd_curve *curve, uint8_t pixel[3])
+{
+    /* From XYZ, relative to the D50 white point, to linear sRGB (Bradford adaptation). */
+    static const double matrix[3][3] = {
+        {3.0217267, -1.6168667, -0.4048601},
+        {-0.9437481, 1.9161415, 0.0276066},
+        {0.0693711, -0.2289914, 1.1596203},
+    };
+    double y = (pixel[0] * 100 / 255.0 + 16) / 116;
+    double x = unroot(y + (pixel[1] - 128) / 500.0);
+    double z = unroot(y - (pixel[2] - 128) / 200.0);
+    y = unroot(y);
+    for (size_t i = 0; i < 3; i++) {
+        pixel[i] = psd_encode(curve, matrix[i][0] * x + matrix[i][1] * y + matrix[i][2] * z);
+    }
+}
+
+/* ---- The codec ---- */
 
 #define RGBA_BYTES      4
 #define BYTES_PER_PIXEL 16u /* covers three row buffers: stored bytes, samples and pixels */
@@ -22,7 +77,7 @@ struct psd_rows {
     uint32_t n;        /* channels that are read */
     size_t row_bytes;  /* bytes in one channel's decompressed row */
     uint8_t *unpacked; /* owned: one row of one channel */
-    struct ica_psd_curve curve;
+    struct psd_curve curve;
     uint32_t row; /* next row to read */
     /* Where that row begins in each channel */
     size_t offset[ICA_PSD_MAX_ROW_CHANNELS];
@@ -83,7 +138,7 @@ static enum ica_status psd_rows_init(struct psd_rows *rows, const struct ica_psd
 {
     *rows = (struct psd_rows){
         .psd = psd, .n = n, .row_bytes = (size_t)(((uint64_t)psd->width * psd->depth + 7) / 8)};
-    ica_psd_curve_init(&rows->curve);
+    psd_curve_init(&rows->curve);
     if (psd->compression > PACK_BITS) {
         return ica_error_set(err, ICA_EUNAVAILABLE,
                              "The Photoshop file uses an unsupported compression method (%u).",
@@ -156,7 +211,7 @@ static uint8_t read_sample(const struct psd_rows *rows, const uint8_t *row, uint
         uint32_t bits = (uint32_t)ica_psd_number(row + 4 * (size_t)x, 4);
         float light;
         memcpy(&light, &bits, sizeof light);
-        return ica_psd_encode(&rows->curve, (double)light);
+        return psd_encode(&rows->curve, (double)light);
     }
     }
 }
@@ -242,7 +297,7 @@ static void convert_colours(const struct psd_rows *rows, const uint8_t *from, ui
         memcpy(to, from, 3);
     }
     if (psd->mode == ICA_PSD_LAB) {
-        ica_psd_lab_to_rgb(&rows->curve, to);
+        psd_lab_to_rgb(&rows->curve, to);
     }
 }
 

@@ -7,8 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/codecs/tiff/tiff_memory.h"
-#include "adapters/codecs/tiff/tiff_samples.h"
+#include "adapters/codecs/tiff/tiff_reader.h"
 #include "base/log.h"
 #include "base/memory.h"
 #include "domain/image/exif.h"

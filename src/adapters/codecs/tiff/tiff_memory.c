@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* libtiff's I/O callbacks for a file in memory, and the choice of the main image's directory. Raw
  * photos and maps often begin with a thumbnail. */
-#include "adapters/codecs/tiff/tiff_memory.h"
+#include "adapters/codecs/tiff/tiff_reader.h"
 
 #include <pthread.h>
 #include <stdarg.h>
@@ -81,7 +81,7 @@ static void set_handlers(void)
 }
 
 /* Whether the directory holds a reduced-resolution image or a mask. */
-static bool is_by_the_way(TIFF *tiff)
+static bool is_reduced_or_mask(TIFF *tiff)
 {
     uint32_t kind = 0;
     uint16_t old_kind = 0;
@@ -92,7 +92,7 @@ static bool is_by_the_way(TIFF *tiff)
 
 static bool go_to_picture(TIFF *tiff)
 {
-    for (int i = 0; i < MAX_DIRECTORIES && is_by_the_way(tiff); i++) {
+    for (int i = 0; i < MAX_DIRECTORIES && is_reduced_or_mask(tiff); i++) {
         if (!TIFFReadDirectory(tiff)) {
             return TIFFSetDirectory(tiff, 0);
         }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reads raw TIFF samples one band (a strip or a row of tiles) at a time. "Inks" are CMYK. "Numbers"
  * (32-bit, signed or float samples) are read twice: first for their range, then for the picture. */
-#include "adapters/codecs/tiff/tiff_samples.h"
+#include "adapters/codecs/tiff/tiff_reader.h"
 
 #include <math.h>
 #include <stdlib.h>

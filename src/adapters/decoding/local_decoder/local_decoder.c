@@ -12,13 +12,12 @@
 
 #include "base/memory.h"
 #include "domain/image/format.h"
-#include "domain/image/long_picture.h"
-#include "domain/image/orientation.h"
+#include "domain/image/multi_crop.h"
+#include "domain/image/pixels.h"
 #include "domain/image/raster_sink.h"
 #include "domain/image/resize.h"
 #include "domain/quality/assessment.h"
-#include "support/xmp/iptc.h"
-#include "support/xmp/xmp_facts.h"
+#include "support/xmp/embedded_metadata.h"
 #include "support/xmp/xmp_visit.h"
 
 /* How much larger than the model's picture the shrunk one is kept, so that the final, better filter

@@ -8,7 +8,7 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/image/format.h"
-#include "domain/image/long_picture.h"
+#include "domain/image/multi_crop.h"
 #include "domain/image/photo_notes.h"
 
 /* Limit for a photo's title and keywords, each followed by a newline. */
@@ -44,31 +44,31 @@ bool ica_message_receive(int socket, void *bytes, size_t size)
 }
 
 /* Take the next `size` bytes of the shared memory; NULL if fewer are left. */
-static uint8_t *take_room(struct ica_decode_room *room, size_t size)
+static uint8_t *take_bytes(struct ica_decode_memory *shared, size_t size)
 {
-    uint8_t *place = room->bytes;
-    if (size > room->size) {
+    uint8_t *place = shared->bytes;
+    if (size > shared->size) {
         return NULL;
     }
-    room->bytes += size;
-    room->size -= size;
+    shared->bytes += size;
+    shared->size -= size;
     return place;
 }
 
-static bool put(struct ica_decode_room *room, const void *bytes, size_t size)
+static bool put(struct ica_decode_memory *shared, const void *bytes, size_t size)
 {
-    uint8_t *place = take_room(room, size);
+    uint8_t *place = take_bytes(shared, size);
     if (place && size) {
         memcpy(place, bytes, size);
     }
     return place != NULL;
 }
 
-static bool put_pixels(struct ica_decode_room *room, const struct ica_pixels *pixels,
+static bool put_pixels(struct ica_decode_memory *shared, const struct ica_pixels *pixels,
                        struct ica_side_lengths *sides)
 {
     *sides = (struct ica_side_lengths){pixels->width, pixels->height};
-    return put(room, pixels->samples, pixels->height * ica_pixels_row_bytes(pixels));
+    return put(shared, pixels->samples, pixels->height * ica_pixels_row_bytes(pixels));
 }
 
 static void flatten_info(const struct ica_image_info *info, struct ica_flat_decoded *flat)
@@ -90,8 +90,9 @@ static void flatten_info(const struct ica_image_info *info, struct ica_flat_deco
     memcpy(flat->lens, facts->lens, sizeof flat->lens);
 }
 
-enum ica_status ica_decoded_flatten(const struct ica_decoded *decoded, struct ica_decode_room room,
-                                    struct ica_flat_decoded *flat, struct ica_error *err)
+enum ica_status ica_decoded_flatten(const struct ica_decoded *decoded,
+                                    struct ica_decode_memory shared, struct ica_flat_decoded *flat,
+                                    struct ica_error *err)
 {
     const struct ica_miniature *miniature = &decoded->miniature;
     flatten_info(&decoded->info, flat);
@@ -101,10 +102,10 @@ enum ica_status ica_decoded_flatten(const struct ica_decoded *decoded, struct ic
     memcpy(flat->quality_scores, decoded->quality.scores, sizeof flat->quality_scores);
     flat->notes_bytes = decoded->notes ? strlen(decoded->notes) : 0;
     bool fits =
-        put_pixels(&room, &decoded->model, &flat->model) &&
-        put_pixels(&room, &decoded->thumbnail, &flat->thumbnail) &&
-        put(&room, miniature->samples, miniature->samples ? ica_miniature_size(miniature) : 0) &&
-        put(&room, decoded->notes, flat->notes_bytes);
+        put_pixels(&shared, &decoded->model, &flat->model) &&
+        put_pixels(&shared, &decoded->thumbnail, &flat->thumbnail) &&
+        put(&shared, miniature->samples, miniature->samples ? ica_miniature_size(miniature) : 0) &&
+        put(&shared, decoded->notes, flat->notes_bytes);
     return fits ? ICA_OK
                 : ica_error_set(err, ICA_ETOOLARGE, "The requested image sizes are too large.");
 }
@@ -139,14 +140,15 @@ static enum ica_status fail_forged(struct ica_error *err)
                          "The file is damaged: the decoder returned invalid data.");
 }
 
-static enum ica_status take_pixels(struct ica_decode_room *room, struct ica_side_lengths sides,
+static enum ica_status take_pixels(struct ica_decode_memory *shared, struct ica_side_lengths sides,
                                    uint32_t max_width, uint32_t max_height,
                                    struct ica_pixels *pixels, struct ica_error *err)
 {
     if (sides.width > max_width || sides.height > max_height) {
         return fail_forged(err);
     }
-    const uint8_t *samples = take_room(room, (size_t)sides.width * sides.height * ICA_PIXELS_RGB);
+    const uint8_t *samples =
+        take_bytes(shared, (size_t)sides.width * sides.height * ICA_PIXELS_RGB);
     if (!samples) {
         return fail_forged(err);
     }
@@ -158,7 +160,7 @@ static enum ica_status take_pixels(struct ica_decode_room *room, struct ica_side
     return status;
 }
 
-static enum ica_status take_miniature(struct ica_decode_room *room,
+static enum ica_status take_miniature(struct ica_decode_memory *shared,
                                       const struct ica_flat_decoded *flat, uint32_t n_pixels,
                                       struct ica_miniature *miniature, struct ica_error *err)
 {
@@ -172,7 +174,7 @@ static enum ica_status take_miniature(struct ica_decode_room *room,
     }
     *miniature = (struct ica_miniature){.width = (uint16_t)width, .height = (uint16_t)height};
     size_t size = ica_miniature_size(miniature);
-    const uint8_t *samples = take_room(room, size);
+    const uint8_t *samples = take_bytes(shared, size);
     if (!samples) {
         return fail_forged(err);
     }
@@ -199,10 +201,10 @@ static bool are_notes(const char *text, size_t size)
 }
 
 /* Copy the notes before validating them, because the worker could still change them. */
-static enum ica_status take_notes(struct ica_decode_room *room, uint64_t size, char **notes,
+static enum ica_status take_notes(struct ica_decode_memory *shared, uint64_t size, char **notes,
                                   struct ica_error *err)
 {
-    const uint8_t *bytes = size <= MAX_NOTES_BYTES ? take_room(room, (size_t)size) : NULL;
+    const uint8_t *bytes = size <= MAX_NOTES_BYTES ? take_bytes(shared, (size_t)size) : NULL;
     if (!bytes) {
         return fail_forged(err);
     }
@@ -221,7 +223,7 @@ static enum ica_status take_notes(struct ica_decode_room *room, uint64_t size, c
 
 static enum ica_status take_pictures(const struct ica_flat_decoded *flat,
                                      const struct ica_decode_request *request,
-                                     struct ica_decode_room *room, struct ica_decoded *out,
+                                     struct ica_decode_memory *shared, struct ica_decoded *out,
                                      struct ica_error *err)
 {
     uint32_t side = request->crop.size;
@@ -229,13 +231,13 @@ static enum ica_status take_pictures(const struct ica_flat_decoded *flat,
         return fail_forged(err);
     }
     enum ica_status status =
-        take_pixels(room, flat->model, side, ICA_MAX_PICTURE_SQUARES * side, &out->model, err);
+        take_pixels(shared, flat->model, side, ICA_MAX_PICTURE_SQUARES * side, &out->model, err);
     if (!status && flat->thumbnail.width) {
         uint32_t longest = ica_cut_thumbnail_side(request->thumbnail_side, ICA_MAX_SIDE, 1);
-        status = take_pixels(room, flat->thumbnail, longest, longest, &out->thumbnail, err);
+        status = take_pixels(shared, flat->thumbnail, longest, longest, &out->thumbnail, err);
     }
     if (!status && request->miniature_pixels) {
-        status = take_miniature(room, flat, request->miniature_pixels, &out->miniature, err);
+        status = take_miniature(shared, flat, request->miniature_pixels, &out->miniature, err);
     }
     if (request->assesses_quality) {
         out->quality = ica_quality_from_bytes(flat->quality_scores);
@@ -245,7 +247,7 @@ static enum ica_status take_pictures(const struct ica_flat_decoded *flat,
 
 enum ica_status ica_decoded_take(const struct ica_worker_message *message,
                                  const struct ica_decode_request *request,
-                                 struct ica_decode_room room, struct ica_decoded *out,
+                                 struct ica_decode_memory shared, struct ica_decoded *out,
                                  struct ica_error *err)
 {
     const struct ica_flat_decoded *flat = &message->decoded;
@@ -260,9 +262,9 @@ enum ica_status ica_decoded_take(const struct ica_worker_message *message,
     }
     enum ica_status status = request->header_only || request->metadata_only
                                  ? ICA_OK
-                                 : take_pictures(flat, request, &room, out, err);
+                                 : take_pictures(flat, request, &shared, out, err);
     if (!status && flat->notes_bytes) {
-        status = take_notes(&room, flat->notes_bytes, &out->notes, err);
+        status = take_notes(&shared, flat->notes_bytes, &out->notes, err);
     }
     return status;
 }

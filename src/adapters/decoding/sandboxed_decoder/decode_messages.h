@@ -2,7 +2,7 @@
 /* The socket protocol between the program and a decoding process (a worker).
  *
  * The program sends struct ica_decode_limits once, which the worker acknowledges, then one struct
- * ica_decode_request at a time. The worker reads the file from shared memory (the "room") and
+ * ica_decode_request at a time. The worker reads the file from shared memory and
  * overwrites it with the pixels. A malicious file may have compromised the worker, so its messages
  * are validated like a file's header. */
 #ifndef ICA_ADAPTERS_DECODING_SANDBOXED_DECODER_DECODE_MESSAGES_H
@@ -19,7 +19,7 @@
 /* Shared memory large enough for any result. Untouched pages cost nothing. */
 #define ICA_MAX_DECODED_BYTES (UINT64_C(1) << 29)
 
-struct ica_decode_room {
+struct ica_decode_memory {
     uint8_t *bytes;
     size_t size;
 };
@@ -83,15 +83,16 @@ bool ica_message_send(int socket, const void *bytes, size_t size);
 bool ica_message_receive(int socket, void *bytes, size_t size);
 
 /* Serialise a result into shared memory and `flat`. Fails with ICA_ETOOLARGE. */
-enum ica_status ica_decoded_flatten(const struct ica_decoded *decoded, struct ica_decode_room room,
-                                    struct ica_flat_decoded *flat, struct ica_error *err);
+enum ica_status ica_decoded_flatten(const struct ica_decoded *decoded,
+                                    struct ica_decode_memory shared, struct ica_flat_decoded *flat,
+                                    struct ica_error *err);
 
 /* Build a result from a worker's message and the shared memory. If the message reports a failure,
  * return its status and fill in only the header information. Fails with ICA_ECORRUPT if the message
  * does not match the request, or ICA_ENOMEM. */
 enum ica_status ica_decoded_take(const struct ica_worker_message *message,
                                  const struct ica_decode_request *request,
-                                 struct ica_decode_room room, struct ica_decoded *out,
+                                 struct ica_decode_memory shared, struct ica_decoded *out,
                                  struct ica_error *err);
 
 #endif

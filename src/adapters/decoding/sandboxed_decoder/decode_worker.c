@@ -17,7 +17,7 @@
 #define MAX_SILENCE 120 /* socket timeout in seconds; the processor time limit is reached first */
 #define KEPT_BYTES  (8u << 20) /* shared memory that stays allocated between images */
 
-static size_t room_size(const struct ica_sandbox_config *config)
+static size_t shared_size(const struct ica_sandbox_config *config)
 {
     return config->max_file_bytes > ICA_MAX_DECODED_BYTES ? config->max_file_bytes
                                                           : (size_t)ICA_MAX_DECODED_BYTES;
@@ -25,7 +25,7 @@ static size_t room_size(const struct ica_sandbox_config *config)
 
 /* Create the shared memory as a file with a sealed size, so that the worker cannot truncate it
  * under this process. Returns its descriptor, or -1 with errno. */
-static int make_room(struct ica_decode_room *room, size_t size)
+static int map_shared(struct ica_decode_memory *shared, size_t size)
 {
     int file = memfd_create("pixels", MFD_CLOEXEC | MFD_ALLOW_SEALING);
     if (file < 0) {
@@ -35,7 +35,7 @@ static int make_room(struct ica_decode_room *room, size_t size)
         fcntl(file, F_ADD_SEALS, F_SEAL_SHRINK | F_SEAL_GROW | F_SEAL_SEAL) == 0) {
         void *bytes = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_NORESERVE, file, 0);
         if (bytes != MAP_FAILED) {
-            *room = (struct ica_decode_room){bytes, size};
+            *shared = (struct ica_decode_memory){bytes, size};
             return file;
         }
     }
@@ -57,12 +57,12 @@ enum ica_status ica_decode_worker_start(struct ica_decode_worker *worker,
     worker->socket = ends[0];
     (void)setsockopt(ends[0], SOL_SOCKET, SO_RCVTIMEO, &silence, sizeof silence);
     (void)setsockopt(ends[0], SOL_SOCKET, SO_SNDTIMEO, &silence, sizeof silence);
-    int room = make_room(&worker->room, room_size(config));
+    int shared = map_shared(&worker->shared, shared_size(config));
     enum ica_status status =
-        room < 0 ? ica_error_set_errno(err, errno)
-                 : ica_helper_start(ICA_DECODE_WORKER, ends[1], room, &worker->pid, err);
-    if (room >= 0) {
-        (void)close(room);
+        shared < 0 ? ica_error_set_errno(err, errno)
+                   : ica_helper_start(ICA_DECODE_WORKER, ends[1], shared, &worker->pid, err);
+    if (shared >= 0) {
+        (void)close(shared);
     }
     (void)close(ends[1]);
     if (!status && !ica_message_send(ends[0], &config->limits, sizeof config->limits)) {
@@ -75,7 +75,7 @@ enum ica_status ica_decode_worker_start(struct ica_decode_worker *worker,
 }
 
 /* Kill and reap the process; returns its wait status. The kill does not mask an earlier crash. */
-static int bury(struct ica_decode_worker *worker)
+static int kill_and_reap(struct ica_decode_worker *worker)
 {
     int end = 0;
     if (worker->pid) {
@@ -83,8 +83,8 @@ static int bury(struct ica_decode_worker *worker)
         while (waitpid(worker->pid, &end, 0) < 0 && errno == EINTR) {
         }
     }
-    if (worker->room.bytes) {
-        (void)munmap(worker->room.bytes, worker->room.size);
+    if (worker->shared.bytes) {
+        (void)munmap(worker->shared.bytes, worker->shared.size);
     }
     (void)close(worker->socket);
     *worker = (struct ica_decode_worker){0};
@@ -93,8 +93,8 @@ static int bury(struct ica_decode_worker *worker)
 
 void ica_decode_worker_stop(struct ica_decode_worker *worker)
 {
-    if (worker->room.bytes || worker->pid) {
-        (void)bury(worker);
+    if (worker->shared.bytes || worker->pid) {
+        (void)kill_and_reap(worker);
     }
 }
 
@@ -110,10 +110,11 @@ bool ica_decode_worker_is_alive(struct ica_decode_worker *worker)
 }
 
 /* Dispose of a dead or misbehaving worker, and report the image's error. */
-static enum ica_status lose(struct ica_decode_worker *worker, struct ica_error *err)
+static enum ica_status fail_with_dead_worker(struct ica_decode_worker *worker,
+                                             struct ica_error *err)
 {
     static atomic_long told;
-    int end = bury(worker);
+    int end = kill_and_reap(worker);
     if (ica_log_is_due(&told)) {
         ica_log(ICA_LOG_WARNING, "decode",
                 "the decoder exited while reading an image (%s %d); restarting it",
@@ -124,15 +125,15 @@ static enum ica_status lose(struct ica_decode_worker *worker, struct ica_error *
                             : ica_error_set(err, ICA_ECORRUPT, "The file is damaged.");
 }
 
-enum ica_status ica_decode_worker_greet(struct ica_decode_worker *worker, bool *closed,
+enum ica_status ica_decode_worker_greet(struct ica_decode_worker *worker, bool *is_sandboxed,
                                         struct ica_error *err)
 {
     struct ica_worker_message message;
     if (!ica_message_receive(worker->socket, &message, sizeof message)) {
-        (void)bury(worker);
+        (void)kill_and_reap(worker);
         return ica_error_set(err, ICA_ENOMEM, "Cannot start the decoder process.");
     }
-    *closed = message.status == ICA_OK;
+    *is_sandboxed = message.status == ICA_OK;
     return ICA_OK;
 }
 
@@ -197,13 +198,13 @@ enum ica_status ica_decode_worker_decode(struct ica_decode_worker *worker,
 {
     struct ica_worker_message message;
     if (request->size_bytes > 0) { /* an empty file may have no bytes to point to */
-        memcpy(worker->room.bytes, request->bytes, request->size_bytes);
+        memcpy(worker->shared.bytes, request->bytes, request->size_bytes);
     }
     limit_time(worker, config->max_seconds);
     if (!converse(worker, config, request, &message)) {
-        return lose(worker, err);
+        return fail_with_dead_worker(worker, err);
     }
-    enum ica_status status = ica_decoded_take(&message, request, worker->room, out, err);
-    (void)madvise(worker->room.bytes + KEPT_BYTES, worker->room.size - KEPT_BYTES, MADV_REMOVE);
+    enum ica_status status = ica_decoded_take(&message, request, worker->shared, out, err);
+    (void)madvise(worker->shared.bytes + KEPT_BYTES, worker->shared.size - KEPT_BYTES, MADV_REMOVE);
     return status;
 }

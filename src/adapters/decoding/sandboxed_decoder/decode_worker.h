@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A child process that decodes images one at a time, through shared memory (`room`). Not
+/* A child process that decodes images one at a time, through shared memory. Not
  * thread-safe. */
 #ifndef ICA_ADAPTERS_DECODING_SANDBOXED_DECODER_DECODE_WORKER_H
 #define ICA_ADAPTERS_DECODING_SANDBOXED_DECODER_DECODE_WORKER_H
@@ -13,7 +13,7 @@
 struct ica_decode_worker {
     pid_t pid;
     int socket;
-    struct ica_decode_room room;
+    struct ica_decode_memory shared;
 };
 
 /* Start the process, without waiting until it is ready. ICA_EUNAVAILABLE, ICA_ENOMEM. */
@@ -21,8 +21,8 @@ enum ica_status ica_decode_worker_start(struct ica_decode_worker *worker,
                                         const struct ica_sandbox_config *config,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* Wait until the process is ready; call once. `*closed` says whether it is sandboxed. */
-enum ica_status ica_decode_worker_greet(struct ica_decode_worker *worker, bool *closed,
+/* Wait until the process is ready; call once. `*is_sandboxed` says whether it is sandboxed. */
+enum ica_status ica_decode_worker_greet(struct ica_decode_worker *worker, bool *is_sandboxed,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
 /* The decoder port's `decode`. If the process dies, only this image fails, and the worker is left

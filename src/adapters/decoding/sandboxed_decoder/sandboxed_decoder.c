@@ -41,9 +41,9 @@ static void give_back(struct sandboxed_decoder *decoder, struct ica_decode_worke
 static enum ica_status replace(struct sandboxed_decoder *decoder, struct ica_decode_worker *worker,
                                struct ica_error *err)
 {
-    bool closed; /* ignored: it is sandboxed like the other workers */
+    bool is_sandboxed; /* ignored: it is sandboxed like the other workers */
     enum ica_status status = ica_decode_worker_start(worker, &decoder->config, err);
-    return status ? status : ica_decode_worker_greet(worker, &closed, err);
+    return status ? status : ica_decode_worker_greet(worker, &is_sandboxed, err);
 }
 
 static enum ica_status decode(struct ica_decoder *self, const struct ica_decode_request *request,
@@ -80,7 +80,7 @@ static void destroy(struct ica_decoder *self)
 static const struct ica_decoder_ops ops = {.decode = decode, .destroy = destroy};
 
 /* The workers start up in parallel. */
-static enum ica_status start_workers(struct sandboxed_decoder *decoder, bool *closed,
+static enum ica_status start_workers(struct sandboxed_decoder *decoder, bool *is_sandboxed,
                                      struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
@@ -89,12 +89,12 @@ static enum ica_status start_workers(struct sandboxed_decoder *decoder, bool *cl
         decoder->free[decoder->n_free++] = &decoder->workers[i];
     }
     for (size_t i = 0; i < decoder->config.n_workers && !status; i++) {
-        status = ica_decode_worker_greet(&decoder->workers[i], closed, err);
+        status = ica_decode_worker_greet(&decoder->workers[i], is_sandboxed, err);
     }
     return status;
 }
 
-enum ica_status ica_sandboxed_decoder_open(struct ica_decoder **out, bool *closed,
+enum ica_status ica_sandboxed_decoder_open(struct ica_decoder **out, bool *is_sandboxed,
                                            const struct ica_sandbox_config *config,
                                            struct ica_error *err)
 {
@@ -109,7 +109,7 @@ enum ica_status ica_sandboxed_decoder_open(struct ica_decoder **out, bool *close
     decoder->workers = ica_array_new(config->n_workers, sizeof *decoder->workers);
     decoder->free = ica_array_new(config->n_workers, sizeof(struct ica_decode_worker *));
     enum ica_status status = decoder->workers && decoder->free
-                                 ? start_workers(decoder, closed, err)
+                                 ? start_workers(decoder, is_sandboxed, err)
                                  : ica_error_nomem(err, "the decoder");
     if (status) {
         destroy(&decoder->base);

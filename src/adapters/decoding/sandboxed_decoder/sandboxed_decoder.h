@@ -16,10 +16,10 @@ struct ica_sandbox_config {
     unsigned max_seconds;  /* processor time limit per image */
 };
 
-/* Start the workers. On success, release `*out` with ica_decoder_destroy(). `*closed` says whether
- * the kernel supports the sandbox; without it, crashes are still isolated. Fails with
+/* Start the workers. On success, release `*out` with ica_decoder_destroy(). `*is_sandboxed` says
+ * whether the kernel supports the sandbox; without it, crashes are still isolated. Fails with
  * ICA_EUNAVAILABLE (the worker program is missing) or ICA_ENOMEM. */
-enum ica_status ica_sandboxed_decoder_open(struct ica_decoder **out, bool *closed,
+enum ica_status ica_sandboxed_decoder_open(struct ica_decoder **out, bool *is_sandboxed,
                                            const struct ica_sandbox_config *config,
                                            struct ica_error *err) ICA_MUST_CHECK;
 

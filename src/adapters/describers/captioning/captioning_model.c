@@ -5,7 +5,7 @@
 
 #include "base/file_io.h"
 #include "base/memory.h"
-#include "domain/model_pixels.h"
+#include "domain/model.h"
 #include "domain/stages.h"
 
 enum ica_status ica_captioning_open_network(const struct ica_captioner_config *config,

@@ -13,7 +13,7 @@
 #include "adapters/describers/captioning/captioning_model.h"
 #include "adapters/describers/captioning/text_decoder.h"
 #include "base/memory.h"
-#include "domain/caption/cache_names.h"
+#include "domain/caption/caption_decoder.h"
 
 /* One decoding step of Florence-2's published graphs.
  * The published decoder takes the keys and values of exactly the tokens so far and returns them
@@ -23,7 +23,7 @@ struct florence_decoder {
     /* Set by the caller; borrowed */
     struct ica_network *embedding; /* token ids to embeddings */
     struct ica_network *network;   /* an embedding to the logits of the next token */
-    size_t n_seen;                 /* length of the encoder's output */
+    size_t n_encoder_tokens;       /* length of the encoder's output */
     /* Owned */
     struct ica_text_decoder text;
     struct ica_kv_cache memory; /* cross-attention cache of n_seen slots; the caller fills it */
@@ -58,7 +58,11 @@ static enum ica_status forward(void *context, struct ica_text_decoder *text, str
     const struct ica_tensor ids = {"input_ids", ICA_ELEMENT_I64, 2, {n, 1}, text->tokens};
     struct ica_tensor inputs[2 + 2 * ICA_MAX_CACHE_PARTS] = {
         {"inputs_embeds", ICA_ELEMENT_F32, 3, {n, 1, width}, decoder->embeddings},
-        {"encoder_attention_mask", ICA_ELEMENT_I64, 2, {n, decoder->n_seen}, decoder->mask},
+        {"encoder_attention_mask",
+         ICA_ELEMENT_I64,
+         2,
+         {n, decoder->n_encoder_tokens},
+         decoder->mask},
     };
     struct ica_tensor outputs[1 + ICA_MAX_CACHE_PARTS] = {
         {"logits", ICA_ELEMENT_F32, 3, {n, 1, cache->shape->n_tokens}, text->logits},
@@ -80,15 +84,16 @@ static enum ica_status allocate_inputs(struct florence_decoder *decoder, struct 
 {
     const struct ica_caption_decoder *shape = decoder->text.config.shape;
     size_t n = decoder->text.n_rows;
-    decoder->mask = ica_array_new(n * decoder->n_seen, sizeof *decoder->mask);
+    decoder->mask = ica_array_new(n * decoder->n_encoder_tokens, sizeof *decoder->mask);
     decoder->embeddings = ica_array_new(n * shape->n_heads * shape->head_size, sizeof(float));
     if (!decoder->mask || !decoder->embeddings) {
         return ica_error_nomem(err, "the captions");
     }
-    for (size_t i = 0; i < n * decoder->n_seen; i++) {
+    for (size_t i = 0; i < n * decoder->n_encoder_tokens; i++) {
         decoder->mask[i] = 1;
     }
-    return ica_kv_cache_init(&decoder->memory, shape, ICA_KV_FIXED, n, decoder->n_seen, err);
+    return ica_kv_cache_init(&decoder->memory, shape, ICA_KV_FIXED, n, decoder->n_encoder_tokens,
+                             err);
 }
 
 static void florence_decoder_clear(struct florence_decoder *decoder)
@@ -137,11 +142,11 @@ struct florence_model {
     struct ica_network *memory;
     struct ica_network *decoder;
     int64_t question[MAX_QUESTION];
-    size_t n_seen; /* encoder sequence length: patches plus prompt tokens */
-    size_t width;  /* embedding dimension */
+    size_t n_encoder_tokens; /* encoder sequence length: patches plus prompt tokens */
+    size_t width;            /* embedding dimension */
     /* Owned buffers for the current picture */
-    float *seen; /* encoder input: patch embeddings, then the constant prompt */
-    float *said; /* encoder output */
+    float *encoder_input; /* patch embeddings, then the constant prompt */
+    float *encoder_output;
     int64_t *mask;
     struct florence_decoder steps; /* decoding state of the current batch */
 };
@@ -162,8 +167,8 @@ static void close_model(struct ica_captioning_model *self)
     struct florence_model *model = (struct florence_model *)self;
     forget(self);
     ica_tokenizer_destroy(model->tokenizer);
-    free(model->seen);
-    free(model->said);
+    free(model->encoder_input);
+    free(model->encoder_output);
     free(model->mask);
     free(model);
 }
@@ -185,7 +190,7 @@ static enum ica_status open_text_graphs(struct florence_model *model, struct ica
         {package->text_graph, {.n_streams = 1, .is_growing = true}, &model->decoder},
     };
     enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < sizeof graphs / sizeof *graphs && !status; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(graphs) && !status; i++) {
         status =
             ica_captioning_open_network(config, graphs[i].name, graphs[i].how, graphs[i].out, err);
     }
@@ -204,14 +209,16 @@ static enum ica_status prepare(struct florence_model *model, struct ica_error *e
         return status;
     }
     model->width = what->caption.n_heads * what->caption.head_size;
-    model->n_seen = what->caption.n_patches + n_ids;
-    model->seen = ica_array_new(model->n_seen * model->width, sizeof *model->seen);
-    model->said = ica_array_new(model->n_seen * model->width, sizeof *model->said);
-    model->mask = ica_array_new(model->n_seen, sizeof *model->mask);
-    if (!model->seen || !model->said || !model->mask) {
+    model->n_encoder_tokens = what->caption.n_patches + n_ids;
+    model->encoder_input =
+        ica_array_new(model->n_encoder_tokens * model->width, sizeof *model->encoder_input);
+    model->encoder_output =
+        ica_array_new(model->n_encoder_tokens * model->width, sizeof *model->encoder_output);
+    model->mask = ica_array_new(model->n_encoder_tokens, sizeof *model->mask);
+    if (!model->encoder_input || !model->encoder_output || !model->mask) {
         return ica_error_nomem(err, "the captioning model");
     }
-    for (size_t i = 0; i < model->n_seen; i++) {
+    for (size_t i = 0; i < model->n_encoder_tokens; i++) {
         model->mask[i] = 1;
     }
     return ICA_OK;
@@ -273,37 +280,38 @@ static enum ica_status see_all(struct florence_model *model, size_t n,
 }
 
 /* Embed the prompt into the encoder input, after the space for the patches. */
-static enum ica_status ask(struct florence_model *model, struct ica_error *err)
+static enum ica_status embed_prompt(struct florence_model *model, struct ica_error *err)
 {
-    size_t n = model->n_seen - model->config->model->caption.n_patches;
+    size_t n = model->n_encoder_tokens - model->config->model->caption.n_patches;
     const struct ica_tensor ids = {"input_ids", ICA_ELEMENT_I64, 2, {1, n}, model->question};
     const struct ica_tensor rows = {"inputs_embeds",
                                     ICA_ELEMENT_F32,
                                     3,
                                     {1, n, model->width},
-                                    model->seen + patches_size(model)};
+                                    model->encoder_input + patches_size(model)};
     return ica_network_run(model->embedding, 1, &ids, 1, &rows, err);
 }
 
-/* Run the text encoder on a picture's patches and the prompt; the output goes to `said`. */
+/* Run the text encoder on a picture's patches and the prompt; the output goes to `encoder_output`.
+ */
 static enum ica_status encode(struct florence_model *model, const float patches[],
                               struct ica_error *err)
 {
-    size_t n = model->n_seen;
+    size_t n = model->n_encoder_tokens;
     const struct ica_tensor both[] = {
         {"attention_mask", ICA_ELEMENT_I64, 2, {1, n}, model->mask},
-        {"inputs_embeds", ICA_ELEMENT_F32, 3, {1, n, model->width}, model->seen},
+        {"inputs_embeds", ICA_ELEMENT_F32, 3, {1, n, model->width}, model->encoder_input},
     };
-    const struct ica_tensor said = {
-        "last_hidden_state", ICA_ELEMENT_F32, 3, {1, n, model->width}, model->said};
-    memcpy(model->seen, patches, patches_size(model) * sizeof *patches);
-    return ica_network_run(model->encoder, 2, both, 1, &said, err);
+    const struct ica_tensor encoder_output = {
+        "last_hidden_state", ICA_ELEMENT_F32, 3, {1, n, model->width}, model->encoder_output};
+    memcpy(model->encoder_input, patches, patches_size(model) * sizeof *patches);
+    return ica_network_run(model->encoder, 2, both, 1, &encoder_output, err);
 }
 
 /* Cache the cross-attention keys and values of the encoder output in `n_beams` rows from `row`
  * on. */
-static enum ica_status remember(struct florence_model *model, size_t row, size_t n_beams,
-                                struct ica_error *err)
+static enum ica_status fill_cross_cache(struct florence_model *model, size_t row, size_t n_beams,
+                                        struct ica_error *err)
 {
     const struct ica_kv_cache *memory = &model->steps.memory;
     const struct ica_caption_decoder *shape = memory->shape;
@@ -311,19 +319,23 @@ static enum ica_status remember(struct florence_model *model, size_t row, size_t
     size_t n_parts = 2 * shape->n_layers;
     char names[ICA_MAX_CACHE_PARTS][ICA_MAX_CACHE_NAME];
     struct ica_tensor parts[ICA_MAX_CACHE_PARTS] = {0};
-    const struct ica_tensor said = {
-        "encoder_hidden_states", ICA_ELEMENT_F32, 3, {1, model->n_seen, model->width}, model->said};
+    const struct ica_tensor encoder_output = {"encoder_hidden_states",
+                                              ICA_ELEMENT_F32,
+                                              3,
+                                              {1, model->n_encoder_tokens, model->width},
+                                              model->encoder_output};
     for (size_t i = 0; i < n_parts; i++) {
         ica_cache_name(ICA_CACHE_OUT, ICA_CACHE_MEMORY, i, names[i]);
         parts[i] = (struct ica_tensor){
             names[i],
             ICA_ELEMENT_F32,
             4,
-            {1, shape->n_heads, model->n_seen, shape->head_size},
+            {1, shape->n_heads, model->n_encoder_tokens, shape->head_size},
             memory->data + i * memory->part_size + row * n,
         };
     }
-    enum ica_status status = ica_network_run(model->memory, 1, &said, n_parts, parts, err);
+    enum ica_status status =
+        ica_network_run(model->memory, 1, &encoder_output, n_parts, parts, err);
     for (size_t i = 0; i < n_parts && !status; i++) {
         float *first = parts[i].data;
         for (size_t beam = 1; beam < n_beams; beam++) {
@@ -343,9 +355,10 @@ static enum ica_status look(struct ica_captioning_model *self, size_t n,
     enum ica_status status = patches ? see_all(model, n, pictures, monitor, patches, err)
                                      : ica_error_nomem(err, "the captions");
     status = status ? status : open_text_graphs(model, err);
-    status = status ? status : ask(model, err);
-    model->steps = (struct florence_decoder){
-        .embedding = model->embedding, .network = model->decoder, .n_seen = model->n_seen};
+    status = status ? status : embed_prompt(model, err);
+    model->steps = (struct florence_decoder){.embedding = model->embedding,
+                                             .network = model->decoder,
+                                             .n_encoder_tokens = model->n_encoder_tokens};
     const struct ica_text_decoder_config batch = {
         .shape = &model->config->model->caption,
         .n_pictures = n,
@@ -356,7 +369,7 @@ static enum ica_status look(struct ica_captioning_model *self, size_t n,
     status = status ? status : florence_decoder_init(&model->steps, batch, err);
     for (size_t i = 0; i < n && !status; i++) {
         status = encode(model, patches + i * patches_size(model), err);
-        status = status ? status : remember(model, i * n_beams, n_beams, err);
+        status = status ? status : fill_cross_cache(model, i * n_beams, n_beams, err);
         status = status ? status : ica_captioning_report(monitor, n, n, err);
     }
     free(patches);

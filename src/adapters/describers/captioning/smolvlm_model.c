@@ -138,8 +138,7 @@ static enum ica_status run_text(const struct smolvlm_model *model, const struct 
          {2 * shape->n_layers, n_rows, shape->n_heads, n, shape->head_size},
          run->fresh},
     };
-    return ica_network_run(model->language, sizeof inputs / sizeof *inputs, inputs, 2, outputs,
-                           err);
+    return ica_network_run(model->language, ICA_ARRAY_LEN(inputs), inputs, 2, outputs, err);
 }
 
 static enum ica_status forward(void *context, struct ica_text_decoder *decoder,

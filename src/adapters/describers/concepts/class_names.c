@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/describers/concepts/class_names.h"
+#include "adapters/describers/concepts/concept_tables.h"
 
 #include <string.h>
 
-#include "adapters/describers/concepts/concept_tables.h"
 #include "adapters/describers/concepts/table.h"
 #include "base/text.h"
 

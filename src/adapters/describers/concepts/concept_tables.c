@@ -10,7 +10,7 @@
 #include "adapters/describers/concepts/wording_table.h"
 #include "base/memory.h"
 #include "base/text.h"
-#include "domain/search/name_links.h"
+#include "domain/search/term_index.h"
 
 /* wnid, class index or -1, lemmas, parents */
 static enum ica_status parse_wordnet_row(const struct ica_table *table, void *row,

@@ -8,8 +8,11 @@
 #include "domain/description/concepts/concept_graph.h"
 #include "domain/description/words/language.h"
 #include "domain/description/words/lexicon.h"
+#include "domain/description/words/phrases.h"
 #include "domain/description/words/vocabulary.h"
 #include "domain/search/term_index.h"
+
+/* ---- Tables (concept_tables.c) ---- */
 
 #define ICA_IMAGENET_TABLE  "imagenet-concepts.tsv"
 #define ICA_EVERYDAY_TABLE  "everyday-classes.tsv"
@@ -53,5 +56,12 @@ enum ica_status ica_concept_tables_visit(const char *data_dir, bool has_phrases,
 /* Add the taxonomy's links to `index`. Fails like ica_concept_tables_read(). */
 enum ica_status ica_concept_tables_link(struct ica_term_index *index, const char *data_dir,
                                         struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- The names of the classes in the concept tables (class_names.c) ---- */
+
+/* Append the usual English name of each class to `phrases`, in the order of their indices, from the
+ * tables in `data_dir`. ICA_EMODEL (a table is missing or wrong), ICA_ENOMEM. */
+enum ica_status ica_class_names_read(const char *data_dir, struct ica_phrases *phrases,
+                                     struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/describers/concepts/name_tables.h"
+/* Reads the name tree (the hierarchy of labels and themes) from the concept tables of all languages
+ * and the theme tables. */
+#include "adapters/describers/concepts/vocabulary_parts.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "adapters/describers/concepts/concept_tables.h"
-#include "adapters/describers/concepts/theme_tables.h"
 #include "adapters/describers/concepts/wording_table.h"
 #include "base/memory.h"
 

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/describers/concepts/term_tables.h"
+/* The tables of text search: its phrases, from the tables of names, modifiers and
+ * words.LANGUAGE.tsv, and imagenet.weights.tsv. */
+#include "adapters/describers/concepts/vocabulary_parts.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/describers/concepts/theme_tables.h"
+/* themes.tsv, conditions.tsv, scenes.tsv and aspects.tsv, each of which describes its columns. */
+#include "adapters/describers/concepts/vocabulary_parts.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -10,7 +11,7 @@
 #include "base/memory.h"
 #include "base/scratch.h"
 #include "base/text.h"
-#include "domain/vectors/unit_length.h"
+#include "domain/vectors/dot.h"
 
 #define DEFAULT_THEME      "objects"
 #define MAX_ASPECT_PROMPTS 1024

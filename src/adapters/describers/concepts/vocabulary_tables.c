@@ -7,13 +7,12 @@
 #include <string.h>
 
 #include "adapters/describers/concepts/concept_tables.h"
-#include "adapters/describers/concepts/name_tables.h"
 #include "adapters/describers/concepts/table.h"
-#include "adapters/describers/concepts/term_tables.h"
+#include "adapters/describers/concepts/vocabulary_parts.h"
 #include "adapters/describers/concepts/weight_table.h"
 #include "base/memory.h"
 #include "base/text.h"
-#include "domain/vectors/unit_length.h"
+#include "domain/vectors/dot.h"
 
 #define MAX_PROMPT 160
 #define NO_PROMPT  "-"
@@ -71,7 +70,7 @@ static enum ica_status parse_modifier(const struct ica_table *table, void *out,
         [ICA_ENTRY_QUALITY] = "quality",
     };
     struct row *row = out;
-    for (size_t kind = ICA_ENTRY_COLOUR; kind < sizeof kinds / sizeof *kinds; kind++) {
+    for (size_t kind = ICA_ENTRY_COLOUR; kind < ICA_ARRAY_LEN(kinds); kind++) {
         if (strcmp(table->fields[0], kinds[kind]) == 0) {
             *row = (struct row){.entry.kind = (enum ica_entry_kind)kind};
             row->entry.describes = *table->fields[3] && strcmp(table->fields[4], "describes") == 0;

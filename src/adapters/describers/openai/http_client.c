@@ -11,7 +11,6 @@
 #include "base/text.h"
 #include "base/trace.h"
 #include "support/curl/defaults.h"
-#include "support/curl/near.h"
 
 #define CONNECT_TIMEOUT_MS 10000L
 #define MAX_KEY_HEADER     8300 /* a key of 8 KiB */

@@ -10,7 +10,7 @@
 #include "adapters/describers/openai/chat_request.h"
 #include "base/log.h"
 #include "base/text.h"
-#include "support/curl/near.h"
+#include "support/curl/defaults.h"
 
 #define METHOD_PATH   "/chat/completions"
 #define MAX_URL_BYTES 4096

@@ -9,8 +9,8 @@
 #include <stdint.h>
 
 #include "ports/clock.h"
+#include "ports/codec.h"
 #include "ports/describer.h"
-#include "ports/encoder.h"
 
 #define ICA_MAX_OPENAI_IMAGES   8
 #define ICA_MAX_OPENAI_PARALLEL 32

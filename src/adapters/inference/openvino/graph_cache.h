@@ -1,12 +1,23 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Disk cache of compiled graphs. OpenVINO trusts its cache files, and keys them only by the graph
- * file's path, time and size, so it would miss new weights or a damaged entry. Each graph therefore
- * gets a folder named after everything it depends on, "sealed" with a hash of what OpenVINO wrote
- * there. */
+/* Verifies graph files, and caches their compiled form. */
 #ifndef ICA_ADAPTERS_INFERENCE_OPENVINO_GRAPH_CACHE_H
 #define ICA_ADAPTERS_INFERENCE_OPENVINO_GRAPH_CACHE_H
 
 #include "ports/inference.h"
+
+/* ---- Checks the files of a graph against the hashes in its package ---- */
+
+/* Check the graph, its weights, and the package's small files, such as the tokenizer. Large files
+ * of other graphs are skipped. ICA_EMODEL names the first file that differs. */
+enum ica_status ica_graph_files_check(const struct ica_network_config *config,
+                                      struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- The cache ---- */
+
+/* Disk cache of compiled graphs. OpenVINO trusts its cache files, and keys them only by the graph
+ * file's path, time and size, so it would miss new weights or a damaged entry. Each graph therefore
+ * gets a folder named after everything it depends on, "sealed" with a hash of what OpenVINO wrote
+ * there. */
 
 struct ica_graph_cache {
     char *folder;          /* owned; NULL if caching is unavailable */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/inference/openvino/openvino_error.h"
+#include "adapters/inference/openvino/openvino_internal.h"
 
 #include "base/log.h"
 

@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/inference/openvino/openvino_graph.h"
+#include "adapters/inference/openvino/openvino_internal.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "adapters/inference/openvino/openvino_error.h"
-#include "adapters/inference/openvino/openvino_tensor.h"
 #include "base/log.h"
 
 static void copy_sides(const ov_partial_shape_t *shape, struct ica_graph_value *value)

@@ -11,11 +11,7 @@
 #include <unistd.h>
 
 #include "adapters/inference/openvino/graph_cache.h"
-#include "adapters/inference/openvino/graph_files.h"
-#include "adapters/inference/openvino/openvino_error.h"
-#include "adapters/inference/openvino/openvino_graph.h"
-#include "adapters/inference/openvino/openvino_network.h"
-#include "adapters/inference/openvino/stream_check.h"
+#include "adapters/inference/openvino/openvino_internal.h"
 #include "base/log.h"
 #include "base/memory.h"
 

@@ -1,16 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* One infer request per stream. Who finds none idle waits for one. */
-#include "adapters/inference/openvino/openvino_network.h"
+#include "adapters/inference/openvino/openvino_internal.h"
 
 #include <pthread.h>
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/inference/openvino/openvino_error.h"
-#include "adapters/inference/openvino/openvino_tensor.h"
 #include "base/memory.h"
-#include "base/memory_use.h"
+#include "base/process_memory.h"
 
 struct ica_network_run {
     ov_infer_request_t *request;

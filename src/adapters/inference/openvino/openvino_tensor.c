@@ -1,12 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Inputs are read where they are. Outputs are copied: a request keeps the memory that it was once
  * given, and would write there again in a later run for somebody else. */
-#include "adapters/inference/openvino/openvino_tensor.h"
+#include "adapters/inference/openvino/openvino_internal.h"
 
 #include <stdio.h>
 #include <string.h>
-
-#include "adapters/inference/openvino/openvino_error.h"
 
 static const struct {
     enum ica_element element;

@@ -3,7 +3,7 @@
 #ifndef ICA_ADAPTERS_METADATA_TAKEOUT_TAKEOUT_JSON_H
 #define ICA_ADAPTERS_METADATA_TAKEOUT_TAKEOUT_JSON_H
 
-#include "ports/takeout.h"
+#include "ports/sidecar.h"
 
 ica_takeout_read ica_takeout_json_read;
 

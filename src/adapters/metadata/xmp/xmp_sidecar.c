@@ -1,22 +1,168 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Replaces the keyword lists in a sidecar's text and leaves all other bytes unchanged. New lists
+/* Adapter: sidecar.
+ *
+ * Replaces the keyword lists in a sidecar's text and leaves all other bytes unchanged. New lists
  * get their own rdf:Description. Each element declares its namespaces, so the surrounding prefixes
  * do not matter. */
 #include "adapters/metadata/xmp/xmp_sidecar.h"
 
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/metadata/xmp/corrected_facts.h"
 #include "adapters/metadata/xmp/keywords.h"
-#include "adapters/metadata/xmp/place_names.h"
 #include "adapters/metadata/xmp/properties.h"
+#include "base/memory.h"
+#include "domain/image/exif.h"
+#include "domain/image/image.h"
+#include "domain/image/photo_date.h"
 #include "domain/image/photo_facts.h"
 #include "domain/image/photo_notes.h"
-#include "support/xmp/iptc.h"
+#include "domain/places/gazetteer.h"
+#include "support/xmp/embedded_metadata.h"
 #include "support/xmp/xml_text.h"
-#include "support/xmp/xmp_facts.h"
 #include "support/xmp/xmp_visit.h"
+
+/* ---- Place names as the IPTC Core properties that Lightroom, digiKam and darktable show ---- */
+
+#define PHOTOSHOP "http://ns.adobe.com/photoshop/1.0/"
+#define IPTC_CORE "http://iptc.org/std/Iptc4xmpCore/1.0/xmlns/"
+
+/* Append a description with city, state, country and country code to `properties->copied`, unless
+ * the target or a source has one of them: a mix of theirs and ours could be contradictory. With
+ * `replaces`, the caller erases the old names and these are always added. */
+static enum ica_status add_place_names(struct ica_xmp_properties *properties,
+                                       const struct ica_location *location, bool replaces,
+                                       struct ica_error *err)
+{
+    const struct {
+        const char *key;
+        const char *name;
+        const char *value;
+    } rows[] = {
+        {PHOTOSHOP " City", "photoshop:City", location->town.name},
+        {PHOTOSHOP " State", "photoshop:State", location->region.name},
+        {PHOTOSHOP " Country", "photoshop:Country", location->country.name},
+        {IPTC_CORE " CountryCode", "Iptc4xmpCore:CountryCode", location->country.country_code},
+    };
+    const size_t n_rows = ICA_ARRAY_LEN(rows);
+    for (size_t i = 0; i < n_rows && !replaces; i++) {
+        if (ica_text_set_has(&properties->names, rows[i].key, strlen(rows[i].key))) {
+            return ICA_OK;
+        }
+    }
+    struct ica_buffer *out = &properties->copied;
+    enum ica_status status = ica_xmp_begin_description(properties, out, err);
+    if (!status) {
+        status = ica_buffer_append_text(out,
+                                        "\n    xmlns:photoshop=\"" PHOTOSHOP "\""
+                                        "\n    xmlns:Iptc4xmpCore=\"" IPTC_CORE "\"",
+                                        err);
+    }
+    for (size_t i = 0; i < n_rows && !status; i++) {
+        if (*rows[i].value) {
+            status = ica_buffer_printf(out, err, "\n    %s", rows[i].name);
+            status = status ? status : ica_xml_append_value(out, rows[i].value, err);
+        }
+    }
+    return status ? status : ica_buffer_append_text(out, "/>\n ", err);
+}
+
+/* ---- Writes a corrected date and position into a sidecar ---- */
+
+#define EXIF          "http://ns.adobe.com/exif/1.0/"
+#define SAME_PLACE_KM 0.001
+
+static const char *const date_keys[] = {EXIF " DateTimeOriginal", PHOTOSHOP " DateCreated", NULL};
+static const char *const place_keys[] = {
+    EXIF " GPSLatitude",
+    EXIF " GPSLongitude",
+    PHOTOSHOP " City",
+    PHOTOSHOP " State",
+    PHOTOSHOP " Country",
+    "http://iptc.org/std/Iptc4xmpCore/1.0/xmlns/ CountryCode",
+    NULL,
+};
+
+static enum ica_status add_keys(struct ica_text_set *set, const char *const keys[],
+                                struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (; *keys && !status; keys++) {
+        status = ica_text_set_add(set, *keys, strlen(*keys), err);
+    }
+    return status;
+}
+
+static enum ica_status add_date(struct ica_xmp_properties *properties,
+                                const struct ica_image_info *info, struct ica_error *err)
+{
+    char date[ICA_TAKEN_AT_SIZE];
+    ica_image_date(info, date);
+    date[ica_date_length(ica_date_precision(info->taken_at))] = '\0';
+    enum ica_status status = ica_xmp_begin_description(properties, &properties->copied, err);
+    return status ? status
+                  : ica_buffer_printf(&properties->copied, err,
+                                      "\n    xmlns:exif=\"" EXIF "\""
+                                      "\n    xmlns:photoshop=\"" PHOTOSHOP "\""
+                                      "\n    exif:DateTimeOriginal=\"%s\""
+                                      "\n    photoshop:DateCreated=\"%s\"/>\n ",
+                                      date, date);
+}
+
+static enum ica_status add_position(struct ica_xmp_properties *properties,
+                                    const struct ica_photo_facts *at, struct ica_error *err)
+{
+    double north = fabs(at->latitude);
+    double east = fabs(at->longitude);
+    enum ica_status status = ica_xmp_begin_description(properties, &properties->copied, err);
+    return status ? status
+                  : ica_buffer_printf(&properties->copied, err,
+                                      "\n    xmlns:exif=\"" EXIF "\""
+                                      "\n    exif:GPSLatitude=\"%d,%.6f%c\""
+                                      "\n    exif:GPSLongitude=\"%d,%.6f%c\"/>\n ",
+                                      (int)north, 60 * fmod(north, 1), at->latitude < 0 ? 'S' : 'N',
+                                      (int)east, 60 * fmod(east, 1), at->longitude < 0 ? 'W' : 'E');
+}
+
+/* Copy the whole `packet` to the empty `out`, and erase what `corrected` replaces. The new values
+ * go to `properties`, and no later source can bring the old ones back. Offsets stay the same. Fails
+ * as ica_xmp_properties_init() does.
+ *
+ * What the sidecar says already is left alone, so that repeated exports do not make it grow. */
+static enum ica_status write_corrections(struct ica_xmp_properties *properties,
+                                         struct ica_xmp_bytes packet,
+                                         const struct ica_image_info *corrected,
+                                         const struct ica_location *location,
+                                         struct ica_buffer *out, struct ica_error *err)
+{
+    const struct ica_photo_facts *at = &corrected->facts;
+    struct ica_image_info said = {0};
+    char *notes = NULL;
+    ica_xmp_read(packet.data, packet.size, &said, &notes);
+    free(notes);
+    struct ica_text_set replaced;
+    ica_text_set_init(&replaced);
+    enum ica_status status = ICA_OK;
+    if (*corrected->taken_at && (said.facts.date_kind != ICA_DATE_TAKEN ||
+                                 strcmp(said.taken_at, corrected->taken_at) != 0)) {
+        status = add_keys(&replaced, date_keys, err);
+        status = status ? status : add_keys(&properties->names, date_keys, err);
+        status = status ? status : add_date(properties, corrected, err);
+    }
+    if (at->has_place &&
+        ica_photo_distance_km(&said.facts, at->latitude, at->longitude) > SAME_PLACE_KM) {
+        status = status ? status : add_keys(&replaced, place_keys, err);
+        status = status ? status : add_keys(&properties->names, place_keys, err);
+        status = status ? status : add_position(properties, at, err);
+        status = status || !location ? status : add_place_names(properties, location, true, err);
+    }
+    status = status ? status : ica_xmp_properties_erase(packet, &replaced, out, err);
+    ica_text_set_clear(&replaced);
+    return status;
+}
+
+/* ---- The port ---- */
 
 /* marks sidecars from before ICA_LIST_ADDED */
 #define EARLIER_TOOLKIT "x:xmptk=\"Image Cluster AI\""
@@ -286,9 +432,9 @@ static enum ica_status write(const char *image, const uint8_t *bytes, size_t siz
     struct ica_buffer erased;
     ica_buffer_init(&erased, ICA_MAX_XMP_BYTES);
     if (!status && change->corrected) {
-        status = ica_xmp_correct(&sidecar.properties,
-                                 (struct ica_xmp_bytes){sidecar.bytes, sidecar.size},
-                                 change->corrected, change->location, &erased, err);
+        status = write_corrections(&sidecar.properties,
+                                   (struct ica_xmp_bytes){sidecar.bytes, sidecar.size},
+                                   change->corrected, change->location, &erased, err);
         sidecar.bytes = erased.data;
     }
     for (size_t i = 0; i < change->n_sources && !status; i++) {
@@ -296,7 +442,7 @@ static enum ica_status write(const char *image, const uint8_t *bytes, size_t siz
         status = source->size ? add_source(&sidecar, source, change->top, err) : ICA_OK;
     }
     if (!status && change->location) {
-        status = ica_xmp_add_place_names(&sidecar.properties, change->location, false, err);
+        status = add_place_names(&sidecar.properties, change->location, false, err);
     }
     status = status ? status : ica_keywords_add(change, sidecar.after, err);
     status = status ? status : put_together(&sidecar, out, err);

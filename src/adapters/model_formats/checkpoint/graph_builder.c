@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "base/file_io.h"
+#include "base/memory.h"
 #include "ports/checkpoint.h"
 #include "support/onnx/onnx_wire.h"
 
@@ -246,7 +247,7 @@ static struct ica_buffer external_tensor(struct ica_graph_builder *graph, const 
     struct ica_buffer tensor = new_message();
     (void)snprintf(numbers[0], sizeof numbers[0], "%llu", (unsigned long long)offset);
     (void)snprintf(numbers[1], sizeof numbers[1], "%llu", (unsigned long long)bytes);
-    for (size_t i = 0; i < sizeof entries / sizeof *entries; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(entries); i++) {
         struct ica_buffer entry = new_message();
         put_text(graph, &entry, ENTRY_KEY, entries[i][0]);
         put_text(graph, &entry, ENTRY_VALUE, entries[i][1]);

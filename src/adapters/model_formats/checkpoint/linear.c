@@ -7,7 +7,7 @@
  *   (Ashkboos et al., 2024).
  * - The graph divides each token by its largest value before a fixed 8-bit quantization, and
  *   multiplies the result by it: dynamic quantization from operators that every engine has. */
-#include "adapters/model_formats/checkpoint/linear.h"
+#include "adapters/model_formats/checkpoint/transformer.h"
 
 #include <math.h>
 #include <stdlib.h>

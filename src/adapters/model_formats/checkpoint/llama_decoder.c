@@ -2,7 +2,7 @@
 /* The cache is only read: queries attend to it and to the new tokens separately, and only the
  * scores are joined. The queries that share a key head are stacked, so that keys are not repeated.
  */
-#include "adapters/model_formats/checkpoint/llama_decoder.h"
+#include "adapters/model_formats/checkpoint/transformer.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -29,7 +29,7 @@ static const struct {
 
 static enum ica_weight_type find_type(const char *name)
 {
-    for (size_t i = 0; i < sizeof types / sizeof *types; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(types); i++) {
         if (strcmp(types[i].name, name) == 0) {
             return (enum ica_weight_type)i;
         }

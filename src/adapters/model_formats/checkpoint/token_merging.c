@@ -2,7 +2,9 @@
 /* As in ToMe (Bolya et al., 2023), a merged token counts in attention as all of its patches. Unlike
  * there, the choice depends on the attention that a token receives: a few tokens that look like
  * background collect what is known about the whole image, and must survive. */
-#include "adapters/model_formats/checkpoint/token_merging.h"
+#include "adapters/model_formats/checkpoint/transformer.h"
+
+#include "base/memory.h"
 
 /* Multiplied by a token's position, this makes the importance of identical tokens distinct and
  * non-zero. */
@@ -15,7 +17,7 @@ int64_t ica_tokens_remaining(int64_t n_patches, int64_t n_done, int64_t n_layers
     /* Tokens kept at each twelfth of the depth. Merging costs the most accuracy in the first
      * layers. */
     static const int64_t percent[] = {100, 100, 100, 100, 90, 82, 65, 53, 44, 37, 31, 31, 31};
-    const int64_t last = sizeof percent / sizeof *percent - 1;
+    const int64_t last = ICA_ARRAY_LEN(percent) - 1;
     return (n_patches * percent[n_done * last / n_layers] + 99) / 100;
 }
 

@@ -1,11 +1,76 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The blocks that transformers share. Activations are [batch, tokens, width]; tensor names are
- * relative to the checkpoint's scope. */
+/* The layers from which the architectures build their graphs. */
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_CHECKPOINT_TRANSFORMER_H
 #define ICA_ADAPTERS_MODEL_FORMATS_CHECKPOINT_TRANSFORMER_H
 
-#include "adapters/model_formats/checkpoint/linear.h"
-#include "adapters/model_formats/checkpoint/token_merging.h"
+#include "adapters/model_formats/checkpoint/graph_builder.h"
+
+/* ---- Linear layers (linear.c) ---- */
+
+/* The layers that hold nearly all weights, and so the only ones that differ between a float and an
+ * int8 graph. Activations are [batch, tokens, width]. */
+
+/* torch.nn.Linear. */
+struct ica_linear {
+    struct ica_weight weight; /* [outputs, inputs] */
+    struct ica_weight bias;   /* all zero for none */
+};
+
+/* Activations that are ready for linear layers; several layers may share them. */
+struct ica_linear_input {
+    ica_value value;
+    ica_value scale; /* per-token quantization scale, in an int8 graph */
+};
+
+/* NAME.weight and, if there is one, NAME.bias. `n_outputs` may be ICA_ANY_SIDE. */
+struct ica_linear ica_linear_find(struct ica_graph_builder *graph, const char *name,
+                                  int64_t n_inputs, int64_t n_outputs);
+
+/* Part `i` of a layer that stacks `n` layers of the same size. */
+struct ica_linear ica_linear_part(struct ica_linear stacked, size_t i, size_t n);
+
+struct ica_linear_input ica_linear_prepare(struct ica_graph_builder *graph, ica_value x,
+                                           int64_t width);
+
+ica_value ica_linear_apply(struct ica_graph_builder *graph, struct ica_linear linear,
+                           struct ica_linear_input input);
+
+/* Prepare and apply, for activations that only one layer reads. */
+ica_value ica_linear(struct ica_graph_builder *graph, struct ica_linear linear, ica_value x);
+
+/* The rows of `table` that `ids` name: torch.nn.Embedding. */
+ica_value ica_embedding(struct ica_graph_builder *graph, struct ica_weight table, ica_value ids);
+
+/* ---- Token merging (token_merging.c) ---- */
+
+/* Token merging: an image encoder averages similar patches as it goes, so that its later layers
+ * have less to do (docs/adr/0025-checkpoints.md). It needs no weights, and all shapes stay static.
+ */
+
+struct ica_tokens {
+    ica_value values; /* [1, tokens, width] */
+    ica_value sizes;  /* [1, 1, tokens]: the patches in each token; 0 until some are merged */
+};
+
+struct ica_merge {
+    ica_value features;  /* [1, n_before, width]: tokens are compared by the cosine of these */
+    ica_value attention; /* [1, heads, n_before, n_before]: the layer's attention weights */
+    int64_t n_before;
+    int64_t n_after; /* 1 to n_before */
+};
+
+/* How many of `n_patches` tokens remain after the first `n_done` of `n_layers` layers. */
+int64_t ica_tokens_remaining(int64_t n_patches, int64_t n_done, int64_t n_layers);
+
+/* Keep the tokens that would be missed most, and average each other one into the most similar of
+ * them. The result is in no particular order. */
+struct ica_tokens ica_tokens_merge(struct ica_graph_builder *graph, struct ica_tokens tokens,
+                                   struct ica_merge merge);
+
+/* ---- Blocks (transformer.c) ---- */
+
+/* The blocks that transformers share. Activations are [batch, tokens, width]; tensor names are
+ * relative to the checkpoint's scope. */
 
 #define ICA_IMAGE_INPUT  "pixel_values"
 #define ICA_IMAGE_OUTPUT "image_embeds"
@@ -66,5 +131,30 @@ ica_value ica_gated_mlp(struct ica_graph_builder *graph, struct ica_linear gate,
 struct ica_tokens ica_encoder(struct ica_graph_builder *graph, const struct ica_transformer *config,
                               const char *prefix, const struct ica_encoder_names *names,
                               ica_value x, int64_t n_mergeable);
+
+/* ---- Llama decoder (llama_decoder.c) ---- */
+
+/* The layers of a Llama decoder: rotary positions, grouped-query attention and a KV cache that
+ * belongs to the caller. A run takes n new tokens for each of its rows; rows, n and slots are open.
+ *
+ *     in   positions  int64 [n]
+ *     in   past       [2 * layers, rows, key heads, slots, head size]: keys and values per layer
+ *     in   mask       [n, slots + n], added to the attention scores
+ *     out  fresh      as `past`, for the n new tokens */
+
+struct ica_llama {
+    struct ica_transformer base; /* at most ICA_MAX_CAPTION_LAYERS layers */
+    int64_t n_key_heads;         /* divides base.n_heads */
+    int64_t head_size;           /* even */
+    float rope_theta;
+};
+
+struct ica_llama ica_llama_read(struct ica_checkpoint *checkpoint, const json_t *section);
+
+/* Declare the inputs and the output above, and run the embeddings `x` through the layers below
+ * `prefix`. Returns the normalised state of the last token, [rows, 1, width]. Positions must be
+ * below `n_positions`. */
+ica_value ica_llama_decoder(struct ica_graph_builder *graph, const struct ica_llama *config,
+                            const char *prefix, int64_t n_positions, ica_value x);
 
 #endif

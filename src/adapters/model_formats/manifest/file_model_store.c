@@ -14,8 +14,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "adapters/model_formats/manifest/manifest.h"
 #include "adapters/model_formats/manifest/manifest_catalogue.h"
-#include "adapters/model_formats/manifest/manifest_writer.h"
 #include "adapters/model_formats/manifest/store_files.h"
 #include "base/file_io.h"
 #include "base/text.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/model_formats/manifest/manifest_captioner.h"
+/* The member "captioner" of a manifest: a model that writes captions instead of giving vectors. */
+#include "adapters/model_formats/manifest/manifest.h"
 
+#include "base/memory.h"
 #include "domain/caption/generation.h"
 
 /* ---- Reading --------------------------------------------------------------------------------- */
@@ -59,7 +61,7 @@ static enum ica_status read_numbers(const struct ica_json_document *manifest, co
         {"max_length", 2, ICA_MAX_CAPTION_TOKENS, &caption->max_length},
     };
     enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < sizeof numbers / sizeof *numbers && !status; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(numbers) && !status; i++) {
         uint64_t number = 0;
         status = ica_member_size(manifest, object, numbers[i].member, numbers[i].min,
                                  numbers[i].max, &number);
@@ -196,7 +198,7 @@ int ica_manifest_renew_captioner(json_t *root)
     json_t *captioner = json_pack("{s:s, s:s, s:s}", "architecture", "blip", "graph", "decoder.xml",
                                   "vocabulary", "vocabulary.txt");
     int failed = json_object_set_new(root, "captioner", captioner);
-    for (size_t i = 0; i < sizeof moved / sizeof *moved && !failed; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(moved) && !failed; i++) {
         json_t *value = json_object_get(root, moved[i]);
         failed = value ? json_object_set(captioner, moved[i], value) : 0;
     }

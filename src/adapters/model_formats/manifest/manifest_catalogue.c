@@ -8,7 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "adapters/model_formats/manifest/manifest_captioner.h"
+#include "adapters/model_formats/manifest/manifest.h"
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "base/text.h"

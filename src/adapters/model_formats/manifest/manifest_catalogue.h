@@ -4,7 +4,7 @@
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_MANIFEST_MANIFEST_CATALOGUE_H
 #define ICA_ADAPTERS_MODEL_FORMATS_MANIFEST_MANIFEST_CATALOGUE_H
 
-#include "adapters/model_formats/manifest/manifest_reader.h"
+#include "adapters/model_formats/manifest/manifest.h"
 #include "base/error.h"
 #include "ports/model_catalogue.h"
 

@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/model_formats/manifest/manifest_pixels.h"
+#include "adapters/model_formats/manifest/manifest.h"
 
 #include <math.h>
-
-#include "adapters/model_formats/manifest/manifest_words.h"
 
 #define MAX_NORMALISER 1e6 /* of a mean or scale: whatever is larger is a mistake */
 

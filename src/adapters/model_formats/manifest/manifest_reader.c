@@ -1,16 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Manifests may be written by users, so every member is checked for type and range before it is
  * used. */
-#include "adapters/model_formats/manifest/manifest_reader.h"
+#include "adapters/model_formats/manifest/manifest.h"
 
 #include <jansson.h>
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "adapters/model_formats/manifest/manifest_captioner.h"
-#include "adapters/model_formats/manifest/manifest_pixels.h"
-#include "adapters/model_formats/manifest/manifest_words.h"
 #include "base/buffer.h"
 #include "base/text_file.h"
 #include "domain/model_preset.h"

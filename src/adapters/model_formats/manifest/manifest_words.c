@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/model_formats/manifest/manifest_words.h"
+#include "adapters/model_formats/manifest/manifest.h"
 
 #include "domain/model.h"
 

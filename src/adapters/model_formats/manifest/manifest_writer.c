@@ -1,12 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/model_formats/manifest/manifest_writer.h"
+#include "adapters/model_formats/manifest/manifest.h"
 
 #include <jansson.h>
 #include <stdlib.h>
-
-#include "adapters/model_formats/manifest/manifest_captioner.h"
-#include "adapters/model_formats/manifest/manifest_reader.h"
-#include "adapters/model_formats/manifest/manifest_words.h"
 
 #define FLOAT_DIGITS 9 /* that tell any two floats apart */
 

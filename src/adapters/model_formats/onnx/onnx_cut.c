@@ -2,7 +2,7 @@
 /* Extracts a subgraph. ONNX nodes are topologically sorted, so one backward pass finds all that are
  * needed. If only one branch of a conditional node is wanted, it replaces that node, and may read
  * any earlier value. */
-#include "adapters/model_formats/onnx/onnx_cut.h"
+#include "adapters/model_formats/onnx/onnx_graph.h"
 
 #include <search.h>
 #include <stdbool.h>
@@ -10,7 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/model_formats/onnx/onnx_widen.h"
 #include "base/memory.h"
 #include "support/onnx/onnx_wire.h"
 

@@ -9,8 +9,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "adapters/model_formats/onnx/onnx_cut.h"
-#include "adapters/model_formats/onnx/onnx_scan.h"
+#include "adapters/model_formats/onnx/onnx_graph.h"
 #include "base/file_io.h"
 
 #define MAX_CUT_BYTES ((size_t)1 << 31) /* what one ONNX file may hold */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/model_formats/onnx/onnx_scan.h"
+#include "adapters/model_formats/onnx/onnx_graph.h"
 
 #include <stdbool.h>
 #include <string.h>

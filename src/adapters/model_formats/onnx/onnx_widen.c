@@ -6,7 +6,7 @@
  *
  * The weights' scale is still applied after the product. OpenVINO recognises 8-bit weights by the
  * multiplication, even if the factor is 1. */
-#include "adapters/model_formats/onnx/onnx_widen.h"
+#include "adapters/model_formats/onnx/onnx_graph.h"
 
 #include <string.h>
 

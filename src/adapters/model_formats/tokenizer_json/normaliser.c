@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/model_formats/tokenizer_json/replacing.h"
+#include "adapters/model_formats/tokenizer_json/pattern.h"
 #include "adapters/model_formats/tokenizer_json/unicode.h"
 #include "base/base64.h"
 #include "base/buffer.h"

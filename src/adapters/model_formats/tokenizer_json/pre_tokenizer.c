@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/model_formats/tokenizer_json/replacing.h"
+#include "adapters/model_formats/tokenizer_json/pattern.h"
 #include "adapters/model_formats/tokenizer_json/unicode.h"
 #include "base/memory.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/model_formats/tokenizer_json/replacing.h"
+#include "adapters/model_formats/tokenizer_json/pattern.h"
 
 enum ica_status ica_pattern_read_member(struct ica_pattern *pattern,
                                         const struct ica_json_document *reader, const json_t *step)

@@ -8,11 +8,10 @@
 #include <string.h>
 
 #include "adapters/model_formats/tokenizer_json/added_tokens.h"
-#include "adapters/model_formats/tokenizer_json/byte_pairs.h"
 #include "adapters/model_formats/tokenizer_json/marks.h"
 #include "adapters/model_formats/tokenizer_json/pre_tokenizer.h"
+#include "adapters/model_formats/tokenizer_json/token_models.h"
 #include "adapters/model_formats/tokenizer_json/unicode.h"
-#include "adapters/model_formats/tokenizer_json/unigram.h"
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "base/text.h"

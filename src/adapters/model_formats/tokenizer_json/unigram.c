@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/model_formats/tokenizer_json/unigram.h"
+#include "adapters/model_formats/tokenizer_json/token_models.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/model_formats/tokenizer_json/vocabulary.h"
+#include "adapters/model_formats/tokenizer_json/token_models.h"
 
 enum ica_status ica_token_vocabulary_read_bytes(struct ica_token_vocabulary *vocabulary,
                                                 const struct ica_json_document *reader,

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/network/download/backoff.h"
+/* Waiting before another request to a server that reported a temporary failure. */
+#include "adapters/network/download/transfer.h"
 
 #include <time.h>
 #include <unistd.h>

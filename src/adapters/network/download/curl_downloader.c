@@ -4,9 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/network/download/backoff.h"
 #include "adapters/network/download/hub_cache.h"
-#include "adapters/network/download/hub_metadata.h"
 #include "adapters/network/download/transfer.h"
 #include "base/hash_cache.h"
 

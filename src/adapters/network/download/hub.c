@@ -8,7 +8,7 @@
 
 #include "base/buffer.h"
 #include "base/file_io.h"
-#include "base/user_folder.h"
+#include "base/locations.h"
 
 #define BLANKS " \t\r\n"
 

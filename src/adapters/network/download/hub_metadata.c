@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/network/download/hub_metadata.h"
+/* Asks the Hugging Face hub for a file's size, hash and commit with HEAD requests. */
+#include "adapters/network/download/transfer.h"
 
 #include <stdio.h>
 #include <string.h>

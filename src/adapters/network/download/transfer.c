@@ -6,7 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/loopback.h"
+#include "base/network_address.h"
 #include "base/text.h"
 #include "support/curl/defaults.h"
 

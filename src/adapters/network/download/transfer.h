@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* One HTTP transfer: requests the rest of a partial download and appends the response to it. */
+/* The requests of the downloader. */
 #ifndef ICA_ADAPTERS_NETWORK_DOWNLOAD_TRANSFER_H
 #define ICA_ADAPTERS_NETWORK_DOWNLOAD_TRANSFER_H
 
@@ -8,6 +8,10 @@
 
 #include "adapters/network/download/curl_downloader.h"
 #include "adapters/network/download/part_file.h"
+
+/* ---- One transfer (transfer.c) ---- */
+
+/* One HTTP transfer: requests the rest of a partial download and appends the response to it. */
 
 struct ica_transfer {
     const struct ica_curl_downloader_config *config;
@@ -45,5 +49,25 @@ enum ica_status ica_transfer_explain(struct ica_transfer *transfer, CURLcode cod
 /* Make one attempt. `*again` says whether a retry may succeed. Fails like the downloader port. */
 enum ica_status ica_transfer_run(struct ica_transfer *transfer, bool *again,
                                  struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- Backoff (backoff.c) ---- */
+
+/* Waiting before another request to a server that reported a temporary failure. */
+
+/* If the last request of `transfer` should be repeated, wait and return true. Returns false at once
+ * for any other outcome, when the retries are used up, or when the server asks for more than
+ * five minutes. If `monitor` cancels the wait, `*status` becomes ICA_ECANCELLED. */
+bool ica_backoff_wait(struct ica_transfer *transfer, const struct ica_monitor *monitor,
+                      enum ica_status *status, struct ica_error *err);
+
+/* ---- Hub metadata (hub_metadata.c) ---- */
+
+/* Asks the Hugging Face hub for a file's size, hash and commit with HEAD requests. */
+
+/* One attempt of the port's `describe`, with its statuses. `transfer->url` follows redirects within
+ * the hub; `parts` are those of `file->url`. */
+enum ica_status ica_hub_ask_metadata(struct ica_transfer *transfer,
+                                     const struct ica_hub_file *parts, struct ica_model_file *file,
+                                     struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

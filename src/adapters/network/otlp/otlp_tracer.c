@@ -1,24 +1,152 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* https://opentelemetry.io/docs/specs/otlp/#otlphttp. Spans are kept as the JSON that is sent. */
+/* The tracer port: sends spans to an OpenTelemetry collector, as JSON over HTTP.
+ *
+ * https://opentelemetry.io/docs/specs/otlp/#otlphttp. Spans are kept as the JSON that is sent. */
 #include "adapters/network/otlp/otlp_tracer.h"
 
 #include <curl/curl.h>
+#include <inttypes.h>
+#include <jansson.h>
 #include <pthread.h>
+#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
-#include "adapters/network/otlp/otlp_message.h"
 #include "base/buffer.h"
 #include "base/deadline.h"
 #include "base/log.h"
+#include "base/random_id.h"
 #include "base/text.h"
 #include "support/curl/defaults.h"
-#include "support/curl/near.h"
 #include "support/curl/retry.h"
 
+/* ---- Messages ---- */
+
+/* What is sent to a collector: ExportTraceServiceRequest as JSON. A message is its head, spans with
+ * a comma between them, and OTLP_END. */
+
+#define MAX_OTLP_BYTES                                                                             \
+    ((size_t)1 << 20) /* limit for a message's spans: about 3,000 of them                          \
+                       */
+#define OTLP_END "]}]}]}"
+
+#define KIND_INTERNAL 1
+#define KIND_SERVER   2
+#define STATUS_ERROR  2
+
+/* Call `add` for each pair of "name=value,name=value" with the value decoded. False if a pair is
+ * malformed, or `add` says so.
+ *
+ * Call `add` for each pair of "name=value,name=value"; false if `add` fails or a pair is
+ * malformed. */
+static bool otlp_read_pairs(const char *text,
+                            bool (*add)(void *context, const char *name, const char *value),
+                            void *context)
+{
+    bool good = true;
+    for (size_t size; good && *(text += strspn(text, ", ")); text += size) {
+        size = strcspn(text, ",");
+        char *pair = strndup(text, size);
+        char *equals = pair ? strchr(pair, '=') : NULL;
+        char *value = equals ? curl_easy_unescape(NULL, equals + 1, 0, NULL) : NULL;
+        good = value && equals > pair;
+        if (good) {
+            *equals = 0;
+            good = add(context, pair, value);
+        }
+        curl_free(value);
+        free(pair);
+    }
+    return good;
+}
+
+/* ---- The head -------------------------------------------------------------------------------- */
+
+/* Keys must be unique: a later value replaces an earlier one. */
+static bool add_attribute(void *context, const char *name, const char *value)
+{
+    json_t *attribute = json_pack("{s:s, s:{s:s}}", "key", name, "value", "stringValue", value);
+    for (size_t i = 0; i < json_array_size(context); i++) {
+        if (strcmp(json_string_value(json_object_get(json_array_get(context, i), "key")), name) ==
+            0) {
+            return !json_array_set_new(context, i, attribute);
+        }
+    }
+    return !json_array_append_new(context, attribute);
+}
+
+/* The message head, which identifies this service; the caller frees it. NULL if out of memory or
+ * the attributes are malformed. */
+static char *otlp_head(const struct ica_otlp_config *config)
+{
+    json_t *attributes = json_array();
+    bool good = add_attribute(attributes, "service.name", "image-cluster-ai") &&
+                add_attribute(attributes, "service.version", config->version) &&
+                otlp_read_pairs(config->attributes, add_attribute, attributes) &&
+                (!*config->service || add_attribute(attributes, "service.name", config->service));
+    char *text = good ? json_dumps(attributes, JSON_COMPACT) : NULL;
+    json_decref(attributes);
+    struct ica_buffer head;
+    ica_buffer_init(&head, MAX_OTLP_BYTES);
+    if (!text || ica_buffer_printf(&head, NULL,
+                                   "{\"resourceSpans\":[{\"resource\":{\"attributes\":%s},"
+                                   "\"scopeSpans\":[{\"scope\":{\"name\":\"image-cluster-ai\"},"
+                                   "\"spans\":[",
+                                   text)) {
+        ica_buffer_clear(&head);
+    }
+    free(text);
+    return (char *)head.data;
+}
+
+/* ---- Spans ----------------------------------------------------------------------------------- */
+
+static uint64_t ns_before_now(double seconds)
+{
+    struct timespec now;
+    (void)clock_gettime(CLOCK_REALTIME, &now);
+    return (uint64_t)now.tv_sec * 1000000000 + (uint64_t)now.tv_nsec - (uint64_t)(seconds * 1e9);
+}
+
+static enum ica_status append_request(struct ica_buffer *out, const struct ica_span *span)
+{
+    return ica_buffer_printf(
+        out, NULL,
+        "\"name\":\"%s %s\",\"kind\":%d,\"status\":{\"code\":%d},\"attributes\":["
+        "{\"key\":\"http.request.method\",\"value\":{\"stringValue\":\"%s\"}},"
+        "{\"key\":\"http.route\",\"value\":{\"stringValue\":\"%s\"}},"
+        "{\"key\":\"http.response.status_code\",\"value\":{\"intValue\":\"%u\"}}]",
+        span->method, span->route, KIND_SERVER, span->status >= 500 ? STATUS_ERROR : 0,
+        span->method, span->route, span->status);
+}
+
+/* Append a span with a comma behind it. ICA_ETOOLARGE, ICA_ENOMEM. */
+static enum ica_status otlp_append_span(struct ica_buffer *out, const struct ica_span *span)
+{
+    const struct ica_trace *trace = span->trace;
+    char id[ICA_RANDOM_ID_SIZE];
+    ica_random_id(id);
+    enum ica_status status = ica_buffer_printf(
+        out, NULL,
+        "{\"traceId\":\"%s\",\"spanId\":\"%s\",\"parentSpanId\":\"%s\","
+        "\"startTimeUnixNano\":\"%" PRIu64 "\",\"endTimeUnixNano\":\"%" PRIu64 "\",",
+        trace->trace_id, span->stage ? id : trace->span_id,
+        span->stage ? trace->span_id : trace->parent_id, ns_before_now(span->began_s),
+        ns_before_now(span->ended_s));
+    if (!status) {
+        status = span->stage ? ica_buffer_printf(out, NULL, "\"name\":\"%s\",\"kind\":%d",
+                                                 span->stage, KIND_INTERNAL)
+                             : append_request(out, span);
+    }
+    return status ? status : ica_buffer_append_text(out, "},", NULL);
+}
+
+/* ---- The port ---- */
+
 #define AREA            "otlp"
-#define MANY_BYTES      (ICA_MAX_OTLP_BYTES / 4) /* a batch of this size is sent without delay */
-#define LAST_TIMEOUT_MS 2000                     /* timeout for sending at shutdown */
+#define MANY_BYTES      (MAX_OTLP_BYTES / 4) /* a batch of this size is sent without delay */
+#define LAST_TIMEOUT_MS 2000                 /* timeout for sending at shutdown */
 #define MAX_ATTEMPTS    5
 #define FIRST_RETRY_S   1.0
 #define RANDOM_DIGITS   14 /* random digits at the end of a trace id (W3C Trace Context, level 2) */
@@ -58,7 +186,7 @@ static void record(struct ica_tracer *tracer, const struct ica_span *span)
     }
     (void)pthread_mutex_lock(&self->mutex);
     size_t size = self->spans.size;
-    if (ica_otlp_append_span(&self->spans, span)) {
+    if (otlp_append_span(&self->spans, span)) {
         self->spans.size = size; /* the buffer is full: drop this span */
     }
     if (self->spans.size > MANY_BYTES) {
@@ -143,10 +271,10 @@ static void send_spans(struct otlp_tracer *self, struct ica_buffer *spans, uint3
 {
     static atomic_long told;
     struct ica_buffer body;
-    ica_buffer_init(&body, 2 * ICA_MAX_OTLP_BYTES);
+    ica_buffer_init(&body, 2 * MAX_OTLP_BYTES);
     spans->size--; /* the last comma */
-    CURLcode code = ica_buffer_printf(&body, NULL, "%s%.*s" ICA_OTLP_END, self->head,
-                                      (int)spans->size, ica_buffer_text(spans))
+    CURLcode code = ica_buffer_printf(&body, NULL, "%s%.*s" OTLP_END, self->head, (int)spans->size,
+                                      ica_buffer_text(spans))
                         ? CURLE_OUT_OF_MEMORY
                         : post_with_retries(self, &body, timeout_ms);
     if (code && ica_log_is_due(&told)) {
@@ -161,7 +289,7 @@ static void *work(void *argument)
 {
     struct otlp_tracer *self = argument;
     struct ica_buffer spans;
-    ica_buffer_init(&spans, ICA_MAX_OTLP_BYTES);
+    ica_buffer_init(&spans, MAX_OTLP_BYTES);
     (void)pthread_mutex_lock(&self->mutex);
     for (bool is_last = false; !is_last;) {
         const struct timespec deadline = ica_deadline_after(self->delay_ms);
@@ -232,13 +360,13 @@ enum ica_status ica_otlp_tracer_open(struct ica_tracer **out, const struct ica_o
     self->delay_ms = config->delay_ms;
     self->timeout_ms = config->timeout_ms;
     self->url = ica_text_copy(config->url);
-    self->head = ica_otlp_head(config);
+    self->head = otlp_head(config);
     (void)pthread_mutex_init(&self->mutex, NULL);
     (void)ica_condition_init(&self->changed);
-    ica_buffer_init(&self->spans, ICA_MAX_OTLP_BYTES);
+    ica_buffer_init(&self->spans, MAX_OTLP_BYTES);
     bool good = self->url && self->head &&
                 add_header(&self->headers, "Content-Type", "application/json") &&
-                ica_otlp_read_pairs(config->headers, add_header, &self->headers);
+                otlp_read_pairs(config->headers, add_header, &self->headers);
     self->has_thread = good && pthread_create(&self->thread, NULL, work, self) == 0;
     if (!self->has_thread) {
         destroy(&self->base);

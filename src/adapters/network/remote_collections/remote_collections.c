@@ -6,15 +6,13 @@
 #include <string.h>
 #include <time.h>
 
-#include "adapters/network/remote_collections/remote_bursts.h"
 #include "adapters/network/remote_collections/remote_json.h"
-#include "adapters/network/remote_collections/remote_reader.h"
-#include "adapters/network/remote_collections/remote_search.h"
+#include "adapters/network/remote_collections/remote_queries.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/collection/job_state.h"
 #include "domain/stages.h"
-#include "support/json/settings_json.h"
+#include "support/json/domain_json.h"
 
 #define POLL_NS 200000000L /* interval for polling a job */
 

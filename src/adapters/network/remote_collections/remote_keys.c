@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/network/remote_collections/remote_keys.h"
+/* Manages the API keys of another server. */
+#include "adapters/network/remote_collections/remote_collections.h"
 
 #include <stdio.h>
 

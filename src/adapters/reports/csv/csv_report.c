@@ -9,7 +9,7 @@
 #include "base/csv_field.h"
 #include "domain/image/exif.h"
 #include "domain/places/photo_place.h"
-#include "domain/quality/quality_text.h"
+#include "domain/quality/quality.h"
 
 #define BYTE_ORDER_MARK "\xEF\xBB\xBF"
 

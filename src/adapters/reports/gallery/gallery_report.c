@@ -10,7 +10,7 @@
 
 #include "adapters/reports/gallery/page.h"
 #include "domain/places/photo_place.h"
-#include "domain/quality/quality_text.h"
+#include "domain/quality/quality.h"
 #include "domain/themes/contents.h"
 
 #define COVER_IMAGES    4

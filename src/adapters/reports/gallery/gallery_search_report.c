@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What a search has found as a wall of pictures, the best first. */
-#include "adapters/reports/gallery/gallery_search_report.h"
+#include "adapters/reports/gallery/gallery_report.h"
 
 #include "adapters/reports/gallery/page.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Images that are in no group have no class. Only one element at a time is built as a JSON value:
  * there may be a million. */
-#include "adapters/reports/json/dataset_reports.h"
+#include "adapters/reports/json/json_report.h"
 
 #include <dirent.h>
 #include <stdlib.h>
@@ -12,8 +12,7 @@
 #include "base/log.h"
 #include "domain/image/exif.h"
 #include "domain/places/photo_place.h"
-#include "support/json/place_json.h"
-#include "support/json/quality_json.h"
+#include "support/json/domain_json.h"
 
 #define FIRST_TURNED 5 /* from this EXIF orientation on, width and height swap */
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The search report port in JSON. */
-#include "adapters/reports/json/json_search_report.h"
+#include "adapters/reports/json/json_report.h"
 
 #include "adapters/reports/json/json_values.h"
-#include "support/json/search_filters_json.h"
+#include "support/json/domain_json.h"
 
 static json_t *result_value(const struct ica_search_answer *answer, size_t i)
 {

@@ -13,8 +13,7 @@
 #include "domain/image/photo_date.h"
 #include "domain/image/photo_notes.h"
 #include "domain/places/photo_place.h"
-#include "support/json/place_json.h"
-#include "support/json/quality_json.h"
+#include "support/json/domain_json.h"
 
 #define DIGITS        9 /* of real numbers */
 #define MAX_URL_BYTES ((size_t)1 << 20)

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* One libpq connection: its transactions, its pipeline and its errors. */
 #include "adapters/stores/postgres/connection.h"
 
 #include <poll.h>
@@ -8,10 +9,69 @@
 #include <sys/socket.h>
 
 #include "adapters/stores/postgres/driver.h"
-#include "adapters/stores/postgres/errors.h"
 #include "adapters/stores/sql/jobs/job_lease.h"
 #include "base/deadline.h"
 #include "base/log.h"
+
+/* ---- PostgreSQL's errors as statuses and messages ---- */
+
+/* SQLSTATEs, or their classes (postgresql.org/docs/current/errcodes-appendix.html). */
+static const struct error_kind {
+    const char *state;
+    enum ica_status status;
+    enum ica_sql_failure failure;
+    const char *text;
+} kinds[] = {
+    {"23", ICA_EIO, ICA_SQL_FAILURE_CONSTRAINT, "rejected a change"},
+    {"25006", ICA_EDENIED, ICA_SQL_FAILURE_OTHER, "is read-only"},
+    {"3F000", ICA_EDENIED, ICA_SQL_FAILURE_OTHER, "has no schema that this user may write to"},
+    {"40001", ICA_EBUSY, ICA_SQL_FAILURE_TRANSIENT, "is busy"},
+    {"40P01", ICA_EBUSY, ICA_SQL_FAILURE_TRANSIENT, "is busy"},
+    {"42501", ICA_EDENIED, ICA_SQL_FAILURE_OTHER, "needs more privileges for this user"},
+    {"42P01", ICA_EIO, ICA_SQL_FAILURE_NO_TABLE, "is missing a table"},
+    {"42P07", ICA_ECORRUPT, ICA_SQL_FAILURE_OTHER,
+     "has tables of another program, so use an empty database or schema"},
+    {"53100", ICA_EFULL, ICA_SQL_FAILURE_OTHER, "is out of disk space"},
+    {"53", ICA_EBUSY, ICA_SQL_FAILURE_OTHER, "is overloaded"},
+    {"55P03", ICA_EBUSY, ICA_SQL_FAILURE_OTHER, "is locked by another process"},
+    {"57014", ICA_EBUSY, ICA_SQL_FAILURE_OTHER, "cancelled a statement"},
+    {"XX001", ICA_ECORRUPT, ICA_SQL_FAILURE_OTHER, "is damaged"},
+    {"XX002", ICA_ECORRUPT, ICA_SQL_FAILURE_OTHER, "is damaged"},
+    {"", ICA_EIO, ICA_SQL_FAILURE_OTHER, "reported an error"},
+};
+
+static bool is_lost(const struct ica_postgres_connection *connection, const PGresult *result)
+{
+    const char *severity = PQresultErrorField(result, PG_DIAG_SEVERITY_NONLOCALIZED);
+    return PQstatus(connection->libpq) != CONNECTION_OK ||
+           (severity && (strcmp(severity, "FATAL") == 0 || strcmp(severity, "PANIC") == 0));
+}
+
+/* Report the failure of `result`, or of the connection if that is NULL, and set
+ * `connection->failure`. `is_uncommitted`: the statement cannot have committed anything. */
+static enum ica_status postgres_error(struct ica_postgres_connection *connection,
+                                      const PGresult *result, bool is_uncommitted,
+                                      struct ica_error *err)
+{
+    const char *name = connection->database.path;
+    if (is_lost(connection, result)) {
+        connection->failure = is_uncommitted ? ICA_SQL_FAILURE_TRANSIENT : ICA_SQL_FAILURE_OTHER;
+        return ica_error_set(err, ICA_EBUSY, "The connection to the database %.200s was lost%s.",
+                             name, is_uncommitted ? "" : ": the last change may not be saved");
+    }
+    const char *state = PQresultErrorField(result, PG_DIAG_SQLSTATE);
+    const char *reason = PQresultErrorField(result, PG_DIAG_MESSAGE_PRIMARY);
+    const struct error_kind *kind = kinds;
+    while (strncmp(state ? state : "", kind->state, strlen(kind->state)) != 0) {
+        kind++;
+    }
+    reason = reason ? reason : PQerrorMessage(connection->libpq);
+    connection->failure = kind->failure;
+    return ica_error_set(err, kind->status, "The database %.200s %s: %.*s.", name, kind->text,
+                         (int)strcspn(reason, "\n"), reason);
+}
+
+/* ---- The connection ---- */
 
 #define OLDEST_SERVER 140000
 #define MAX_PIPELINED 1024
@@ -182,7 +242,7 @@ static enum ica_status check(struct ica_postgres_connection *connection, const P
     ExecStatusType code = PQresultStatus(result);
     return code == PGRES_COMMAND_OK || code == PGRES_TUPLES_OK || code == PGRES_EMPTY_QUERY
                ? ICA_OK
-               : ica_postgres_error(connection, result, is_uncommitted, err);
+               : postgres_error(connection, result, is_uncommitted, err);
 }
 
 /* Wait for everything that was sent, and report the first failure. */
@@ -199,7 +259,7 @@ static enum ica_status drain(struct ica_postgres_connection *connection, struct 
         PQclear(result);
     }
     if (connection->n_pipelined > 0 && !status) {
-        status = ica_postgres_error(connection, NULL, true, err);
+        status = postgres_error(connection, NULL, true, err);
     }
     connection->n_pipelined = 0;
     connection->parsed = NULL;
@@ -221,7 +281,7 @@ enum ica_status ica_postgres_send(struct ica_postgres_connection *connection,
     /* A sync after each statement, because only then does the server time our silence. */
     if (!is_sent || !PQpipelineSync(libpq)) {
         enum ica_status status = drain(connection, err);
-        return status ? status : ica_postgres_error(connection, NULL, true, err);
+        return status ? status : postgres_error(connection, NULL, true, err);
     }
     connection->parsed = owner;
     return ++connection->n_pipelined < MAX_PIPELINED ? ICA_OK : drain(connection, err);
@@ -288,7 +348,7 @@ enum ica_status ica_postgres_run_until(const struct ica_database *database, cons
     struct ica_postgres_connection *connection = database->handle;
     enum ica_status status = drain(connection, err);
     if (status || !PQsendQuery(connection->libpq, sql)) {
-        return status ? status : ica_postgres_error(connection, NULL, true, err);
+        return status ? status : postgres_error(connection, NULL, true, err);
     }
     for (PGresult *result; (result = await_result(connection->libpq, stop));) {
         status = status ? status : check(connection, result, true, err);
@@ -348,7 +408,7 @@ static enum ica_status commit(struct ica_postgres_connection *connection, struct
     }
     /* Once COMMIT is sent, a lost connection leaves the outcome unknown. */
     if (!ica_postgres_is_alive(connection)) {
-        return ica_postgres_error(connection, NULL, true, err);
+        return postgres_error(connection, NULL, true, err);
     }
     if (PQtransactionStatus(connection->libpq) == PQTRANS_INERROR) { /* COMMIT would not say so */
         return ica_error_set(err, ICA_EIO,

@@ -1,17 +1,111 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Statements are prepared on the client only: a pooler would lose named ones. */
+/* The SQL driver for PostgreSQL, over libpq.
+ *
+ * Statements are prepared on the client only: a pooler would lose named ones. */
 #include "adapters/stores/postgres/driver.h"
 
 #include <ctype.h>
 #include <endian.h>
 #include <inttypes.h>
+#include <libpq-fe.h>
+#include <math.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "adapters/stores/postgres/connection.h"
-#include "adapters/stores/postgres/values.h"
 #include "base/text.h"
+
+/* ---- Numbers in PostgreSQL's binary format ---- */
+
+/* The fixed ids of built-in types (pg_type.dat). */
+enum postgres_type {
+    POSTGRES_INFERRED = 0,
+    POSTGRES_BOOL = 16,
+    POSTGRES_BYTEA = 17,
+    POSTGRES_INT8 = 20,
+    POSTGRES_INT2 = 21,
+    POSTGRES_INT4 = 23,
+    POSTGRES_TEXT = 25,
+    POSTGRES_FLOAT4 = 700,
+    POSTGRES_FLOAT8 = 701,
+    POSTGRES_NUMERIC = 1700,
+};
+
+#define NUMERIC_HEADER   8 /* bytes: number of digits, weight, sign, scale */
+#define NUMERIC_BASE     10000
+#define NUMERIC_NEGATIVE 0x4000
+
+/* A signed big-endian number of 1 to 8 bytes. */
+static int64_t read_integer(const char *bytes, int size)
+{
+    uint64_t value = (unsigned char)bytes[0] & 0x80 ? UINT64_MAX : 0;
+    for (int i = 0; i < size; i++) {
+        value = value << 8 | (unsigned char)bytes[i];
+    }
+    return (int64_t)value;
+}
+
+/* What sum() returns. A long double holds every 64-bit integer exactly. */
+static long double read_numeric(const char *bytes, int size)
+{
+    long double value = 0;
+    int64_t weight = read_integer(bytes + 2, 2) + 1;
+    for (int at = NUMERIC_HEADER; at + 2 <= size; at += 2, weight--) {
+        value = value * NUMERIC_BASE + (long double)read_integer(bytes + at, 2);
+    }
+    long double scale = powl(NUMERIC_BASE, fabsl((long double)weight));
+    value = weight < 0 ? value / scale : value * scale;
+    return read_integer(bytes + 4, 2) == NUMERIC_NEGATIVE ? -value : value;
+}
+
+static long double read_number(const PGresult *result, int row, int column)
+{
+    const char *bytes = PQgetvalue(result, row, column);
+    int size = PQgetlength(result, row, column);
+    switch (PQftype(result, column)) {
+    case POSTGRES_BOOL:
+    case POSTGRES_INT2:
+    case POSTGRES_INT4:
+    case POSTGRES_INT8:
+        return (long double)read_integer(bytes, size);
+    case POSTGRES_FLOAT4: {
+        int32_t bits = (int32_t)read_integer(bytes, size);
+        float value;
+        memcpy(&value, &bits, sizeof value);
+        return value;
+    }
+    case POSTGRES_FLOAT8: {
+        int64_t bits = read_integer(bytes, size);
+        double value;
+        memcpy(&value, &bits, sizeof value);
+        return value;
+    }
+    case POSTGRES_NUMERIC:
+        return read_numeric(bytes, size);
+    default:
+        return 0;
+    }
+}
+
+/* A field of a binary result that is not NULL, converted from any numeric type or boolean; 0 for
+ * other types. */
+static int64_t postgres_int64(const PGresult *result, int row, int column)
+{
+    long double value = read_number(result, row, column);
+    if (value >= (long double)INT64_MIN && value <= (long double)INT64_MAX) {
+        return (int64_t)value;
+    }
+    return value < 0 ? INT64_MIN : INT64_MAX;
+}
+
+static double postgres_double(const PGresult *result, int row, int column)
+{
+    return (double)read_number(result, row, column);
+}
+
+/* ---- The driver ---- */
 
 #define MAX_PARAMETERS  64
 #define MAX_VALUE_BYTES (((size_t)1 << 30) - ((size_t)1 << 20)) /* a message holds under 1 GiB */
@@ -88,19 +182,19 @@ static void bind_bits(struct statement *statement, int parameter, Oid type, uint
 
 static void bind_int(struct ica_statement *self, int parameter, int64_t value)
 {
-    bind_bits(own(self), parameter, ICA_POSTGRES_INT8, (uint64_t)value);
+    bind_bits(own(self), parameter, POSTGRES_INT8, (uint64_t)value);
 }
 
 static void bind_bool(struct ica_statement *self, int parameter, bool value)
 {
-    (void)bind_value(own(self), parameter, ICA_POSTGRES_BOOL, value ? "\1" : "", 1);
+    (void)bind_value(own(self), parameter, POSTGRES_BOOL, value ? "\1" : "", 1);
 }
 
 static void bind_double(struct ica_statement *self, int parameter, double value)
 {
     uint64_t bits;
     memcpy(&bits, &value, sizeof bits);
-    bind_bits(own(self), parameter, ICA_POSTGRES_FLOAT8, bits);
+    bind_bits(own(self), parameter, POSTGRES_FLOAT8, bits);
 }
 
 static void bind_text(struct ica_statement *self, int parameter, const char *text)
@@ -108,13 +202,13 @@ static void bind_text(struct ica_statement *self, int parameter, const char *tex
     struct statement *statement = own(self);
     size_t size = text ? strlen(text) : 0;
     if (size == 0 || ica_text_is_utf8(text, size)) {
-        (void)bind_value(statement, parameter, ICA_POSTGRES_TEXT, text, size);
+        (void)bind_value(statement, parameter, POSTGRES_TEXT, text, size);
         return;
     }
     char *copy = ica_text_copy_exact(text, size);
     if (!copy) {
         statement->bind_status = ICA_ENOMEM;
-    } else if (bind_value(statement, parameter, ICA_POSTGRES_TEXT, copy, strlen(copy))) {
+    } else if (bind_value(statement, parameter, POSTGRES_TEXT, copy, strlen(copy))) {
         statement->repaired[parameter - 1] = copy;
     } else {
         free(copy);
@@ -123,20 +217,20 @@ static void bind_text(struct ica_statement *self, int parameter, const char *tex
 
 static void bind_blob(struct ica_statement *self, int parameter, const void *bytes, size_t size)
 {
-    (void)bind_value(own(self), parameter, ICA_POSTGRES_BYTEA, bytes, size);
+    (void)bind_value(own(self), parameter, POSTGRES_BYTEA, bytes, size);
 }
 
 void ica_postgres_bind_binary(struct ica_statement *statement, int parameter, const void *bytes,
                               size_t size)
 {
-    (void)bind_value(own(statement), parameter, ICA_POSTGRES_INFERRED, bytes, size);
+    (void)bind_value(own(statement), parameter, POSTGRES_INFERRED, bytes, size);
 }
 
 static void bind_clear(struct ica_statement *self)
 {
     own(self)->bind_status = ICA_OK;
     for (int i = 1; i <= own(self)->n_parameters; i++) {
-        (void)bind_value(own(self), i, ICA_POSTGRES_INFERRED, NULL, 0);
+        (void)bind_value(own(self), i, POSTGRES_INFERRED, NULL, 0);
     }
 }
 
@@ -162,7 +256,7 @@ static bool number_parameters(struct statement *statement)
         }
     }
     for (int i = 0; i < statement->n_parameters; i++) { /* even a gap needs a type */
-        statement->types[i] = statement->is_used[i] ? ICA_POSTGRES_INFERRED : ICA_POSTGRES_TEXT;
+        statement->types[i] = statement->is_used[i] ? POSTGRES_INFERRED : POSTGRES_TEXT;
         statement->formats[i] = 1;
     }
     return true;
@@ -327,16 +421,14 @@ static bool column_is_null(struct ica_statement *row, int column)
 
 static int64_t column_int64(struct ica_statement *row, int column)
 {
-    return column_is_null(row, column)
-               ? 0
-               : ica_postgres_int64(own(row)->result, own(row)->row, column);
+    return column_is_null(row, column) ? 0
+                                       : postgres_int64(own(row)->result, own(row)->row, column);
 }
 
 static double column_double(struct ica_statement *row, int column)
 {
-    return column_is_null(row, column)
-               ? 0
-               : ica_postgres_double(own(row)->result, own(row)->row, column);
+    return column_is_null(row, column) ? 0
+                                       : postgres_double(own(row)->result, own(row)->row, column);
 }
 
 /* libpq ends binary values with a 0 too. */

@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/stores/postgres/event_log.h"
+/* The SQL event log, woken by LISTEN/NOTIFY on a connection of its own. */
+#include "adapters/stores/postgres/stores.h"
 
 #include <poll.h>
 #include <stdlib.h>
 
 #include "adapters/stores/postgres/connection.h"
 #include "adapters/stores/postgres/pool.h"
-#include "adapters/stores/postgres/tables.h"
+#include "adapters/stores/postgres/schema.h"
 #include "adapters/stores/sql/collections/event_log.h"
 #include "base/deadline.h"
 #include "base/log.h"

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/stores/postgres/key_store.h"
+/* The key store port in PostgreSQL, where all servers of the store see the same keys. */
+#include "adapters/stores/postgres/stores.h"
 
 #include <stdlib.h>
 
-#include "adapters/stores/sql/locking.h"
+#include "adapters/stores/sql/coordination.h"
 #include "support/sql/rows.h"
 
 #define COLUMNS "id, name, sha256, rights, max_requests, max_images, created"

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "adapters/stores/postgres/schema.h"
 
-#include "adapters/stores/postgres/tables.h"
 #include "support/sql/statement.h"
 
 /* Above the ids of tables, which other advisory locks use as keys. */

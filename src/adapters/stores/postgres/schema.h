@@ -1,9 +1,29 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Bringing a database to the format that this program knows (tables.h). */
+/* The schema of a store in PostgreSQL. */
 #ifndef ICA_ADAPTERS_STORES_POSTGRES_SCHEMA_H
 #define ICA_ADAPTERS_STORES_POSTGRES_SCHEMA_H
 
 #include "support/sql/database.h"
+
+/* ---- The tables and triggers of a store in PostgreSQL, as numbered migrations (tables.c) ---- */
+
+#define ICA_POSTGRES_FORMAT 4
+
+/* Notified by each transaction that adds to `events`. */
+#define ICA_POSTGRES_EVENT_CHANNEL "ica_events"
+
+/* One step towards a format; a format may take several. Never changed once released. */
+struct ica_postgres_migration {
+    int format;
+    const char *sql;
+};
+
+/* In ascending order; the last entry has no SQL. */
+extern const struct ica_postgres_migration ica_postgres_migrations[];
+
+/* ---- Upgrades (schema.c) ---- */
+
+/* Bringing a database to the format that this program knows (schema.h). */
 
 /* The database's format; 0 if it has no store yet. ICA_EUNAVAILABLE if a newer version of the
  * program wrote it. */

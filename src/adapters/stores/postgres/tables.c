@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Tables and columns have the names and meanings of SQLite's (sqlite/collection_schema.c). Paths
  * are bytea because they need not be UTF-8, and texts sort bytewise, as they do there. */
-#include "adapters/stores/postgres/tables.h"
+#include "adapters/stores/postgres/schema.h"
 
 #include <stddef.h>
 
@@ -399,7 +399,8 @@ static const char scopes[] =
     "ALTER TABLE decisions ALTER scope DROP DEFAULT, ALTER scope TYPE bigint USING scope::integer,"
     "  ALTER scope SET DEFAULT 0;";
 
-/* The own_ columns keep the date and place from before a user's correction: see corrections.h. */
+/* The own_ columns keep the date and place from before a user's correction: see
+ * collection_writing.c. */
 static const char corrections[] =
     "ALTER TABLE images ADD own_taken_at" TEXT ", ADD own_date_kind bigint,"
     "  ADD own_utc_offset" TEXT ", ADD own_latitude float8, ADD own_longitude float8,"

@@ -13,7 +13,6 @@
 #include "base/base64.h"
 #include "base/log.h"
 #include "support/curl/defaults.h"
-#include "support/curl/near.h"
 #include "support/curl/retry.h"
 
 /* Older versions of libcurl sign neither the payload hash that S3 requires nor a session token. */

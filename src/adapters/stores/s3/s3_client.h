@@ -11,7 +11,7 @@
 
 struct ica_s3_client;
 
-/* Makes no request. ICA_EINVALID (see s3_address.h), ICA_EUNAVAILABLE (libcurl is too old),
+/* Makes no request. ICA_EINVALID (see s3_settings.h), ICA_EUNAVAILABLE (libcurl is too old),
  * ICA_ENOMEM. */
 enum ica_status ica_s3_client_open(struct ica_s3_client **out, const char *url,
                                    struct ica_error *err) ICA_MUST_CHECK;

@@ -4,13 +4,12 @@
 #include <jansson.h>
 #include <math.h>
 
-#include "adapters/stores/s3/s3_profile.h"
+#include "adapters/stores/s3/s3_settings.h"
 #include "base/deadline.h"
 #include "base/file_io.h"
 #include "base/helper.h"
 #include "base/log.h"
 #include "support/curl/defaults.h"
-#include "support/curl/near.h"
 
 #define TIMEOUT_S   10
 #define MIN_PAUSE_S 1  /* shortest interval between renewals */

@@ -6,7 +6,7 @@
 #include <pthread.h>
 #include <stdbool.h>
 
-#include "adapters/stores/s3/s3_address.h"
+#include "adapters/stores/s3/s3_settings.h"
 #include "adapters/stores/s3/s3_xml.h"
 
 struct ica_s3_credentials {

@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 
 #include "base/file_io.h"
+#include "base/memory.h"
 #include "support/sql/rows.h"
 
 /* A file's identity includes its creation time, because inode numbers are reused. */
@@ -45,7 +46,7 @@ static enum ica_status read_control_data(const struct ica_database *database, in
          "SELECT timeline_id FROM pg_control_checkpoint()", timeline},
     };
     enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < sizeof parts / sizeof *parts && !status; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(parts) && !status; i++) {
         int64_t is_allowed = 0;
         status = ica_sql_number(database, &(struct ica_sql){.text = parts[i].is_allowed},
                                 &is_allowed, err);

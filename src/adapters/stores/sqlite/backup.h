@@ -4,8 +4,8 @@
 #ifndef ICA_ADAPTERS_STORES_SQLITE_BACKUP_H
 #define ICA_ADAPTERS_STORES_SQLITE_BACKUP_H
 
-#include "ports/backup.h"
 #include "ports/blob_store.h"
+#include "ports/store_copy.h"
 
 struct ica_sqlite_store {
     const char *folder;

@@ -16,6 +16,7 @@
 #include "adapters/stores/sqlite/reserve.h"
 #include "adapters/stores/sqlite/schema.h"
 #include "base/buffer.h"
+#include "base/memory.h"
 
 #define MAX_NAME_BYTES  ((size_t)16 << 10)
 #define LOG_INDEX_BYTES ((size_t)64 << 10) /* the first block of the WAL index, plus a margin */
@@ -93,7 +94,7 @@ static enum ica_status open_with(struct ica_database *database, int flags, schem
 static void make_private(const struct ica_database *database)
 {
     static const char *const suffixes[] = {"", "-wal", "-shm"};
-    for (size_t i = 0; i < sizeof suffixes / sizeof *suffixes; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(suffixes); i++) {
         char path[PATH_MAX];
         struct stat facts;
         (void)snprintf(path, sizeof path, "%s%s", database->path, suffixes[i]);

@@ -18,6 +18,7 @@
 
 #include "adapters/stores/sqlite/driver.h"
 #include "base/locked_files.h"
+#include "base/memory.h"
 #include "base/text.h"
 #include "domain/image/format.h"
 
@@ -319,7 +320,7 @@ static void flush(struct ica_feature_cache *self)
 static void remove_files(const char *path)
 {
     static const char *const endings[] = {"", "-wal", "-shm"};
-    for (size_t i = 0; i < sizeof endings / sizeof *endings; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(endings); i++) {
         char name[4200];
         (void)snprintf(name, sizeof name, "%s%s", path, endings[i]);
         (void)unlink(name);

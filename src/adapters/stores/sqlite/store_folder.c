@@ -13,6 +13,7 @@
 #include "base/deadline.h"
 #include "base/file_io.h"
 #include "base/log.h"
+#include "base/memory.h"
 
 #define STAGED(name)  ICA_STORE_STAGING "/" name
 #define PREVIOUS      STAGED("previous")
@@ -147,7 +148,7 @@ static enum ica_status set_previous_aside(const struct ica_store_folder *folder,
     enum ica_status status = mkdirat(folder->fd, PREVIOUS, 0700) == 0 || errno == EEXIST
                                  ? ICA_OK
                                  : fail(folder, PREVIOUS, err);
-    for (size_t i = 0; i < sizeof names / sizeof *names && !status; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(names) && !status; i++) {
         char target[64];
         (void)snprintf(target, sizeof target, PREVIOUS "/%s", names[i]);
         status = move(folder, names[i], target, err);
@@ -312,7 +313,7 @@ bool ica_store_folder_is_remote(const struct ica_store_folder *folder)
                                      0x01021997, 0x00C36400, 0x5346414F, 0x73757245};
     struct statfs disk;
     bool is_known = folder->fd >= 0 && fstatfs(folder->fd, &disk) == 0;
-    for (size_t i = 0; is_known && i < sizeof types / sizeof *types; i++) {
+    for (size_t i = 0; is_known && i < ICA_ARRAY_LEN(types); i++) {
         if ((uint32_t)disk.f_type == types[i]) {
             return true;
         }

@@ -10,7 +10,7 @@
 #include "base/log.h"
 #include "base/memory.h"
 #include "base/text.h"
-#include "support/files/path.h"
+#include "support/files/folders.h"
 #include "support/files/walk.h"
 
 #define MAX_FILES ((size_t)10000000)

@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/collections/collection_images.h"
 #include "application/collections/derived/derived_result.h"
-#include "application/collections/original_files.h"
 #include "base/memory.h"
 #include "domain/bursts/same_scene.h"
 #include "domain/clustering/cancellation.h"

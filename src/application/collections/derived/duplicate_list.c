@@ -143,11 +143,11 @@ static enum ica_status compute(struct ica_duplicate_list *out, struct ica_collec
                                const struct ica_snapshot *snapshot,
                                const struct ica_monitor *monitor, struct ica_error *err)
 {
-    const struct ica_result_wish wish = {.finds_duplicates = true,
-                                         .only_duplicates = true,
-                                         .with_aside = true,
-                                         .trusts_stamps = true,
-                                         .monitor = monitor};
+    const struct ica_result_options result_options = {.finds_duplicates = true,
+                                                      .only_duplicates = true,
+                                                      .with_aside = true,
+                                                      .trusts_stamps = true,
+                                                      .monitor = monitor};
     struct ica_collection_result made = {0};
     struct ica_buffer paths;
     ica_buffer_init(&paths, MAX_PATH_BYTES);
@@ -155,7 +155,9 @@ static enum ica_status compute(struct ica_duplicate_list *out, struct ica_collec
     /* Read sizes and times first: a file that changes during the work then invalidates the list. */
     const struct ica_derived_result list =
         stored_list(collections, &snapshot->collection, ica_buffer_text(&paths), paths.size);
-    status = status ? status : ica_collection_result_make(&made, collections, snapshot, &wish, err);
+    status = status
+                 ? status
+                 : ica_collection_result_make(&made, collections, snapshot, &result_options, err);
     /* ICA_ENOTFOUND: the folder is not mounted, or no image is embedded. */
     if (!status) {
         status = list_sets(out, &made, err);

@@ -42,11 +42,11 @@ static enum ica_status number_labels(struct ica_folder_labels *out, struct ica_e
     return status;
 }
 
-/* Find likely label errors (doubts) among the embedded images. */
-static enum ica_status find_doubts(struct ica_folder_labels *out,
-                                   struct ica_collections *collections,
-                                   const struct ica_snapshot *snapshot, size_t grouping,
-                                   const struct ica_monitor *monitor, struct ica_error *err)
+/* Find likely label errors among the embedded images. */
+static enum ica_status find_label_errors(struct ica_folder_labels *out,
+                                         struct ica_collections *collections,
+                                         const struct ica_snapshot *snapshot, size_t grouping,
+                                         const struct ica_monitor *monitor, struct ica_error *err)
 {
     const struct ica_engine *engine = ica_collections_config(collections)->engine;
     struct ica_vector_table *table;
@@ -66,7 +66,7 @@ static enum ica_status find_doubts(struct ica_folder_labels *out,
     if (!status && table->n > 0) {
         const struct ica_features features = {
             .n = table->n, .dim = table->dim, .embeddings = table->rows};
-        status = ica_label_doubts_find(&features, labels, groups,
+        status = ica_label_errors_find(&features, labels, groups,
                                        (struct ica_work){&engine->executor->parallel, monitor},
                                        &out->doubts, err);
     }
@@ -83,23 +83,23 @@ static bool are_valid(const struct ica_folder_labels *labels, size_t n_images)
 {
     bool good = labels->doubts.items != NULL;
     for (size_t i = 0; i < labels->doubts.n && good; i++) {
-        const struct ica_label_doubt *doubt = &labels->doubts.items[i];
+        const struct ica_label_error *doubt = &labels->doubts.items[i];
         good = doubt->image < n_images && (uint64_t)doubt->label < labels->classes.n &&
                (uint64_t)doubt->likely < labels->classes.n;
     }
     return good;
 }
 
-/* Load the stored doubts, or compute them. */
-static enum ica_status get_doubts(struct ica_folder_labels *out,
-                                  struct ica_collections *collections,
-                                  const struct ica_snapshot *snapshot, size_t grouping,
-                                  const struct ica_monitor *monitor, struct ica_error *err)
+/* Load the stored label errors, or compute them. */
+static enum ica_status get_label_errors(struct ica_folder_labels *out,
+                                        struct ica_collections *collections,
+                                        const struct ica_snapshot *snapshot, size_t grouping,
+                                        const struct ica_monitor *monitor, struct ica_error *err)
 {
     struct ica_derived_result stored =
         ica_derived_result_of_groups(collections, snapshot, grouping, "label-doubts");
     ica_sha256_add(&stored.inputs, out->labels, out->dataset.n * sizeof *out->labels);
-    struct ica_label_doubts *doubts = &out->doubts;
+    struct ica_label_errors *doubts = &out->doubts;
     void *items = NULL;
     enum ica_status status =
         ica_derived_result_load(&stored, sizeof *doubts->items, &items, &doubts->n, err);
@@ -107,8 +107,8 @@ static enum ica_status get_doubts(struct ica_folder_labels *out,
     if (status || are_valid(out, snapshot->images->n)) {
         return status;
     }
-    ica_label_doubts_clear(doubts);
-    status = find_doubts(out, collections, snapshot, grouping, monitor, err);
+    ica_label_errors_clear(doubts);
+    status = find_label_errors(out, collections, snapshot, grouping, monitor, err);
     if (!status) {
         ica_derived_result_save(&stored, sizeof *doubts->items, doubts->items, doubts->n);
     }
@@ -126,7 +126,7 @@ enum ica_status ica_folder_labels_find(struct ica_folder_labels *out,
         status = ica_agreement_find(snapshot->groups[grouping].groups, out->labels,
                                     snapshot->images->n, &out->agreement, err);
     }
-    status = status ? status : get_doubts(out, collections, snapshot, grouping, monitor, err);
+    status = status ? status : get_label_errors(out, collections, snapshot, grouping, monitor, err);
     for (size_t i = 0; i < out->doubts.n && !status; i++) {
         struct ica_sample *sample = &out->dataset.samples[out->doubts.items[i].image];
         if (sample->verdict == ICA_VERDICT_WRONG) {
@@ -164,6 +164,6 @@ void ica_folder_labels_clear(struct ica_folder_labels *labels)
     ica_dataset_clear(&labels->dataset);
     free(labels->labels);
     ica_agreement_clear(&labels->agreement);
-    ica_label_doubts_clear(&labels->doubts);
+    ica_label_errors_clear(&labels->doubts);
     *labels = (struct ica_folder_labels){0};
 }

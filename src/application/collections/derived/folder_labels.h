@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Treats folders as class labels: measures how well the groups agree with them, and finds likely
- * label errors, called doubts. */
+ * label errors, which the API calls `doubts`. */
 #ifndef ICA_APPLICATION_COLLECTIONS_DERIVED_FOLDER_LABELS_H
 #define ICA_APPLICATION_COLLECTIONS_DERIVED_FOLDER_LABELS_H
 
 #include "application/collections/collections.h"
 #include "domain/agreement/agreement.h"
-#include "domain/agreement/label_doubts.h"
-#include "domain/dataset/classes.h"
+#include "domain/agreement/label_errors.h"
+#include "domain/dataset/dataset.h"
 
 /* Starts all zero. */
 struct ica_folder_labels {
@@ -15,11 +15,11 @@ struct ica_folder_labels {
     struct ica_classes classes; /* the classes that the folders give, before corrections */
     int64_t *labels;            /* owned, per image: the index of its folder's class, or -1 */
     struct ica_agreement agreement;
-    struct ica_label_doubts doubts; /* images are indices in the snapshot */
+    struct ica_label_errors doubts; /* images are indices in the snapshot */
 };
 
-/* Compare the folders' classes with a grouping of the snapshot. Doubts ignore corrections, so the
- * list stays the same during a review. `*out` is to be cleared whatever is returned.
+/* Compare the folders' classes with a grouping of the snapshot. Label errors ignore corrections, so
+ * the list stays the same during a review. `*out` is to be cleared whatever is returned.
  * ICA_ECANCELLED, ICA_ENOMEM, and what the store fails with. */
 enum ica_status ica_folder_labels_find(struct ica_folder_labels *out,
                                        struct ica_collections *collections,

@@ -4,7 +4,7 @@
 #ifndef ICA_APPLICATION_COLLECTIONS_NAMING_GROUP_NAMES_H
 #define ICA_APPLICATION_COLLECTIONS_NAMING_GROUP_NAMES_H
 
-#include "application/collections/naming/group_census.h"
+#include "application/collections/naming/group_survey.h"
 
 /* Describe the groups that have no text or have changed much, with the quick describer. With
  * `before`, which may be NULL, only the groups that an edit has touched since are examined.

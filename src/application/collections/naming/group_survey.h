@@ -1,12 +1,35 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The groups of one grouping as they are now, each with its text and whether that still fits. */
+/* Finds the groups whose texts no longer fit their members. */
 #ifndef ICA_APPLICATION_COLLECTIONS_NAMING_GROUP_SURVEY_H
 #define ICA_APPLICATION_COLLECTIONS_NAMING_GROUP_SURVEY_H
 
+#include "application/collections/collections.h"
 #include "application/collections/grouping_settings.h"
-#include "application/collections/naming/group_census.h"
 #include "domain/description/description.h"
 #include "ports/collection_queries.h"
+
+/* ---- Sizes before an edit ---- */
+
+/* The sizes of a collection's groups before an edit. An edit moves images one way, so the groups
+ * that still have their size afterwards are those that it has not touched. */
+
+/* Starts all zero. */
+struct ica_group_census {
+    struct ica_group_count *counts; /* owned; sorted */
+    size_t n;
+    size_t capacity;
+    int64_t images_revision; /* changes when a date or place is corrected */
+};
+
+/* To be cleared. After a failure it lacks groups, which then count as touched. */
+void ica_group_census_take(struct ica_group_census *census, struct ica_collections *collections,
+                           const char *id);
+
+void ica_group_census_clear(struct ica_group_census *census);
+
+/* ---- The survey ---- */
+
+/* The groups of one grouping as they are now, each with its text and whether that still fits. */
 
 struct ica_surveyed_group {
     int64_t id;

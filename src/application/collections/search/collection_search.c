@@ -8,7 +8,7 @@
 #include "application/collections/search/collection_source.h"
 #include "application/models/model_set.h"
 #include "base/memory.h"
-#include "domain/vectors/unit_length.h"
+#include "domain/vectors/dot.h"
 
 /* ---- By image ---- */
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "application/collections/update/category_examples.h"
+/* A grouping by category is sorted again whenever its images or its examples change. */
+#include "application/collections/update/grouping_steps.h"
 
 #include "base/memory.h"
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "application/collections/update/collection_map.h"
+/* The stored 2D layout of a collection's images (domain/map/map.h). */
+#include "application/collections/update/image_steps.h"
 
 #include <stdlib.h>
 #include <string.h>

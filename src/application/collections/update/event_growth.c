@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "application/collections/update/event_growth.h"
+/* How a grouping by events follows its collection. */
+#include "application/collections/update/grouping_steps.h"
 
 #include <stdlib.h>
 
+#include "base/memory.h"
 #include "base/scratch.h"
 #include "domain/clustering/partition.h"
 #include "domain/events/capture.h"
@@ -33,8 +35,7 @@ int64_t ica_captures_stamp(const struct ica_snapshot_images *images)
             (uint64_t)(int64_t)(capture.position.longitude * 1e6),
             capture.camera + capture.is_secondhand,
         };
-        for (size_t k = 0; k < sizeof values / sizeof *values && images->items[i].is_embedded;
-             k++) {
+        for (size_t k = 0; k < ICA_ARRAY_LEN(values) && images->items[i].is_embedded; k++) {
             hash = ica_stamp_mix(hash, values[k]);
         }
     }

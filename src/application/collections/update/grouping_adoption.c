@@ -4,11 +4,9 @@
 #include <stdlib.h>
 
 #include "application/collections/grouping_settings.h"
-#include "application/collections/update/category_examples.h"
-#include "application/collections/update/event_growth.h"
-#include "application/collections/update/grouping_growth.h"
+#include "application/collections/update/grouping_steps.h"
 #include "base/scratch.h"
-#include "domain/themes/sorting.h"
+#include "domain/themes/label_assignment.h"
 
 /* Whether every group has a name and theme of the vocabulary, under which new images can be filed.
  */
@@ -17,7 +15,7 @@ static bool is_sorted_by_names(const struct ica_collections_config *config,
 {
     struct ica_grouping_options options;
     const struct ica_name_tree *tree = NULL;
-    struct ica_shelf shelf;
+    struct ica_theme_label theme_label;
     bool is_sorted =
         groups->n > 0 && groups->items[0].theme && config->engine->vocabulary &&
         !ica_grouping_settings_read(groups->settings, &config->grouping, &options, NULL) &&
@@ -26,8 +24,8 @@ static bool is_sorted_by_names(const struct ica_collections_config *config,
         !ica_vocabulary_get_name_tree(config->engine->vocabulary, &tree, NULL);
     for (size_t g = 0; g < groups->n && is_sorted; g++) {
         const struct ica_adopted_group *group = &groups->items[g];
-        is_sorted = group->theme &&
-                    ica_shelf_find(tree, group->text, group->theme, options.language, &shelf);
+        is_sorted = group->theme && ica_theme_label_find(tree, group->text, group->theme,
+                                                         options.language, &theme_label);
     }
     return is_sorted;
 }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "application/collections/update/grouping_model.h"
+/* The model whose embeddings a grouping uses: the one that its settings name, else the engine's. */
+#include "application/collections/update/grouping_steps.h"
 
 #include "application/collections/grouping_settings.h"
 #include "application/collections/update/second_embedding.h"

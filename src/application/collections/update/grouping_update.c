@@ -7,11 +7,7 @@
 #include "application/collections/collection_run.h"
 #include "application/collections/grouping_settings.h"
 #include "application/collections/lookups.h"
-#include "application/collections/update/category_examples.h"
-#include "application/collections/update/event_growth.h"
-#include "application/collections/update/grouping_growth.h"
-#include "application/collections/update/grouping_model.h"
-#include "application/collections/update/grouping_shelves.h"
+#include "application/collections/update/grouping_steps.h"
 #include "base/log.h"
 #include "base/memory.h"
 
@@ -349,12 +345,12 @@ static enum ica_status bring_up_to_date(struct update *update, struct ica_error 
     }
     if (!grouping->is_due && update->n_reviewed > 0 &&
         !ica_grouping_is_by_event(grouping->settings)) {
-        return ica_grouping_review_shelves(update->collections, update->snapshot, update->grouping,
-                                           update->n_reviewed, update->monitor, err);
+        return ica_grouping_review_labels(update->collections, update->snapshot, update->grouping,
+                                          update->n_reviewed, update->monitor, err);
     }
     if (!grouping->is_due && ica_grouping_is_sorted(grouping)) {
-        return ica_grouping_shelve_new(update->collections, update->snapshot, update->grouping,
-                                       update->monitor, err);
+        return ica_grouping_label_new(update->collections, update->snapshot, update->grouping,
+                                      update->monitor, err);
     }
     if (!grouping->is_due && !ica_grouping_is_by_event(grouping->settings)) {
         update->is_trial = may_need_themes(update);

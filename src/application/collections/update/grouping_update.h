@@ -6,8 +6,8 @@
 #include "application/collections/collections.h"
 
 /* Regroup all images if the grouping is due; groups that persist keep their ids. Else put new
- * images into the existing groups, or create new ones; see also event_growth.h and
- * category_examples.h. Nothing is decoded unless the grouping has its own model (grouping_model.h).
+ * images into the existing groups, or create new ones; see also grouping_steps.h and
+ * grouping_steps.h. Nothing is decoded unless the grouping has its own model (grouping_steps.h).
  * Fails with ICA_ENOTFOUND, ICA_ECANCELLED, ICA_ENOMEM, or an error of the store. */
 enum ica_status ica_grouping_update(struct ica_collections *collections, const char *id,
                                     int64_t grouping, const struct ica_monitor *monitor,

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "application/collections/update/image_chunk.h"
+/* Adds images to a collection in chunks, each embedded together and stored in one transaction. */
+#include "application/collections/update/image_steps.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/collections/original_files.h"
-#include "application/collections/previews.h"
+#include "application/collections/collection_images.h"
 #include "application/folders/outside_facts.h"
 #include "base/memory.h"
 #include "base/text.h"
@@ -58,7 +58,7 @@ static enum ica_status copy_features(struct slot *slot, const struct ica_image_f
     slot->features.notes = seen->notes ? ica_text_copy(seen->notes) : NULL;
     memcpy(slot->features.numbers, seen->numbers, seen->n_numbers * sizeof *seen->numbers);
     if (seen->miniature.width) { /* else its duplicates are found by embedding alone */
-        (void)ica_miniature_take(&seen->miniature, &slot->features.miniature);
+        (void)ica_miniature_load(&seen->miniature, &slot->features.miniature);
     }
     return ICA_OK;
 }
@@ -121,7 +121,7 @@ static enum ica_status take_features(struct chunk *chunk, struct slot *slot,
     status = status ? status : add_outside_facts(chunk, entry, slot, err);
     entry->image.sharpness = features->sharpness;
     if (!ica_blur_is_deferred(&features->info, &features->quality)) {
-        entry->image.quality = features->quality; /* else quality_update.h assesses it later */
+        entry->image.quality = features->quality; /* else image_steps.h assesses it later */
     }
     entry->image.colours = ica_colour_shares_shown(&features->colours);
     entry->image.is_embedded = true;

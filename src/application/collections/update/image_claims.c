@@ -10,7 +10,7 @@
 
 #include "base/memory.h"
 #include "domain/image/local_time.h"
-#include "domain/image/picture_identity.h"
+#include "domain/image/same_picture.h"
 #include "domain/stages.h"
 
 #define BATCH           8
@@ -64,7 +64,7 @@ static enum ica_status keep_miniature(void *context, int64_t image,
     struct ica_miniature at_hand;
     (void)err;
     if (index == SIZE_MAX || !features->miniature.width ||
-        !ica_miniature_take(&features->miniature, &at_hand)) {
+        !ica_miniature_load(&features->miniature, &at_hand)) {
         return ICA_OK;
     }
     struct stored *stored = &comparison->stored[index];
@@ -107,7 +107,7 @@ static bool is_edit(const struct stored *stored, const struct ica_decoded *decod
     const struct ica_image_info *before = &stored->image->info;
     int64_t gap_s = date_gap_s(before, &decoded->info);
     struct ica_miniature miniature;
-    if (is_burst(gap_s) || !ica_miniature_take(&stored->miniature, &miniature)) {
+    if (is_burst(gap_s) || !ica_miniature_load(&stored->miniature, &miniature)) {
         return !is_burst(gap_s);
     }
     double score = ica_picture_edit_score(&miniature, &decoded->miniature);
@@ -127,7 +127,7 @@ static bool claim_pictures(const struct comparison *comparison, struct probe *pr
         const struct stored *stored = &comparison->stored[i];
         struct ica_miniature miniature;
         if (!stored->miniature.width || !ica_picture_tones_match(tone, stored->tone) ||
-            !ica_miniature_take(&stored->miniature, &miniature)) {
+            !ica_miniature_load(&stored->miniature, &miniature)) {
             continue;
         }
         double distance = ica_picture_distance(&miniature, &probe->decoded.miniature);
@@ -209,7 +209,7 @@ static void examine(void *context, size_t i)
     const struct stored *before = stored_at(comparison, probe->task);
     bool is_read = false;
     bool is_near_miss = true;
-    for (size_t s = 0; s < sizeof scales / sizeof *scales && is_near_miss; s++) {
+    for (size_t s = 0; s < ICA_ARRAY_LEN(scales) && is_near_miss; s++) {
         is_read = decode(comparison, probe, scales[s]);
         is_near_miss = is_read && claim_pictures(comparison, probe);
     }

@@ -4,7 +4,7 @@
 #ifndef ICA_APPLICATION_COLLECTIONS_UPDATE_IMAGE_CLAIMS_H
 #define ICA_APPLICATION_COLLECTIONS_UPDATE_IMAGE_CLAIMS_H
 
-#include "application/collections/update/image_chunk.h"
+#include "application/collections/update/image_steps.h"
 
 /* The strongest first. */
 enum ica_claim_kind {

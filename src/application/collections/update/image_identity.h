@@ -5,7 +5,7 @@
 #define ICA_APPLICATION_COLLECTIONS_UPDATE_IMAGE_IDENTITY_H
 
 #include "application/collections/update/collection_update.h"
-#include "application/collections/update/image_chunk.h"
+#include "application/collections/update/image_steps.h"
 
 /* Give the tasks of `work` the images whose pictures their files hold, and store the new paths in
  * one change, so that an interrupted update cannot mix them up. An image whose path has another

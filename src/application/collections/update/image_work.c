@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "application/collections/update/image_work.h"
+/* Finds the images of a collection that need processing: new, changed, or embedded only by another
+ * model. */
+#include "application/collections/update/image_steps.h"
 
 #include <stdlib.h>
 #include <string.h>

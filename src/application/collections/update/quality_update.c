@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "application/collections/update/quality_update.h"
+/* Keeps the quality scores of a collection's images up to date. */
+#include "application/collections/update/image_steps.h"
 
 #include <stdatomic.h>
 #include <stdlib.h>
 
+#include "application/collections/collection_images.h"
 #include "application/collections/derived/derived_result.h"
 #include "application/collections/lookups.h"
-#include "application/collections/original_files.h"
-#include "application/collections/update/image_chunk.h"
 #include "base/memory.h"
 #include "domain/quality/foreign.h"
 #include "domain/stages.h"

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/collections/original_files.h"
+#include "application/collections/collection_images.h"
 #include "application/ingest/batch_embedder.h"
 #include "base/memory.h"
 #include "base/text.h"

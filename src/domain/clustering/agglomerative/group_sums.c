@@ -9,7 +9,7 @@
  * matrix has lower bounds of the mean cosine distances, which for a group that has joined another
  * are a mean of both's (Lance, Williams 1967): then a look costs no product at all. All distances
  * that decide anything are exact but for rounding in double. */
-#include "domain/clustering/agglomerative/group_sums.h"
+#include "domain/clustering/agglomerative/nearest_chain.h"
 
 #include <float.h>
 #include <math.h>

@@ -27,10 +27,8 @@
 #include "base/memory.h"
 #include "base/parallel.h"
 #include "domain/clustering/agglomerative/linkage.h"
-#include "domain/clustering/auto/clear_cut.h"
-#include "domain/clustering/auto/group_assignment.h"
+#include "domain/clustering/auto/auto_steps.h"
 #include "domain/clustering/auto/pair_model.h"
-#include "domain/clustering/auto/placement.h"
 #include "domain/clustering/cancellation.h"
 #include "domain/clustering/hierarchy/merge_tree.h"
 #include "domain/vectors/distance_matrix.h"
@@ -41,7 +39,7 @@
 /* The groups among images that are few enough to be compared pair by pair.
  * For every two images a small fitted model says how likely they belong together (pair_model.h);
  * groups are joined by their average log-odds (linkage.h); and the tree is cut where the groups are
- * clearest (clear_cut.h). */
+ * clearest (auto_steps.h). */
 
 /* All borrowed. */
 struct sample_input {

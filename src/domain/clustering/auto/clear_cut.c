@@ -16,7 +16,7 @@
  * Each image keeps the sum of its affinities to each group, and which other group is nearest. A
  * merge adds one column of sums to another; the nearest group is looked for again only where the
  * merge touched it. About O(n^2 log n) for usual trees, O(n^3) at worst, in the caller's matrix. */
-#include "domain/clustering/auto/clear_cut.h"
+#include "domain/clustering/auto/auto_steps.h"
 
 #include <math.h>
 #include <stdint.h>

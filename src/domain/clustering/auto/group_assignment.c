@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Each image is compared with all of the sample, in blocks that share the reading of it; one task
  * takes one block. */
-#include "domain/clustering/auto/group_assignment.h"
+#include "domain/clustering/auto/auto_steps.h"
 
 #include <math.h>
 #include <string.h>

@@ -35,7 +35,7 @@ static const struct ramp confident = {.none = 0.5, .full = 0.75};
 /* From tools/fit_auto.py, with EfficientNet-Lite0 to Lite2: photos of clothing and objects, cut-out
  * pictures and changed views of single things; without classes also synthetic groups; with everyday
  * classes everyday photos, clothing and objects. */
-static const struct ica_pair_looks without_classes = {
+static const struct ica_pair_passes without_classes = {
     .first = {.cosine = 5.1292,
               .centred = 2.5386,
               .context = 2.6267,
@@ -52,7 +52,7 @@ static const struct ica_pair_looks without_classes = {
                .constant = -3.1657},
 };
 
-static const struct ica_pair_looks with_classes = {
+static const struct ica_pair_passes with_classes = {
     .first = {.cosine = 4.2937,
               .centred = 1.9482,
               .context = 2.9187,
@@ -71,7 +71,7 @@ static const struct ica_pair_looks with_classes = {
                .constant = -4.2625},
 };
 
-static const struct ica_pair_looks with_everyday = {
+static const struct ica_pair_passes with_everyday = {
     .first = {.cosine = -0.7864,
               .centred = 1.5271,
               .context = 1.9127,
@@ -92,7 +92,7 @@ static const struct ica_pair_looks with_everyday = {
 
 /* From tools/fit_auto_shapes.py: everyday photos, clothing and objects, with EfficientNet-Lite2 and
  * SigLIP, and synthetic groups. */
-static const struct ica_pair_looks fine = {
+static const struct ica_pair_passes fine = {
     .first = {.local = 17.2968, .spread = 11.6868, .constant = -6.6410},
     .second = {.local = 4.2143,
                .spread = 26.3152,
@@ -101,7 +101,7 @@ static const struct ica_pair_looks fine = {
                .constant = -6.0430},
 };
 
-static const struct ica_pair_looks coarse = {
+static const struct ica_pair_passes coarse = {
     .first = {.cosine = 0.8656,
               .centred = 4.8418,
               .context = 4.2564,
@@ -120,7 +120,7 @@ static const struct ica_pair_looks coarse = {
 
 /* Fitted on the same photos with SigLIP alone. In image-text models even unrelated images have a
  * cosine of about 1/2. */
-static const struct ica_pair_looks image_text = {
+static const struct ica_pair_passes image_text = {
     .first = {.cosine = 6.3332,
               .centred = 4.3827,
               .context = 2.8423,
@@ -138,7 +138,7 @@ static const struct ica_pair_looks image_text = {
 };
 
 /* Fitted on the same photos, with SigLIP's learnt metric. */
-static const struct ica_pair_looks metric_small = {
+static const struct ica_pair_passes metric_small = {
     .first = {.cosine = 6.8894,
               .centred = 0.9507,
               .context = 3.0735,
@@ -155,7 +155,7 @@ static const struct ica_pair_looks metric_small = {
                .constant = -2.7518},
 };
 
-static const struct ica_pair_looks metric_fine = {
+static const struct ica_pair_passes metric_fine = {
     .first = {.local = 26.1035, .mean = 3.3297, .spread = -22.0433, .constant = -6.7815},
     .second = {.local = 12.2825,
                .mean = 8.9347,
@@ -165,7 +165,7 @@ static const struct ica_pair_looks metric_fine = {
                .constant = -6.7066},
 };
 
-static const struct ica_pair_looks metric_coarse = {
+static const struct ica_pair_passes metric_coarse = {
     .first = {.cosine = -2.9171,
               .centred = 8.1436,
               .context = 8.9960,
@@ -183,9 +183,9 @@ static const struct ica_pair_looks metric_coarse = {
 };
 
 struct ica_pair_rule {
-    const struct ica_pair_looks *small;
-    const struct ica_pair_looks *fine;
-    const struct ica_pair_looks *coarse;
+    const struct ica_pair_passes *small;
+    const struct ica_pair_passes *fine;
+    const struct ica_pair_passes *coarse;
 };
 
 const struct ica_pair_rule *ica_pair_rule_for(const struct ica_features *features)
@@ -224,7 +224,8 @@ static void add_weights(struct ica_pair_weights *sum, double share,
     sum->constant += share * weights->constant;
 }
 
-static void add_looks(struct ica_pair_looks *sum, double share, const struct ica_pair_looks *looks)
+static void add_looks(struct ica_pair_passes *sum, double share,
+                      const struct ica_pair_passes *looks)
 {
     add_weights(&sum->first, share, &looks->first);
     add_weights(&sum->second, share, &looks->second);

@@ -22,7 +22,7 @@ struct ica_pair_weights {
     double constant; /* bias */
 };
 
-struct ica_pair_looks {
+struct ica_pair_passes {
     struct ica_pair_weights first;
     struct ica_pair_weights second;
 };
@@ -41,7 +41,7 @@ struct ica_set_shape {
 
 /* How the pair model treats one set. */
 struct ica_pair_calibration {
-    struct ica_pair_looks looks;
+    struct ica_pair_passes looks;
     size_t n_neighbours; /* edges per image in the random walks, 1 to ICA_WALK_NEIGHBOURS */
 };
 

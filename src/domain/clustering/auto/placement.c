@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* From groups and mean probabilities to labels and scores. */
-#include "domain/clustering/auto/placement.h"
+#include "domain/clustering/auto/auto_steps.h"
 
 #include <math.h>
 #include <stdbool.h>

@@ -4,7 +4,7 @@
  * leaves. The distance threshold is that of Malzer and Baum (2020), "A hybrid approach to
  * hierarchical density-based cluster selection". Parents come before children in the tree, so
  * loops over the numbers replace recursion. O(number of clusters). */
-#include "domain/clustering/density/cluster_selection.h"
+#include "domain/clustering/density/condensed_tree.h"
 
 #include <stdlib.h>
 

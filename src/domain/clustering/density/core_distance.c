@@ -2,7 +2,7 @@
 /* Core distances: each row keeps its k smallest distances in a heap with the largest on top, while
  * blocks of bounds pass by. O(n^2) bounds, about n k log(n / k) distances, k doubles per row of the
  * blocks at work. */
-#include "domain/clustering/density/core_distance.h"
+#include "domain/clustering/density/spanning_tree.h"
 
 #include <math.h>
 #include <stdlib.h>

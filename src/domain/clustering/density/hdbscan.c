@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* HDBSCAN (Campello, Moulavi, Sander 2013; McInnes and Healy 2017), step by step:
  *
- *   1. core distance of each row: to its k-th neighbour                   core_distance.h
+ *   1. core distance of each row: to its k-th neighbour                   spanning_tree.h
  *   2. minimum spanning tree under max(core a, core b, distance)          spanning_tree.h
  *   3. single linkage tree: the rows join along the edges by weight       merge_tree.h
  *   4. condensed tree: only splits into large enough parts count          condensed_tree.h
- *   5. selection of clusters by excess of mass, or of the leaves          cluster_selection.h
+ *   5. selection of clusters by excess of mass, or of the leaves          condensed_tree.h
  *   6. labels, membership strengths, persistence, outlier scores (here)
  *
  * Of a small set all distances are held; of a larger one they are looked at as they are needed, and
- * memory is O(n) (reach_tree.h). The numbers are those of the
+ * memory is O(n) (spanning_tree.h). The numbers are those of the
  * Python package `hdbscan` on a precomputed matrix: there too a row is no neighbour of itself, and
  * no cluster holds all rows. Where edges tie its order is that of an unstable sort and changes with
  * the processor; here it is fixed (merge_tree.h). */
@@ -21,10 +21,7 @@
 #include "base/error.h"
 #include "base/memory.h"
 #include "base/scratch.h"
-#include "domain/clustering/density/cluster_selection.h"
 #include "domain/clustering/density/condensed_tree.h"
-#include "domain/clustering/density/core_distance.h"
-#include "domain/clustering/density/reach_tree.h"
 #include "domain/clustering/density/spanning_tree.h"
 #include "domain/vectors/distance_matrix.h"
 

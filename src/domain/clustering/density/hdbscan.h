@@ -9,7 +9,7 @@
 
 #include "base/error.h"
 #include "base/parallel.h"
-#include "domain/clustering/density/cluster_selection.h"
+#include "domain/clustering/density/condensed_tree.h"
 #include "domain/clustering/hierarchy/merge_tree.h"
 #include "domain/clustering/partition.h"
 #include "domain/vectors/cosine_distance.h"

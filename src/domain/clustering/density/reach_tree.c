@@ -10,7 +10,7 @@
  *
  * Approximate: edges between the parts that the graph leaves apart are sought among a few rows of
  * each part. */
-#include "domain/clustering/density/reach_tree.h"
+#include "domain/clustering/density/spanning_tree.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -5,7 +5,7 @@
  *   2. put the images into an order by content                  canonical_order.h
  *   3. think the decisions through: units of images             constraints.h
  *   4. the same image twice is one thing, unless decided otherwise
- *   5. the others join clusters, or each other                  growth_rounds.h
+ *   5. the others join clusters, or each other                  growth_steps.h
  *   6. ids for the clusters that are born, and what changed
  *
  * Clusters that there are take part as they are, so ids and members stay whatever comes; only
@@ -23,7 +23,7 @@
 #include "base/memory.h"
 #include "base/scratch.h"
 #include "domain/clustering/canonical_order.h"
-#include "domain/clustering/growth/growth_rounds.h"
+#include "domain/clustering/growth/growth_steps.h"
 #include "domain/clustering/index_sort.h"
 
 #define NOBODY SIZE_MAX

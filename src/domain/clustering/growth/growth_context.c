@@ -2,7 +2,7 @@
 #include "domain/clustering/growth/growth_context.h"
 
 #include "base/scratch.h"
-#include "domain/clustering/neighbours/cross_search.h"
+#include "domain/clustering/neighbours/list_search.h"
 #include "domain/stages.h"
 
 #define NEIGHBOURS    8  /* known neighbours selected per new image */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Union-find over units, with the units of a group in a ring to look through its decisions. */
-#include "domain/clustering/growth/growth_groups.h"
+#include "domain/clustering/growth/growth_steps.h"
 
 #include <stdlib.h>
 

@@ -7,7 +7,7 @@
  *
  * Each node knows its best partner, which is looked up again only if that has changed: O(k^2) for k
  * nodes in all but contrived cases, beside O(n^2) for the sums. */
-#include "domain/clustering/growth/growth_linkage.h"
+#include "domain/clustering/growth/growth_steps.h"
 
 #include <math.h>
 #include <stdbool.h>

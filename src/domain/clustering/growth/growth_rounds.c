@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A round compares up to ROUND_GROUPS groups that are in no cluster with each other and with a
  * sample of the images in clusters, by the pair model that `auto` uses (pair_model.h), and joins
- * them by average linkage (growth_linkage.h). Where there are more, a pass has several rounds, each
+ * them by average linkage (growth_steps.h). Where there are more, a pass has several rounds, each
  * with every k-th of them by content; what was born in one is there for the next. Those that no
  * round of the pass could place meet in another pass, of PASSES at most.
  *
  * Of the known images in no cluster only those that are nearest to something new are looked at. So
  * the time is linear in the new images for a set of a given size: O(s^3) for a round of s images,
  * beside the search for what is near. */
-#include "domain/clustering/growth/growth_rounds.h"
+#include "domain/clustering/growth/growth_steps.h"
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -16,8 +16,6 @@
 #include "base/scratch.h"
 #include "domain/clustering/auto/pair_model.h"
 #include "domain/clustering/cancellation.h"
-#include "domain/clustering/growth/growth_linkage.h"
-#include "domain/clustering/growth/growth_sample.h"
 #include "domain/vectors/distance_matrix.h"
 
 #define ROUND_GROUPS 512

@@ -3,7 +3,7 @@
  * a cluster counts if it is the nearest of an open row by mean cosine distance. The other half are
  * every k-th of the rest, so that what the pair model learns of the set is right. All rows are in
  * an order by content, and "every k-th" is evenly spread over it. */
-#include "domain/clustering/growth/growth_sample.h"
+#include "domain/clustering/growth/growth_steps.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -9,7 +9,7 @@
  * times: then the set is cut at the median of those products instead, so that the depth is
  * logarithmic: O(n dim log n) time, O(n) memory. The sums are shared out by columns, so that they
  * do not depend on the number of threads. */
-#include "domain/clustering/hierarchy/division.h"
+#include "domain/clustering/hierarchy/ward_tree.h"
 
 #include <math.h>
 #include <stdbool.h>

@@ -7,7 +7,7 @@
  * nodes; a large set stops at fewer levels so that they have no more than MAX_MORE_NODES beside the
  * clusters at hand: first come the strategy's own stops, then the coarse ones from 1 upwards, then
  * the fine ones. */
-#include "domain/clustering/hierarchy/hierarchy_building.h"
+#include "domain/clustering/hierarchy/dendrogram.h"
 
 #include <math.h>
 #include <stdbool.h>
@@ -18,9 +18,7 @@
 #include "base/scratch.h"
 #include "domain/clustering/cancellation.h"
 #include "domain/clustering/centroids.h"
-#include "domain/clustering/hierarchy/dendrogram.h"
-#include "domain/clustering/hierarchy/means.h"
-#include "domain/clustering/hierarchy/merge_heights.h"
+#include "domain/clustering/hierarchy/ward_tree.h"
 #include "domain/clustering/index_sort.h"
 
 #define MAX_MORE_NODES 4096

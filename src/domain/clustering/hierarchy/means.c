@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Means as a direction and a length: with the cosine distance d between the directions, means of
  * lengths a and b are (a - b)^2 + 2 a b d apart, squared, which is 0 exactly for equal ones. */
-#include "domain/clustering/hierarchy/means.h"
+#include "domain/clustering/hierarchy/ward_tree.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -7,7 +7,7 @@
  * The means come from sums of vectors. A node's sum is built along its larger children, from a row
  * upwards, and the smaller child of each step is built in a place of its own: no more than log2 n +
  * 1 sums exist at a time. O(n dim) time. */
-#include "domain/clustering/hierarchy/merge_heights.h"
+#include "domain/clustering/hierarchy/ward_tree.h"
 
 #include <float.h>
 #include <stdlib.h>

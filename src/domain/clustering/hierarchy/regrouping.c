@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A cut of the dendrogram becomes a partition with numbers of its own: those of the strategy speak
  * of its own groups. */
-#include "domain/clustering/hierarchy/regrouping.h"
+#include "domain/clustering/hierarchy/dendrogram.h"
 
 #include <stdlib.h>
 
 #include "base/memory.h"
-#include "domain/clustering/hierarchy/dendrogram.h"
-#include "domain/clustering/hierarchy/means.h"
+#include "domain/clustering/hierarchy/ward_tree.h"
 #include "domain/clustering/rating.h"
 
 enum ica_status ica_regroup(struct ica_partition *partition, size_t n_groups,

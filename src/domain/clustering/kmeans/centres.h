@@ -1,14 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The centroids of spherical k-means, with its assignment and update steps. */
+/* The centres of k-means. */
 #ifndef ICA_DOMAIN_CLUSTERING_KMEANS_CENTRES_H
 #define ICA_DOMAIN_CLUSTERING_KMEANS_CENTRES_H
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #include "base/error.h"
 #include "base/parallel.h"
 #include "domain/vectors/cosine_distance.h"
+#include "domain/vectors/distance.h"
+
+/* ---- The centroids of spherical k-means, with its assignment and update steps (centres.c) ---- */
 
 struct ica_centres {
     const struct ica_cosine_distance *rows; /* borrowed */
@@ -48,5 +52,23 @@ enum ica_status ica_centres_search(const struct ica_centres *centres, struct ica
 
 /* Accepts an all-zero struct. */
 void ica_centres_clear(struct ica_centres *centres);
+
+/* ---- The initial centres of k-means, deterministic for a given seed (kmeans_seeding.c) ---- */
+
+/* SplitMix64 (Steele, Lea, Flood 2014, "Fast splittable pseudorandom number generators"). */
+struct ica_random {
+    uint64_t state; /* any number is a seed */
+};
+
+/* A random number in [0, 1). */
+double ica_random_real(struct ica_random *random);
+
+/* Choose up to `n_seeds` >= 1 of the n >= 1 `rows` into `seeds`, which are far from each other: no
+ * two are equal, so that `*n_found` may be less. Reports progress as `n_done` rows. Fails with
+ * ICA_ECANCELLED or ICA_ENOMEM. */
+enum ica_status ica_kmeans_seeds(const struct ica_distance *rows, size_t n_seeds,
+                                 struct ica_random *random, struct ica_work work, size_t n_done,
+                                 size_t *seeds, size_t *n_found,
+                                 struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

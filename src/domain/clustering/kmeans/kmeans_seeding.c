@@ -4,7 +4,7 @@
  * cosine distance from the row to the nearest seed so far, which is half the squared distance
  * between unit vectors; and of 2 + log k such draws the one is taken that leaves the least sum of
  * those distances. O(n dim k log k) time. */
-#include "domain/clustering/kmeans/kmeans_seeding.h"
+#include "domain/clustering/kmeans/centres.h"
 
 #include <math.h>
 #include <stdbool.h>

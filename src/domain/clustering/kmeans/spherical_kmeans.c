@@ -2,7 +2,7 @@
 /* Spherical k-means (Dhillon, Modha 2001, "Concept decompositions for large sparse text data using
  * clustering"): rows go to the nearest centre by cosine distance, centres to the mean direction of
  * their rows, until nothing changes (Lloyd). It starts several times from seeds of k-means++
- * (kmeans_seeding.h), small sets more often than large ones, and the result with the least sum of
+ * (centres.h), small sets more often than large ones, and the result with the least sum of
  * distances counts. O(n k dim) time for each of at most MAX_PASSES passes.
  *
  * A centre that loses all its rows moves to the row that is farthest from its own; one a pass.
@@ -21,7 +21,6 @@
 #include "domain/clustering/agglomerative/agglomerative.h"
 #include "domain/clustering/agglomerative/silhouette_cut.h"
 #include "domain/clustering/kmeans/centres.h"
-#include "domain/clustering/kmeans/kmeans_seeding.h"
 #include "domain/clustering/rating.h"
 
 #define MIN_RESTARTS 4

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "domain/clustering/neighbours/cross_search.h"
+/* The exact nearest neighbours of a few rows among many others. */
+#include "domain/clustering/neighbours/list_search.h"
 
 #include <stdlib.h>
 
 #include "base/memory.h"
-#include "domain/clustering/neighbours/list_search.h"
 
 #define BATCH     16 /* tasks between progress reports */
 #define TASK_ROWS 64 /* each task packs all others, which costs as much as comparing 50 rows */

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The basic step of all neighbour searches: compare some rows with others and update their
- * neighbour lists. Dot products in float32 (product_kernel.h) filter the pairs; only distances
- * computed in double decide. */
+/* Searches that fill neighbour lists. */
 #ifndef ICA_DOMAIN_CLUSTERING_NEIGHBOURS_LIST_SEARCH_H
 #define ICA_DOMAIN_CLUSTERING_NEIGHBOURS_LIST_SEARCH_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -13,6 +12,12 @@
 #include "domain/clustering/neighbours/neighbour_lists.h"
 #include "domain/vectors/cosine_distance.h"
 #include "domain/vectors/product_kernel.h"
+
+/* ---- The basic step (list_search.c) ---- */
+
+/* The basic step of all neighbour searches: compare some rows with others and update their
+ * neighbour lists. Dot products in float32 (product_kernel.h) filter the pairs; only distances
+ * computed in double decide. */
 
 /* The inputs of a search; all borrowed. */
 struct ica_list_search {
@@ -35,6 +40,26 @@ struct ica_list_task {
  * do not depend on how tasks are split or on the kernel. Fails with ICA_ENOMEM. */
 enum ica_status ica_list_search_run(const struct ica_list_search *search,
                                     const struct ica_list_task *tasks, size_t n_tasks,
+                                    struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- The exact nearest neighbours of a few rows among many others (cross_search.c) ---- */
+
+/* Fill the all-zero `out` with the up to `k` nearest `others` of each row, the nearest first. Clear
+ * it even after a failure. Reports progress as `stage`. Fails with ICA_ECANCELLED or ICA_ENOMEM. */
+enum ica_status ica_cross_search(const struct ica_cosine_distance *rows,
+                                 const struct ica_cosine_distance *others, size_t k,
+                                 struct ica_work work, const char *stage,
+                                 struct ica_neighbour_lists *out,
+                                 struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- Neighbour rounds (neighbour_rounds.c) ---- */
+
+/* One round of looking for nearer neighbours among the neighbours of neighbours. */
+
+/* Improve the unsorted lists of `search`, whose `rows` and `others` are the same. `*changed` tells
+ * whether a further round is worthwhile: whether more than one row in a thousand found something
+ * nearer. Fails with ICA_ENOMEM. */
+enum ica_status ica_neighbour_round(const struct ica_list_search *search, bool *changed,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

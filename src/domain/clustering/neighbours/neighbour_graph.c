@@ -17,7 +17,6 @@
 #include "domain/clustering/cancellation.h"
 #include "domain/clustering/neighbours/cells.h"
 #include "domain/clustering/neighbours/list_search.h"
-#include "domain/clustering/neighbours/neighbour_rounds.h"
 
 #define SAMPLE_TASK_ROWS 48
 

@@ -5,7 +5,7 @@
  * these. Where that is too much, what was named most often is taken.
  *
  * Groups go in waves of a fixed size; within one they see the lists as they were before it. */
-#include "domain/clustering/neighbours/neighbour_rounds.h"
+#include "domain/clustering/neighbours/list_search.h"
 
 #include <stdlib.h>
 #include <string.h>

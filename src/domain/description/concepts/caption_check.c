@@ -10,6 +10,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/memory.h"
+
 #define MIN_SUPPORT 0.01F
 #define BLANKS      " .,;!?\"()"
 
@@ -34,7 +36,7 @@ static bool is_joint(struct piece word)
         "inside",  "is",     "lying",    "near",    "next",    "on",      "or",
         "over",    "riding", "running",  "sitting", "that",    "to",      "under",
         "walking", "while",  "standing", "wearing", "with"};
-    for (size_t i = 0; i < sizeof joints / sizeof *joints; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(joints); i++) {
         if (strlen(joints[i]) == word.length &&
             strncasecmp(joints[i], word.start, word.length) == 0) {
             return true;

@@ -21,7 +21,6 @@
 #include "base/top_k.h"
 #include "domain/clustering/canonical_order.h"
 #include "domain/vectors/dot.h"
-#include "domain/vectors/unit_length.h"
 
 #define MAX_REFERENCES   2048
 #define MAX_EXAMPLES     1024

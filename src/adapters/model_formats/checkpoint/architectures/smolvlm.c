@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* SmolVLM (Idefics3): SigLIP's vision encoder turns an image into a few tokens of the prompt of a
- * Llama decoder. Besides what llama_decoder.h lists, the text graph has:
+ * Llama decoder. Besides what transformer.h lists, the text graph has:
  *
  *     in   ids           int64 [rows, n]
  *     in   image_embeds  [rows, n, width], used wherever the id is the image token
  *     out  logits        [rows, vocabulary], of the last token */
 #include "adapters/model_formats/checkpoint/architectures/architecture.h"
-#include "adapters/model_formats/checkpoint/llama_decoder.h"
+#include "adapters/model_formats/checkpoint/transformer.h"
 #include "domain/caption/generation.h"
 #include "ports/checkpoint.h"
 #include "ports/tokenizer.h"

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/stores/postgres/pgvector/halfvec.h"
+/* The binary format of pgvector's type `halfvec` (halfvec_recv in its src/halfvec.c): the number of
+ * dimensions, a zero, and IEEE 754 half-precision numbers, all of 16 bits and big-endian. */
+#include "adapters/stores/postgres/pgvector/index_tables.h"
 
 #include <math.h>
 #include <string.h>

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "adapters/stores/postgres/driver.h"
-#include "adapters/stores/postgres/pgvector/halfvec.h"
 #include "adapters/stores/postgres/pgvector/index_tables.h"
 #include "base/buffer.h"
 #include "base/memory.h"

@@ -8,9 +8,14 @@
 #ifndef ICA_ADAPTERS_STORES_POSTGRES_PGVECTOR_INDEX_TABLES_H
 #define ICA_ADAPTERS_STORES_POSTGRES_PGVECTOR_INDEX_TABLES_H
 
+#include <stddef.h>
+#include <stdint.h>
+
 #include "ports/vector_index.h"
 #include "support/sql/pool.h"
 #include "support/sql/statement.h"
+
+/* ---- Tables ---- */
 
 #define ICA_PGVECTOR_TABLE "vector_index_%lld"
 
@@ -63,5 +68,20 @@ enum ica_status ica_pgvector_search(const struct ica_database *database,
 /* The port's `update`. */
 enum ica_status ica_pgvector_update(struct ica_sql_pool *pool, const struct ica_model *model,
                                     const atomic_bool *stop, struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- Halfvec (halfvec.c) ---- */
+
+/* The binary format of pgvector's type `halfvec` (halfvec_recv in its src/halfvec.c): the number of
+ * dimensions, a zero, and IEEE 754 half-precision numbers, all of 16 bits and big-endian. */
+
+#define ICA_MAX_HALFVEC_DIM 4000 /* the most dimensions that HNSW can index */
+
+struct ica_halfvec {
+    uint8_t bytes[4 + 2 * ICA_MAX_HALFVEC_DIM];
+    size_t size;
+};
+
+/* Encode a unit vector of at most ICA_MAX_HALFVEC_DIM dimensions. */
+void ica_halfvec_encode(struct ica_halfvec *out, const float *vector, size_t dim);
 
 #endif

@@ -8,10 +8,10 @@
 
 #include "adapters/stores/postgres/connection.h"
 #include "adapters/stores/postgres/driver.h"
-#include "adapters/stores/postgres/pgvector/halfvec.h"
 #include "adapters/stores/postgres/pgvector/index_tables.h"
 #include "base/log.h"
-#include "domain/vectors/unit_length.h"
+#include "base/memory.h"
+#include "domain/vectors/dot.h"
 
 #define BATCH_ROWS 200
 #define SQL_SIZE   512
@@ -256,7 +256,7 @@ enum ica_status ica_pgvector_update(struct ica_sql_pool *pool, const struct ica_
                                                  advance};
     struct update update = {.model = model, .stop = stop};
     enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < sizeof steps / sizeof *steps && !status; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(steps) && !status; i++) {
         update.step = steps[i];
         do {
             status = atomic_load(stop)

@@ -3,7 +3,6 @@
 
 #include <stdlib.h>
 
-#include "adapters/stores/postgres/pgvector/halfvec.h"
 #include "adapters/stores/postgres/pgvector/index_tables.h"
 
 struct pgvector_index {

@@ -293,7 +293,7 @@ static enum ica_status decide_in_grouping(void *context, struct ica_statement *r
     }
     /* Only a replay works out themes. */
     bool sets_themes = update->decision->kind == ICA_DECISION_THEME ||
-                       (ica_column_int(row, 3) && ica_decision_founds_group(update->decision));
+                       (ica_column_int(row, 3) && ica_decision_creates_group(update->decision));
     return ica_column_int(row, 1) || sets_themes ? replay(update, grouping, err)
                                                  : apply_decision(update, grouping, err);
 }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/stores/sql/collections/collection_queries.h"
+/* The queries of the collection store: each set is a read transaction on a pooled connection. */
+#include "adapters/stores/sql/collections/store_parts.h"
 
 #include <endian.h>
 #include <stdio.h>

@@ -5,12 +5,9 @@
 #include <string.h>
 
 #include "adapters/stores/sql/blob_tables.h"
-#include "adapters/stores/sql/clock.h"
 #include "adapters/stores/sql/collections/collection_database.h"
-#include "adapters/stores/sql/collections/collection_queries.h"
-#include "adapters/stores/sql/collections/derived_store.h"
-#include "adapters/stores/sql/collections/embedding_queue.h"
-#include "adapters/stores/sql/collections/vector_store.h"
+#include "adapters/stores/sql/collections/store_parts.h"
+#include "adapters/stores/sql/coordination.h"
 #include "adapters/stores/sql/migration/target.h"
 #include "support/sql/rows.h"
 

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/stores/sql/collections/derived_store.h"
+/* The store of derived results in the database of collections. */
+#include "adapters/stores/sql/collections/store_parts.h"
+
+#include "support/sql/rows.h"
 
 #define INTO_RESULTS                                                                               \
     " INTO derived_results (collection, name, inputs, content) SELECT id, ?2, ?3, ?4 FROM "        \
     "collections WHERE id = ?1"
-
-#include "support/sql/rows.h"
 
 static struct ica_sql_pool *pool_of(struct ica_derived_store *self)
 {

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A row of `embedding_passes` says that a collection is to be embedded by a model. From then on,
  * triggers keep `embedding_queue` in step with its images (collection_schema.c). */
-#include "adapters/stores/sql/collections/embedding_queue.h"
+#include "adapters/stores/sql/collections/store_parts.h"
 
 #include <string.h>
 
-#include "adapters/stores/sql/clock.h"
 #include "adapters/stores/sql/collections/vector_rows.h"
-#include "adapters/stores/sql/locking.h"
+#include "adapters/stores/sql/coordination.h"
 #include "support/sql/rows.h"
 
 #define EVENT_INTERVAL_MS 1000

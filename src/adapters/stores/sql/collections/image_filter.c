@@ -68,7 +68,7 @@ static enum ica_status append_conditions(struct ica_buffer *sql, enum ica_sql_di
         {filter->near || filter->place, "latitude IS NOT NULL", NULL},
     };
     enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < sizeof conditions / sizeof *conditions && !status; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(conditions) && !status; i++) {
         bool differs = dialect == ICA_SQL_POSTGRES && conditions[i].postgres;
         if (conditions[i].applies) {
             status = ica_buffer_printf(sql, err, " AND %s",

@@ -7,7 +7,7 @@
 #include "adapters/stores/sql/collections/collection_database.h"
 #include "adapters/stores/sql/collections/vector_rows.h"
 #include "base/memory.h"
-#include "support/sql/binder.h"
+#include "support/sql/statement.h"
 
 #define INSERT_IMAGE                                                                               \
     "INSERT INTO images (collection, number, path, sha256, size, mtime_ns, problem, is_gone,"      \
@@ -17,7 +17,7 @@
     " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15, ?16, ?17, ?18,"    \
     "  ?19, ?20, ?21, ?22, ?23, ?24, ?25, ?26, ?27, ?28, ?29, ?30, ?31, ?32, ?33)"
 
-/* A corrected date or place stays: see corrections.h. */
+/* A corrected date or place stays: see collection_writing.c. */
 #define REPLACING_IMAGE                                                                            \
     " ON CONFLICT (collection, number) DO UPDATE SET path = ?3, sha256 = ?4, size = ?5,"           \
     "  mtime_ns = ?6, problem = ?7, is_gone = ?8, format = ?9, width = ?10, height = ?11,"         \
@@ -190,7 +190,7 @@ static enum ica_status put_miniature(struct image_writer *writer, size_t i, stru
     const struct ica_image_features *features = writer->change->images[i].features;
     struct ica_miniature miniature;
     if (!features || !features->miniature.width ||
-        !ica_miniature_take(&features->miniature, &miniature)) {
+        !ica_miniature_load(&features->miniature, &miniature)) {
         return ICA_OK; /* near-duplicates are then found by their embeddings alone */
     }
     struct ica_binder binder = {.statement = writer->statements[PUT_MINIATURE]};

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "adapters/stores/sql/collections/vector_rows.h"
 
+#include "base/memory.h"
 #include "support/sql/rows.h"
 
 #define INTO_VECTORS " INTO vectors (image, model, vector, n_numbers) VALUES (?1, ?2, ?3, ?4)"
@@ -71,12 +72,12 @@ enum ica_status ica_vector_writer_open(struct ica_vector_writer *writer,
          &writer->drop},
     };
     *writer = (struct ica_vector_writer){.database = database, .model = model};
-    size_t n_steps = model ? sizeof steps / sizeof *steps : 0;
+    size_t n_steps = model ? ICA_ARRAY_LEN(steps) : 0;
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < n_steps && !status; i++) {
         status = run(writer, steps[i], id, &writer->model_row, err);
     }
-    for (size_t i = 0; i < sizeof statements / sizeof *statements && !status; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(statements) && !status; i++) {
         status = ica_database_prepare(database, statements[i].sql, statements[i].out, err);
     }
     if (!status) {

@@ -7,7 +7,6 @@
 #include "base/top_k.h"
 #include "domain/collection/collection.h"
 #include "domain/vectors/dot.h"
-#include "domain/vectors/unit_length.h"
 #include "ports/vector_index.h"
 
 #define BLOCK    1024   /* rows that a worker compares at a time */

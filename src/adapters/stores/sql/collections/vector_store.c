@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/stores/sql/collections/vector_store.h"
+/* The vector store port in the database of collections. */
+#include "adapters/stores/sql/collections/store_parts.h"
 
 #include <stdio.h>
 #include <stdlib.h>

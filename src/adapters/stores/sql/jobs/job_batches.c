@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/stores/sql/jobs/job_batches.h"
+/* The table of batches. */
+#include "adapters/stores/sql/jobs/job_tables.h"
 
 #include <stdio.h>
 
-#include "adapters/stores/sql/clock.h"
-#include "adapters/stores/sql/jobs/job_query.h"
-#include "adapters/stores/sql/locking.h"
+#include "adapters/stores/sql/coordination.h"
 
 struct model_key {
     char text[sizeof(struct ica_model)];

@@ -6,7 +6,7 @@
  * write is either committed before the next owner begins, or refused. */
 #include "adapters/stores/sql/jobs/job_lease.h"
 
-#include "adapters/stores/sql/jobs/job_query.h"
+#include "adapters/stores/sql/jobs/job_tables.h"
 
 static _Thread_local const struct ica_lease *bound;
 

@@ -1,13 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/stores/sql/jobs/job_query.h"
+/* A statement of the job store with its parameters. */
+#include "adapters/stores/sql/jobs/job_tables.h"
+
+#include "base/memory.h"
 
 static void bind(struct ica_statement *statement, const struct ica_job_query *query)
 {
     int parameter = 1;
-    for (size_t i = 0; i < sizeof query->texts / sizeof *query->texts; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(query->texts); i++) {
         ica_bind_text(statement, parameter++, query->texts[i]);
     }
-    for (size_t i = 0; i < sizeof query->numbers / sizeof *query->numbers; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(query->numbers); i++) {
         ica_bind_int(statement, parameter++, query->numbers[i]);
     }
 }

@@ -5,11 +5,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "adapters/stores/sql/clock.h"
-#include "adapters/stores/sql/jobs/job_batches.h"
+#include "adapters/stores/sql/coordination.h"
 #include "adapters/stores/sql/jobs/job_lease.h"
-#include "adapters/stores/sql/jobs/job_query.h"
-#include "adapters/stores/sql/locking.h"
+#include "adapters/stores/sql/jobs/job_tables.h"
 
 #define MAX_KEPT 1000 /* finished jobs to retain; older ones are deleted */
 

@@ -5,7 +5,7 @@
 
 #include "ports/blob_store.h"
 #include "ports/key_store.h"
-#include "ports/migration.h"
+#include "ports/store_copy.h"
 #include "support/sql/database.h"
 
 /* All borrowed. */

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/buffer.h"
+#include "base/memory.h"
 #include "base/text.h"
 #include "domain/stages.h"
 #include "support/sql/rows.h"
@@ -46,7 +47,7 @@ static enum type type_named(const char *name)
     } types[] = {{"integer", INTEGER},       {"bigint", INTEGER}, {"smallint", INTEGER},
                  {"boolean", BOOLEAN},       {"real", REAL},      {"blob", BLOB},
                  {"double precision", REAL}, {"bytea", BLOB}};
-    for (size_t i = 0; i < sizeof types / sizeof *types; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(types); i++) {
         if (strcmp(types[i].name, name) == 0) {
             return types[i].type;
         }

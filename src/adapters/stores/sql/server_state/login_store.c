@@ -2,7 +2,7 @@
 /* The login store port in the server state. */
 #include <stdlib.h>
 
-#include "adapters/stores/sql/locking.h"
+#include "adapters/stores/sql/coordination.h"
 #include "adapters/stores/sql/server_state/state_database.h"
 
 #define LOCK "logins"

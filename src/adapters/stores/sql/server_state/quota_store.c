@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "adapters/stores/sql/server_state/state_database.h"
-#include "domain/access/allowance.h"
+#include "domain/access/access_key.h"
 
 struct quota_store {
     struct ica_quota_store base;
@@ -15,10 +15,10 @@ struct taking {
     double wait_s;
 };
 
-static enum ica_status read_allowance(struct ica_statement *row, void *out, struct ica_error *err)
+static enum ica_status read_rate_limit(struct ica_statement *row, void *out, struct ica_error *err)
 {
     (void)err;
-    ((struct ica_allowance *)out)->whole_s = ica_column_double(row, 0);
+    ((struct ica_rate_limit *)out)->full_at_s = ica_column_double(row, 0);
     return ICA_OK;
 }
 
@@ -27,24 +27,24 @@ static enum ica_status take_within(const struct ica_state_transaction *transacti
 {
     struct taking *taking = context;
     const struct ica_quota *quota = taking->quota;
-    struct ica_allowance allowance = {0};
+    struct ica_rate_limit rate_limit = {0};
     /* The cap matters when the system's clock was set back. */
     const struct ica_state_query select = {
         .sql = "SELECT CASE WHEN refilled < ?7 + ?6 THEN refilled ELSE ?7 + ?6 END"
                " FROM quotas WHERE key = ?1 AND unit = ?2",
         .texts = {quota->key, quota->unit},
         .number = quota->period_s,
-        .read = read_allowance,
-        .out = &allowance,
+        .read = read_rate_limit,
+        .out = &rate_limit,
     };
     enum ica_status status = ica_state_step(transaction, &select, err);
     taking->wait_s =
-        ica_allowance_take(&allowance, quota->max, quota->period_s, transaction->now_s);
+        ica_rate_limit_take(&rate_limit, quota->max, quota->period_s, transaction->now_s);
     const struct ica_state_query update = {
         .sql = "INSERT INTO quotas VALUES (?1, ?2, ?6)"
                " ON CONFLICT (key, unit) DO UPDATE SET refilled = ?6 WHERE quotas.refilled != ?6",
         .texts = {quota->key, quota->unit},
-        .number = allowance.whole_s,
+        .number = rate_limit.full_at_s,
     };
     /* The network thread must not wait for the disk. A crash forgets the last few requests. */
     if (!status && ica_database_dialect(transaction->database) == ICA_SQL_POSTGRES) {

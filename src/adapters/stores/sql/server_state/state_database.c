@@ -3,8 +3,8 @@
 
 #include <stdio.h>
 
-#include "adapters/stores/sql/clock.h"
-#include "adapters/stores/sql/locking.h"
+#include "adapters/stores/sql/coordination.h"
+#include "base/memory.h"
 
 struct ica_state_database ica_state_keep(const struct ica_state_database *state)
 {
@@ -24,7 +24,7 @@ static enum ica_status read_clock(const struct ica_state_database *state,
 
 static void bind(struct ica_statement *statement, const struct ica_state_query *query, double now_s)
 {
-    for (int i = 0; i < (int)(sizeof query->texts / sizeof *query->texts); i++) {
+    for (int i = 0; i < (int)ICA_ARRAY_LEN(query->texts); i++) {
         ica_bind_text(statement, i + 1, query->texts[i]);
     }
     ica_bind_double(statement, 6, query->number);

@@ -6,6 +6,7 @@
 
 #include "adapters/stores/sql/collections/assignments.h"
 #include "adapters/stores/sql/jobs/job_lease.h"
+#include "base/memory.h"
 
 /* Users' edits (decisions) cannot be recomputed, so each commit waits for the disk. */
 static const char settings[] = "PRAGMA page_size = 16384;"
@@ -406,7 +407,7 @@ static const struct ica_upgrade upgrades[] = {
             "UPDATE images SET facts_stamp = -1;"},
 
     /* The own_ columns keep the date and place from before a user's correction: see
-     * corrections.h. */
+     * collection_writing.c. */
     {.version = 13,
      .sql = "ALTER TABLE images ADD COLUMN own_taken_at TEXT;"
             "ALTER TABLE images ADD COLUMN own_date_kind INTEGER;"
@@ -566,7 +567,7 @@ const struct ica_schema ica_collection_schema = {
     .application = 0x49434143, /* "ICAC" */
     .settings = settings,
     .upgrades = upgrades,
-    .n_upgrades = sizeof upgrades / sizeof *upgrades,
+    .n_upgrades = ICA_ARRAY_LEN(upgrades),
     .version = 13,
     .adapt = adapt,
     .check_write = ica_job_lease_check,

@@ -4,6 +4,8 @@
  * filling a dropped one cannot write into another. */
 #include "adapters/stores/sqlite/index/index_schema.h"
 
+#include "base/memory.h"
+
 /* Pages hold several vectors; their size must be set before the first table is created. The
  * write-ahead log lets searches read during an update, and loses nothing if the process is
  * killed. */
@@ -81,7 +83,7 @@ const struct ica_schema ica_index_schema = {
     .application = ICA_INDEX_APPLICATION,
     .settings = settings,
     .upgrades = upgrades,
-    .n_upgrades = sizeof upgrades / sizeof *upgrades,
+    .n_upgrades = ICA_ARRAY_LEN(upgrades),
     .version = 4,
     .adapt = ica_index_adapt,
 };

@@ -14,7 +14,8 @@
 #include "adapters/stores/sqlite/connection.h"
 #include "adapters/stores/sqlite/index/index_schema.h"
 #include "base/log.h"
-#include "domain/vectors/unit_length.h"
+#include "base/memory.h"
+#include "domain/vectors/dot.h"
 #include "ports/image_index.h"
 
 #define AREA       "index"
@@ -201,7 +202,7 @@ static enum ica_status copy_all(sqlite3 *damaged, const struct ica_database *fre
         return status;
     }
     (void)!ica_index_adapt(&old, NULL);
-    for (size_t i = 0; i < sizeof tables / sizeof *tables && good; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(tables) && good; i++) {
         good = copy_table(damaged, fresh->handle, &tables[i]);
     }
     status = good ? ica_database_run(fresh, incomplete, err) : ica_database_error(fresh, err);

@@ -12,6 +12,7 @@
 #include "adapters/stores/sqlite/connection.h"
 #include "adapters/stores/sqlite/schema.h"
 #include "base/log.h"
+#include "base/memory.h"
 #include "base/text.h"
 
 #define AREA "state"
@@ -55,7 +56,7 @@ static const struct ica_schema schema = {
     .settings = "PRAGMA synchronous = OFF; PRAGMA journal_mode = WAL;"
                 "PRAGMA journal_size_limit = 4194304;",
     .upgrades = upgrades,
-    .n_upgrades = sizeof upgrades / sizeof *upgrades,
+    .n_upgrades = ICA_ARRAY_LEN(upgrades),
     .version = 1,
 };
 
@@ -86,7 +87,7 @@ void ica_state_discard_damaged(const char *path)
     }
     ica_log(ICA_LOG_WARNING, AREA, "%s is damaged and is being recreated: all users are logged out",
             path);
-    for (size_t i = 0; i < sizeof suffixes / sizeof *suffixes; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(suffixes); i++) {
         char name[PATH_MAX];
         (void)snprintf(name, sizeof name, "%s%s", path, suffixes[i]);
         (void)unlink(name);

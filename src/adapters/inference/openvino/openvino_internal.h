@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the sources of the OpenVINO adapter share. */
+#ifndef ICA_ADAPTERS_INFERENCE_OPENVINO_OPENVINO_INTERNAL_H
+#define ICA_ADAPTERS_INFERENCE_OPENVINO_OPENVINO_INTERNAL_H
+
+#include <openvino/c/openvino.h>
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/error.h"
+#include "ports/inference.h"
+
+/* ---- Errors (openvino_error.c) ---- */
+
+/* Log OpenVINO's error text (which OpenVINO owns) and set `err` to "WHAT failed". Returns
+ * ICA_EMODEL. */
+enum ica_status ica_openvino_error(struct ica_error *err, const char *what, ov_status_e code);
+
+/* ---- Tensors (openvino_tensor.c) ---- */
+
+/* Converts between the inference port's tensors and OpenVINO's. */
+
+/* ICA_ELEMENT_OTHER for types that the port does not support. */
+enum ica_element ica_openvino_element(ov_element_type_e type);
+
+/* Make `request` read its input from the caller's memory, which must stay valid. Fails with
+ * ICA_EMODEL. */
+enum ica_status ica_openvino_tensor_bind(ov_infer_request_t *request,
+                                         const struct ica_tensor *input,
+                                         struct ica_error *err) ICA_MUST_CHECK;
+
+/* Copy what `request` has computed to the caller's memory. ICA_EMODEL (no such output, or of
+ * another type or size). */
+enum ica_status ica_openvino_tensor_copy(const ov_infer_request_t *request,
+                                         const struct ica_tensor *output,
+                                         struct ica_error *err) ICA_MUST_CHECK;
+
+/* Get an output's shape. Fails with ICA_EMODEL (no such output, or too many dimensions). */
+enum ica_status ica_openvino_tensor_shape(const ov_infer_request_t *request, const char *name,
+                                          size_t *rank, size_t sides[ICA_MAX_TENSOR_RANK],
+                                          struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- Graphs (openvino_graph.c) ---- */
+
+/* Describes a graph's inputs and outputs in the types of the inference port. */
+
+/* Fill `*out`. ICA_EMODEL (more inputs or outputs than the port carries). */
+enum ica_status ica_openvino_graph_read(const ov_model_t *model, struct ica_graph_info *out,
+                                        struct ica_error *err) ICA_MUST_CHECK;
+
+/* Report why the file could not be read, with the first relevant line of OpenVINO's message.
+ * Returns ICA_EMODEL. */
+enum ica_status ica_openvino_graph_error(const char *path, struct ica_error *err);
+
+/* ---- A compiled graph: the network of the inference port (openvino_network.c) ---- */
+
+/* Takes ownership of `compiled`, even on failure. Allows `n_streams` > 0 concurrent runs.
+ * `cache_folder` is where the graph was loaded from, or NULL. Fails with ICA_EMODEL or
+ * ICA_ENOMEM. */
+enum ica_status ica_openvino_network_open(struct ica_network **out, ov_compiled_model_t *compiled,
+                                          size_t n_streams, const char *cache_folder,
+                                          struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- Stream check (stream_check.c) ---- */
+
+/* OpenVINO 2026.4 sets up the streams of a graph in parallel, and now and then one of them computes
+ * garbage from then on, without an error: in up to one load of five for ViT-B in float32. */
+
+/* Run one input on all streams at once; false if their outputs differ. True where that cannot be
+ * tried: for a graph with dynamic input shapes, or one that fails, which its first use reports. */
+bool ica_openvino_streams_agree(const ov_compiled_model_t *compiled, size_t n_streams);
+
+#endif

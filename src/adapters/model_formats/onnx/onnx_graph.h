@@ -1,0 +1,64 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Inspects and rewrites ONNX files. */
+#ifndef ICA_ADAPTERS_MODEL_FORMATS_ONNX_ONNX_GRAPH_H
+#define ICA_ADAPTERS_MODEL_FORMATS_ONNX_ONNX_GRAPH_H
+
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+
+#include "base/buffer.h"
+#include "base/error.h"
+#include "ports/graph_files.h"
+#include "support/onnx/onnx_wire.h"
+
+/* ---- Metadata (onnx_scan.c) ---- */
+
+/* Reads an ONNX file's metadata without its weights: the wire format of protocol buffers
+ * (protobuf.dev, "Encoding") with the field numbers of onnx.proto. */
+
+#define ICA_MAX_ONNX_LOCATION 512
+#define ICA_MAX_ONNX_FILES    24
+
+/* An external data file. */
+struct ica_onnx_file {
+    char location[ICA_MAX_ONNX_LOCATION]; /* path as written; not validated */
+    uint64_t min_bytes;                   /* smallest size that holds all its tensors */
+};
+
+struct ica_onnx_summary {
+    uint64_t ir_version;
+    uint64_t opset; /* version of the default domain; 0 if absent */
+    size_t n_files;
+    struct ica_onnx_file files[ICA_MAX_ONNX_FILES];
+};
+
+/* Scan the first `size` bytes of `file` in one pass and constant memory. Fails with ICA_EMODEL (not
+ * ONNX, damaged or truncated), ICA_ETOOLARGE (too many data files, or nested too deep) or
+ * ICA_EIO. */
+enum ica_status ica_onnx_scan(FILE *file, uint64_t size, struct ica_onnx_summary *out,
+                              struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- Subgraphs (onnx_cut.c) ---- */
+
+/* Extracts the subgraph that computes given outputs from an ONNX file with several towers. Works on
+ * the protobuf wire format; tensors are copied unchanged. */
+
+/* Append to `out` the model in `whole` without the nodes, weights, inputs and outputs that the
+ * outputs of `part` do not need. ICA_EMODEL (damaged, or there is no such output), ICA_ETOOLARGE
+ * (nested too deep), ICA_ENOMEM. */
+enum ica_status ica_onnx_cut(const struct ica_buffer *whole, const struct ica_graph_part *part,
+                             struct ica_buffer *out, struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- Weight-only quantization (onnx_widen.c) ---- */
+
+/* Converts the result of onnxruntime's quantize_dynamic() to weight-only quantization. OpenVINO
+ * lacks that 8-bit by 8-bit matrix product: it expands the weights to floats, four times as large,
+ * and holds two copies. If only the weights are 8-bit, it leaves them compressed. */
+
+/* Append the graph's field `node`, or the nodes that take its place. All nodes of a graph are to be
+ * treated alike. ICA_EMODEL (damaged), ICA_ETOOLARGE, ICA_ENOMEM. */
+enum ica_status ica_onnx_widen(const struct ica_onnx_field *node, struct ica_buffer *out,
+                               struct ica_error *err) ICA_MUST_CHECK;
+
+#endif

@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The ports that the collection store provides on its own database. */
+#ifndef ICA_ADAPTERS_STORES_SQL_COLLECTIONS_STORE_PARTS_H
+#define ICA_ADAPTERS_STORES_SQL_COLLECTIONS_STORE_PARTS_H
+
+#include <pthread.h>
+
+#include "domain/collection/collection.h"
+#include "ports/collection_queries.h"
+#include "ports/derived_store.h"
+#include "ports/embedding_queue.h"
+#include "ports/vector_store.h"
+#include "support/sql/pool.h"
+
+/* ---- Collection queries (collection_queries.c) ---- */
+
+/* The queries of the collection store: each set is a read transaction on a pooled connection. */
+
+/* Borrows the pool. ICA_ENOTFOUND, and what the store fails with. */
+enum ica_status ica_sql_queries_open(struct ica_collection_queries **out, struct ica_sql_pool *pool,
+                                     const char *id, struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- The store of derived results in the database of collections (derived_store.c) ---- */
+
+struct ica_sql_derived_store {
+    struct ica_derived_store base;
+    struct ica_sql_pool *pool; /* borrowed */
+};
+
+void ica_sql_derived_store_init(struct ica_sql_derived_store *store, struct ica_sql_pool *pool);
+
+/* ---- The embedding queue port in the database of collections (embedding_queue.c) ---- */
+
+struct ica_sql_embedding_queue {
+    struct ica_embedding_queue base;
+    struct ica_sql_pool *pool; /* borrowed */
+};
+
+void ica_sql_embedding_queue_init(struct ica_sql_embedding_queue *queue, struct ica_sql_pool *pool);
+
+/* ---- The vector store port in the database of collections (vector_store.c) ---- */
+
+#define ICA_CACHED_MATRICES 2 /* a text search reads two models */
+
+struct ica_cached_matrix {
+    struct ica_vector_matrix *matrix; /* NULL: none is cached */
+    struct ica_vector_matrix *recent; /* rows added after `matrix` was read; NULL: not read yet */
+    char collection[ICA_COLLECTION_ID_SIZE];
+    struct ica_model model;
+    int64_t revision; /* revision in collection_models; adding an embedding does not change it */
+    int64_t last_row; /* last id in `vectors` when `matrix` was read */
+};
+
+struct ica_sql_vector_store {
+    struct ica_vector_store base;
+    struct ica_sql_pool *pool;                           /* borrowed */
+    pthread_mutex_t mutex;                               /* guards the cache */
+    struct ica_cached_matrix cache[ICA_CACHED_MATRICES]; /* most recently used first */
+};
+
+void ica_sql_vector_store_init(struct ica_sql_vector_store *store, struct ica_sql_pool *pool);
+
+void ica_sql_vector_store_clear(struct ica_sql_vector_store *store);
+
+#endif

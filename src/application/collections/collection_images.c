@@ -1,0 +1,168 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reads the files of a collection's images: originals and previews. */
+#include "application/collections/collection_images.h"
+
+#include <pthread.h>
+#include <stdatomic.h>
+#include <string.h>
+
+/* ---- Reads a collection's original image files from its folder or from the blob store ---- */
+
+enum ica_status ica_original_files_read(const struct ica_original_files *files,
+                                        const struct ica_collection_image *image,
+                                        struct ica_buffer *out, struct ica_error *err)
+{
+    struct ica_blob_store *blobs = files->config->blobs;
+    return files->folder ? ica_image_folder_read(files->folder, image->path, 0, out, err)
+                         : blobs->ops->read(blobs, image->sha256, out, err);
+}
+
+enum ica_status ica_original_files_decode(const struct ica_original_files *files,
+                                          const struct ica_collection_image *image,
+                                          struct ica_decode_request request,
+                                          struct ica_decoded *out, struct ica_error *err)
+{
+    const struct ica_engine *engine = files->config->engine;
+    struct ica_buffer file;
+    ica_buffer_init(&file, files->config->max_file_bytes);
+    enum ica_status status = ica_original_files_read(files, image, &file, err);
+    request.bytes = file.data;
+    request.size_bytes = file.size;
+    request.crop = engine->embedder->model.crop;
+    status = status ? status : ica_decoder_decode(engine->decoder, &request, out, err);
+    ica_buffer_clear(&file);
+    return status;
+}
+
+static enum ica_status read_file(struct ica_file_source *self, size_t file, struct ica_buffer *out,
+                                 struct ica_error *err)
+{
+    const struct ica_original_files *files = (const struct ica_original_files *)self;
+    return ica_original_files_read(files, files->images[file], out, err);
+}
+
+enum ica_status ica_original_files_open(struct ica_original_files *files,
+                                        const struct ica_collections *collections,
+                                        const struct ica_collection *collection,
+                                        struct ica_error *err)
+{
+    const struct ica_collections_config *config = ica_collections_config(collections);
+    *files = (struct ica_original_files){
+        .base = {.read = read_file, .max_file_bytes = config->max_file_bytes}, .config = config};
+    return *collection->folder
+               ? config->open_folder(config->context, collection->folder, &files->folder, err)
+               : ICA_OK;
+}
+
+void ica_original_files_close(struct ica_original_files *files)
+{
+    ica_image_folder_destroy(files->folder);
+    files->folder = NULL;
+}
+
+/* ---- Previews ---- */
+
+/* These threads wait for the network, so they are not the executor's. */
+#define N_THREADS 8
+
+typedef enum ica_status transfer_preview(struct ica_blob_store *blobs, struct ica_buffer *preview,
+                                         struct ica_error *err);
+
+struct transfers {
+    transfer_preview *transfer;
+    struct ica_blob_store *blobs;
+    struct ica_buffer *const *previews;
+    size_t n;
+    atomic_size_t next;
+};
+
+struct worker {
+    struct transfers *transfers;
+    pthread_t thread;
+    bool has_thread;
+    struct ica_error error;
+};
+
+static void *work(void *context)
+{
+    struct worker *self = context;
+    struct transfers *all = self->transfers;
+    for (size_t i = atomic_fetch_add(&all->next, 1); i < all->n;
+         i = atomic_fetch_add(&all->next, 1)) {
+        struct ica_buffer *preview = all->previews[i];
+        self->error.status =
+            preview->size ? all->transfer(all->blobs, preview, &self->error) : ICA_OK;
+        if (self->error.status) {
+            atomic_store(&all->next, all->n);
+        }
+    }
+    return NULL;
+}
+
+/* Skips empty previews, and stops at the first failure. */
+static enum ica_status transfer_all(struct transfers *transfers, struct ica_error *err)
+{
+    struct worker workers[N_THREADS];
+    for (size_t i = 0; i < N_THREADS; i++) {
+        struct worker *worker = &workers[i];
+        *worker = (struct worker){.transfers = transfers};
+        worker->has_thread =
+            i > 0 && i < transfers->n && pthread_create(&worker->thread, NULL, work, worker) == 0;
+    }
+    (void)work(&workers[0]);
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < N_THREADS; i++) {
+        const struct worker *worker = &workers[i];
+        if (worker->has_thread) {
+            (void)pthread_join(worker->thread, NULL);
+        }
+        if (worker->error.status) {
+            status = ica_error_set(err, worker->error.status, "%s", worker->error.text);
+        }
+    }
+    return status;
+}
+
+static enum ica_status offload(struct ica_blob_store *blobs, struct ica_buffer *preview,
+                               struct ica_error *err)
+{
+    char sha256[ICA_SHA256_TEXT_SIZE];
+    enum ica_status status = blobs->ops->put(blobs, preview->data, preview->size, sha256, err);
+    ica_buffer_clear(preview);
+    return status ? status : ica_buffer_append_text(preview, sha256, err);
+}
+
+enum ica_status ica_previews_offload(struct ica_blob_store *blobs,
+                                     struct ica_buffer *const previews[], size_t n,
+                                     struct ica_error *err)
+{
+    struct transfers uploads = {.transfer = offload, .blobs = blobs, .previews = previews, .n = n};
+    enum ica_status status = transfer_all(&uploads, err);
+    return status ? status : blobs->ops->sync(blobs, err);
+}
+
+enum ica_status ica_preview_resolve(struct ica_blob_store *blobs, struct ica_buffer *preview,
+                                    struct ica_error *err)
+{
+    char sha256[ICA_SHA256_TEXT_SIZE];
+    if (preview->size != sizeof sha256 - 1 ||
+        strspn(ica_buffer_text(preview), "0123456789abcdef") != preview->size) {
+        return ICA_OK;
+    }
+    memcpy(sha256, preview->data, sizeof sha256);
+    ica_buffer_clear(preview);
+    enum ica_status status = blobs->ops->read(blobs, sha256, preview, err);
+    if (status) {
+        ica_buffer_clear(preview);
+    }
+    return status == ICA_ENOTFOUND || status == ICA_ECORRUPT ? ICA_OK : status;
+}
+
+enum ica_status ica_previews_resolve(struct ica_blob_store *blobs,
+                                     struct ica_buffer *const previews[], size_t n,
+                                     struct ica_error *err)
+{
+    struct transfers downloads = {
+        .transfer = ica_preview_resolve, .blobs = blobs, .previews = previews, .n = n};
+    return transfer_all(&downloads, err);
+}

@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* How each kind of grouping follows the images of its collection. grouping_update.c chooses among
+ * these steps. */
+#ifndef ICA_APPLICATION_COLLECTIONS_UPDATE_GROUPING_STEPS_H
+#define ICA_APPLICATION_COLLECTIONS_UPDATE_GROUPING_STEPS_H
+
+#include "application/collections/collections.h"
+#include "application/collections/snapshot.h"
+
+/* ---- Grouping model (grouping_model.c) ---- */
+
+/* The model whose embeddings a grouping uses: the one that its settings name, else the engine's. */
+
+/* Open the same collections with that model as the engine's, to be closed, after embedding the
+ * images of `id` that it lacks. A model that is not installed here is replaced by the engine's,
+ * with a warning. Fails like ica_second_embedding_run(). */
+enum ica_status ica_grouping_model_open(struct ica_collections **out,
+                                        struct ica_collections *collections, const char *id,
+                                        int64_t grouping, const struct ica_monitor *monitor,
+                                        struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- Grouping growth (grouping_growth.c) ---- */
+
+/* Growth is incremental clustering: it adds new images to an existing grouping
+ * (domain/clustering/growth/growth.h). */
+
+/* Assign the images that the snapshot's grouping at that index lacks; nothing is written if there
+ * are none. Fails like ica_grouping_put() too. */
+enum ica_status ica_grouping_grow(struct ica_collections *collections,
+                                  const struct ica_snapshot *snapshot, size_t grouping,
+                                  const struct ica_monitor *monitor,
+                                  struct ica_error *err) ICA_MUST_CHECK;
+
+/* Store a grouping computed from the snapshot. Concurrent decisions are allowed unless they created
+ * groups. Fails with ICA_ECONFLICT if they did, or if the groupings have changed. */
+enum ica_status ica_grouping_put(struct ica_collections *collections,
+                                 const struct ica_snapshot *snapshot,
+                                 const struct ica_grouping *grouping, int64_t next_group,
+                                 struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- Groupings by label (grouping_labels.c) ---- */
+
+/* Maintains a grouping whose images were assigned to labels by zero-shot classification
+ * (domain/themes/label_assignment.h). A label is a theme and a name. Themes and
+ * groups keep their names and ids; new ones are added when enough images match them. */
+
+bool ica_grouping_is_sorted(const struct ica_grouping *grouping);
+
+/* Assign the images that the snapshot's grouping of that index lacks. No other image moves. Fails
+ * like a run, and like ica_grouping_put(). */
+enum ica_status ica_grouping_label_new(struct ica_collections *collections,
+                                       const struct ica_snapshot *snapshot, size_t grouping,
+                                       const struct ica_monitor *monitor,
+                                       struct ica_error *err) ICA_MUST_CHECK;
+
+/* Review that grouping now that SigLIP has embedded `n_embedded` images. An image moves only if its
+ * group's name proves wrong, or if it had none and gets one. Groups and images that a user has
+ * corrected stay as they are. Fails in the same ways. */
+enum ica_status ica_grouping_review_labels(struct ica_collections *collections,
+                                           const struct ica_snapshot *snapshot, size_t grouping,
+                                           size_t n_embedded, const struct ica_monitor *monitor,
+                                           struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- Groupings by event (event_growth.c) ---- */
+
+/* How a grouping by events follows its collection. One new photo can join two days into a trip, so
+ * the events are found again whenever the dates change, and the old groups are carried over. */
+
+/* A hash of the embedded images' dates, positions and cameras; never 0. */
+int64_t ica_captures_stamp(const struct ica_snapshot_images *images);
+
+/* Keep the groups that a user has named, described, pinned, hidden or given a cover from being
+ * split up or swallowed by another. Row i of `n` was in old_ids[i] and now has labels[i], which is
+ * ICA_NOISE or below `*n_labels`. The rows of such a group get a label of their own, and
+ * `*n_labels` grows. ICA_ENOMEM. */
+enum ica_status ica_events_keep_decided(const struct ica_decided_groups *decided,
+                                        const int64_t old_ids[], int32_t labels[], size_t n,
+                                        size_t *n_labels, struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- Category examples (category_examples.c) ---- */
+
+/* A grouping by category is sorted again whenever its images or its examples change. The examples
+ * are the images that users have moved to a category. */
+
+struct ica_category_examples {
+    const char **texts; /* owned, per image of the snapshot: its category, borrowed, or NULL */
+    uint32_t stamp;     /* a hash of the embedded images and the examples */
+};
+
+/* Find the examples in the snapshot's grouping of that index. ICA_ENOMEM. */
+enum ica_status ica_category_examples_find(const struct ica_snapshot *snapshot, size_t grouping,
+                                           struct ica_category_examples *out,
+                                           struct ica_error *err) ICA_MUST_CHECK;
+
+#endif

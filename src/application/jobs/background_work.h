@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The work that a job runner does besides jobs: background embedding and vector indexing. */
+#ifndef ICA_APPLICATION_JOBS_BACKGROUND_WORK_H
+#define ICA_APPLICATION_JOBS_BACKGROUND_WORK_H
+
+#include <stdatomic.h>
+
+#include "application/collections/collections.h"
+#include "application/ingest/scheduler.h"
+
+/* ---- Background embedding ---- */
+
+/* The work with the lowest priority: embedding the images of all collections with the background
+ * model, one small batch of the embedding queue at a time. It is not a job, so nobody who waits for
+ * a collection's jobs waits for it. */
+
+/* Belongs to one thread. */
+struct ica_background_pass {
+    struct ica_collections *collections; /* borrowed */
+    unsigned lease_ms;
+    double resume_s; /* when to retry after a failure; initially 0 */
+    bool has_warned; /* a failure was logged since the last success */
+};
+
+enum ica_background_step {
+    ICA_BACKGROUND_NOTHING, /* there is nothing to do now */
+    ICA_BACKGROUND_YIELDED, /* other work has the processors */
+    ICA_BACKGROUND_WORKED,
+};
+
+/* Embed one batch and review the groups if that is due, ending early once `*stop` is true. Failures
+ * are logged and tried again later. */
+enum ica_background_step ica_background_pass_step(struct ica_background_pass *pass,
+                                                  const atomic_bool *stop);
+
+/* ---- Indexer ---- */
+
+/* Keeps the vector index up to date. It has its own thread, because it mostly waits for the
+ * database, for minutes at times, and jobs should not wait with it. */
+
+struct ica_indexer {
+    struct ica_collections *collections; /* borrowed */
+    struct ica_scheduler *scheduler;     /* to be stopped by the owner; NULL: there is no index */
+    bool has_warned;                     /* a failure was logged since the last success */
+};
+
+/* Fails with ICA_ENOMEM. */
+enum ica_status ica_indexer_start(struct ica_indexer *indexer, struct ica_collections *collections,
+                                  struct ica_error *err) ICA_MUST_CHECK;
+
+#endif

@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The steps of a run that cluster_images.c calls. */
+#ifndef ICA_APPLICATION_RUNS_RUN_STEPS_H
+#define ICA_APPLICATION_RUNS_RUN_STEPS_H
+
+#include "application/runs/run_features.h"
+#include "application/runs/run_item.h"
+#include "application/runs/run_scores.h"
+#include "domain/description/concept_text.h"
+#include "domain/result.h"
+#include "ports/decoder.h"
+#include "ports/pictures.h"
+
+/* ---- Looks up a run's files in the feature cache (cache_lookup.c) ---- */
+
+/* A file's cache key, which also covers the run's model and decoding options. */
+void ica_cache_lookup_key(const struct ica_run_context *context,
+                          const struct ica_file_identity *file, struct ica_feature_key *key);
+
+/* Whether the key is cached. On a hit, pass `*out`, which starts all zero, to
+ * ica_cache_lookup_apply(). */
+bool ica_cache_lookup(const struct ica_run_context *context, const struct ica_feature_key *key,
+                      struct ica_image_features *out);
+
+/* Move the cached features, if any, into a new item. */
+void ica_cache_lookup_apply(struct ica_run_item *item, const struct ica_image_features *found);
+
+/* ---- Groups and themes (run_groups.c) ---- */
+
+/* Finding a run's groups and themes. The strategy `auto` keeps the groups of a small or cleanly
+ * separated set, and assigns the images of any other to names by zero-shot classification
+ * (domain/themes/label_assignment.h). */
+
+/* Everything is borrowed. */
+struct ica_run_grouping {
+    const struct ica_grouping_options *options;
+    struct ica_run_features *features;
+    struct ica_run_scores *scores;
+    const struct ica_own_concepts *own_concepts;
+};
+
+/* Whether names, and so SigLIP, have a say in which groups the run finds. */
+bool ica_run_grouping_uses_names(const struct ica_run_grouping *grouping);
+
+/* Fill the all-zero `*out`. Fails like ica_clustering_run(). */
+enum ica_status ica_run_find_groups(const struct ica_run_grouping *grouping,
+                                    struct ica_clustering *out,
+                                    struct ica_error *err) ICA_MUST_CHECK;
+
+/* Embed as many members with SigLIP as the effort allows, to name groups that are already final. */
+enum ica_status ica_run_check_groups(const struct ica_run_grouping *grouping,
+                                     const struct ica_clustering *clustering,
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
+/* Give the described clusters of `result` their themes, if it is to have any. */
+void ica_run_add_themes(const struct ica_run_grouping *grouping, struct ica_result *result);
+
+/* ---- Categories (run_categories.c) ---- */
+
+/* Grouping a run's images by aspects, or into the user's own categories. */
+
+/* Fill the clustering and the descriptions of `result`. `examples` is as for
+ * ica_run_set_examples(), or NULL. Fails like ica_category_levels_read() and ica_clustering_run().
+ */
+enum ica_status ica_run_classify(const struct ica_run_grouping *grouping,
+                                 const char *const examples[], struct ica_result *result,
+                                 struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- Quality (run_quality.c) ---- */
+
+/* The quality steps that involve a run's whole image set: outlier scores and the choice of
+ * covers. */
+
+/* Score how foreign (unlike the rest) each image is; the rows of `features` are the result's
+ * images. Fails with ICA_ECANCELLED, ICA_ENOMEM. */
+enum ica_status ica_run_find_foreign(const struct ica_features *features, struct ica_work work,
+                                     struct ica_result *result,
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
+/* After clustering: keep flagged images off the covers, and make outliers of junk. ICA_ENOMEM. */
+enum ica_status ica_run_apply_flags(struct ica_result *result,
+                                    struct ica_error *err) ICA_MUST_CHECK;
+
+/* Keep photos of people from being the cover of a group that is mostly of something else. This
+ * comes after ica_run_apply_flags(), whose order it keeps otherwise. ICA_ENOMEM. */
+enum ica_status ica_run_choose_covers(const struct ica_scored_rows *rows, struct ica_result *result,
+                                      struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- Pictures (run_pictures.c) ---- */
+
+/* The pictures port over the files of a run: each picture is read and decoded again when it is
+ * asked for, so that none is kept. */
+
+struct ica_run_pictures {
+    struct ica_pictures base;
+    struct ica_decoder *decoder;
+    struct ica_file_source *files;
+    const struct ica_result *result; /* maps rows to files */
+    bool exact;                      /* preprocess model inputs exactly as PyTorch does */
+};
+
+/* The arguments must outlive `pictures`, which needs no cleanup. */
+void ica_run_pictures_init(struct ica_run_pictures *pictures, struct ica_decoder *decoder,
+                           struct ica_file_source *files, const struct ica_result *result,
+                           bool exact);
+
+#endif

@@ -1,0 +1,490 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Grouping by names: the themes and names are chosen for the whole set, and each image goes to a
+ * name that is true of it.
+ *
+ * Names are elected, as by a single transferable vote. Each image ranks the names that are true of
+ * it, narrow ones first, and goes to the first that is still open. Names with too few votes are
+ * closed one by one, so "dogs in a pool" gives way to "dogs in the water". The themes are then
+ * chosen to list these groups and the images that remain. An image's theme and name are its label.
+ *
+ * The constants were chosen on half of Flickr8k and on three blogs (bench/quality.md). */
+#include "domain/themes/label_assignment.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "base/top_k.h"
+#include "domain/themes/contents.h"
+
+/* ---- Theme choice ---- */
+
+/* Themes are picked greedily from their tree, each time the one that adds most to the entropy of
+ * the listing. So a library of dogs gets "Dogs", and one with a few of them "Pets". */
+
+#define MIN_GROUP_SIZE 3
+/* The minimum grows by this times the square root of the library's size: 6 images of 400, 16 of
+ * 8,000. */
+#define GROUP_SIZE_SCALE 0.14
+#define MIN_LIMIT        8
+#define MAX_LIMIT        29  /* themes, not counting "Other photos" */
+#define LIMIT_SCALE      0.8 /* times the root of the library's size: 16 themes for 400 images */
+#define NARROW_BONUS     0.5 /* nats per image and level: a concrete heading says more */
+#define MIN_THEME_SHARE  0.45
+
+/* The fewest images that are worth a theme, or a typical group, in a library of `n_images`. */
+static size_t least_group_size(size_t n_images)
+{
+    return MIN_GROUP_SIZE + (size_t)round(GROUP_SIZE_SCALE * sqrt((double)n_images));
+}
+
+uint16_t ica_listed_theme(const struct ica_name_tree *tree, const struct ica_theme_choice *choice,
+                          uint16_t theme)
+{
+    while (theme != ICA_NO_THEME && !choice->is_listed[theme]) {
+        theme = tree->themes[theme].broader;
+    }
+    return theme;
+}
+
+static int depth(const struct ica_name_tree *tree, size_t theme)
+{
+    int n = 0;
+    for (; tree->themes[theme].broader != ICA_NO_THEME; theme = tree->themes[theme].broader) {
+        n++;
+    }
+    return n;
+}
+
+/* Add to shares[t] the image's evidence for theme t and all themes below it. */
+static void theme_shares_add(const struct ica_name_tree *tree, const struct ica_name_scores *image,
+                             double shares[ICA_MAX_THEMES])
+{
+    for (size_t k = 0; k < image->n; k++) {
+        for (uint16_t theme = tree->names[image->names[k]].theme; theme != ICA_NO_THEME;
+             theme = tree->themes[theme].broader) {
+            shares[theme] += (double)image->shares[k];
+        }
+    }
+}
+
+uint16_t ica_theme_of_images(const struct ica_name_tree *tree,
+                             const struct ica_name_scores scores[], const size_t rows[], size_t n)
+{
+    double shares[ICA_MAX_THEMES] = {0};
+    double people = 0;
+    for (size_t i = 0; i < n; i++) {
+        const struct ica_name_scores *image = &scores[rows[i]];
+        theme_shares_add(tree, image, shares);
+        for (size_t k = 0; k < image->n; k++) {
+            people += tree->names[image->names[k]].is_person ? (double)image->shares[k] : 0;
+        }
+    }
+    uint16_t best = people > MIN_THEME_SHARE * (double)n ? ICA_PEOPLE_THEME : ICA_NO_THEME;
+    double highest = 0;
+    for (uint16_t t = 0; t < tree->n_themes; t++) {
+        double share = shares[t] / (double)n;
+        if (share > MIN_THEME_SHARE && depth(tree, t) + share > highest) {
+            best = t;
+            highest = depth(tree, t) + share;
+        }
+    }
+    return best;
+}
+
+struct tally {
+    const struct ica_name_tree *tree;
+    const size_t *counts;
+    size_t n_library;
+};
+
+/* The information in the listing, in nats, with one more for each image that it covers. Themes that
+ * are too small count for nothing; `sizes` gets the number of images of each. */
+static double worth(const struct tally *tally, const struct ica_theme_choice *choice,
+                    size_t sizes[ICA_MAX_THEMES])
+{
+    double sum = 0;
+    for (uint16_t t = 0; t < tally->tree->n_themes; t++) {
+        sizes[t] = 0;
+        uint16_t listed = ica_listed_theme(tally->tree, choice, t);
+        if (listed != ICA_NO_THEME) {
+            sizes[listed] += tally->counts[t];
+        }
+    }
+    for (size_t t = 0; t < tally->tree->n_themes; t++) {
+        if (sizes[t] >= least_group_size(tally->n_library)) {
+            sum += (double)sizes[t] * (1 + log((double)tally->n_library / (double)sizes[t]) +
+                                       NARROW_BONUS * depth(tally->tree, t));
+        }
+    }
+    return sum;
+}
+
+static uint16_t find_best(const struct tally *tally, struct ica_theme_choice *choice)
+{
+    size_t sizes[ICA_MAX_THEMES];
+    double most = worth(tally, choice, sizes);
+    uint16_t best = ICA_NO_THEME;
+    for (uint16_t t = 0; t < tally->tree->n_themes; t++) {
+        if (!choice->is_listed[t]) {
+            choice->is_listed[t] = true;
+            double after = worth(tally, choice, sizes);
+            choice->is_listed[t] = false;
+            if (after > most) {
+                best = t;
+                most = after;
+            }
+        }
+    }
+    return best;
+}
+
+void ica_themes_choose(const struct ica_name_tree *tree, const size_t counts[ICA_MAX_THEMES],
+                       size_t n_library, struct ica_theme_choice *choice)
+{
+    const struct tally tally = {tree, counts, n_library};
+    const struct ica_theme_choice given = *choice;
+    size_t n_listed = 0;
+    for (size_t t = 0; t < tree->n_themes; t++) {
+        n_listed += choice->is_listed[t];
+    }
+    double limit = fmin(MAX_LIMIT, fmax(MIN_LIMIT, LIMIT_SCALE * sqrt((double)n_library)));
+    for (; n_listed < (size_t)limit; n_listed++) {
+        uint16_t best = find_best(&tally, choice);
+        if (best == ICA_NO_THEME) {
+            break;
+        }
+        choice->is_listed[best] = true;
+    }
+    /* A theme can have lost its images to narrower ones that were listed after it. */
+    size_t sizes[ICA_MAX_THEMES];
+    (void)worth(&tally, choice, sizes);
+    for (size_t t = 0; t < tree->n_themes; t++) {
+        choice->is_listed[t] = given.is_listed[t] || sizes[t] >= least_group_size(n_library);
+    }
+}
+
+/* ---- Assigning images ---- */
+
+#define MAX_CHOICES 8
+/* The support that a name needs; see least_support(). */
+#define MIN_SUPPORT            0.1
+#define MIN_ESTIMATE_SUPPORT   0.28
+#define MIN_DOUBTFUL_SUPPORT   0.36
+#define MIN_PARTICULAR_SUPPORT 0.4
+#define BREADTH_SUPPORT        0.04
+#define AMPLE_SUPPORT          0.55
+#define MIN_SUBJECT_SUPPORT    0.5 /* "children on the beach" must show children */
+#define MIN_THEME_SUPPORT      0.2
+#define PLAUSIBLE_FIT          0.1 /* support relative to that of the image's best name */
+/* A vote weighs as much as its support, so a few clear images make a group as well as many faint
+ * ones. Weights are integers, so that their sums are the same in any order. */
+#define FULL_VOTE    1000
+#define TYPICAL_VOTE 250
+#define MAX_VOTE     450
+
+struct choice {
+    uint16_t name;
+    uint16_t vote;
+    float worth;
+};
+
+struct ballot {
+    struct choice choices[MAX_CHOICES]; /* the best first */
+    size_t n;
+};
+
+struct candidate {
+    bool is_closed;
+    const struct ica_theme_label *given; /* the library's existing label with this name, or NULL */
+    size_t votes;
+};
+
+struct sorter {
+    const struct ica_label_assignment *in;
+    struct ica_theme_label *out;
+    size_t n_library;
+    struct ballot *ballots;       /* per image */
+    struct candidate *candidates; /* per name */
+};
+
+/* Nobody would make a group of "ingredients" or "hoofed animals". A broad name is allowed only if
+ * it is also a theme below another: "drinks". */
+static bool may_name_group(const struct ica_name_tree *tree, uint16_t index)
+{
+    const struct ica_name *name = &tree->names[index];
+    const struct ica_theme *theme = &tree->themes[name->theme];
+    if (theme->synonym == index) {
+        return name->is_sayable && theme->broader != ICA_NO_THEME;
+    }
+    return name->is_sayable &&
+           (name->level == ICA_CONCEPT_FINE || name->level == ICA_CONCEPT_BASIC);
+}
+
+/* A very particular name ("salt flats") attracts its lookalikes. Estimated embeddings recognise
+ * settings well, subjects less well, and actions or small things poorly. A broad name collects
+ * stray evidence from all the names below it, and so needs more. */
+static double least_support(const struct ica_name *name, bool is_estimate)
+{
+    double least = MIN_SUPPORT;
+    if (name->is_variety || (name->level == ICA_CONCEPT_FINE && name->size == 1)) {
+        least = MIN_PARTICULAR_SUPPORT;
+    } else if (is_estimate && !name->is_obvious) {
+        least = name->subject == ICA_NO_NAME ? MIN_ESTIMATE_SUPPORT : MIN_DOUBTFUL_SUPPORT;
+    }
+    return fmin(AMPLE_SUPPORT, least + BREADTH_SUPPORT * (sqrt(name->size) - 1));
+}
+
+static int best_first(const void *left, const void *right)
+{
+    const struct choice *a = left;
+    const struct choice *b = right;
+    return a->worth != b->worth ? (a->worth > b->worth ? -1 : 1) : (int)a->name - (int)b->name;
+}
+
+static void fill_ballot(const struct sorter *sorter, size_t row, struct ica_support *support)
+{
+    const struct ica_label_assignment *in = sorter->in;
+    const struct ica_name_scores *scores = &in->scores[row];
+    struct ballot *ballot = &sorter->ballots[row];
+    struct ica_top_k top = {ballot->choices, 0, MAX_CHOICES, sizeof(struct choice), best_first};
+    double themes[ICA_MAX_THEMES] = {0};
+    theme_shares_add(in->tree, scores, themes);
+    ica_support_of_image(support, in->tree, scores);
+    for (size_t i = 0; i < support->n; i++) {
+        uint16_t index = support->names[i];
+        const struct ica_name *name = &in->tree->names[index];
+        bool is_true = (double)support->of[index] >= least_support(name, scores->is_estimate) &&
+                       themes[name->theme] >= MIN_THEME_SUPPORT &&
+                       (name->subject == ICA_NO_NAME ||
+                        (double)support->of[name->subject] >= MIN_SUBJECT_SUPPORT);
+        if (is_true && may_name_group(in->tree, index)) {
+            const struct choice choice = {index,
+                                          (uint16_t)fminf(FULL_VOTE * support->of[index], MAX_VOTE),
+                                          support->of[index] / sqrtf(name->size)};
+            ica_top_k_offer(&top, &choice);
+        }
+    }
+    ica_top_k_sort(&top);
+    ballot->n = top.n;
+}
+
+/* File the image under the first open name on its ballot. */
+static void vote(const struct sorter *sorter, size_t row)
+{
+    const struct ballot *ballot = &sorter->ballots[row];
+    sorter->out[row].name = ICA_NO_NAME;
+    for (size_t k = 0; k < ballot->n; k++) {
+        struct candidate *candidate = &sorter->candidates[ballot->choices[k].name];
+        if (!candidate->is_closed) {
+            sorter->out[row].name = ballot->choices[k].name;
+            candidate->votes += ballot->choices[k].vote;
+            return;
+        }
+    }
+}
+
+/* The next name to close, or ICA_NO_NAME if all have enough votes. Narrow names go before broad
+ * ones, which may still get enough from them. */
+static uint16_t find_loser(const struct sorter *sorter)
+{
+    const struct ica_name_tree *tree = sorter->in->tree;
+    size_t least = TYPICAL_VOTE * least_group_size(sorter->n_library);
+    uint16_t loser = ICA_NO_NAME;
+    size_t lowest = SIZE_MAX;
+    for (uint16_t i = 0; i < tree->n_names; i++) {
+        const struct candidate *candidate = &sorter->candidates[i];
+        size_t rank = tree->names[i].size * least + candidate->votes;
+        if (!candidate->is_closed && !candidate->given && candidate->votes > 0 &&
+            candidate->votes < least && rank < lowest) {
+            loser = i;
+            lowest = rank;
+        }
+    }
+    return loser;
+}
+
+static void elect_names(const struct sorter *sorter, struct ica_support *support)
+{
+    for (size_t row = 0; row < sorter->in->n; row++) {
+        fill_ballot(sorter, row, support);
+        vote(sorter, row);
+    }
+    for (uint16_t loser; (loser = find_loser(sorter)) != ICA_NO_NAME;) {
+        sorter->candidates[loser].is_closed = true;
+        for (size_t row = 0; row < sorter->in->n; row++) {
+            if (sorter->out[row].name == loser) {
+                vote(sorter, row);
+            }
+        }
+    }
+}
+
+/* Whether a group of that name would be the whole theme again. */
+static bool repeats_theme(const struct ica_name_tree *tree, struct ica_theme_label theme_label)
+{
+    const struct ica_name *name = &tree->names[theme_label.name];
+    const struct ica_theme *theme = &tree->themes[theme_label.theme];
+    return (theme->synonym != ICA_NO_NAME &&
+            ica_name_implies(&tree->names[theme->synonym], theme_label.name)) ||
+           (name->subject == ICA_NO_NAME && strcmp(name->nouns[0].plural, theme->names[0]) == 0);
+}
+
+/* `themes` starts with those that the library has. */
+static void assign_themes(const struct sorter *sorter, struct ica_theme_choice *themes)
+{
+    const struct ica_label_assignment *in = sorter->in;
+    size_t counts[ICA_MAX_THEMES] = {0};
+    for (size_t row = 0; row < in->n; row++) {
+        struct ica_theme_label *theme_label = &sorter->out[row];
+        if (theme_label->name == ICA_NO_NAME) {
+            theme_label->theme = ica_theme_of_images(in->tree, in->scores, &row, 1);
+        } else {
+            const struct ica_theme_label *given = sorter->candidates[theme_label->name].given;
+            theme_label->theme = given ? given->theme : in->tree->names[theme_label->name].theme;
+        }
+        if (theme_label->theme != ICA_NO_THEME) {
+            counts[theme_label->theme]++;
+        }
+    }
+    ica_themes_choose(in->tree, counts, sorter->n_library, themes);
+    for (size_t row = 0; row < in->n; row++) {
+        struct ica_theme_label *theme_label = &sorter->out[row];
+        theme_label->theme = ica_listed_theme(in->tree, themes, theme_label->theme);
+        if (theme_label->name != ICA_NO_NAME &&
+            (theme_label->theme == ICA_NO_THEME || repeats_theme(in->tree, *theme_label))) {
+            theme_label->name = ICA_NO_NAME;
+        }
+    }
+}
+
+static void sort(const struct sorter *sorter, struct ica_support *support)
+{
+    struct ica_theme_choice themes = {0};
+    for (size_t i = 0; i < sorter->in->n_theme_labels; i++) {
+        const struct ica_theme_label *theme_label = &sorter->in->theme_labels[i];
+        uint16_t name = theme_label->name;
+        if (theme_label->theme != ICA_NO_THEME) {
+            themes.is_listed[theme_label->theme] = true;
+            /* The rest of a theme holds the images that voted for its synonym. */
+            name =
+                name == ICA_NO_NAME ? sorter->in->tree->themes[theme_label->theme].synonym : name;
+        }
+        if (name != ICA_NO_NAME) {
+            sorter->candidates[name].given = theme_label;
+        }
+    }
+    elect_names(sorter, support);
+    assign_themes(sorter, &themes);
+}
+
+enum ica_status ica_assign_labels(const struct ica_label_assignment *assignment,
+                                  struct ica_theme_label out[], struct ica_error *err)
+{
+    struct ica_scratch scratch = {0};
+    struct ica_support support = ica_support_new(assignment->tree, &scratch);
+    const struct sorter sorter = {
+        .in = assignment,
+        .out = out,
+        .n_library = assignment->n_library > assignment->n ? assignment->n_library : assignment->n,
+        .ballots = ica_scratch_array(&scratch, assignment->n, sizeof *sorter.ballots),
+        .candidates =
+            ica_scratch_array(&scratch, assignment->tree->n_names, sizeof *sorter.candidates),
+    };
+    enum ica_status status = scratch.failed ? ica_error_nomem(err, "the themes") : ICA_OK;
+    if (!scratch.failed) {
+        sort(&sorter, &support);
+    }
+    ica_scratch_clear(&scratch);
+    return status;
+}
+
+bool ica_theme_label_is_plausible(const struct ica_name_tree *tree,
+                                  struct ica_theme_label theme_label,
+                                  const struct ica_name_scores *scores, struct ica_support *support)
+{
+    double amount = 0;
+    if (theme_label.name != ICA_NO_NAME) {
+        ica_support_of_image(support, tree, scores);
+        amount = (double)support->of[theme_label.name];
+    } else if (theme_label.theme != ICA_NO_THEME) {
+        double themes[ICA_MAX_THEMES] = {0};
+        theme_shares_add(tree, scores, themes);
+        amount = themes[theme_label.theme];
+    }
+    return amount >= PLAUSIBLE_FIT * (double)ica_best_share(scores);
+}
+
+size_t ica_theme_label_count(const struct ica_name_tree *tree)
+{
+    return tree->n_names + tree->n_themes + 1;
+}
+
+size_t ica_theme_label_number(const struct ica_name_tree *tree, struct ica_theme_label theme_label)
+{
+    if (theme_label.name != ICA_NO_NAME) {
+        return theme_label.name;
+    }
+    return tree->n_names + (theme_label.theme == ICA_NO_THEME ? tree->n_themes : theme_label.theme);
+}
+
+void ica_theme_write(const struct ica_name_tree *tree, uint16_t theme, enum ica_language language,
+                     char text[ICA_MAX_THEME])
+{
+    (void)snprintf(text, ICA_MAX_THEME, "%s",
+                   theme == ICA_NO_THEME ? ica_other_theme(language)
+                                         : tree->themes[theme].names[language]);
+    ica_text_capitalise(text);
+}
+
+void ica_theme_label_write(const struct ica_name_tree *tree, struct ica_theme_label theme_label,
+                           bool is_alone, enum ica_language language,
+                           char text[ICA_MAX_DESCRIPTION])
+{
+    const char *first = tree->wordings[language].other;
+    const char *second = "";
+    if (theme_label.name != ICA_NO_NAME) {
+        first = tree->names[theme_label.name].nouns[language].plural;
+        second = tree->names[theme_label.name].phrases[language];
+    } else if (theme_label.theme != ICA_NO_THEME) {
+        first = is_alone ? "" : tree->wordings[language].more;
+        second = tree->themes[theme_label.theme].names[language];
+    }
+    (void)snprintf(text, ICA_MAX_DESCRIPTION, "%s%s%s", first, *first && *second ? " " : "",
+                   second);
+}
+
+static bool is_written(const struct ica_name_tree *tree, struct ica_theme_label theme_label,
+                       bool is_alone, enum ica_language language, const char *wanted)
+{
+    char text[ICA_MAX_DESCRIPTION];
+    ica_theme_label_write(tree, theme_label, is_alone, language, text);
+    return strcmp(text, wanted) == 0;
+}
+
+bool ica_theme_label_find(const struct ica_name_tree *tree, const char *text, const char *theme,
+                          enum ica_language language, struct ica_theme_label *out)
+{
+    *out = (struct ica_theme_label){ICA_NO_THEME, ICA_NO_NAME};
+    for (uint16_t t = 0; t < tree->n_themes; t++) {
+        char heading[ICA_MAX_THEME];
+        ica_theme_write(tree, t, language, heading);
+        out->theme = strcmp(heading, theme) == 0 ? t : out->theme;
+    }
+    if (is_written(tree, *out, false, language, text) ||
+        is_written(tree, *out, true, language, text)) {
+        return true;
+    }
+    size_t fewest = SIZE_MAX; /* an untranslated name reads like its broader one, which is meant */
+    for (uint16_t i = 0; i < tree->n_names && out->theme != ICA_NO_THEME; i++) {
+        const struct ica_name *name = &tree->names[i];
+        if (name->is_sayable && name->n_broader < fewest &&
+            name->nouns[language].plural[0] == text[0] &&
+            is_written(tree, (struct ica_theme_label){out->theme, i}, false, language, text)) {
+            out->name = i;
+            fewest = name->n_broader;
+        }
+    }
+    return out->name != ICA_NO_NAME;
+}

@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Groups images by assigning labels: the themes and names are chosen for the whole set, and each
+ * image goes to a name that is true of it. The outcome does not depend on the order of the images.
+ */
+#ifndef ICA_DOMAIN_THEMES_LABEL_ASSIGNMENT_H
+#define ICA_DOMAIN_THEMES_LABEL_ASSIGNMENT_H
+
+#include "domain/description/description.h"
+#include "domain/description/zero_shot/name_scores.h"
+
+/* ---- Theme choice ---- */
+
+/* Which themes (parent categories) a set of images is listed under, and which of them each image or
+ * group belongs to. */
+
+/* Starts all zero. */
+struct ica_theme_choice {
+    bool is_listed[ICA_MAX_THEMES];
+};
+
+/* The narrowest theme that is true of the `n` images scores[rows[i]] together, or ICA_NO_THEME. */
+uint16_t ica_theme_of_images(const struct ica_name_tree *tree,
+                             const struct ica_name_scores scores[], const size_t rows[], size_t n);
+
+/* Add to `choice` the themes that divide some images best. counts[t] is how many have t as their
+ * narrowest theme. They may be a part of a library of `n_library` images that has themes. */
+void ica_themes_choose(const struct ica_name_tree *tree, const size_t counts[ICA_MAX_THEMES],
+                       size_t n_library, struct ica_theme_choice *choice);
+
+/* `theme` if it is listed, else its nearest broader theme that is, or ICA_NO_THEME. */
+uint16_t ica_listed_theme(const struct ica_name_tree *tree, const struct ica_theme_choice *choice,
+                          uint16_t theme);
+
+/* ---- Assigning images ---- */
+
+/* The theme (parent category) and name assigned to an image. Images with equal labels
+ * form a group. */
+struct ica_theme_label {
+    uint16_t theme; /* ICA_NO_THEME: "Other photos" */
+    uint16_t name;  /* ICA_NO_NAME: the rest of the theme, "more dogs" */
+};
+
+/* Everything is borrowed. */
+struct ica_label_assignment {
+    const struct ica_name_tree *tree;
+    const struct ica_name_scores *scores;
+    size_t n;
+    /* When adding images to a library: its existing labels, all of which stay, and its size
+     * including the new images. */
+    const struct ica_theme_label *theme_labels;
+    size_t n_theme_labels;
+    size_t n_library;
+};
+
+/* Fill out[i] for each image. ICA_ENOMEM. */
+enum ica_status ica_assign_labels(const struct ica_label_assignment *assignment,
+                                  struct ica_theme_label out[],
+                                  struct ica_error *err) ICA_MUST_CHECK;
+
+/* Whether the label's name, or else its theme, may be true of the image. This is a looser test than
+ * assignment uses. `support` is working memory. */
+bool ica_theme_label_is_plausible(const struct ica_name_tree *tree,
+                                  struct ica_theme_label theme_label,
+                                  const struct ica_name_scores *scores,
+                                  struct ica_support *support);
+
+/* A number below ica_theme_label_count() that is different for each label of one assignment. */
+size_t ica_theme_label_number(const struct ica_name_tree *tree, struct ica_theme_label theme_label);
+size_t ica_theme_label_count(const struct ica_name_tree *tree);
+
+/* The heading of a theme, which may be ICA_NO_THEME: "Dogs". */
+void ica_theme_write(const struct ica_name_tree *tree, uint16_t theme, enum ica_language language,
+                     char text[ICA_MAX_THEME]);
+
+/* The name of a label's group. The rest of a theme is "more dogs", or "dogs" if it `is_alone`. */
+void ica_theme_label_write(const struct ica_name_tree *tree, struct ica_theme_label theme_label,
+                           bool is_alone, enum ica_language language,
+                           char text[ICA_MAX_DESCRIPTION]);
+
+/* The label that has this text and theme. False if there is none. Takes linear time. */
+bool ica_theme_label_find(const struct ica_name_tree *tree, const char *text, const char *theme,
+                          enum ica_language language, struct ica_theme_label *out);
+
+#endif

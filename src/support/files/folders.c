@@ -1,0 +1,98 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Lists folders and joins paths. */
+#include "support/files/folders.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/file_io.h"
+#include "base/memory.h"
+#include "base/text.h"
+#include "domain/stages.h"
+
+/* ---- Joins paths ---- */
+
+size_t ica_path_length(const char *folder)
+{
+    size_t length = strlen(folder);
+    while (length > 1 && folder[length - 1] == '/') {
+        length--;
+    }
+    return length;
+}
+
+char *ica_path_below(const char *folder, const char *name)
+{
+    size_t length = ica_path_length(folder);
+    size_t slash = length > 0 && folder[length - 1] != '/';
+    size_t size = strlen(name) + 1;
+    char *path = malloc(length + slash + size);
+    if (path) {
+        memcpy(path, folder, length);
+        memcpy(path + length, "/", slash);
+        memcpy(path + length + slash, name, size);
+    }
+    return path;
+}
+
+/* ---- The names in one folder, sorted bytewise ---- */
+
+/* scandir() does the same, but cannot be interrupted, and a folder on a network drive may have a
+ * million entries. */
+
+static enum ica_status append(struct ica_folder_entries *entries, const char *name,
+                              struct ica_error *err)
+{
+    char *copy = ica_text_copy(name);
+    if (!copy || !ica_array_reserve((void **)&entries->names, &entries->capacity, entries->n + 1,
+                                    SIZE_MAX, sizeof *entries->names)) {
+        free(copy);
+        return ica_error_nomem(err, "the list of files");
+    }
+    entries->names[entries->n++] = copy;
+    return ICA_OK;
+}
+
+static int by_bytes(const void *a, const void *b)
+{
+    return strcmp(*(char *const *)a, *(char *const *)b);
+}
+
+enum ica_status ica_folder_entries_read(struct ica_folder_entries *entries, const char *path,
+                                        const struct ica_monitor *monitor, size_t n_found,
+                                        struct ica_error *err)
+{
+    DIR *folder = opendir(path);
+    if (!folder) {
+        return ica_error_set_errno(err, errno);
+    }
+    enum ica_status status = ICA_OK;
+    errno = 0;
+    for (struct dirent *entry = readdir(folder); entry && !status; entry = readdir(folder)) {
+        if (!ica_monitor_step(monitor, ICA_STAGE_FINDING, n_found, 0)) {
+            status = ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
+        } else if (strcmp(entry->d_name, ".") != 0 && strcmp(entry->d_name, "..") != 0) {
+            status = append(entries, entry->d_name, err);
+        }
+        errno = 0;
+    }
+    if (!status && errno) {
+        status = ica_error_set_errno(err, errno);
+    }
+    (void)closedir(folder);
+    if (!status && entries->n > 0) {
+        qsort(entries->names, entries->n, sizeof *entries->names, by_bytes);
+    }
+    return status;
+}
+
+void ica_folder_entries_clear(struct ica_folder_entries *entries)
+{
+    for (size_t i = 0; i < entries->n; i++) {
+        free(entries->names[i]);
+    }
+    free(entries->names);
+    *entries = (struct ica_folder_entries){0};
+}

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Lists folders and joins paths. */
+#ifndef ICA_SUPPORT_FILES_FOLDERS_H
+#define ICA_SUPPORT_FILES_FOLDERS_H
+
+#include <stddef.h>
+
+#include "base/error.h"
+#include "base/parallel.h"
+
+/* ---- Joins paths ---- */
+
+/* The length of `folder` without trailing slashes. */
+size_t ica_path_length(const char *folder);
+
+/* "folder/name", or "name" below "" and "/name" below "/". Owned; NULL when memory is short. */
+char *ica_path_below(const char *folder, const char *name);
+
+/* ---- The names in one folder, sorted bytewise ---- */
+
+/* Zero-initialised is empty. */
+struct ica_folder_entries {
+    char **names; /* owned */
+    size_t n;
+    size_t capacity;
+};
+
+/* Read the names in the folder `path`, except "." and "..". `n_found`, the number of files found so
+ * far, is reported to `monitor`. Fails with ICA_ECANCELLED, ICA_ENOMEM or a system error. Clear
+ * `entries` even on failure. */
+enum ica_status ica_folder_entries_read(struct ica_folder_entries *entries, const char *path,
+                                        const struct ica_monitor *monitor, size_t n_found,
+                                        struct ica_error *err) ICA_MUST_CHECK;
+
+/* Free everything and return to all zero. */
+void ica_folder_entries_clear(struct ica_folder_entries *entries);
+
+#endif

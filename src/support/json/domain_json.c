@@ -1,0 +1,207 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The JSON form of domain values that reports, the API and the command line share. */
+#include "support/json/domain_json.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/text.h"
+
+/* ---- How well groups agree with labels or with other groups, as JSON ---- */
+
+json_t *ica_json_agreement(const struct ica_agreement *agreement)
+{
+    return json_pack("{s:f, s:f, s:f, s:f}", "rand_index", agreement->rand_index, "precision",
+                     agreement->precision, "recall", agreement->recall, "purity",
+                     agreement->purity);
+}
+
+/* ---- Place names as JSON, the same in reports and in the API ---- */
+
+static const char *or_null(const char *text)
+{
+    return *text ? text : NULL;
+}
+
+json_t *ica_json_location(const struct ica_location *location)
+{
+    return json_pack("{s:s?, s:s?, s:s?, s:s?}",                 //
+                     "town", or_null(location->town.name),       //
+                     "region", or_null(location->region.name),   //
+                     "country", or_null(location->country.name), //
+                     "country_code", or_null(location->country.country_code));
+}
+
+/* ---- Quality ---- */
+
+json_t *ica_json_quality(const struct ica_quality *quality)
+{
+    if (!quality->is_measured) {
+        return json_null();
+    }
+    json_t *flags = json_array();
+    json_t *scores = json_object();
+    json_t *json = json_pack("{s:o, s:o}", "flags", flags, "scores", scores);
+    for (enum ica_fault fault = 0; fault < ICA_N_FAULTS && json; fault++) {
+        const char *name = ica_faults[fault].name;
+        if (json_object_set_new(scores, name, json_real(ica_quality_score(quality, fault))) ||
+            (ica_quality_has(quality, fault) && json_array_append_new(flags, json_string(name)))) {
+            json_decref(json);
+            json = NULL;
+        }
+    }
+    return json;
+}
+
+struct ica_quality ica_json_read_quality(const json_t *json)
+{
+    const json_t *scores = json_object_get(json, "scores");
+    struct ica_quality quality = {.is_measured = json_is_object(scores)};
+    for (enum ica_fault fault = 0; fault < ICA_N_FAULTS; fault++) {
+        ica_quality_set(&quality, fault,
+                        json_number_value(json_object_get(scores, ica_faults[fault].name)));
+    }
+    return quality;
+}
+
+static json_t *tally_json(struct ica_clean_up_tally tally)
+{
+    return json_pack("{s:I, s:I}", "images", (json_int_t)tally.n_images, "size_bytes",
+                     (json_int_t)tally.size_bytes);
+}
+
+static json_t *sections_json(const struct ica_clean_up_tally tallies[])
+{
+    return json_pack("{s:o, s:o, s:o}", "duplicates", tally_json(tallies[ICA_CLEAN_UP_DUPLICATES]),
+                     "bursts", tally_json(tallies[ICA_CLEAN_UP_BURSTS]), "bad_shots",
+                     tally_json(tallies[ICA_CLEAN_UP_BAD_SHOTS]));
+}
+
+json_t *ica_json_clean_up_summary(const struct ica_clean_up_summary *summary)
+{
+    return json_pack("{s:o, s:o, s:o}", "aside", tally_json(summary->aside), "suggested",
+                     sections_json(summary->suggested), "certain", sections_json(summary->certain));
+}
+
+/* ---- The dates and places of a text search, as members of its JSON answer ---- */
+
+json_t *ica_json_with_search_filters(json_t *answer, const struct ica_search_filters *filters)
+{
+    if (filters->n == 0) {
+        return answer;
+    }
+    json_t *list = json_array();
+    for (size_t i = 0; i < filters->n; i++) {
+        const struct ica_search_filter *filter = &filters->items[i];
+        (void)json_array_append_new(
+            list, json_pack("{s:s, s:s, s:s, s:I, s:s}", "kind", ica_filter_kind_name(filter->kind),
+                            "text", filter->text, "label", filter->label, "images",
+                            (json_int_t)filter->n_images, "text_without", filter->text_without));
+    }
+    bool is_complete = json_array_size(list) == filters->n;
+    json_t *members = json_pack("{s:o, s:s, s:I}", "filters", list, "content", filters->content,
+                                "matching", (json_int_t)filters->n_passing);
+    if (json_object_update_new(answer, members) || !is_complete) {
+        json_decref(answer);
+        return NULL;
+    }
+    return answer;
+}
+
+static const char *text_of(const json_t *object, const char *member)
+{
+    const char *text = json_string_value(json_object_get(object, member));
+    return text ? text : "";
+}
+
+static size_t count_of(const json_t *object, const char *member)
+{
+    json_int_t count = json_integer_value(json_object_get(object, member));
+    return count > 0 ? (size_t)count : 0;
+}
+
+bool ica_json_read_search_filters(const json_t *answer, struct ica_search_filters *out)
+{
+    const json_t *list = json_object_get(answer, "filters");
+    out->content = ica_text_copy(text_of(answer, "content"));
+    out->n_passing = count_of(answer, "matching");
+    bool has_memory = out->content != NULL;
+    for (; out->n < json_array_size(list) && out->n < ICA_MAX_SEARCH_FILTERS; out->n++) {
+        const json_t *json = json_array_get(list, out->n);
+        bool is_date = strcmp(text_of(json, "kind"), ica_filter_kind_name(ICA_FILTER_DATE)) == 0;
+        struct ica_search_filter *filter = &out->items[out->n];
+        *filter =
+            (struct ica_search_filter){.kind = is_date ? ICA_FILTER_DATE : ICA_FILTER_PLACE,
+                                       .text = ica_text_copy(text_of(json, "text")),
+                                       .label = ica_text_copy(text_of(json, "label")),
+                                       .text_without = ica_text_copy(text_of(json, "text_without")),
+                                       .n_images = count_of(json, "images")};
+        has_memory &= filter->text && filter->label && filter->text_without;
+    }
+    return has_memory;
+}
+
+/* ---- Grouping options ---- */
+
+json_t *ica_json_settings(const char *settings)
+{
+    json_t *json = json_object();
+    char *text = ica_text_copy(settings);
+    char *rest = text;
+    for (const char *name, *value; json && (name = ica_settings_text_next(&rest, &value));) {
+        (void)json_object_set_new(json, name, json_string(value));
+    }
+    free(text);
+    return json;
+}
+
+/* The last item ends with a line break too, so that a single one may contain commas. */
+static bool write_list(const json_t *array, char text[ICA_MAX_OPTION_LIST])
+{
+    size_t used = 0;
+    text[0] = 0;
+    for (size_t i = 0; i < json_array_size(array) && used < ICA_MAX_OPTION_LIST; i++) {
+        const char *item = json_string_value(json_array_get(array, i));
+        if (!item || strchr(item, '\n')) {
+            return false;
+        }
+        used += (size_t)snprintf(text + used, ICA_MAX_OPTION_LIST - used, "%s\n", item);
+    }
+    return used < ICA_MAX_OPTION_LIST;
+}
+
+/* The value as option text, using `room` as storage if needed; NULL if it has no text form. */
+static const char *value_text(const json_t *value, char room[ICA_MAX_OPTION_LIST])
+{
+    if (json_is_array(value)) {
+        return write_list(value, room) ? room : NULL;
+    }
+    if (json_is_integer(value)) {
+        (void)snprintf(room, ICA_MAX_OPTION_LIST, "%lld", (long long)json_integer_value(value));
+        return room;
+    }
+    if (json_is_real(value)) {
+        (void)snprintf(room, ICA_MAX_OPTION_LIST, "%.15g", json_real_value(value));
+        return room;
+    }
+    return json_is_boolean(value) ? (json_is_true(value) ? "true" : "false")
+                                  : json_string_value(value);
+}
+
+bool ica_json_settings_text(const json_t *object, char settings[ICA_MAX_GROUPING_SETTINGS + 1])
+{
+    const char *name;
+    json_t *value;
+    settings[0] = 0;
+    json_object_foreach((json_t *)(uintptr_t)object, name, value)
+    {
+        char room[ICA_MAX_OPTION_LIST];
+        const char *text = value_text(value, room);
+        if (!text || (json_is_array(value) && strcmp(name, "into") != 0) ||
+            !ica_settings_text_add(settings, name, text)) {
+            return false;
+        }
+    }
+    return true;
+}

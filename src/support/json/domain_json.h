@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The JSON form of domain values that reports, the API and the command line share. */
+#ifndef ICA_SUPPORT_JSON_DOMAIN_JSON_H
+#define ICA_SUPPORT_JSON_DOMAIN_JSON_H
+
+#include <jansson.h>
+#include <stdbool.h>
+
+#include "domain/agreement/agreement.h"
+#include "domain/collection/decision.h"
+#include "domain/collection/settings_text.h"
+#include "domain/places/gazetteer.h"
+#include "domain/quality/quality.h"
+#include "domain/search/search_filters.h"
+
+/* ---- How well groups agree with labels or with other groups, as JSON ---- */
+
+/* {"rand_index", "precision", "recall", "purity"}. To be released; NULL when memory is short. */
+json_t *ica_json_agreement(const struct ica_agreement *agreement);
+
+/* ---- Place names as JSON, the same in reports and in the API ---- */
+
+/* {town, region, country, country_code}, each null if there is none. NULL when out of memory. */
+json_t *ica_json_location(const struct ica_location *location);
+
+/* ---- Quality ---- */
+
+/* The quality of an image as JSON: {"flags": ["dark"], "scores": {"blurred": 0.1, ...}}. */
+
+/* A new reference: JSON null if the quality is unknown, NULL if out of memory. */
+json_t *ica_json_quality(const struct ica_quality *quality);
+
+/* The inverse of ica_json_quality(). Invalid input gives an unknown quality. */
+struct ica_quality ica_json_read_quality(const json_t *json);
+
+/* {"aside", "suggested", "certain"}; NULL when memory is short. */
+json_t *ica_json_clean_up_summary(const struct ica_clean_up_summary *summary);
+
+/* ---- The dates and places of a text search, as members of its JSON answer ---- */
+
+/* Add `filters`, `content` and `matching` to `answer`, unless there are no filters. Takes `answer`,
+ * which may be NULL, and returns it; NULL when memory is short. */
+json_t *ica_json_with_search_filters(json_t *answer, const struct ica_search_filters *filters);
+
+/* Fill the all-zero `out`, which the caller clears. False when memory is short. */
+bool ica_json_read_search_filters(const json_t *answer, struct ica_search_filters *out);
+
+/* ---- Grouping options ---- */
+
+/* Converts a grouping's options between their stored text form and a JSON object. */
+
+/* Convert "strategy=kmeans&clusters=12" to {"strategy": "kmeans", "clusters": "12"}. A new
+ * reference; NULL if out of memory. */
+json_t *ica_json_settings(const char *settings);
+
+/* The inverse of ica_json_settings(). Values may also be numbers or booleans, and "into" an array
+ * of strings, which become its lines. False for any other value, or if the text would be too
+ * long. */
+bool ica_json_settings_text(const json_t *object, char settings[ICA_MAX_GROUPING_SETTINGS + 1]);
+
+#endif
