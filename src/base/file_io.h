@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reads and writes whole files. Error messages omit the file name, which the caller knows. */
+/* File input and output. Error messages omit the file name, which the caller knows. */
 #ifndef ICA_BASE_FILE_IO_H
 #define ICA_BASE_FILE_IO_H
 
@@ -65,7 +65,7 @@ enum ica_status ica_file_replace(const char *path, const void *bytes, size_t siz
 enum ica_status ica_file_replace_private(const char *path, const void *bytes, size_t size,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Temporary file (temporary_file.c) ---- */
+/* ---- temporary_file.c ---- */
 
 /* Unlinked temporary files, which disappear when closed, however the program ends. */
 

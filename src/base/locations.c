@@ -12,8 +12,6 @@
 
 #include "base/memory.h"
 
-/* ---- Locates the running binary ---- */
-
 bool ica_binary_path(char path[PATH_MAX])
 {
     static const char here;
@@ -39,8 +37,6 @@ bool ica_own_folder(char path[PATH_MAX])
     *strrchr(path, '/') = 0;
     return true;
 }
-
-/* ---- The user's folders ---- */
 
 /* The user's data and cache folders, per the XDG Base Directory Specification. */
 

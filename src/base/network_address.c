@@ -10,8 +10,6 @@
 
 #include "base/memory.h"
 
-/* ---- Loopback ---- */
-
 bool ica_is_loopback(const char *host)
 {
     static const char name[] = "localhost";
@@ -26,8 +24,6 @@ bool ica_is_loopback(const char *host)
     return strcmp(host, "[::1]") == 0 || strcmp(host, "::1") == 0 ||
            (strncmp(host, "127.", 4) == 0 && !host[strspn(host, "0123456789.")]);
 }
-
-/* ---- Public address ---- */
 
 /* https://www.iana.org/assignments/iana-ipv4-special-registry and -ipv6-special-registry. Ranges
  * marked "globally reachable" host no images and are rejected too, except for NAT64. */

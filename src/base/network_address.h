@@ -6,13 +6,9 @@
 #include <stdbool.h>
 #include <sys/socket.h>
 
-/* ---- Loopback ---- */
-
 /* Whether a URL's host, as libcurl returns it, is a loopback host: "localhost" and its subdomains
  * (RFC 6761), "127.0.0.1", "[::1]". */
 bool ica_is_loopback(const char *host);
-
-/* ---- Public address ---- */
 
 /* Whether an IP address is on the public internet: not loopback, private, a cloud provider's
  * internal service, or otherwise in the IANA special-purpose registries. An IPv6 address that

@@ -12,6 +12,7 @@
 
 /* ---- Comparing two copies ---- */
 
+/* These thresholds are heuristics, not fitted to data. */
 #define MAX_LOOKS     16  /* visibly different versions tracked per set */
 #define ENLARGED      0.6 /* below this share of a smaller copy's sharpness, a copy was upscaled */
 #define BLURRED       0.4 /* below this share of another copy's sharpness, a copy is blurred */
@@ -206,6 +207,7 @@ const char *const ica_merit_names[ICA_N_MERITS] = {
     [ICA_MERIT_COMPANIONS] = "companions",
 };
 
+/* These thresholds are heuristics, not fitted to data. */
 #define SMALLER 0.97 /* a copy is worse below this ratio of pixels */
 #define LIGHTER 0.8  /* a copy is worse below this ratio of bytes */
 #define PALER   0.5  /* a copy is worse below this ratio of chroma */

@@ -43,7 +43,7 @@ struct ica_result_image {
     char *notes; /* owned; domain/image/photo_notes.h */
     uint64_t file_bytes;
     char sha256[ICA_SHA256_TEXT_SIZE]; /* hash of the file's contents */
-    double sharpness;                  /* measured on the model's input; domain/image/pixels.h */
+    double sharpness;                  /* measured on the model's input by ica_sharpness() */
     struct ica_quality quality;
     struct ica_buffer thumbnail; /* JPEG, empty unless asked for */
     struct ica_copy_facts copy;

@@ -2,7 +2,7 @@
 /* Which folders an export has, and which images and videos are in each.
  *
  * Groups become "00 black shoes", "01 dogs", ..., and "unclustered", or by theme "Dogs/01 dogs in
- * the snow". Events are named by date instead (folder_plan.h) and get their videos; those that
+ * the snow". Events are named by date instead and get their videos; those that
  * fit none go to "other videos". */
 #ifndef ICA_EXPORTS_FOLDER_PLAN_H
 #define ICA_EXPORTS_FOLDER_PLAN_H

@@ -47,7 +47,7 @@ struct ica_login_store {
 /* Port: quota store. Counts what keys have used of their limits, over all servers of the store.
  * Thread-safe. */
 
-/* At most `max` in `period_s`, as domain/access/access_key.h counts. */
+/* At most `max` in `period_s`, as ica_rate_limit_take() counts. */
 struct ica_quota {
     const char *key;  /* its id */
     const char *unit; /* "requests", "images" */

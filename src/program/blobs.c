@@ -15,14 +15,12 @@
 #include "program/paths.h"
 #include "support/sql/pool.h"
 
-/* ---- Markers ---- */
+/* ---- Databases that share the files ---- */
 
 /* Which databases use the files in PLACE/ID/. A restored or cloned database has the original's id
  * but not its images, so neither can tell which files are unused. Each database therefore leaves a
  * marker, a blob that holds its identity, and deletes files only while that is the only one.
- * All functions fail like the blob store and the database. */
-
-/* ---- Markers ---- */
+ * These functions fail like the blob store and the database. */
 
 struct marker {
     char text[ICA_DATABASE_IDENTITY_SIZE + 64];

@@ -4,7 +4,7 @@
  *
  * There it uses nothing but PLACE/ID/, with a random id that its database records, so it can never
  * clean up another store's files. Markers in PLACE/ID/ show that it is the right place, and
- * whether copies of the database use it too (blobs.c). */
+ * whether copies of the database use it too. */
 #ifndef ICA_PROGRAM_BLOBS_H
 #define ICA_PROGRAM_BLOBS_H
 

@@ -9,8 +9,6 @@
 #include "application/collections/snapshot.h"
 #include "base/text.h"
 
-/* ---- Use case: create an API key, or rotate its secret ---- */
-
 static bool is_clean(const char *name)
 {
     bool clean = *name && ica_text_is_utf8(name, strlen(name));
@@ -54,8 +52,6 @@ enum ica_status ica_access_rotate_key(struct ica_key_store *store, const char *i
     draw_secret(secret, sha256);
     return store->ops->set_secret(store, id, sha256, err);
 }
-
-/* ---- Use case: give a key a role in a collection, or withdraw it ---- */
 
 /* Fill in the id of the key that the grant names. */
 static enum ica_status resolve(const struct ica_collection *collection,

@@ -8,7 +8,7 @@
 #include "base/memory.h"
 #include "base/text.h"
 
-/* ---- Images ---------------------------------------------------------------------------------- */
+/* ---- Images ---- */
 
 void ica_snapshot_images_release(struct ica_snapshot_images *images)
 {
@@ -74,7 +74,7 @@ enum ica_status ica_snapshot_images_load(struct ica_snapshot_images **out,
     return status ? status : list_numbers(images, err);
 }
 
-/* ---- Groupings ------------------------------------------------------------------------------- */
+/* ---- Groupings ---- */
 
 static void clear_grouping(struct ica_grouping *grouping)
 {
@@ -145,7 +145,7 @@ static enum ica_status add_grouping(void *context, const struct ica_grouping *gr
     return good ? ICA_OK : ica_error_nomem(err, "a grouping");
 }
 
-/* ---- Groups ---------------------------------------------------------------------------------- */
+/* ---- Groups ---- */
 
 struct group_loading {
     const struct ica_snapshot_images *images;
@@ -245,7 +245,7 @@ static void clear_groups(struct ica_decided_groups *groups)
     ica_decided_groups_clear(groups);
 }
 
-/* ---- The snapshot ---------------------------------------------------------------------------- */
+/* ---- The snapshot ---- */
 
 static enum ica_status take_collection(void *context, const struct ica_collection *collection,
                                        struct ica_error *err)

@@ -13,7 +13,7 @@
 #include "ports/vector_cache.h"
 #include "ports/vocabulary.h"
 
-/* ---- Caption describer (caption_describer.c) ---- */
+/* ---- caption_describer.c ---- */
 
 /* A describer that captions a few images of each cluster and reports what the captions have in
  * common. It is named after its captioner. */
@@ -61,7 +61,7 @@ enum ica_status ica_zero_shot_describer_open(struct ica_describer **out,
                                              const struct ica_zero_shot_config *config,
                                              struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Cascade describer (cascade_describer.c) ---- */
+/* ---- cascade_describer.c ---- */
 
 /* The describer `cascade`: the same as `concepts`, after the run has embedded images with SigLIP
  * (runs/run_scores.h). Callers keep the files available, as for any describer that needs pixels. */

@@ -11,8 +11,6 @@
 #include "base/memory.h"
 #include "ports/vector_index.h"
 
-/* ---- Background embedding ---- */
-
 #define IMAGES_PER_WORKER 4 /* sets the batch size, and so how long a new job waits */
 #define PAUSE_S           60
 
@@ -95,8 +93,6 @@ enum ica_background_step ica_background_pass_step(struct ica_background_pass *pa
     }
     return ICA_BACKGROUND_WORKED;
 }
-
-/* ---- Indexer ---- */
 
 #define PAUSE_MS 5000
 #define RETRY_MS 60000

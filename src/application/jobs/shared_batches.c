@@ -224,7 +224,7 @@ static enum ica_status run_batch(struct ica_image_intake *intake, const struct i
     return status;
 }
 
-/* ---- The job's owner ------------------------------------------------------------------------- */
+/* ---- The job's owner ---- */
 
 struct sharing {
     struct ica_image_intake *intake;
@@ -352,7 +352,7 @@ enum ica_status ica_shared_batches_run(struct ica_image_intake *intake, struct i
     return status ? status : finish_batches(&sharing, n_shared, err);
 }
 
-/* ---- The other processes --------------------------------------------------------------------- */
+/* ---- The other processes ---- */
 
 struct help {
     const struct ica_batch_worker *worker;

@@ -65,7 +65,7 @@ enum ica_status ica_add_checkpoint(const struct ica_model_tools *tools,
                                    struct ica_model_package *package,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Hub entry (hub_entry.c) ---- */
+/* ---- hub_entry.c ---- */
 
 /* A catalogue entry for any checkpoint on the Hugging Face hub, so that it can be pulled like a
  * model of the catalogue. */

@@ -11,7 +11,7 @@
 #include "ports/inference.h"
 #include "ports/tokenizer.h"
 
-/* ---- Graph roles (graph_roles.c) ---- */
+/* ---- graph_roles.c ---- */
 
 /* Which inputs and outputs of a graph play which role: found from their types, shapes and names, so
  * that nobody has to write them down. */
@@ -45,16 +45,6 @@ enum ica_status ica_graph_find_text(const struct ica_graph_info *info,
  * when its model is installed, so that neither part costs time or memory when the other is wanted.
  */
 
-/* ---- Cutting a graph ---- */
-
-/* A part, and the file that it becomes. */
-struct ica_graph_cut {
-    const char *name;
-    struct ica_graph_part part;
-};
-
-/* ---- Image and text towers ---- */
-
 /* Some exports have both towers of a model in one graph, which needs an image and a text at once.
  * Splitting it lets an image be embedded without running the text tower. */
 
@@ -66,8 +56,6 @@ enum ica_status ica_split_towers(const struct ica_model_tools *tools, struct ica
                                  struct ica_model_package *package,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Decoder branches ---- */
-
 /* Published decoders have two branches: one for a caption's first step, which also computes the
  * cross-attention keys and values from the encoder's output, and one for later steps. The second
  * can do the first step too, so only the keys and values are needed from the first. */
@@ -75,13 +63,13 @@ enum ica_status ica_split_towers(const struct ica_model_tools *tools, struct ica
 /* Cut the captioner's text graph in the staging folder into decoder.onnx and decoder_memory.onnx
  * there, and put these into the package instead. The graph itself stays where it is. In all three
  * text graphs, 8-bit weights are stored so that the engine does not expand them. Fails like
- * ica_split_graph(). */
+ * ica_split_towers(). */
 enum ica_status ica_split_decoder(const struct ica_model_tools *tools, struct ica_staging *staging,
                                   const struct ica_caption_decoder *shape,
                                   struct ica_model_package *package,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Smoke test (smoke_test.c) ---- */
+/* ---- smoke_test.c ---- */
 
 /* A smoke test for a model that was just added or pulled, before anybody relies on it. */
 

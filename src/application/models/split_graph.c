@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Some exports hold in one graph what is computed at different times. */
+/* Splits a graph whose parts run at different times: two towers, or two decoder branches. */
 #include "application/models/install_model.h"
 
 #include <stdio.h>
@@ -11,11 +11,17 @@
 
 /* ---- Cutting a graph ---- */
 
+/* A part, and the file that it becomes. */
+struct graph_cut {
+    const char *name;
+    struct ica_graph_part part;
+};
+
 /* Write one part of the graph at path `graph` into the folder, and describe the new file in `file`.
  * It may overwrite the source graph. Fails with ICA_EMODEL (it does not have such outputs),
  * ICA_ETOOLARGE, ICA_EIO, ICA_ENOMEM. */
 static enum ica_status cut_graph(const struct ica_model_tools *tools, const char *folder,
-                                 const char *graph, const struct ica_graph_cut *part,
+                                 const char *graph, const struct graph_cut *part,
                                  struct ica_model_file *file, struct ica_error *err)
 {
     char *path = ica_file_path(folder, part->name);
@@ -31,7 +37,7 @@ static enum ica_status cut_graph(const struct ica_model_tools *tools, const char
     return status;
 }
 
-static enum ica_status check_names(const char *whole, const struct ica_graph_cut cuts[2],
+static enum ica_status check_names(const char *whole, const struct graph_cut cuts[2],
                                    const struct ica_model_package *package, struct ica_error *err)
 {
     if (ica_model_package_find(package, cuts[0].name) ||
@@ -51,7 +57,7 @@ static enum ica_status check_names(const char *whole, const struct ica_graph_cut
  * package instead. The original file is not removed. Fails with ICA_EMODEL (it does not have such
  * outputs), ICA_EINVALID (a file has one of these names), ICA_ETOOLARGE, ICA_EIO, ICA_ENOMEM. */
 static enum ica_status split_graph(const struct ica_model_tools *tools, struct ica_staging *staging,
-                                   const char *whole, const struct ica_graph_cut cuts[2],
+                                   const char *whole, const struct graph_cut cuts[2],
                                    struct ica_model_package *package, struct ica_error *err)
 {
     struct ica_model_file parts[2];
@@ -92,7 +98,7 @@ enum ica_status ica_split_towers(const struct ica_model_tools *tools, struct ica
     enum ica_status status = graph && info ? ICA_OK : ica_error_nomem(err, "a graph");
     status = status ? status : ica_inference_inspect(tools->engine, graph, info, err);
     status = status ? status : ica_graph_find_towers(info, &image, &text, err);
-    const struct ica_graph_cut cuts[2] = {
+    const struct graph_cut cuts[2] = {
         {IMAGE_GRAPH, {.n_outputs = 1, .outputs = &image}},
         {TEXT_GRAPH, {.n_outputs = 1, .outputs = &text}},
     };
@@ -120,7 +126,7 @@ static enum ica_status widen_encoder(const struct ica_model_tools *tools, const 
                                      struct ica_model_package *package, struct ica_error *err)
 {
     static const char *const output = "last_hidden_state";
-    const struct ica_graph_cut all = {package->question.encoder, {NULL, 1, &output, true}};
+    const struct graph_cut all = {package->question.encoder, {NULL, 1, &output, true}};
     char *graph = ica_file_path(folder, all.name);
     struct ica_model_file file;
     enum ica_status status =
@@ -148,7 +154,7 @@ enum ica_status ica_split_decoder(const struct ica_model_tools *tools, struct ic
         of_step[i + 1] = names[0][i];
         of_memory[i] = names[1][i];
     }
-    const struct ica_graph_cut cuts[2] = {
+    const struct graph_cut cuts[2] = {
         {STEP_GRAPH, {"then_branch", n_parts + 1, of_step, true}},
         {MEMORY_GRAPH, {"else_branch", n_parts, of_memory, true}},
     };

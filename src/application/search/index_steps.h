@@ -13,7 +13,7 @@
 #include "ports/image_folder.h"
 #include "ports/image_index.h"
 
-/* ---- Index changes (index_changes.c) ---- */
+/* ---- index_changes.c ---- */
 
 /* What differs between the files of a folder and those of a generation of its index. */
 
@@ -76,7 +76,7 @@ bool ica_index_read_facts(const struct ica_index_update *update, const char *pat
  * at most its header. */
 bool ica_old_vector_holds(const struct ica_index_update *update, const char *path);
 
-/* ---- Index chunk (index_chunk.c) ---- */
+/* ---- index_chunk.c ---- */
 
 /* Indexes a chunk of a folder's files: embedded together, written in one transaction. */
 

@@ -67,7 +67,7 @@ void ica_library_text_init(struct ica_library_text *text, const struct ica_libra
     (void)pthread_rwlock_init(&text->lock, NULL);
 }
 
-/* ---- Embeddings in memory -------------------------------------------------------------------- */
+/* ---- Embeddings in memory ---- */
 
 static void replace_packed(struct ica_library_text *text, struct ica_index_view *view)
 {
@@ -143,7 +143,7 @@ bool ica_library_text_is_packed(struct ica_library_text *text)
     return is_packed;
 }
 
-/* ---- SigLIP's embeddings --------------------------------------------------------------------- */
+/* ---- SigLIP's embeddings ---- */
 
 static bool embeds(const struct ica_library_config *config)
 {
@@ -177,7 +177,7 @@ enum ica_status ica_library_text_complete(struct ica_library_text *text,
     return status ? status : pack(text, summary.n_embedded + summary.n_gone > 0, err);
 }
 
-/* ---- Searching ------------------------------------------------------------------------------- */
+/* ---- Searching ---- */
 
 enum ica_status ica_library_text_search(struct ica_library_text *text,
                                         const struct ica_engine *engine,

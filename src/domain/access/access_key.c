@@ -7,8 +7,6 @@
 
 #include "base/memory.h"
 
-/* ---- Rate limits ---- */
-
 double ica_rate_limit_take(struct ica_rate_limit *rate_limit, uint64_t max, double period_s,
                            double now_s)
 {
@@ -25,8 +23,6 @@ double ica_rate_limit_take(struct ica_rate_limit *rate_limit, uint64_t max, doub
     rate_limit->full_at_s = full_at_s;
     return 0;
 }
-
-/* ---- Keys ---- */
 
 const struct ica_choice ica_rights_names[] = {
     {"read", ICA_RIGHTS_READ},

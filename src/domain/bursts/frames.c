@@ -16,6 +16,7 @@
 
 /* ---- Which shot of a burst to keep, and why ---- */
 
+/* These weights are heuristics, checked on simulated bursts (bench/quality.md). */
 #define MID_GREY        118
 #define USUAL_EXPOSURE  0.15 /* log ratio of brightness that costs nothing */
 #define EXPOSURE_WEIGHT 2    /* a shot half as bright has to be three times as sharp */
@@ -114,11 +115,14 @@ struct ica_best_shot ica_best_shot(const struct ica_shot_measures shots[], size_
  * opposite. So either one may be the evidence, if the other does not contradict it. The limits come
  * from the `tune` half of bench/bench_bursts.py. */
 
+/* These thresholds were tuned on simulated bursts (bench/quality.md), except MIN_OVERLAP, which is
+ * a heuristic. */
 #define COPY_DISTANCE 0.2 /* largest cosine distance between copies of one shot */
 #define MIN_OVERLAP   0.7 /* smallest correlation of overlapping views */
 #define MAX_DISTANCE  0.7 /* largest cosine distance within one scene */
 
-/* The least that a series changes from one frame to the next. */
+/* The least that a series changes from one frame to the next. These are heuristics, not fitted to
+ * data. */
 #define BRACKET_STEP 1.15 /* ratio of brightness: half a stop */
 #define PAN_STEP     0.12 /* share of the frame; more than a hand shakes */
 #define FOCUS_STEP   1.5  /* ratio of detail; hand-held frames of a still scene gave up to 1.4 */

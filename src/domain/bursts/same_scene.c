@@ -9,6 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* These thresholds were tuned on simulated bursts (bench/quality.md), except PAPER, which is a
+ * heuristic. */
 #define MAX_SHIFT   5 /* the largest shift is a side divided by this */
 #define TILES       5 /* tiles per side */
 #define N_TILES     25

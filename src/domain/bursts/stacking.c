@@ -16,6 +16,7 @@
 #include "domain/clustering/cancellation.h"
 #include "domain/image/photo_name.h"
 
+/* These limits are heuristics, checked on simulated bursts (bench/quality.md). */
 #define NONE              SIZE_MAX
 #define ANCHORS           3 /* first shots of a stack that others are compared with */
 #define OPEN_STACKS       3 /* stacks that can still grow, so that stray shots do not end a burst */

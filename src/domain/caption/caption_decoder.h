@@ -35,7 +35,7 @@ struct ica_caption_decoder {
     size_t n_special;
 };
 
-/* ---- Cache names (cache_names.c) ---- */
+/* ---- cache_names.c ---- */
 
 /* Tensor names of the key-value cache in text decoders exported by Hugging Face's Optimum. */
 

@@ -9,7 +9,7 @@
 
 #include "base/error.h"
 
-/* ---- Generation (generation.c) ---- */
+/* ---- generation.c ---- */
 
 #define ICA_MAX_CAPTION_TOKENS 64
 #define ICA_MAX_BEAMS          8

@@ -34,7 +34,7 @@ enum ica_decision_kind {
     ICA_DECISION_CULL,     /* keep or set aside each image: see `instead` */
     ICA_DECISION_FINE,     /* keep the images and dismiss their quality flags */
     ICA_DECISION_THEME,    /* rename `theme` to `text`; if NULL, move the group to theme `text` */
-    ICA_DECISION_DATE,     /* `text` sets or shifts the date of these images: decision.h */
+    ICA_DECISION_DATE,     /* `text` sets or shifts the date of these images */
     ICA_DECISION_PLACE,    /* set the images' position to the coordinates in `text` */
 };
 

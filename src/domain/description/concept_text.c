@@ -15,6 +15,7 @@
 #include "domain/events/occasion_finder.h"
 #include "domain/stages.h"
 
+/* These thresholds are heuristics, not fitted to data. */
 #define MONITOR_STEP        64
 #define MIN_SUBJECT_SUPPORT 0.25
 #define MAX_SUBJECT_NAMES   200 /* narrower names: "dogs" are a subject, "people" are not */

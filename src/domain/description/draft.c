@@ -91,6 +91,7 @@ void ica_draft_write(const struct ica_draft *draft, const struct ica_wording *wo
 
 /* ---- Contrast ---- */
 
+/* These thresholds are heuristics, not fitted to data. */
 #define SHARED_FACT     0.8 /* share of the members that must have the named town or dates */
 #define MAX_LOCATED     16  /* members whose town is looked up */
 #define MAX_PERIOD_DAYS 366

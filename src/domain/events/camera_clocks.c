@@ -9,6 +9,7 @@
 #include "base/scratch.h"
 #include "domain/clustering/index_sort.h"
 
+/* These thresholds were tuned on simulated camera rolls (bench/quality.md). */
 #define MAX_VOTES      256
 #define MIN_VOTES      3
 #define MAX_DISTANCE   0.45 /* limit for a match, as a share of the typical distance */

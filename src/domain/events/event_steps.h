@@ -8,7 +8,7 @@
 #include "domain/events/roll.h"
 #include "domain/events/simhash_index.h"
 
-/* ---- Camera clocks (camera_clocks.c) ---- */
+/* ---- camera_clocks.c ---- */
 
 /* Correcting cameras whose clock is wrong or was left on home time. The evidence is photos of the
  * same scenes from a camera that is trusted: one with GPS, or else the one that is used most. */
@@ -18,7 +18,7 @@
 enum ica_status ica_roll_correct_clocks(struct ica_roll *roll, struct ica_simhash_index *simhash,
                                         size_t *n_moved, struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Segmentation (segmentation.c) ---- */
+/* ---- segmentation.c ---- */
 
 /* Dividing a camera roll into trips, occasions and months of everyday snapshots. */
 
@@ -26,20 +26,20 @@ enum ica_status ica_roll_correct_clocks(struct ica_roll *roll, struct ica_simhas
 enum ica_status ica_roll_segment(struct ica_roll *roll, const struct ica_homes *homes,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Events for photos of which only the year or the month is known ---- */
+/* ---- Events for photos of which only the year or the month is known (undated.c) ---- */
 
 /* Such shots count as undated until this call. It dates them, and gives those without an event one
  * for each year or month. ICA_ENOMEM. */
 enum ica_status ica_roll_place_partial(struct ica_roll *roll, struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Placing undated images by what they show ---- */
+/* ---- Placing undated images by what they show (undated.c) ---- */
 
 /* An undated shot that closely resembles a dated one, and none from another event, takes its time
  * and event. All dated shots have their events. ICA_ENOMEM. */
 enum ica_status ica_roll_place_undated(struct ica_roll *roll, struct ica_simhash_index *simhash,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Event tree (event_tree.c) ---- */
+/* ---- event_tree.c ---- */
 
 /* The dendrogram of a camera roll: shots join into moments, moments into days, days into events,
  * and events into months and years. */

@@ -10,6 +10,7 @@
 #include "domain/clustering/index_sort.h"
 #include "domain/events/calendar.h"
 
+/* These thresholds are heuristics, not fitted to data. */
 #define MOMENT_GAP_S (30 * ICA_MINUTE_S)
 #define NIGHT_GAP_S  (3 * ICA_HOUR_S) /* a party that lasts until dawn is one day */
 #define SECONDS_A_KM 600.0            /* moving on counts like a pause */

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The steps:
  *
- *   1. all images on one time axis                 roll.h
- *   2. wrong clocks are corrected                  event_steps.h
- *   3. where home is, and the rhythm               home.h, home.h
- *   4. trips, occasions, albums and snapshots      event_steps.h, sessions.h, sessions.h
- *   5. undated images join by content              event_steps.h
- *   6. the tree, and the cut that was asked for    event_steps.h */
+ *   1. all images on one time axis                 roll.c
+ *   2. wrong clocks are corrected                  camera_clocks.c
+ *   3. where home is, and the rhythm               home.c
+ *   4. trips, occasions, albums and snapshots      segmentation.c, sessions.c, trips.c
+ *   5. undated images join by content              undated.c
+ *   6. the tree, and the cut that was asked for    event_tree.c */
 #include "domain/events/events.h"
 
 #include <stdlib.h>

@@ -14,6 +14,7 @@
 /* Days are counted, not photos: a holiday has more photos than a year at home. Each place is judged
  * in windows that begin or end with one of its days, so a move shows within weeks. */
 
+/* These limits are heuristics, checked on simulated camera rolls (bench/quality.md). */
 #define CELL_DEGREES    0.05
 #define MAX_PLACES      256 /* the most visited ones; a home is among them */
 #define PLACE_RADIUS_KM 25.0

@@ -5,7 +5,8 @@
 #include <math.h>
 
 /* A photo shows an occasion for sure if the occasion's signs (names that indicate it) have this
- * share of the evidence; with less it counts in proportion. */
+ * share of the evidence; with less it counts in proportion. The values are heuristics, which
+ * bench/bench_titles.py checks. */
 #define SURE          0.35
 #define SURE_ESTIMATE 0.2 /* an estimate spreads its evidence over more names */
 #define CEREMONY_GAIN 1.5 /* a wedding is a party too */

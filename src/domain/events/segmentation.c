@@ -11,6 +11,7 @@
 #include "domain/events/calendar.h"
 #include "domain/events/sessions.h"
 
+/* These limits are heuristics, checked on simulated camera rolls (bench/quality.md). */
 #define MARGIN_S            (30 * ICA_MINUTE_S) /* a screenshot this close to an event joins it */
 #define MIN_RECEIVED_SHOTS  8 /* received pictures needed to form their own event */
 #define MAX_MONTH_SNAPSHOTS 31

@@ -7,7 +7,7 @@
 #include "domain/events/home.h"
 #include "domain/events/roll.h"
 
-/* ---- Sessions (sessions.c) ---- */
+/* ---- sessions.c ---- */
 
 #define ICA_SAME_SPOT_KM 1.0
 

@@ -15,6 +15,8 @@
 #include "domain/events/calendar.h"
 #include "domain/events/venue.h"
 
+/* These thresholds are heuristics. bench/bench_titles.py checks the shares that make an
+ * occasion. */
 #define MAX_HOLIDAY_DAYS   6 /* longest event that is titled just "Christmas 2025" */
 #define MAX_OCCASION_DAYS  2 /* a longer event is named only after what most of it shows */
 #define MAX_SUBJECT_DAYS   45

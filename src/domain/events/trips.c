@@ -10,6 +10,8 @@
 
 #include "base/memory.h"
 
+/* These limits are heuristics about travel, checked on simulated camera rolls
+ * (bench/quality.md). */
 #define NEARBY_KM      150.0 /* one may sleep at home in between */
 #define FAR_KM         300.0 /* one does not go home and come back in a day */
 #define OVERSEAS_KM    1500.0

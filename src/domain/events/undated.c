@@ -83,6 +83,7 @@ enum ica_status ica_roll_place_partial(struct ica_roll *roll, struct ica_error *
 
 /* ---- Placing undated images by what they show ---- */
 
+/* These thresholds were tuned on simulated camera rolls (bench/quality.md). */
 #define MAX_DISTANCE 0.35    /* limit for a match, as a share of the typical distance */
 #define MAX_RATIO    0.7     /* Lowe's ratio test against the best match in another event */
 #define TOTAL_EFFORT 4000000 /* signatures that are compared for all undated images together */

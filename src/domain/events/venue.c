@@ -7,6 +7,7 @@
 #include "base/memory.h"
 #include "domain/events/calendar.h"
 
+/* These thresholds are heuristics, not fitted to data. */
 #define SAMPLE_SIZE 64
 /* Outings nearer than a trip still have a town of their own: Potsdam, for someone in Berlin. */
 #define HOME_TOWN_KM 12.0

@@ -5,6 +5,7 @@
 
 #include <math.h>
 
+/* These thresholds are heuristics, not fitted to data. */
 #define NOTHING    3.0  /* a frame with less contrast, in 8-bit levels, is blank */
 #define GROWTH     1.05 /* smallest growth of contrast per frame during a fade-in */
 #define MAX_FRAMES 256u

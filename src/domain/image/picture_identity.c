@@ -10,6 +10,7 @@
 #define N_TURNS 8 /* bit 0 mirrors x, bit 1 mirrors y, bit 2 swaps them */
 #define SWAPS   4
 
+/* These thresholds are heuristics, not fitted to data. */
 #define MAX_TONE_GAP   1.5
 #define MAX_MEAN_GAP   1.5 /* mean brightness difference that re-encoding may cause */
 #define MAX_SAMPLE_GAP 12

@@ -9,7 +9,7 @@
 
 #include "base/error.h"
 
-/* ---- Pixels (pixels.c) ---- */
+/* ---- pixels.c ---- */
 
 /* Pixels: a rectangle of 8-bit samples, rows from the top, no padding. */
 
@@ -56,7 +56,7 @@ enum ica_status ica_orientation_apply(struct ica_pixels *pixels, unsigned orient
 bool ica_orientation_reverses_columns(unsigned orientation);
 bool ica_orientation_reverses_rows(unsigned orientation);
 
-/* ---- Background (background.c) ---- */
+/* ---- background.c ---- */
 
 /* The background ("ground") for a transparent picture: white, unless that would hide the
  * picture. */
@@ -66,7 +66,7 @@ bool ica_orientation_reverses_rows(unsigned orientation);
  * signatures) gets a dark ground; the choice rests on these pixels alone. */
 void ica_ground_lay(uint8_t *samples, size_t n);
 
-/* ---- Sharpness (sharpness.c) ---- */
+/* ---- sharpness.c ---- */
 
 /* A sharpness measure, comparable only between copies of a picture at the same size. */
 

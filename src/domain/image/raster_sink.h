@@ -51,7 +51,7 @@ enum ica_status ica_raster_sink_begin(struct ica_raster_sink *sink, uint32_t wid
 
 /* Like ica_raster_sink_begin(), for RGB pictures that may be transparent. If `transparent`, all
  * rows must come through ica_raster_sink_rgba_row(); the background is chosen at the end
- * (pixels.h). */
+ * (background.c). */
 enum ica_status ica_raster_sink_begin_rgba(struct ica_raster_sink *sink, uint32_t width,
                                            uint32_t height, bool transparent,
                                            struct ica_error *err) ICA_MUST_CHECK;

@@ -24,6 +24,8 @@
 #define NOISE       36  /* variance that re-encoding may add */
 #define COARSEST    (ICA_MINIATURE_LEVELS - 1)
 
+/* These thresholds were chosen on the simulated copies and look-alike documents of
+ * bench/bench_duplicates.py, and checked on a set from another seed. */
 #define COLOURS           ICA_MINIATURE_COLOURS
 #define MAX_TILE_RESIDUAL 0.5 /* a tile's residual, as a share of its variance */
 #define TILE_NOISE        200 /* variance that re-encoding and shifting add to a tile */
@@ -32,9 +34,10 @@
 #define MAX_SHIFT         0.08
 #define MIDDLE            128 /* brightness */
 #define MAX_LIGHT         80
-#define MAX_GAIN          2
+#define MAX_GAIN          2 /* upper limit of the contrast ratio; any positive ratio below it passes */
 
-/* What resizing and re-encoding may change; more is an edit. */
+/* What resizing and re-encoding may change; more is an edit. These are heuristics, not fitted to
+ * data. */
 #define LOOK_COLOUR_GAP    2
 #define LOOK_CHROMA        0.7 /* smallest ratio of the two pictures' chroma */
 #define LOOK_SCALE         0.01

@@ -25,7 +25,7 @@ unsigned ica_miniature_chroma(const struct ica_miniature *miniature);
 
 /* ---- Identity and edits (picture_identity.c) ---- */
 
-/* Whether a file holds a known picture or an edit of it. Stricter than same_picture.h in the first
+/* Whether a file holds a known picture or an edit of it. Stricter than the test above in the first
  * case and more lenient in the second. Miniatures (small grey thumbnails) must be in memory;
  * rotating by right angles and mirroring make no difference. */
 

@@ -13,6 +13,7 @@
 
 /* ---- Places by position ---- */
 
+/* These distances are heuristics, checked on the landmarks of tests/unit/test_gazetteer.c. */
 #define KM_PER_DEGREE 111.195
 #define KM_PER_SIZE   0.00089 /* a town's radius at 4,000 inhabitants per square kilometre */
 #define MAX_RADIUS_KM 20.0

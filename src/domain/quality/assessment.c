@@ -7,6 +7,8 @@
 #include "domain/image/resize.h"
 #include "domain/quality/fault_classifier.h"
 
+/* The thresholds for size, shape and blankness are heuristics, checked on simulated faults
+ * (bench/quality.md). */
 #define TINY_SIDE 132.0 /* limit for the longer side, in pixels */
 
 /* Panoramas and long screenshots are long but not narrow, so larger images may be longer. */

@@ -13,9 +13,9 @@ struct ica_fault_classifier {
     const double *units; /* per hidden unit: output weight, bias, input weights */
 };
 
-extern const struct ica_fault_classifier ica_blurred_classifier;     /* input: measurements.h */
-extern const struct ica_fault_classifier ica_dark_classifier;        /* input: measurements.h */
-extern const struct ica_fault_classifier ica_overexposed_classifier; /* input: measurements.h */
+extern const struct ica_fault_classifier ica_blurred_classifier;     /* input: focus features */
+extern const struct ica_fault_classifier ica_dark_classifier;        /* input: tone features */
+extern const struct ica_fault_classifier ica_overexposed_classifier; /* input: tone features */
 
 /* In [0, 1]; from 0.5 on the image has the fault. */
 double ica_fault_classify(const struct ica_fault_classifier *classifier, const double features[]);

@@ -16,7 +16,7 @@
 bool ica_focus_measure(const struct ica_luma_plane bands[ICA_N_FOCUS_BANDS],
                        double features[ICA_N_FOCUS_FEATURES], struct ica_scratch *scratch);
 
-/* ---- Tones (tones.c) ---- */
+/* ---- tones.c ---- */
 
 /* Features that tell a bad exposure from a scene that is dark or bright by nature. */
 

@@ -7,8 +7,6 @@
 
 #include "base/choice.h"
 
-/* ---- Scores and flags ---- */
-
 const struct ica_choice ica_faults[ICA_N_FAULTS + 1] = {
     {"blurred", ICA_FAULT_BLURRED},
     {"dark", ICA_FAULT_DARK},
@@ -67,8 +65,6 @@ void ica_put_flagged_last(size_t members[], size_t n, const bool is_flagged[], s
     }
     memcpy(members + n_good, scratch, n_flagged * sizeof *members);
 }
-
-/* ---- Text ---- */
 
 static enum ica_status append_list(struct ica_buffer *out, const struct ica_quality *quality,
                                    const char *separator, bool has_scores, struct ica_error *err)

@@ -6,7 +6,7 @@
 
 #include "domain/search/date_words.h"
 
-/* ---- Single date (single_date.c) ---- */
+/* ---- single_date.c ---- */
 
 /* Reads one date, which may be an end of a range: "12 July 2025", "July", "last summer". */
 

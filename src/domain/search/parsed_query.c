@@ -29,7 +29,7 @@ struct match {
     enum ica_term_role function; /* ICA_TERM_NAME if it is not a function word */
 };
 
-/* ---- Phrases --------------------------------------------------------------------------------- */
+/* ---- Phrases ---- */
 
 struct ending {
     const char *inflected;
@@ -125,7 +125,7 @@ static struct match match_longest(const struct words *words, size_t first,
     return match;
 }
 
-/* ---- Languages ------------------------------------------------------------------------------- */
+/* ---- Languages ---- */
 
 static size_t count_explained(const struct words *words, enum ica_language language)
 {
@@ -183,7 +183,7 @@ static struct match match_typo(const struct words *words, size_t first, enum ica
                   : (struct match){0};
 }
 
-/* ---- Terms ----------------------------------------------------------------------------------- */
+/* ---- Terms ---- */
 
 static struct ica_query_term term_of(const struct ica_text_word words[], size_t n)
 {

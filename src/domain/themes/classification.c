@@ -18,6 +18,7 @@
 #include "domain/stages.h"
 #include "domain/vectors/dot.h"
 
+/* These values were adjusted one by one to correct wrong results; no tool fits them. */
 #define ROUNDS         5
 #define TYPICAL_COSINE 0.3    /* a member's cosine to the mean of the others */
 #define TYPICAL_LOGIT  (-4.0) /* an image's logit for the mean of all names */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Grouping by names: the themes and names are chosen for the whole set, and each image goes to a
+/* Assigns labels: the themes and names are chosen for the whole set, and each image goes to a
  * name that is true of it.
  *
  * Names are elected, as by a single transferable vote. Each image ranks the names that are true of
@@ -23,6 +23,7 @@
 /* Themes are picked greedily from their tree, each time the one that adds most to the entropy of
  * the listing. So a library of dogs gets "Dogs", and one with a few of them "Pets". */
 
+/* These values were developed on Flickr8k and three personal photo blogs (bench/quality.md). */
 #define MIN_GROUP_SIZE 3
 /* The minimum grows by this times the square root of the library's size: 6 images of 400, 16 of
  * 8,000. */
@@ -167,6 +168,7 @@ void ica_themes_choose(const struct ica_name_tree *tree, const size_t counts[ICA
 
 /* ---- Assigning images ---- */
 
+/* These values were developed on the same photos as those for themes above. */
 #define MAX_CHOICES 8
 /* The support that a name needs; see least_support(). */
 #define MIN_SUPPORT            0.1

@@ -7,16 +7,12 @@
 
 #include "base/network_address.h"
 
-/* ---- Certificates ---- */
-
 const char *ica_curl_ca_bundle(void)
 {
     const char *file = getenv("CURL_CA_BUNDLE");
     file = file && *file ? file : getenv("SSL_CERT_FILE");
     return file && *file ? file : NULL;
 }
-
-/* ---- Loopback ---- */
 
 bool ica_curl_is_near(const char *url)
 {
@@ -28,8 +24,6 @@ bool ica_curl_is_near(const char *url)
     curl_url_cleanup(address);
     return is_near;
 }
-
-/* ---- Options ---- */
 
 #define SET(option, value) code = code ? code : curl_easy_setopt(curl, option, value)
 

@@ -6,18 +6,12 @@
 #include <curl/curl.h>
 #include <stdbool.h>
 
-/* ---- Certificates ---- */
-
 /* The CA bundle named by the environment variables that curl(1) reads; NULL: use the system's.
  * Borrowed from the environment. */
 const char *ica_curl_ca_bundle(void);
 
-/* ---- Loopback ---- */
-
 /* Whether a URL's host is loopback ("near"), which a proxy cannot reach. */
 bool ica_curl_is_near(const char *url);
-
-/* ---- Options ---- */
 
 /* Set up a new or reset handle: only HTTP and HTTPS, also after a redirect; no signals; no waiting
  * for a name lookup once it is cancelled; the certificate authorities of the environment; and, if

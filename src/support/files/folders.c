@@ -12,8 +12,6 @@
 #include "base/text.h"
 #include "domain/stages.h"
 
-/* ---- Joins paths ---- */
-
 size_t ica_path_length(const char *folder)
 {
     size_t length = strlen(folder);
@@ -36,8 +34,6 @@ char *ica_path_below(const char *folder, const char *name)
     }
     return path;
 }
-
-/* ---- The names in one folder, sorted bytewise ---- */
 
 /* scandir() does the same, but cannot be interrupted, and a folder on a network drive may have a
  * million entries. */

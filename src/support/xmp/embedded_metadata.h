@@ -17,7 +17,7 @@
  * precedes the error, or nothing. */
 void ica_xmp_read(const uint8_t *packet, size_t size, struct ica_image_info *info, char **notes);
 
-/* ---- IPTC (iptc.c) ---- */
+/* ---- iptc.c ---- */
 
 /* IPTC-IIM, in which older programs keep keywords and captions inside JPEG, TIFF and PSD files. */
 

@@ -30,7 +30,7 @@ struct ica_gif_frame {
     unsigned disposal;
     int transparent; /* transparent palette index, or -1 */
     struct ica_gif_palette palette;
-    const uint8_t *data; /* compressed: see gif_frames.h */
+    const uint8_t *data; /* compressed with LZW */
     size_t size;         /* bytes from `data` to the end of the file */
 };
 

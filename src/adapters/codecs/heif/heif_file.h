@@ -8,7 +8,7 @@
 #include "domain/image/raster_sink.h"
 #include "ports/codec.h"
 
-/* ---- Heif file (heif_file.c) ---- */
+/* ---- heif_file.c ---- */
 
 /* A HEIC or AVIF file that is open in libheif, and the decoding of its images. */
 
@@ -60,7 +60,7 @@ enum ica_status ica_heif_decode_tile(const struct heif_image_handle *image,
                                      struct ica_heif_tile tile, struct ica_pixels *strip,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Heif thumbnail (heif_thumbnail.c) ---- */
+/* ---- heif_thumbnail.c ---- */
 
 /* The embedded thumbnail of a HEIC or AVIF file as a stand-in for its primary image. */
 

@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reads one JPEG image.
- *
- * JPEG through libjpeg-turbo. The picture is scaled inside the inverse DCT: only as many
+/* Reads one JPEG through libjpeg-turbo. The picture is scaled inside the inverse DCT: only as many
  * frequencies are computed as the wanted size can show, which saves most of the time of a large
- * photo. At 1/8, entropy decoding is nearly all that is left, and eighth_scale.h and jpeg_reader.c
+ * photo. At 1/8, entropy decoding is nearly all that is left, and eighth_scale.h and filter_scans()
  * avoid most of that.
  *
  * The library reports errors by calling back; the callbacks jump out of it to `read_guarded`, the

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Codec for JPEG 2000 (OpenJPEG): JP2 and JPX files, bare codestreams.
- *
- * JPEG 2000 through OpenJPEG, which decodes the whole picture at once. If 1/2, 1/4, ... of its size
+/* JPEG 2000 through OpenJPEG, which decodes the whole picture at once. If 1/2, 1/4, ... of its size
  * is enough, the finer resolution levels are skipped. */
 #include "adapters/codecs/jpeg2000/jpeg2000_codec.h"
 
@@ -51,7 +49,7 @@ static bool jpeg2000_is_bare(const uint8_t *bytes, size_t size)
     return size >= sizeof codestream && memcmp(bytes, codestream, sizeof codestream) == 0;
 }
 
-/* ---- Stream callbacks ------------------------------------------------------------------------ */
+/* ---- Stream callbacks ---- */
 
 static OPJ_SIZE_T read_bytes(void *to, OPJ_SIZE_T size, void *context)
 {

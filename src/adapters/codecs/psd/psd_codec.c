@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Codec for Photoshop's files, PSD and PSB: the merged picture at their end.
- *
- * Decodes Photoshop's merged (composite) picture a row at a time. The layers are skipped. */
+/* Decodes Photoshop's merged (composite) picture a row at a time. The layers are skipped. */
 #include "adapters/codecs/psd/psd_codec.h"
 
 #include <math.h>

@@ -8,7 +8,7 @@
 #include "domain/search/search_tables.h"
 #include "ports/vector_cache.h"
 
-/* ---- Theme tables (theme_tables.c) ---- */
+/* ---- theme_tables.c ---- */
 
 /* themes.tsv, conditions.tsv, scenes.tsv and aspects.tsv, each of which describes its columns. */
 
@@ -20,7 +20,7 @@ enum ica_status ica_theme_tables_read(struct ica_name_tree *tree, const char *da
                                       struct ica_vector_cache *embeddings,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Name tables (name_tables.c) ---- */
+/* ---- name_tables.c ---- */
 
 /* Reads the name tree (the hierarchy of labels and themes) from the concept tables of all languages
  * and the theme tables. */
@@ -33,7 +33,7 @@ enum ica_status ica_name_tables_read(struct ica_name_tree *tree,
                                      struct ica_vector_cache *embeddings,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Term tables (term_tables.c) ---- */
+/* ---- term_tables.c ---- */
 
 /* The tables of text search: its phrases, from the tables of names, modifiers and
  * words.LANGUAGE.tsv, and imagenet.weights.tsv. */

@@ -61,7 +61,7 @@ enum ica_status ica_openvino_network_open(struct ica_network **out, ov_compiled_
                                           size_t n_streams, const char *cache_folder,
                                           struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Stream check (stream_check.c) ---- */
+/* ---- stream_check.c ---- */
 
 /* OpenVINO 2026.4 sets up the streams of a graph in parallel, and now and then one of them computes
  * garbage from then on, without an error: in up to one load of five for ViT-B in float32. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Adapter: sidecar.
+/* Reads and writes XMP sidecars: keywords, place names, and corrected dates and positions.
  *
  * Replaces the keyword lists in a sidecar's text and leaves all other bytes unchanged. New lists
  * get their own rdf:Description. Each element declares its namespaces, so the surrounding prefixes

@@ -41,7 +41,7 @@ ica_value ica_linear(struct ica_graph_builder *graph, struct ica_linear linear, 
 /* The rows of `table` that `ids` name: torch.nn.Embedding. */
 ica_value ica_embedding(struct ica_graph_builder *graph, struct ica_weight table, ica_value ids);
 
-/* ---- Token merging (token_merging.c) ---- */
+/* ---- token_merging.c ---- */
 
 /* Token merging: an image encoder averages similar patches as it goes, so that its later layers
  * have less to do (docs/adr/0025-checkpoints.md). It needs no weights, and all shapes stay static.
@@ -132,7 +132,7 @@ struct ica_tokens ica_encoder(struct ica_graph_builder *graph, const struct ica_
                               const char *prefix, const struct ica_encoder_names *names,
                               ica_value x, int64_t n_mergeable);
 
-/* ---- Llama decoder (llama_decoder.c) ---- */
+/* ---- llama_decoder.c ---- */
 
 /* The layers of a Llama decoder: rotary positions, grouped-query attention and a KV cache that
  * belongs to the caller. A run takes n new tokens for each of its rows; rows, n and slots are open.

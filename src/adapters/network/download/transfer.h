@@ -50,7 +50,7 @@ enum ica_status ica_transfer_explain(struct ica_transfer *transfer, CURLcode cod
 enum ica_status ica_transfer_run(struct ica_transfer *transfer, bool *again,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Backoff (backoff.c) ---- */
+/* ---- backoff.c ---- */
 
 /* Waiting before another request to a server that reported a temporary failure. */
 
@@ -60,7 +60,7 @@ enum ica_status ica_transfer_run(struct ica_transfer *transfer, bool *again,
 bool ica_backoff_wait(struct ica_transfer *transfer, const struct ica_monitor *monitor,
                       enum ica_status *status, struct ica_error *err);
 
-/* ---- Hub metadata (hub_metadata.c) ---- */
+/* ---- hub_metadata.c ---- */
 
 /* Asks the Hugging Face hub for a file's size, hash and commit with HEAD requests. */
 

@@ -36,7 +36,7 @@ struct image_transfer {
 
 #define MAX_REDIRECTS 5
 
-/* ---- Address checks -------------------------------------------------------------------------- */
+/* ---- Address checks ---- */
 
 /* A host without the brackets of IPv6. */
 static void strip_brackets(char *host)
@@ -123,7 +123,7 @@ static curl_socket_t open_socket(void *context, curlsocktype purpose, struct cur
     return socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol);
 }
 
-/* ---- The request ----------------------------------------------------------------------------- */
+/* ---- The request ---- */
 
 /* Write callback; a short count aborts the transfer with CURLE_WRITE_ERROR. */
 static size_t receive(char *bytes, size_t unit, size_t count, void *context)
@@ -177,7 +177,7 @@ static enum ica_status image_transfer_begin(struct image_transfer *transfer,
     return ICA_OK;
 }
 
-/* ---- The answer ------------------------------------------------------------------------------ */
+/* ---- The answer ---- */
 
 static const char *explain(const struct image_transfer *transfer, CURLcode outcome)
 {
@@ -235,7 +235,7 @@ static bool image_transfer_follow_redirect(struct image_transfer *transfer, CURL
     return false;
 }
 
-/* ---- The port ---- */
+/* ---- Concurrent transfers ---- */
 
 #define N_SLOTS 6 /* as many connections to a host as browsers make */
 #define WAIT_MS 250
@@ -263,7 +263,7 @@ struct run {
     double clock_s; /* timeout clock; paused while the caller works or waits for memory */
 };
 
-/* ---- One slot -------------------------------------------------------------------------------- */
+/* ---- One slot ---- */
 
 static enum ica_status start(struct run *run, struct slot *slot, struct ica_error *err)
 {
@@ -301,7 +301,7 @@ static void stop_if_late(struct run *run, struct slot *slot)
     }
 }
 
-/* ---- All slots ------------------------------------------------------------------------------- */
+/* ---- All slots ---- */
 
 static enum ica_status begin_next(struct run *run, struct ica_error *err)
 {
@@ -392,7 +392,7 @@ static enum ica_status fetch_all(struct run *run, struct ica_error *err)
     return status;
 }
 
-/* ---- The port -------------------------------------------------------------------------------- */
+/* ---- The port ---- */
 
 static enum ica_status fetch(struct ica_fetcher *self, const struct ica_fetch *fetch,
                              struct ica_error *err)

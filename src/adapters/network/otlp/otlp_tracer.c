@@ -26,20 +26,15 @@
 /* What is sent to a collector: ExportTraceServiceRequest as JSON. A message is its head, spans with
  * a comma between them, and OTLP_END. */
 
-#define MAX_OTLP_BYTES                                                                             \
-    ((size_t)1 << 20) /* limit for a message's spans: about 3,000 of them                          \
-                       */
-#define OTLP_END "]}]}]}"
+#define MAX_OTLP_BYTES ((size_t)1 << 20) /* a message holds about 3,000 spans */
+#define OTLP_END       "]}]}]}"
 
 #define KIND_INTERNAL 1
 #define KIND_SERVER   2
 #define STATUS_ERROR  2
 
 /* Call `add` for each pair of "name=value,name=value" with the value decoded. False if a pair is
- * malformed, or `add` says so.
- *
- * Call `add` for each pair of "name=value,name=value"; false if `add` fails or a pair is
- * malformed. */
+ * malformed, or `add` says so. */
 static bool otlp_read_pairs(const char *text,
                             bool (*add)(void *context, const char *name, const char *value),
                             void *context)
@@ -61,7 +56,7 @@ static bool otlp_read_pairs(const char *text,
     return good;
 }
 
-/* ---- The head -------------------------------------------------------------------------------- */
+/* ---- The head ---- */
 
 /* Keys must be unique: a later value replaces an earlier one. */
 static bool add_attribute(void *context, const char *name, const char *value)
@@ -100,7 +95,7 @@ static char *otlp_head(const struct ica_otlp_config *config)
     return (char *)head.data;
 }
 
-/* ---- Spans ----------------------------------------------------------------------------------- */
+/* ---- Spans ---- */
 
 static uint64_t ns_before_now(double seconds)
 {
@@ -195,7 +190,7 @@ static void record(struct ica_tracer *tracer, const struct ica_span *span)
     (void)pthread_mutex_unlock(&self->mutex);
 }
 
-/* ---- Sending --------------------------------------------------------------------------------- */
+/* ---- Sending ---- */
 
 /* Discard the response body; only the status matters. */
 static size_t ignore(char *bytes, size_t unit, size_t count, void *context)
@@ -308,7 +303,7 @@ static void *work(void *argument)
     return NULL;
 }
 
-/* ---- Opening --------------------------------------------------------------------------------- */
+/* ---- Opening ---- */
 
 static bool add_header(void *context, const char *name, const char *value)
 {

@@ -23,7 +23,7 @@ extern const struct ica_postgres_migration ica_postgres_migrations[];
 
 /* ---- Upgrades (schema.c) ---- */
 
-/* Bringing a database to the format that this program knows (schema.h). */
+/* Bringing a database to the format that this program knows. */
 
 /* The database's format; 0 if it has no store yet. ICA_EUNAVAILABLE if a newer version of the
  * program wrote it. */

@@ -17,7 +17,7 @@ enum ica_status ica_postgres_collection_store_open(struct ica_collection_store *
                                                    struct ica_sql_pool *pool,
                                                    struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Event log (event_log.c) ---- */
+/* ---- event_log.c ---- */
 
 /* The SQL event log, woken by LISTEN/NOTIFY on a connection of its own. Behind a pooler, and while
  * that connection is lost, it polls. */
@@ -26,7 +26,7 @@ enum ica_status ica_postgres_collection_store_open(struct ica_collection_store *
 enum ica_status ica_postgres_event_log_open(struct ica_event_log **out, struct ica_sql_pool *pool,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Key store (key_store.c) ---- */
+/* ---- key_store.c ---- */
 
 /* The key store port in PostgreSQL, where all servers of the store see the same keys. */
 

@@ -7,8 +7,6 @@
 #include "support/sql/rows.h"
 #include "support/sql/statement.h"
 
-/* ---- Clock ---- */
-
 enum ica_status ica_sql_now_ms(const struct ica_database *database, int64_t *out,
                                struct ica_error *err)
 {
@@ -28,8 +26,6 @@ enum ica_status ica_sql_now_ms(const struct ica_database *database, int64_t *out
     ica_statement_free(statement);
     return status;
 }
-
-/* ---- Locking ---- */
 
 /* The schema is part of the key, because advisory locks belong to the whole database. */
 enum ica_status ica_sql_lock_name(const struct ica_database *database, const char *name,

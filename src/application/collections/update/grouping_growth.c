@@ -127,7 +127,7 @@ static enum ica_status select_growth_rows(struct ica_collections *collections,
     return status;
 }
 
-/* ---- Input of incremental clustering --------------------------------------------------------- */
+/* ---- Input of incremental clustering ---- */
 
 /* All embedded images: those already in the grouping first, then the new ones. */
 struct growing {
@@ -328,7 +328,7 @@ static enum ica_status read_features(struct ica_collections *collections, struct
     return status;
 }
 
-/* ---- Storing the result ---------------------------------------------------------------------- */
+/* ---- Storing the result ---- */
 
 /* The old assignments, updated for ungrouped images that now have a group, plus those of the new
  * images. New members come last in their group. */
@@ -374,7 +374,7 @@ static enum ica_status keep(struct ica_collections *collections, const struct gr
     return status;
 }
 
-/* ---- Growing a grouping ---------------------------------------------------------------------- */
+/* ---- Growing a grouping ---- */
 
 static enum ica_status grow(struct ica_collections *collections, const struct growing *growing,
                             const struct ica_monitor *monitor, struct ica_error *err)

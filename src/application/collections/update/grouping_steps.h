@@ -7,7 +7,7 @@
 #include "application/collections/collections.h"
 #include "application/collections/snapshot.h"
 
-/* ---- Grouping model (grouping_model.c) ---- */
+/* ---- grouping_model.c ---- */
 
 /* The model whose embeddings a grouping uses: the one that its settings name, else the engine's. */
 
@@ -19,7 +19,7 @@ enum ica_status ica_grouping_model_open(struct ica_collections **out,
                                         int64_t grouping, const struct ica_monitor *monitor,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Grouping growth (grouping_growth.c) ---- */
+/* ---- grouping_growth.c ---- */
 
 /* Growth is incremental clustering: it adds new images to an existing grouping
  * (domain/clustering/growth/growth.h). */
@@ -77,7 +77,7 @@ enum ica_status ica_events_keep_decided(const struct ica_decided_groups *decided
                                         const int64_t old_ids[], int32_t labels[], size_t n,
                                         size_t *n_labels, struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Category examples (category_examples.c) ---- */
+/* ---- category_examples.c ---- */
 
 /* A grouping by category is sorted again whenever its images or its examples change. The examples
  * are the images that users have moved to a category. */

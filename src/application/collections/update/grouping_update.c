@@ -28,7 +28,7 @@ struct update {
     int64_t next_group;
     bool is_described;           /* the clustering run also writes the texts */
     enum ica_text_origin origin; /* how the stored group names were made */
-    bool is_trial;               /* the groups are stored only if they are sorted by names */
+    bool is_trial;               /* the groups are stored only if they are assigned to labels */
     bool is_growth;              /* events or categories are found again with the same settings */
     bool is_by_category;
     size_t n_reviewed; /* images that the background pass has embedded, if this is its review */

@@ -6,9 +6,9 @@
 #include "application/collections/collections.h"
 
 /* Regroup all images if the grouping is due; groups that persist keep their ids. Else put new
- * images into the existing groups, or create new ones; see also grouping_steps.h and
- * grouping_steps.h. Nothing is decoded unless the grouping has its own model (grouping_steps.h).
- * Fails with ICA_ENOTFOUND, ICA_ECANCELLED, ICA_ENOMEM, or an error of the store. */
+ * images into the existing groups, or create new ones; see also grouping_steps.h. Nothing is
+ * decoded unless the grouping has its own model. Fails with ICA_ENOTFOUND, ICA_ECANCELLED,
+ * ICA_ENOMEM, or an error of the store. */
 enum ica_status ica_grouping_update(struct ica_collections *collections, const char *id,
                                     int64_t grouping, const struct ica_monitor *monitor,
                                     struct ica_error *err) ICA_MUST_CHECK;
@@ -17,7 +17,7 @@ enum ica_status ica_grouping_update(struct ica_collections *collections, const c
 enum ica_status ica_groupings_follow_edit(struct ica_collections *collections, const char *id,
                                           struct ica_error *err) ICA_MUST_CHECK;
 
-/* Review the groupings that are sorted by names or by category, if the background pass has embedded
+/* Review the groupings by label or by category, if the background pass has embedded
  * enough of the images since their last review. Fails in the same ways. */
 enum ica_status ica_groupings_review(struct ica_collections *collections, const char *id,
                                      const struct ica_monitor *monitor,

@@ -121,7 +121,7 @@ static enum ica_status take_features(struct chunk *chunk, struct slot *slot,
     status = status ? status : add_outside_facts(chunk, entry, slot, err);
     entry->image.sharpness = features->sharpness;
     if (!ica_blur_is_deferred(&features->info, &features->quality)) {
-        entry->image.quality = features->quality; /* else image_steps.h assesses it later */
+        entry->image.quality = features->quality; /* else quality_update.c assesses it later */
     }
     entry->image.colours = ica_colour_shares_shown(&features->colours);
     entry->image.is_embedded = true;

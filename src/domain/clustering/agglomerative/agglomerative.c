@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Equal rows are one point with a weight: they are at distance 0 and join first under each linkage.
  * The points join along a nearest-neighbour chain (nearest_chain.h), for average linkage and Ward's
- * method by sums of vectors (nearest_chain.h), for complete linkage by a matrix.
+ * method by sums of vectors (group_sums.c), for complete linkage by a matrix.
  * O(n^2 dim) time. Up to ICA_MAX_FLOAT_MATRIX points there is a matrix of floats in memory, at most
  * 763 MiB; beyond that, up to MAX_ROWS, all but complete linkage go on in O(n dim) memory.
  *

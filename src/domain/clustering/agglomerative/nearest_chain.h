@@ -45,7 +45,7 @@ struct ica_group_metric {
                             size_t n_others, struct ica_error *err);
 };
 
-/* ---- Group sums (group_sums.c) ---- */
+/* ---- group_sums.c ---- */
 
 /* Average linkage and Ward's method from the sums of the groups' unit vectors. */
 

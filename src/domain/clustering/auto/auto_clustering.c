@@ -39,7 +39,7 @@
 /* The groups among images that are few enough to be compared pair by pair.
  * For every two images a small fitted model says how likely they belong together (pair_model.h);
  * groups are joined by their average log-odds (linkage.h); and the tree is cut where the groups are
- * clearest (auto_steps.h). */
+ * clearest (clear_cut.c). */
 
 /* All borrowed. */
 struct sample_input {

@@ -54,7 +54,7 @@ enum ica_status ica_group_assignment(const struct ica_pair_model *model, const s
                                      struct ica_group_match *matches,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Placement (placement.c) ---- */
+/* ---- placement.c ---- */
 
 /* The group and scores that the `auto` strategy gives each image, and their conversion to a
  * partition. */

@@ -9,7 +9,7 @@
  *   6. labels, membership strengths, persistence, outlier scores (here)
  *
  * Of a small set all distances are held; of a larger one they are looked at as they are needed, and
- * memory is O(n) (spanning_tree.h). The numbers are those of the
+ * memory is O(n) (reach_tree.c). The numbers are those of the
  * Python package `hdbscan` on a precomputed matrix: there too a row is no neighbour of itself, and
  * no cluster holds all rows. Where edges tie its order is that of an unstable sort and changes with
  * the processor; here it is fixed (merge_tree.h). */

@@ -13,7 +13,7 @@
 #include "domain/vectors/distance.h"
 #include "domain/vectors/product_kernel.h"
 
-/* ---- Core distance (core_distance.c) ---- */
+/* ---- core_distance.c ---- */
 
 /* HDBSCAN's core distances: the radius of each row's neighbourhood, small in dense regions. */
 

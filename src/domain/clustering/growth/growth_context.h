@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Selects the known images that incremental clustering (growth) needs. Each round uses only a
- * sample anyway (growth_steps.h), so a few new images need only their neighbours, some members of
+ * sample anyway (growth_sample.c), so a few new images need only their neighbours, some members of
  * the neighbours' clusters, and an even sample of all. */
 #ifndef ICA_DOMAIN_CLUSTERING_GROWTH_GROWTH_CONTEXT_H
 #define ICA_DOMAIN_CLUSTERING_GROWTH_GROWTH_CONTEXT_H

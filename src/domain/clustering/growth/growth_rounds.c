@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A round compares up to ROUND_GROUPS groups that are in no cluster with each other and with a
  * sample of the images in clusters, by the pair model that `auto` uses (pair_model.h), and joins
- * them by average linkage (growth_steps.h). Where there are more, a pass has several rounds, each
+ * them by average linkage (growth_linkage.c). Where there are more, a pass has several rounds, each
  * with every k-th of them by content; what was born in one is there for the next. Those that no
  * round of the pass could place meet in another pass, of PASSES at most.
  *

@@ -14,7 +14,7 @@
 #include "domain/clustering/partition.h"
 #include "domain/vectors/cosine_distance.h"
 
-/* ---- Dendrogram (dendrogram.c) ---- */
+/* ---- dendrogram.c ---- */
 
 /* Builds a dendrogram over all images that has a given clustering as a cut. */
 
@@ -30,7 +30,7 @@ enum ica_status ica_dendrogram_build(const struct ica_means *rows, const int32_t
  * 0 in the order of the lowest rows. Returns how many groups there are. `groups` has room for n. */
 size_t ica_dendrogram_cut(const struct ica_edge *edges, size_t n_merges, size_t n, size_t *groups);
 
-/* ---- Regrouping (regrouping.c) ---- */
+/* ---- regrouping.c ---- */
 
 /* The groups of a strategy, made finer or coarser on request: another cut of the dendrogram. */
 
@@ -42,7 +42,7 @@ enum ica_status ica_regroup(struct ica_partition *partition, size_t n_groups,
                             const struct ica_cosine_distance *rows, struct ica_work work,
                             struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Hierarchy building (hierarchy_building.c) ---- */
+/* ---- hierarchy_building.c ---- */
 
 /* Builds the hierarchy (dendrogram and levels) that has a given clustering as a cut. */
 

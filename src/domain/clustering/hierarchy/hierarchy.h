@@ -21,7 +21,7 @@ struct ica_hierarchy_node {
 struct ica_hierarchy {
     size_t n; /* rows */
     /* Owned, n - 1, in merge order. A height is the fraction of the total variance that lies within
-     * groups after the merge (ward_tree.h). */
+     * groups after the merge (merge_heights.c). */
     struct ica_merge *merges;
     size_t n_chosen; /* this many merges give the current clustering */
     size_t n_levels;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Up to ICA_WARD_BLOCK points: Ward's method on the matrix of all pairs. More are first divided
- * into blocks of like points (ward_tree.h); each block gets its own tree, and the blocks, as groups
+ * into blocks of like points (division.c); each block gets its own tree, and the blocks, as groups
  * with a mean and a size, are points of one more tree. That is no longer Ward's method exactly, but
  * it ends in the same way, with the coarsest divisions of the set, and takes one small matrix. */
 #include "domain/clustering/hierarchy/ward_tree.h"

@@ -10,7 +10,7 @@
 #include "domain/clustering/hierarchy/merge_tree.h"
 #include "domain/vectors/cosine_distance.h"
 
-/* ---- Means (means.c) ---- */
+/* ---- means.c ---- */
 
 /* Groups of images summarised by their size and mean unit vector, with Ward's cost of merging two.
  * A single image is such a group too. */
@@ -41,7 +41,7 @@ void ica_means_add_direction(const struct ica_means *means, size_t i, double fac
 /* Accepts an all-zero struct. */
 void ica_means_clear(struct ica_means *means);
 
-/* ---- Division (division.c) ---- */
+/* ---- division.c ---- */
 
 /* Splits many points into blocks of similar ones, each small enough for a distance matrix. */
 

@@ -2,7 +2,7 @@
 /* Spherical k-means (Dhillon, Modha 2001, "Concept decompositions for large sparse text data using
  * clustering"): rows go to the nearest centre by cosine distance, centres to the mean direction of
  * their rows, until nothing changes (Lloyd). It starts several times from seeds of k-means++
- * (centres.h), small sets more often than large ones, and the result with the least sum of
+ * (kmeans_seeding.c), small sets more often than large ones, and the result with the least sum of
  * distances counts. O(n k dim) time for each of at most MAX_PASSES passes.
  *
  * A centre that loses all its rows moves to the row that is farthest from its own; one a pass.

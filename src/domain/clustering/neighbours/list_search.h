@@ -52,7 +52,7 @@ enum ica_status ica_cross_search(const struct ica_cosine_distance *rows,
                                  struct ica_neighbour_lists *out,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Neighbour rounds (neighbour_rounds.c) ---- */
+/* ---- neighbour_rounds.c ---- */
 
 /* One round of looking for nearer neighbours among the neighbours of neighbours. */
 

@@ -7,6 +7,7 @@
 
 #include <string.h>
 
+/* These thresholds are heuristics, not fitted to data. */
 #define MIN_CERTAINTY  0.35F
 #define MIN_OVERLAP    0.8F /* a concept is redundant if a narrower one has this share of it */
 #define MAX_CANDIDATES 24

@@ -22,6 +22,7 @@
 #include "domain/stages.h"
 #include "domain/vectors/dot.h"
 
+/* These values were developed on Flickr8k and three personal photo blogs (bench/quality.md). */
 #define LOGIT_SCALE           100.0 /* from cosines to logits; about SigLIP's own scale */
 #define SHARPNESS             0.8   /* below 1, because several names can be true at once */
 #define N_BEST                32    /* the rest of the list is for the classifier's names */

@@ -13,6 +13,7 @@
 #include "base/memory.h"
 #include "base/top_k.h"
 
+/* These values were developed on Flickr8k and three personal photo blogs (bench/quality.md). */
 #define MIN_SEEN         3   /* real SigLIP embeddings needed to ignore the estimated ones */
 #define MIN_FIT          0.1 /* a member's support, relative to that of its best name */
 #define MIN_ESTIMATE_FIT 0.03

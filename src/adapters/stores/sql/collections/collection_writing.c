@@ -163,7 +163,7 @@ static enum ica_status run(const struct ica_database *database, const char *text
     return ica_sql_run(database, &sql, NULL, NULL, err);
 }
 
-/* ---- Groupings ------------------------------------------------------------------------------- */
+/* ---- Groupings ---- */
 
 static enum ica_status put_texts(const struct ica_database *database, const char *id,
                                  const struct ica_grouping *grouping, struct ica_error *err)
@@ -263,7 +263,7 @@ static enum ica_status put_grouping_settings(const struct ica_database *database
     return status;
 }
 
-/* ---- The map --------------------------------------------------------------------------------- */
+/* ---- The map ---- */
 
 static enum ica_status put_map(const struct ica_database *database, const char *id,
                                const struct ica_map_place map[], size_t n, struct ica_error *err)
@@ -283,7 +283,7 @@ static enum ica_status put_map(const struct ica_database *database, const char *
     return status;
 }
 
-/* ---- Decisions ------------------------------------------------------------------------------- */
+/* ---- Decisions ---- */
 
 /* Adding a decision (a user's edit) clears the redo history. */
 static enum ica_status add_decision(const struct ica_database *database, const char *id,
@@ -324,7 +324,7 @@ static enum ica_status add_decision(const struct ica_database *database, const c
     return status;
 }
 
-/* ---- The whole change ------------------------------------------------------------------------ */
+/* ---- The whole change ---- */
 
 #define SELECT_REVISION "SELECT revision, n_text_revisions FROM collections WHERE id = ?1"
 

@@ -12,7 +12,7 @@
 #include "ports/vector_store.h"
 #include "support/sql/pool.h"
 
-/* ---- Collection queries (collection_queries.c) ---- */
+/* ---- collection_queries.c ---- */
 
 /* The queries of the collection store: each set is a read transaction on a pooled connection. */
 

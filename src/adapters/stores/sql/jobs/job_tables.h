@@ -29,7 +29,7 @@ enum ica_status ica_job_query_read(struct ica_sql_pool *pool, const struct ica_j
 /* A `read` that sets the bool `out`. */
 enum ica_status ica_job_query_note_row(void *out, struct ica_statement *row, struct ica_error *err);
 
-/* ---- Job batches (job_batches.c) ---- */
+/* ---- job_batches.c ---- */
 
 /* The table of batches. Contracts and errors are those of ports/job_store.h. */
 

@@ -284,7 +284,7 @@ static enum ica_status copy_keys(struct migration *migration, struct ica_error *
     return status;
 }
 
-/* ---- The whole migration --------------------------------------------------------------------- */
+/* ---- The whole migration ---- */
 
 static enum ica_status copy_snapshot(struct migration *migration, struct ica_error *err)
 {
