@@ -8,7 +8,6 @@
 #include "base/text.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
-#include "cli/json_text.h"
 #include "cli/listing.h"
 #include "cli/progress.h"
 

@@ -8,7 +8,6 @@
 #include "base/memory.h"
 #include "cli/collections/copy_moves.h"
 #include "cli/console.h"
-#include "cli/json_text.h"
 #include "cli/listing.h"
 #include "cli/progress.h"
 #include "support/json/domain_json.h"

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "http/collections/access_routes.h"
-
+/* /v1/collections/{id}/access: who owns a collection, and with whom it is shared. */
 #include <string.h>
 
 #include "application/access/access.h"
+#include "http/access/caller.h"
 #include "http/access/keyring.h"
-#include "http/collections/collection_events.h"
 #include "http/collections/collection_request.h"
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
+#include "http/routes/handlers.h"
 
 /* A revoked key has no name. */
 static json_t *key_json(const struct ica_http_request *request, const char *id, enum ica_role role)
@@ -84,8 +84,8 @@ enum MHD_Result ica_http_access_change_reply(struct ica_http_request *request)
     struct ica_access_keys keys = {0};
     struct ica_error error = {0};
     struct ica_http_members members = ica_http_members_of(request);
-    ica_http_members_need(&members, "key");
-    ica_http_members_need(&members, "role");
+    ica_http_members_require(&members, "key");
+    ica_http_members_require(&members, "role");
     (void)ica_http_member_text(&members, "key", key, sizeof key);
     (void)ica_http_member_word(&members, "role", ica_role_names, &role);
     if (!ica_http_members_end(&members) || !may_share(request, id)) {

@@ -3,10 +3,10 @@
 #include "application/collections/derived/dataset_export.h"
 #include "base/memory.h"
 #include "http/collections/collection_request.h"
-#include "http/collections/collection_routes.h"
 #include "http/replies/json_reply.h"
 #include "http/request/parameters.h"
-#include "http/server/client_monitor.h"
+#include "http/request/request.h"
+#include "http/routes/handlers.h"
 #include "support/json/listing_rows.h"
 
 #define MAX_REPLY_BYTES ((size_t)1 << 30)

@@ -8,10 +8,10 @@
 #include "domain/places/gazetteer.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
-#include "http/collections/collection_routes.h"
 #include "http/replies/json_reply.h"
 #include "http/request/parameters.h"
 #include "http/request/validators.h"
+#include "http/routes/handlers.h"
 
 struct timeline_parameters {
     int date_length; /* length of "2025-07-14", "2025-07" or "2025" */
@@ -139,7 +139,7 @@ enum MHD_Result ica_http_timeline_reply(struct ica_http_request *request)
     if (!queries) {
         return ica_http_reply_problem(request);
     }
-    if (ica_http_close_if_known(request, queries)) {
+    if (ica_http_close_if_unchanged(request, queries)) {
         return ica_http_reply_unchanged(request);
     }
     struct timeline timeline = {.wanted = &wanted, .periods = json_array()};

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "http/idempotency/idempotency.h"
+#include "http/replies/idempotency.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "http/replies/failure.h"
-#include "http/routes/routes.h"
 
 #define HEADER        "Idempotency-Key"
 #define MAX_KEY_BYTES 255
