@@ -6,7 +6,7 @@
 
 #include "application/collections/grouping_settings.h"
 #include "base/text.h"
-#include "domain/file_names/portable_name.h"
+#include "domain/file_names/file_names.h"
 #include "exports/confined_path.h"
 
 enum ica_status ica_collection_require_local(const struct ica_collection_command *command,

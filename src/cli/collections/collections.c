@@ -2,6 +2,7 @@
 /* The `collections` command: dispatches its subcommands ("verbs"). */
 #include <string.h>
 
+#include "base/memory.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/commands.h"
 #include "cli/interrupt.h"
@@ -81,7 +82,7 @@ static const struct verb verbs[] = {
 
 static const struct verb *find_verb(const char *name)
 {
-    for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(verbs); i++) {
         if (strcmp(verbs[i].name, name) == 0) {
             return &verbs[i];
         }

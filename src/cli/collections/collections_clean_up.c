@@ -4,13 +4,13 @@
 #include <string.h>
 
 #include "application/collections/derived/clean_up.h"
-#include "base/choice_list.h"
+#include "base/choice.h"
 #include "base/memory.h"
 #include "cli/collections/copy_moves.h"
 #include "cli/console.h"
 #include "cli/listing.h"
 #include "cli/progress.h"
-#include "support/json/quality_json.h"
+#include "support/json/domain_json.h"
 
 #define MAX_TEXT_BYTES 4096
 #define MB             1e6

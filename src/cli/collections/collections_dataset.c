@@ -13,7 +13,7 @@
 #include "cli/copies/copy_file.h"
 #include "cli/folders.h"
 #include "cli/listing.h"
-#include "support/json/dataset_json.h"
+#include "support/json/listing_rows.h"
 
 #define MAX_TEXT_BYTES ((size_t)1 << 30)
 

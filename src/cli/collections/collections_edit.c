@@ -9,8 +9,8 @@
 #include "base/text.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
-#include "domain/collection/correction.h"
-#include "domain/dataset/classes.h"
+#include "domain/collection/decision.h"
+#include "domain/dataset/dataset.h"
 #include "domain/places/photo_place.h"
 
 /* ---- Resolving arguments --------------------------------------------------------------------- */

@@ -6,8 +6,8 @@
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
 #include "cli/listing.h"
-#include "domain/agreement/regrouped.h"
-#include "support/json/agreement_json.h"
+#include "domain/agreement/agreement.h"
+#include "support/json/domain_json.h"
 
 #define MAX_TEXT_BYTES ((size_t)64 << 20)
 

@@ -10,8 +10,7 @@
 #include "base/text_file.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
-#include "domain/file_names/portable_name.h"
-#include "domain/file_names/taken_names.h"
+#include "domain/file_names/file_names.h"
 
 /* ---- Finding images by loosely written names ------------------------------------------------- */
 

@@ -383,7 +383,7 @@ static enum ica_status write_result(const struct ica_collection_command *command
     const struct ica_settings *settings = command->settings;
     ica_progress_init(&progress, command->tools.clock, snapshot->images->n,
                       command->settings->quiet);
-    const struct ica_result_wish wish = {
+    const struct ica_result_options wish = {
         .grouping = grouping,
         .finds_duplicates = true,
         .trusts_stamps = true,
@@ -401,8 +401,8 @@ static enum ica_status write_result(const struct ica_collection_command *command
             ica_collection_result_make(&made, command->tools.collections, snapshot, &wish, err);
     }
     if (!status && ica_output_has_files(settings)) {
-        const struct ica_result_wish visible = {.grouping = grouping,
-                                                .monitor = &ica_interrupt_monitor};
+        const struct ica_result_options visible = {.grouping = grouping,
+                                                   .monitor = &ica_interrupt_monitor};
         status =
             ica_collection_files_find(&files, command->tools.collections, snapshot, &visible, err);
         files.sources.by_theme = settings->theme_folders;

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "base/file_io.h"
+#include "base/memory.h"
 #include "base/scratch.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
@@ -276,7 +277,7 @@ static enum ica_status compose(const struct writing *writing,
         .n_keywords = *group ? 1 : 0,
         .top = TOP_KEYWORD,
         .sources = more,
-        .n_sources = sizeof more / sizeof *more,
+        .n_sources = ICA_ARRAY_LEN(more),
         .location = has_location ? &location : NULL,
         .corrected = corrections.has_any ? &corrections.info : NULL,
     };

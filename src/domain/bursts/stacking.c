@@ -12,10 +12,11 @@
 
 #include "base/memory.h"
 #include "base/scratch.h"
-#include "domain/bursts/best_shot.h"
+#include "domain/bursts/frames.h"
 #include "domain/clustering/cancellation.h"
 #include "domain/image/photo_name.h"
 
+/* These limits are heuristics, checked on simulated bursts (bench/quality.md). */
 #define NONE              SIZE_MAX
 #define ANCHORS           3 /* first shots of a stack that others are compared with */
 #define OPEN_STACKS       3 /* stacks that can still grow, so that stray shots do not end a burst */
@@ -232,7 +233,7 @@ static bool measure(const struct finder *f, size_t shot, struct ica_shot_measure
         int stars = f->frames[i].info->facts.rating;
         rating = stars > 0 && stars > rating ? stars : rating;
     }
-    if (!ica_miniature_take(&face->miniature, &miniature)) {
+    if (!ica_miniature_load(&face->miniature, &miniature)) {
         return false;
     }
     *out = ica_shot_measure(&miniature, face->sharpness, rating);

@@ -3,13 +3,15 @@
  * photographer is back home, or has taken no photo for longer than is plausible that far from home.
  * Where there are no positions, a run of busy days is a trip; in a sparse library, any run of days
  * is. */
-#include "domain/events/trips.h"
+#include "domain/events/sessions.h"
 
 #include <math.h>
 #include <stdlib.h>
 
 #include "base/memory.h"
 
+/* These limits are heuristics about travel, checked on simulated camera rolls
+ * (bench/quality.md). */
 #define NEARBY_KM      150.0 /* one may sleep at home in between */
 #define FAR_KM         300.0 /* one does not go home and come back in a day */
 #define OVERSEAS_KM    1500.0

@@ -7,6 +7,7 @@
 #include "base/memory.h"
 #include "domain/events/calendar.h"
 
+/* These thresholds are heuristics, not fitted to data. */
 #define SAMPLE_SIZE 64
 /* Outings nearer than a trip still have a town of their own: Potsdam, for someone in Berlin. */
 #define HOME_TOWN_KM 12.0
@@ -152,7 +153,7 @@ static size_t take_sample(const struct ica_capture captures[], const size_t memb
 
 static void apply_rules(const struct tally tallies[], size_t n_photos, struct ica_venue *venue)
 {
-    for (size_t r = 0; r < sizeof rules / sizeof *rules && venue->n_places == 0; r++) {
+    for (size_t r = 0; r < ICA_ARRAY_LEN(rules) && venue->n_places == 0; r++) {
         const struct tally *tally = &tallies[rules[r].level];
         size_t n = ica_size_min(rules[r].n_places, tally->n);
         size_t covered = 0;

@@ -8,7 +8,7 @@
 #include <strings.h>
 
 #include "base/log.h"
-#include "base/loopback.h"
+#include "base/network_address.h"
 #include "http/access/address_rates.h"
 #include "http/access/keyring.h"
 #include "http/access/same_origin.h"

@@ -2,7 +2,7 @@
 /* POST /v1/keys/rotate: a new secret for a key. */
 #include <string.h>
 
-#include "application/access/new_key.h"
+#include "application/access/access.h"
 #include "base/log.h"
 #include "http/access/keyring.h"
 #include "http/replies/failure.h"

@@ -2,7 +2,7 @@
 /* /v1/collections/{id}/access: who owns a collection, and with whom it is shared. */
 #include <string.h>
 
-#include "application/access/share_collection.h"
+#include "application/access/access.h"
 #include "http/access/caller.h"
 #include "http/access/keyring.h"
 #include "http/collections/collection_request.h"

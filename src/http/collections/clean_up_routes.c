@@ -9,7 +9,7 @@
 #include "http/request/body_members.h"
 #include "http/request/request.h"
 #include "http/routes/handlers.h"
-#include "support/json/quality_json.h"
+#include "support/json/domain_json.h"
 
 static const struct ica_choice trait_names[] = {
     {"chosen", ICA_TRAIT_CHOSEN}, {"described", ICA_TRAIT_DESCRIBED}, {"edited", ICA_TRAIT_EDITED},

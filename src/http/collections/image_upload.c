@@ -31,9 +31,9 @@
 /* Each file goes to the blob store as soon as it is complete. A whole batch is then added to the
  * collection at once. */
 struct batch {
-    struct ica_collections *collections;    /* borrowed */
-    const char *id;                         /* collection id; borrowed */
-    struct ica_sent_file files[BATCH_SIZE]; /* names are owned */
+    struct ica_collections *collections;        /* borrowed */
+    const char *id;                             /* collection id; borrowed */
+    struct ica_uploaded_file files[BATCH_SIZE]; /* names are owned */
     size_t n;
     double begun_s;
     json_t *images; /* numbers of all images added */
@@ -75,8 +75,8 @@ static enum ica_status batch_flush(struct batch *batch, struct ica_error *err)
         status = ica_error_set(err, ICA_EBUSY, "The upload stalled for hours: send it again.");
     }
     if (!status) {
-        status = ica_collections_send(batch->collections, batch->id, batch->files, batch->n,
-                                      numbers, err);
+        status = ica_collections_upload(batch->collections, batch->id, batch->files, batch->n,
+                                        numbers, err);
     }
     for (size_t i = 0; i < batch->n && !status; i++) {
         (void)json_array_append_new(batch->images, json_integer(numbers[i]));
@@ -123,9 +123,10 @@ static enum ica_status batch_add(struct batch *batch, const char *name,
     if (!clean) {
         return ica_error_nomem(err, "an image's name");
     }
-    struct ica_sent_file *file = &batch->files[batch->n];
+    struct ica_uploaded_file *file = &batch->files[batch->n];
     batch->begun_s = batch->n ? batch->begun_s : ica_now_s();
-    *file = (struct ica_sent_file){.name = clean, .size_bytes = content->size, .sidecar = *sidecar};
+    *file =
+        (struct ica_uploaded_file){.name = clean, .size_bytes = content->size, .sidecar = *sidecar};
     enum ica_status status =
         blobs->ops->put(blobs, ica_buffer_text(content), content->size, file->sha256, err);
     if (status) {

@@ -10,7 +10,7 @@
 
 #include "base/buffer.h"
 #include "base/memory.h"
-#include "base/memory_use.h"
+#include "base/process_memory.h"
 #include "http/capacity/memory_budget.h"
 #include "http/capacity/semaphore.h"
 #include "http/capacity/thread_pool.h"
@@ -67,7 +67,7 @@ static void write_load(struct metrics_text *text, const struct ica_http_service 
           (double)atomic_load(&service->shared->n_active));
     write_header(text, name, "gauge",
                  "Requests waiting for a thread or for their turn to be grouped.");
-    for (size_t i = 0; i < sizeof queues / sizeof *queues; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(queues); i++) {
         WRITE(text, "%s{queue=\"%s\"} %zu\n", name, queues[i].queue, queues[i].n);
     }
 }
@@ -85,7 +85,7 @@ static void write_queue(struct metrics_text *text, const struct ica_queue_length
     };
     write_header(text, name, "gauge",
                  "Unfinished jobs and batches of the store; the same on all its servers.");
-    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(kinds); i++) {
         WRITE(text,
               "%s{kind=\"%s\",state=\"waiting\"} %zu\n"
               "%s{kind=\"%s\",state=\"running\"} %zu\n",
@@ -104,7 +104,7 @@ static void write_caches(struct metrics_text *text, const struct ica_engine *eng
         {"descriptions", engine->descriptions ? &engine->descriptions->counts : NULL},
     };
     write_header(text, name, "counter", "Lookups in the image and description caches.");
-    for (size_t i = 0; i < sizeof caches / sizeof *caches; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(caches); i++) {
         const struct ica_cache_counts *counts = caches[i].counts;
         WRITE(text,
               "%s{cache=\"%s\",outcome=\"hit\"} %llu\n"
@@ -160,10 +160,10 @@ static const unsigned codes[] = {200, 201, 202, 204, 304, 400, 401,
                                  403, 404, 405, 409, 412, 413, 415,
                                  422, 428, 429, 500, 503, 507, ICA_HTTP_CLIENT_GONE,
                                  0};
-#define N_CODES (sizeof codes / sizeof *codes)
+#define N_CODES ICA_ARRAY_LEN(codes)
 
 static const double buckets_s[] = {0.005, 0.025, 0.1, 0.5, 2.5, 10, 60, 300};
-#define N_BUCKETS (sizeof buckets_s / sizeof *buckets_s)
+#define N_BUCKETS ICA_ARRAY_LEN(buckets_s)
 
 enum stage { EMBEDDING, CLUSTERING, DESCRIBING, N_STAGES };
 static const char *const stages[N_STAGES] = {"embedding", "clustering", "describing"};

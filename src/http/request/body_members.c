@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "support/json/domain_json.h"
 #include "support/json/json_members.h"
-#include "support/json/settings_json.h"
 
 #define MAX_SHOWN 40 /* bytes of an unknown member's name */
 
