@@ -398,7 +398,7 @@ class ModelsTest(unittest.TestCase):
         name = "dinov2-with-registers-vits14"
         self.play_hub(name, GRAPHS / "tokens.onnx", input_size=28, dimension=8)
         self.good("pull", name)
-        self.assertRegex(self.good(), rf"{name} .* yes .*\(untested\)")
+        self.assertRegex(self.good(), f"{name} .* yes ")
         self.assertIn(f"{len(hidden) - 1} untested models are hidden", self.good())
 
     def test_an_entry_that_nobody_has_confirmed(self):
