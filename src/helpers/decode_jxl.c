@@ -56,6 +56,8 @@ static void read_profile(const JxlDecoder *decoder, struct jxl_profile *profile)
     uint8_t *icc = malloc(size);
     if (icc && JxlDecoderGetColorAsICCProfile(decoder, OF_PIXELS, icc, size) == JXL_DEC_SUCCESS) {
         *profile = (struct jxl_profile){.icc = icc, .size = size};
+    } else {
+        free(icc);
     }
 }
 
@@ -126,10 +128,13 @@ static void give_jpeg(const struct ica_helper_input *input)
         if (event == JXL_DEC_JPEG_NEED_MORE_OUTPUT) {
             size = room - JxlDecoderReleaseJPEGBuffer(decoder);
             room *= 2;
-            jpeg = realloc(jpeg, room);
+            uint8_t *larger = realloc(jpeg, room);
+            if (!larger) {
+                goto out;
+            }
+            jpeg = larger;
         }
-        if (!jpeg ||
-            JxlDecoderSetJPEGBuffer(decoder, jpeg + size, room - size) != JXL_DEC_SUCCESS) {
+        if (JxlDecoderSetJPEGBuffer(decoder, jpeg + size, room - size) != JXL_DEC_SUCCESS) {
             goto out;
         }
         event = JxlDecoderProcessInput(decoder);
