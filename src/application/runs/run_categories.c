@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Grouping a run's images by aspects, or into the user's own categories. */
-#include "application/runs/run_steps.h"
-
+#include <assert.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "application/runs/categories.h"
+#include "application/runs/run_steps.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/themes/classification.h"
@@ -119,6 +119,7 @@ static size_t depth_of(const struct job *job, size_t row)
 
 static enum ica_status classify(const struct job *job, struct ica_error *err)
 {
+    assert(job->n_levels > 0);
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < job->n_levels && !status; i++) {
         status = classify_level(job, &job->levels[i], err);
@@ -217,7 +218,7 @@ enum ica_status ica_run_classify(const struct ica_run_grouping *grouping,
             ica_array_new(result->clustering.n_clusters, sizeof *result->descriptions);
         status = result->descriptions ? ICA_OK : ica_error_nomem(err, "the descriptions");
     }
-    for (size_t c = 0; c < result->clustering.n_clusters && result->descriptions; c++) {
+    for (size_t c = 0; c < result->clustering.n_clusters && !status; c++) {
         describe(&job, &result->clustering.clusters[c], &result->descriptions[c]);
     }
     ica_category_levels_clear(&levels);

@@ -191,8 +191,9 @@ static enum ica_status refine_all(struct ranking *self, struct ica_error *err)
     for (size_t row = 0, done = 0, n = 0; row < self->n_rows && !status; done += n) {
         size_t rows[ICA_REFINE_BATCH];
         for (n = 0; row < self->n_rows && n < ICA_REFINE_BATCH; row++) {
-            rows[n] = row;
-            n += self->is_wanted[row] && isnan(self->cosines[ICA_REFINED][row]);
+            if (self->is_wanted[row] && isnan(self->cosines[ICA_REFINED][row])) {
+                rows[n++] = row;
+            }
         }
         status = refine_rows(self, rows, n, done, self->n_unrefined, err);
     }

@@ -2,6 +2,7 @@
 /* Exports a collection's groups as keywords in XMP sidecars, to a separate folder; the photo folder
  * is only read. Users copy the result over their own sidecars, so a file is written only if it
  * preserves all metadata of the photo and its sidecars. */
+#include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -40,6 +41,7 @@ static enum ica_status read_upload(const struct ica_collection_command *command,
     struct ica_blob_store *blobs = collections ? ica_collections_config(collections)->blobs : NULL;
     (void)snprintf(path, sizeof path, "/v1/collections/%s/images/%lld/%s", collection->id,
                    (long long)image->number, part);
+    assert(blobs || command->tools.fetch); /* A collection is either local or remote. */
     return blobs ? blobs->ops->read(blobs, sha256, out, err)
                  : command->tools.fetch(command->program, path, out, err);
 }

@@ -123,7 +123,7 @@ enum ica_status ica_agreement_find(const int64_t *groups, const int64_t *labels,
     double in_labels = order ? count_pairs(&by_label, order, n) : -1;
     double both = order ? count_pairs(&by_both, order, n) : -1;
     enum ica_status status = ICA_OK;
-    if (in_groups < 0 || in_labels < 0 || both < 0) {
+    if (!order || in_groups < 0 || in_labels < 0 || both < 0) {
         status = ica_error_nomem(err, "the agreement of groups");
     } else {
         set_indices(agreement, both, in_groups, in_labels, n);

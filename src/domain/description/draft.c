@@ -233,7 +233,7 @@ static void propose_town(struct contrast *contrast, size_t c, char text[ICA_MAX_
             n_there += town.id && location.town.id == town.id;
         }
     }
-    if ((double)n_there >= SHARED_FACT * (double)n) {
+    if (town.id && (double)n_there >= SHARED_FACT * (double)n) {
         append(text, town.name);
     }
 }

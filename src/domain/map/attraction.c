@@ -60,7 +60,7 @@ static void weigh_block(void *context, size_t block)
 {
     const struct weighing *weighing = context;
     const struct ica_neighbour_lists *lists = weighing->lists;
-    double weights[ICA_MAP_NEIGHBOURS];
+    double weights[ICA_MAP_NEIGHBOURS] = {0};
     size_t end = ica_size_min(lists->n, (block + 1) * BLOCK);
     for (size_t row = block * BLOCK; row < end; row++) {
         ica_attraction_weigh(ica_neighbours_of(lists, row), lists->k, lists->n, weights);

@@ -2,6 +2,7 @@
 /* Lays out points by t-SNE, starting from their principal components. */
 #include "domain/map/layout.h"
 
+#include <assert.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -33,6 +34,7 @@ struct plane {
 
 static size_t sample_row(const struct plane *plane, size_t i)
 {
+    assert(plane->n_sample > 0);
     return i * plane->rows->base.n / plane->n_sample;
 }
 

@@ -5,6 +5,7 @@
  * merged, since they would otherwise be each other's only neighbours. */
 #include "domain/map/map.h"
 
+#include <assert.h>
 #include <math.h>
 #include <stdbool.h>
 #include <stddef.h>
@@ -97,6 +98,7 @@ static enum ica_status init(struct taken *taken, size_t n, struct ica_error *err
         .next = ica_array_new(n, sizeof *taken->next),
         .n_slots = 2 * n + 1,
     };
+    assert(taken->n_slots > 0);
     taken->heads = ica_array_new(taken->n_slots, sizeof *taken->heads);
     if (!taken->points || !taken->next || !taken->heads) {
         return ica_error_nomem(err, "the points of a map");

@@ -245,7 +245,7 @@ static enum ica_status find_by_pairs(const struct ica_point *points, size_t n,
                                      struct ica_parallel *parallel, struct ica_point *forces,
                                      double *closeness)
 {
-    double sums[FEW_POINTS];
+    double sums[FEW_POINTS] = {0};
     struct pairs pairs = {points, n, forces, sums};
     ica_parallel_run(parallel, (n + PAIR_BLOCK - 1) / PAIR_BLOCK, push_block, &pairs);
     *closeness = 0;

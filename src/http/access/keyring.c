@@ -28,7 +28,7 @@ static enum ica_status refresh(struct ica_http_keyring *keyring, struct ica_erro
     struct ica_key_store *store = keyring->store;
     struct ica_access_keys keys = {0};
     uint64_t version = store ? store->ops->version(store) : 0;
-    if (version == keyring->version) {
+    if (!store || version == keyring->version) {
         return ICA_OK;
     }
     enum ica_status status = store->ops->load(store, &keys, err);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "adapters/stores/s3/s3_client.h"
 
+#include <assert.h>
 #include <ctype.h>
 #include <nettle/md5.h>
 #include <pthread.h>
@@ -117,6 +118,7 @@ static bool write_url(struct ica_buffer *url, const struct ica_s3_address *addre
         return append_encoded(url, "/", address->prefix, true) &&
                append_encoded(url, "", request->key, true);
     }
+    assert(request->token); /* A request without a key is a listing. */
     bool has_token = *request->token;
     return append_encoded(url, has_token ? "/?continuation-token=" : "/?", request->token, false) &&
            append_encoded(url, has_token ? "&list-type=2&prefix=" : "list-type=2&prefix=",

@@ -165,7 +165,8 @@ enum ica_status ica_clean_up_verify(struct ica_clean_up *plan, const struct ica_
         verifier.first_question += n;
         status = ica_clustering_look(monitor, verifier.first_question, plan->n_questions, err);
     }
-    if (verifier.first_question > 0) { /* after a cancellation too, so that the next try resumes */
+    /* Save after a cancellation too, so that the next try resumes. */
+    if (verifier.verdicts && verifier.first_question > 0) {
         save(&result, verifier.verdicts, plan->n_files);
     }
     free(stored);

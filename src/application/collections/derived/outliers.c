@@ -192,7 +192,7 @@ static bool is_wanted(const struct finder *finder, size_t image)
     const struct ica_outlier_query *query = finder->query;
     const struct rating *rating = &finder->ratings[image];
     bool is_listed = false;
-    for (size_t i = 0; i < query->n_images && !is_listed; i++) {
+    for (size_t i = 0; query->images && i < query->n_images && !is_listed; i++) {
         is_listed = query->images[i] == finder->snapshot->images->numbers[image];
     }
     bool is_shown = rating->is_shown ||

@@ -324,7 +324,9 @@ static enum ica_status read_features(struct ica_collections *collections, struct
                                       which.items, which.n, take_features, growing, err);
     }
     free(which.items);
-    drop_unseen(growing);
+    if (!status) {
+        drop_unseen(growing);
+    }
     return status;
 }
 

@@ -172,7 +172,7 @@ static enum ica_status tag(struct chunk *chunk, struct ica_error *err)
     }
     float *probabilities = ica_array_new(chunk->n * n_classes, sizeof *probabilities);
     struct ica_image_tags *tags = ica_array_new(chunk->n, sizeof *tags);
-    size_t rows[ICA_IMAGE_CHUNK];
+    size_t rows[ICA_IMAGE_CHUNK] = {0};
     struct ica_features features = {.dim = chunk->model->dim,
                                     .n_classes = n_classes,
                                     .n_everyday = chunk->model->n_everyday,

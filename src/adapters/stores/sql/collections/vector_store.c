@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The vector store port in the database of collections. */
-#include "adapters/stores/sql/collections/store_parts.h"
-
+#include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "adapters/stores/sql/collections/collection_database.h"
+#include "adapters/stores/sql/collections/store_parts.h"
 #include "adapters/stores/sql/collections/vector_rows.h"
 #include "adapters/stores/sql/collections/vector_search.h"
 #include "base/memory.h"
@@ -414,6 +414,7 @@ static enum ica_status parts(struct ica_vector_store *self, const char *id,
                              const struct ica_model *model, struct ica_vector_matrix *out[2],
                              struct ica_error *err)
 {
+    assert(out);
     return read_cached(store_of(self), id, model, &out[0], &out[1], err);
 }
 
