@@ -19,6 +19,8 @@ from xml.etree import ElementTree
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 EXPECTED_SKIPS = ROOT / "tests/expected-skips.txt"
+# Ordinary runs may lack the model hub and a processor with VNNI; a release run must have both.
+REQUIRED_FOR_RELEASE = ("published/", "contract/vnni")
 N_SLOWEST = 20
 NO_REASON = "no reason given"
 
@@ -153,14 +155,15 @@ def times_by_label(results: Sequence[Result]) -> list[str]:
 
 
 def summarise(results: Sequence[Result], rules: Sequence[Rule],
-              durations: Sequence[Duration] = ()) -> tuple[list[str], bool]:
+              durations: Sequence[Duration] = (), is_release: bool = False) -> tuple[list[str], bool]:
     """The lines to print, and whether the run succeeded."""
     expected: list[str] = []
     unexpected: list[str] = []
     for result in results:
+        is_required = is_release and result.name.startswith(REQUIRED_FOR_RELEASE)
         for skip in result.skips:
             name = f"{result.name} {skip.case}".rstrip()
-            is_expected = any(rule.allows(result, skip) for rule in rules)
+            is_expected = not is_required and any(rule.allows(result, skip) for rule in rules)
             (expected if is_expected else unexpected).append(f"{result.preset} {name}: {skip.reason}")
     slowest = sorted(results, key=lambda result: -result.seconds)[:N_SLOWEST]
     failed = [f"{result.preset} {result.name}" for result in results if result.status == "failed"]
@@ -195,7 +198,7 @@ def main() -> int:
         results += results_of(preset, int(exit_status), report)
         durations.append(Duration(preset, float(build_seconds), float(test_seconds)))
     rules = list(parse_rules(EXPECTED_SKIPS.read_text(encoding="utf-8")))
-    lines, succeeded = summarise(results, rules, durations)
+    lines, succeeded = summarise(results, rules, durations, is_release=os.environ.get("ICA_TEST_RELEASE") == "1")
     print(*lines, sep="\n")
     return 0 if succeeded else 1
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """summary.py finds every skip, fails a run on one that is not expected, and says where the time went."""
+import os
 import pathlib
 import subprocess
 import sys
@@ -109,6 +110,20 @@ class Totals(unittest.TestCase):
     def test_skips_inside_a_passed_test(self) -> None:
         self.assert_totals(run(case("unit/a", output=CMOCKA), rules="always * no model"),
                            "1 passed, 1 failed, 1 skipped", False)
+
+    def test_a_release_needs_published_models_and_vnni(self) -> None:
+        reasons = {"published/embeddings": "the model hub cannot be reached",
+                   "contract/vnni": "this processor has no AVX-512 VNNI",
+                   "contract/fetcher": "no IPv6 loopback address"}
+        cases = "".join(case(name, "notrun", f"skipped: {reason}", "SKIP_RETURN_CODE=77") for name, reason in reasons.items())
+        with tempfile.TemporaryDirectory() as folder:
+            report = pathlib.Path(folder, "debug.xml")
+            report.write_text(f"<testsuite>{cases}</testsuite>", encoding="utf-8")
+            for release, expected in (("", ("0 passed, 0 failed, 3 skipped", 0)), ("1", ("0 passed, 2 failed, 1 skipped", 1))):
+                done = subprocess.run([sys.executable, summary.__file__, "--preset", "debug", "0", str(report), "0", "0"],
+                                      env={**os.environ, "ICA_TEST_RELEASE": release},
+                                      stdout=subprocess.PIPE, encoding="utf-8", check=False)
+                self.assertEqual((done.stdout.splitlines()[-1], done.returncode), expected)
 
     def test_failures(self) -> None:
         missing = case("unit/c", "notrun", skipped="Unable to find executable")
