@@ -3,8 +3,9 @@
 # Builds and runs the tests, and ends with one line: N passed, N failed, N skipped.
 #
 #   ./test.sh                   all functional tests, in one build: debug (gcc)
-#   ./test.sh all               also the release build, sanitizers, fuzzers, linters, load tests, large models
+#   ./test.sh all               also the release build, sanitizers, fuzzers, linters, analyser, load tests, large models
 #   ./test.sh quick             what a commit needs: the C tests, the web client's modules, linters
+#   ./test.sh analyze           clang's static analyser; tests/style/analyze.py takes single files
 #   ./test.sh debug             every test of one preset (release, debug, asan, tsan), or of several
 #   ./test.sh asan -R decode    ctest's own options come last, here a filter
 set -euo pipefail
@@ -13,7 +14,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/tools/common.sh"
 
 unset ICA_MODELS_DIR # the tests must not see the user's models
 
-all_presets=(release debug asan tsan)
+all_presets=(release debug analyze asan tsan)
 jobs=$(($(nproc) + 2)) # tests often wait
 slow_labels='^(integration|browser|fuzz|python|clients|published)$'
 
@@ -31,7 +32,7 @@ run_ctest() {
 
 main() {
     local presets=() filter=() setup=(test all) debug_targets=(all benchmarks) results=()
-    local preset targets report status start build_seconds
+    local preset build targets report status start build_seconds
     case ${1:-} in
         "" | -*)
             presets=(debug) filter=(--label-exclude '^extended$') setup=(test) debug_targets=(all)
@@ -57,14 +58,16 @@ main() {
     "$root/tools/setup.sh" "${setup[@]}"
     # One preset at a time: a test marked RUN_SERIAL must have the machine to itself.
     for preset in "${presets[@]}"; do
-        report=$root/build/$preset.junit.xml targets=(all) status=0
+        report=$root/build/$preset.junit.xml build=$preset targets=(all) status=0
         if [[ $preset == debug ]]; then
             targets=("${debug_targets[@]}")
+        elif [[ $preset == analyze ]]; then
+            build=debug targets=(build.ninja) # The analyser needs only the compiler flags.
         fi
         rm -f "$report"
         echo "== $preset"
         start=$SECONDS
-        build_preset "$preset" --target "${targets[@]}" || status=$?
+        build_preset "$build" --target "${targets[@]}" || status=$?
         build_seconds=$((SECONDS - start)) start=$SECONDS
         if ((status == 0)); then
             run_ctest "$preset" --output-junit "$report" "${filter[@]}" "$@" || status=$?

@@ -168,6 +168,10 @@ if(NOT ICA_SANITIZE)
       COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/style/lint.py ${language} ${CMAKE_BINARY_DIR})
     set_tests_properties(style/${language} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS "style;extended")
   endforeach()
+  # CONFIGURATIONS hides this test from every test preset but `analyze`.
+  add_test(NAME analyze/c CONFIGURATIONS Analyze
+    COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/style/analyze.py --build ${CMAKE_BINARY_DIR})
+  set_tests_properties(analyze/c PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 1800 LABELS analyze)
 endif()
 
 if(NOT ICA_SANITIZE)
