@@ -39,11 +39,16 @@ def include_graph(folder):
 
 def link_graph(layer):
     """{source file: those whose symbols it uses}. This also sees through headers that several files share."""
-    names = [path.relative_to(SOURCES).as_posix() for path in (SOURCES / layer).rglob("*.c")]
-    objects = {name: BUILD / f"src/CMakeFiles/ica_{layer}.dir/{name}.o" for name in names}
-    owners = {symbol: name for name in names for symbol in symbols(objects[name], "--defined-only", "--extern-only")}
-    return {name: {owners[symbol] for symbol in symbols(objects[name], "--undefined-only") & owners.keys()}
-            for name in names}
+    objects = [f"{path.relative_to(SOURCES)}.o" for path in (SOURCES / layer).rglob("*.c")]
+    listing = subprocess.run(["nm", "--portability", "--print-file-name", "--extern-only", *objects], check=True,
+                             cwd=BUILD / f"src/CMakeFiles/ica_{layer}.dir", capture_output=True, text=True)
+    rows = re.findall(r"^(.+)\.o: (\S+) (\S)", listing.stdout, re.MULTILINE)
+    owners = {symbol: name for name, symbol, kind in rows if kind != "U"}
+    graph = collections.defaultdict(set)
+    for name, symbol, kind in rows:
+        if kind == "U" and symbol in owners:
+            graph[name].add(owners[symbol])
+    return graph
 
 
 class Layers(unittest.TestCase):
