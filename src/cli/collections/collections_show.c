@@ -59,12 +59,6 @@ static enum ica_status append_members(struct ica_buffer *out, const struct ica_s
     return status;
 }
 
-const char *ica_collection_group_title(const struct ica_decided_group *group)
-{
-    const char *name = ica_snapshot_group_name(group);
-    return *name ? name : "(no name yet)";
-}
-
 static size_t name_columns_of(const struct ica_decided_groups *groups)
 {
     size_t columns = MIN_NAME_COLUMNS;
@@ -292,8 +286,9 @@ enum ica_status ica_collection_print_groups(const struct ica_settings *settings,
     return status;
 }
 
-enum ica_status ica_collection_print_now(const struct ica_collection_command *command,
-                                         const char *id, int64_t grouping, struct ica_error *err)
+enum ica_status ica_collection_print_current(const struct ica_collection_command *command,
+                                             const char *id, int64_t grouping,
+                                             struct ica_error *err)
 {
     struct ica_snapshot *snapshot;
     enum ica_status status = ica_collection_load(command, id, &snapshot, err);
@@ -358,7 +353,7 @@ enum ica_status ica_collections_themes_verb(const struct ica_collection_command 
 {
     struct ica_snapshot *snapshot;
     size_t grouping;
-    enum ica_status status = ica_collection_look(command, &snapshot, &grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }
@@ -388,7 +383,7 @@ static enum ica_status write_result(const struct ica_collection_command *command
     const struct ica_settings *settings = command->settings;
     ica_progress_init(&progress, command->tools.clock, snapshot->images->n,
                       command->settings->quiet);
-    const struct ica_result_wish wish = {
+    const struct ica_result_options wish = {
         .grouping = grouping,
         .finds_duplicates = true,
         .trusts_stamps = true,
@@ -406,8 +401,8 @@ static enum ica_status write_result(const struct ica_collection_command *command
             ica_collection_result_make(&made, command->tools.collections, snapshot, &wish, err);
     }
     if (!status && ica_output_has_files(settings)) {
-        const struct ica_result_wish visible = {.grouping = grouping,
-                                                .monitor = &ica_interrupt_monitor};
+        const struct ica_result_options visible = {.grouping = grouping,
+                                                   .monitor = &ica_interrupt_monitor};
         status =
             ica_collection_files_find(&files, command->tools.collections, snapshot, &visible, err);
         files.sources.by_theme = settings->theme_folders;
@@ -435,9 +430,9 @@ enum ica_status ica_collections_show_verb(const struct ica_collection_command *c
     struct ica_snapshot *snapshot;
     size_t grouping;
     enum ica_status status =
-        is_table ? ICA_OK : ica_collection_demand_here(command, "show with a report", err);
+        is_table ? ICA_OK : ica_collection_require_local(command, "show with a report", err);
     if (!status) {
-        status = ica_collection_look(command, &snapshot, &grouping, err);
+        status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     }
     if (status) {
         return status;

@@ -2,7 +2,7 @@
 /* Works on miniatures (small grey thumbnails). An edit is found by fitting a window of one picture
  * to the whole of the other: a coarse search over positions and sizes, then hill climbing, which
  * may also tilt the window. */
-#include "domain/image/picture_identity.h"
+#include "domain/image/same_picture.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -10,6 +10,7 @@
 #define N_TURNS 8 /* bit 0 mirrors x, bit 1 mirrors y, bit 2 swaps them */
 #define SWAPS   4
 
+/* These thresholds are heuristics, not fitted to data. */
 #define MAX_TONE_GAP   1.5
 #define MAX_MEAN_GAP   1.5 /* mean brightness difference that re-encoding may cause */
 #define MAX_SAMPLE_GAP 12

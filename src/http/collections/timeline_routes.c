@@ -8,10 +8,10 @@
 #include "domain/places/gazetteer.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
-#include "http/collections/collection_routes.h"
 #include "http/replies/json_reply.h"
 #include "http/request/parameters.h"
 #include "http/request/validators.h"
+#include "http/routes/handlers.h"
 
 struct timeline_parameters {
     int date_length; /* length of "2025-07-14", "2025-07" or "2025" */
@@ -132,14 +132,14 @@ enum MHD_Result ica_http_timeline_reply(struct ica_http_request *request)
     struct ica_found_grouping grouping;
     struct ica_error error = {0};
     struct ica_collection_queries *queries =
-        ica_http_parameters_read(request, timeline_options,
-                                 sizeof timeline_options / sizeof *timeline_options, &wanted)
+        ica_http_parameters_read(request, timeline_options, ICA_ARRAY_LEN(timeline_options),
+                                 &wanted)
             ? ica_http_open_grouping(request, wanted.grouping, &grouping)
             : NULL;
     if (!queries) {
         return ica_http_reply_problem(request);
     }
-    if (ica_http_close_if_known(request, queries)) {
+    if (ica_http_close_if_unchanged(request, queries)) {
         return ica_http_reply_unchanged(request);
     }
     struct timeline timeline = {.wanted = &wanted, .periods = json_array()};

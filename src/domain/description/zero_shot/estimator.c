@@ -21,8 +21,8 @@
 #include "base/top_k.h"
 #include "domain/clustering/canonical_order.h"
 #include "domain/vectors/dot.h"
-#include "domain/vectors/unit_length.h"
 
+/* These values were developed on Flickr8k and three personal photo blogs (bench/quality.md). */
 #define MAX_REFERENCES   2048
 #define MAX_EXAMPLES     1024
 #define N_NEIGHBOURS     6
