@@ -10,7 +10,8 @@ out=$(mktemp -d)
 trap 'rm -rf "$out"' EXIT
 
 count=0
-for source in src/base/*.c src/domain/*.c src/domain/*/*.c src/domain/*/*/*.c src/application/*.c \
+for source in src/base/*.c src/domain/*.c src/domain/*/*.c src/domain/*/*/*.c \
+              src/application/*/*.c src/application/*/*/*.c \
               src/adapters/*/{threads,system_clock,bmp,concepts,csv,local_decoder,gallery}/*.c; do
     [[ $source == *_avx*.c ]] && continue # kernels of other processors
     [[ $source == src/base/sha256.c ]] && continue # needs Nettle's headers for arm64

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The layout of data/places/, which tools/make_places.py writes. For the gazetteer only. */
+/* The layout of data/places/, which tools/places/make_places.py writes. For the gazetteer only. */
 #ifndef ICA_DOMAIN_PLACES_PLACE_TABLES_H
 #define ICA_DOMAIN_PLACES_PLACE_TABLES_H
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Small neural networks that turn measurements into a score: one hidden layer, trained by
- * tools/fit_quality.py on faults planted in freely licensed photos. */
+ * tools/training/fit_quality.py on faults planted in freely licensed photos. */
 #ifndef ICA_DOMAIN_QUALITY_FAULT_CLASSIFIER_H
 #define ICA_DOMAIN_QUALITY_FAULT_CLASSIFIER_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Written by tools/fit_quality.py. */
+/* Written by tools/training/fit_quality.py. */
 #include "domain/quality/fault_classifier.h"
 
 /* clang-format off */

@@ -9,7 +9,7 @@
 /* ---- Match score ---- */
 
 /* In log-odds. The evidence is calibrated on images that show one thing, by its name. These
- * corrections are heuristics; tools/fit_search.py does not fit them. */
+ * corrections are heuristics; tools/training/fit_search.py does not fit them. */
 #define SHARING_BONUS   1.5 /* one of several terms is only a part of the image */
 #define SECOND_BONUS    1.5 /* of two names, only one can be the main subject */
 #define EXCLUDED_BONUS  3.5 /* a small part of an image is enough to exclude it */

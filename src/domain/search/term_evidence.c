@@ -13,7 +13,8 @@
 
 enum { TERM, MEAN, FIRST_NARROWER };
 
-/* Log-odds per unit of cosine, from tools/fit_search.py; about one image in a hundred matches. */
+/* Log-odds per unit of cosine, from tools/training/fit_search.py; about one image in a hundred
+ * matches. */
 static const struct weights {
     double term, narrower, mean, rivals, bias, classes, constant;
 } weights[ICA_SPACE_COUNT] = {

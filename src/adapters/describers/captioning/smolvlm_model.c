@@ -18,7 +18,7 @@
 
 /* The token ids that ask SmolVLM for the caption of one image.
  * The layout is that of transformers' Idefics3Processor without image splitting. After changing the
- * words, change tools/make_smolvlm_reference.py too and record the reference again. */
+ * words, change tools/fixtures/make_smolvlm_reference.py too and record the reference again. */
 
 struct smolvlm_prompt {
     int64_t *ids; /* owned */

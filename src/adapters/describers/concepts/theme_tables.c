@@ -250,8 +250,8 @@ static bool link_scene(const struct reader *reader, size_t index)
     return fits;
 }
 
-/* A scene is the mean of its prompts in the singular and the plural; tools/vocabulary.py builds the
- * same ones. */
+/* A scene is the mean of its prompts in the singular and the plural; tools/training/vocabulary.py
+ * builds the same ones. */
 static void write_prompts(const struct ica_name *scene, char prompts[2][MAX_PROMPT])
 {
     const struct ica_noun *noun = &scene->nouns[ICA_LANGUAGE_EN];

@@ -42,7 +42,7 @@ static enum ica_status set_english(const struct ica_table *table, const char *en
                : ica_table_wrong(table, "the English word is missing or too long", err);
 }
 
-/* tools/vocabulary.py builds the same prompts. */
+/* tools/training/vocabulary.py builds the same prompts. */
 static enum ica_status parse_name(const struct ica_table *table, void *out, struct ica_error *err)
 {
     struct row *row = out;

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Text embeddings that are installed with the program, made by tools/make_text_vectors.py. */
+/* Text embeddings that are installed with the program, made by tools/training/make_text_vectors.py.
+ */
 #ifndef ICA_ADAPTERS_STORES_VECTOR_FILES_PRECOMPUTED_VECTORS_H
 #define ICA_ADAPTERS_STORES_VECTOR_FILES_PRECOMPUTED_VECTORS_H
 

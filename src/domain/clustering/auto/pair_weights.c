@@ -12,7 +12,7 @@
  * without a metric, so that an unknown model calibrates itself on the set.
  *
  * All weights are logistic regressions over pairs of random draws from labelled, freely licensed
- * pictures. tools/auto_rule.py holds the same numbers. */
+ * pictures. tools/training/auto_rule.py holds the same numbers. */
 #include "domain/clustering/auto/pair_weights.h"
 
 #include <math.h>
@@ -32,9 +32,9 @@ static const struct ramp fine_sizes = {.none = 50, .full = 110};
 static const struct ramp coarse_sizes = {.none = 50, .full = 150};
 static const struct ramp confident = {.none = 0.5, .full = 0.75};
 
-/* From tools/fit_auto.py, with EfficientNet-Lite0 to Lite2: photos of clothing and objects, cut-out
- * pictures and changed views of single things; without classes also synthetic groups; with everyday
- * classes everyday photos, clothing and objects. */
+/* From tools/training/fit_auto.py, with EfficientNet-Lite0 to Lite2: photos of clothing and
+ * objects, cut-out pictures and changed views of single things; without classes also synthetic
+ * groups; with everyday classes everyday photos, clothing and objects. */
 static const struct ica_pair_passes without_classes = {
     .first = {.cosine = 5.1292,
               .centred = 2.5386,
@@ -90,8 +90,8 @@ static const struct ica_pair_passes with_everyday = {
                .constant = -5.0092},
 };
 
-/* From tools/fit_auto_shapes.py: everyday photos, clothing and objects, with EfficientNet-Lite2 and
- * SigLIP, and synthetic groups. */
+/* From tools/training/fit_auto_shapes.py: everyday photos, clothing and objects, with
+ * EfficientNet-Lite2 and SigLIP, and synthetic groups. */
 static const struct ica_pair_passes fine = {
     .first = {.local = 17.2968, .spread = 11.6868, .constant = -6.6410},
     .second = {.local = 4.2143,
