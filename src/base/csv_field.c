@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Writes one CSV field (RFC 4180). An apostrophe guards text that a spreadsheet would run as a
+ * formula. */
 #include "base/csv_field.h"
 
 #include <string.h>

@@ -15,10 +15,10 @@ bool ica_condition_init(pthread_cond_t *condition)
     if (pthread_condattr_init(&attributes)) {
         return false;
     }
-    bool good = pthread_condattr_setclock(&attributes, CLOCK_MONOTONIC) == 0 &&
-                pthread_cond_init(condition, &attributes) == 0;
+    bool ok = pthread_condattr_setclock(&attributes, CLOCK_MONOTONIC) == 0 &&
+              pthread_cond_init(condition, &attributes) == 0;
     (void)pthread_condattr_destroy(&attributes);
-    return good;
+    return ok;
 }
 
 struct timespec ica_deadline_after(unsigned timeout_ms)

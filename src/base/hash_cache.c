@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A record is the file hashes/DEVICE-INODE with the text "SIZE MTIME CTIME SHA256". */
+/* Caches the SHA-256 of large files. A record is the file hashes/DEVICE-INODE with the text "SIZE
+ * MTIME CTIME SHA256". */
 #include "base/hash_cache.h"
 
 #include <limits.h>
@@ -59,7 +60,7 @@ static bool read_record(const struct record *record, char sha256[ICA_SHA256_TEXT
 
 /* A second write within one tick of the file system's clock leaves the times as they are. So a
  * record is only safe once the tick of the last change is over. Waits for a short tick. */
-static bool wait_until_settled(const struct timespec *changed)
+static bool wait_until_stable(const struct timespec *changed)
 {
     struct timespec now;
     if (clock_gettime(CLOCK_REALTIME, &now) || changed->tv_sec > now.tv_sec) {
@@ -97,9 +98,9 @@ enum ica_status ica_hash_cache_get(const char *cache_dir, const char *path,
     if (has_record && read_record(&record, sha256)) {
         return ICA_OK;
     }
-    bool is_settled = has_record && wait_until_settled(&record.changed);
+    bool is_stable = has_record && wait_until_stable(&record.changed);
     enum ica_status status = ica_file_hash(path, sha256, err);
-    if (!status && is_settled) {
+    if (!status && is_stable) {
         write_record(cache_dir, path, &record, sha256);
     }
     return status;
@@ -109,7 +110,7 @@ void ica_hash_cache_put(const char *cache_dir, const char *path,
                         const char sha256[ICA_SHA256_TEXT_SIZE])
 {
     struct record record;
-    if (locate(cache_dir, path, &record) && wait_until_settled(&record.changed)) {
+    if (locate(cache_dir, path, &record) && wait_until_stable(&record.changed)) {
         write_record(cache_dir, path, &record, sha256);
     }
 }

@@ -17,16 +17,16 @@
 #include "base/file_io.h"
 #include "base/locations.h"
 
-#define FOLDER       "../libexec/image-cluster-ai" /* relative to the program's folder */
-#define CHUNK_BYTES  65536
-#define MAX_SILENCE  120 /* seconds; a helper's own CPU time limit is far lower */
-#define MILLISECONDS 1000
+#define FOLDER         "../libexec/image-cluster-ai" /* relative to the program's folder */
+#define CHUNK_BYTES    65536
+#define READ_TIMEOUT_S 120 /* seconds; a helper's own CPU time limit is far lower */
+#define MS_PER_S       1000
 
 /* Helpers inherit no variables, and run single-threaded because callers provide the parallelism. */
 static char *const environment[] = {(char[]){"OMP_NUM_THREADS=1"}, (char[]){"RAYON_NUM_THREADS=1"},
                                     NULL};
 
-static bool find(const char *name, char path[PATH_MAX])
+static bool find_helper(const char *name, char path[PATH_MAX])
 {
     char program[PATH_MAX];
     if (!ica_own_folder(program)) {
@@ -39,11 +39,11 @@ static bool find(const char *name, char path[PATH_MAX])
 bool ica_helper_exists(const char *name)
 {
     char path[PATH_MAX];
-    return find(name, path);
+    return find_helper(name, path);
 }
 
 /* Create a memfd that holds `bytes`. On failure, returns -1 and sets errno. */
-static int make_file(const uint8_t *bytes, size_t size)
+static int make_memfd(const uint8_t *bytes, size_t size)
 {
     int file = memfd_create("image", MFD_CLOEXEC);
     if (file >= 0 &&
@@ -93,7 +93,7 @@ enum ica_status ica_helper_start(const char *name, int input, int output, pid_t 
                                  struct ica_error *err)
 {
     char path[PATH_MAX];
-    if (!find(name, path)) {
+    if (!find_helper(name, path)) {
         return ica_error_set(err, ICA_EUNAVAILABLE,
                              "The helper program %s is missing from this installation.", name);
     }
@@ -107,7 +107,7 @@ static enum ica_status read_all(int from, int timeout_s, struct ica_buffer *outp
     uint8_t chunk[CHUNK_BYTES];
     struct pollfd end = {.fd = from, .events = POLLIN};
     for (;;) {
-        int ready = poll(&end, 1, timeout_s * MILLISECONDS);
+        int ready = poll(&end, 1, timeout_s * MS_PER_S);
         if (ready == 0) {
             return ica_error_set(err, ICA_ETOOLARGE, "Reading the file took too long.");
         }
@@ -134,7 +134,8 @@ enum ica_status ica_helper_explain_signal(int end, struct ica_error *err)
 }
 
 /* Convert the wait status `end` into a result. A failed helper's output is its error message. */
-static enum ica_status judge(int end, const struct ica_buffer *output, struct ica_error *err)
+static enum ica_status check_exit_status(int end, const struct ica_buffer *output,
+                                         struct ica_error *err)
 {
     if (WIFSIGNALED(end)) {
         return ica_helper_explain_signal(end, err);
@@ -151,30 +152,30 @@ static enum ica_status judge(int end, const struct ica_buffer *output, struct ic
 enum ica_status ica_helper_run(const char *name, const uint8_t *input, size_t size,
                                struct ica_buffer *output, struct ica_error *err)
 {
-    int ends[2] = {-1, -1};
+    int pipe_fds[2] = {-1, -1};
     int end = 0;
     pid_t pid;
-    int file = make_file(input, size);
-    enum ica_status started = file < 0 || pipe2(ends, O_CLOEXEC)
+    int file = make_memfd(input, size);
+    enum ica_status started = file < 0 || pipe2(pipe_fds, O_CLOEXEC)
                                   ? ica_error_set_errno(err, errno)
-                                  : ica_helper_start(name, file, ends[1], &pid, err);
+                                  : ica_helper_start(name, file, pipe_fds[1], &pid, err);
     if (file >= 0) {
         (void)close(file);
     }
-    if (ends[1] >= 0) {
-        (void)close(ends[1]);
+    if (pipe_fds[1] >= 0) {
+        (void)close(pipe_fds[1]);
     }
-    enum ica_status status = started ? started : read_all(ends[0], MAX_SILENCE, output, err);
+    enum ica_status status = started ? started : read_all(pipe_fds[0], READ_TIMEOUT_S, output, err);
     if (!started) {
         if (status) {
             (void)kill(pid, SIGKILL);
         }
         while (waitpid(pid, &end, 0) < 0 && errno == EINTR) {
         }
-        status = status ? status : judge(end, output, err);
+        status = status ? status : check_exit_status(end, output, err);
     }
-    if (ends[0] >= 0) {
-        (void)close(ends[0]);
+    if (pipe_fds[0] >= 0) {
+        (void)close(pipe_fds[0]);
     }
     return status;
 }
@@ -184,22 +185,22 @@ enum ica_status ica_helper_run_shell(const char *command, int timeout_s, struct 
 {
     char *const arguments[] = {(char[]){"/bin/sh"}, (char[]){"-c"}, (char *)(uintptr_t)command,
                                NULL};
-    int ends[2];
+    int pipe_fds[2];
     int end = 0;
     pid_t pid = 0;
-    if (pipe2(ends, O_CLOEXEC)) {
+    if (pipe2(pipe_fds, O_CLOEXEC)) {
         return ica_error_set_errno(err, errno);
     }
     int input = open("/dev/null", O_RDONLY | O_CLOEXEC);
-    bool is_started = input >= 0 && !spawn(arguments, environ, input, ends[1], &pid);
+    bool is_started = input >= 0 && !spawn(arguments, environ, input, pipe_fds[1], &pid);
     if (input >= 0) {
         (void)close(input);
     }
-    (void)close(ends[1]);
-    if (is_started && read_all(ends[0], timeout_s, output, NULL)) {
+    (void)close(pipe_fds[1]);
+    if (is_started && read_all(pipe_fds[0], timeout_s, output, NULL)) {
         (void)kill(-pid, SIGKILL);
     }
-    (void)close(ends[0]);
+    (void)close(pipe_fds[0]);
     while (is_started && waitpid(pid, &end, 0) < 0 && errno == EINTR) {
     }
     return is_started && end == 0

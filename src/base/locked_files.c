@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Tracks the databases that this process has open, so that nothing else opens them: closing any
+ * descriptor of a file drops all POSIX locks that the process holds on it. */
 #include "base/locked_files.h"
 
 #include <limits.h>
@@ -38,27 +40,26 @@ void ica_locked_file_remove(struct ica_locked_file *file)
 }
 
 /* Looked up each time: the files come and go, and a damaged database is replaced. */
-static bool is_part_of(const char *database, const struct stat *facts)
+static bool is_part_of(const char *database, const struct stat *info)
 {
     static const char *const suffixes[] = {"", "-wal", "-shm"};
     for (size_t i = 0; i < ICA_ARRAY_LEN(suffixes); i++) {
         char path[PATH_MAX + sizeof "-wal"];
         struct stat part;
         (void)snprintf(path, sizeof path, "%s%s", database, suffixes[i]);
-        if (stat(path, &part) == 0 && part.st_dev == facts->st_dev &&
-            part.st_ino == facts->st_ino) {
+        if (stat(path, &part) == 0 && part.st_dev == info->st_dev && part.st_ino == info->st_ino) {
             return true;
         }
     }
     return false;
 }
 
-bool ica_is_locked_file(const struct stat *facts)
+bool ica_is_locked_file(const struct stat *info)
 {
     bool found = false;
     (void)pthread_mutex_lock(&mutex);
     for (const struct ica_locked_file *file = first; file && !found; file = file->next) {
-        found = is_part_of(file->path, facts);
+        found = is_part_of(file->path, info);
     }
     (void)pthread_mutex_unlock(&mutex);
     return found;

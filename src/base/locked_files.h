@@ -20,7 +20,7 @@ void ica_locked_file_add(struct ica_locked_file *file, const char *path);
 /* Unregister the database. Does nothing if it was never registered. */
 void ica_locked_file_remove(struct ica_locked_file *file);
 
-/* Whether `facts` describe a registered file, by device and inode. */
-bool ica_is_locked_file(const struct stat *facts);
+/* Whether `info` describes a registered file, by device and inode. */
+bool ica_is_locked_file(const struct stat *info);
 
 #endif

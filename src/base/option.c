@@ -13,7 +13,7 @@
 #define MAX_RANGE 192
 
 /* The accepted spellings of a boolean. */
-static const struct ica_choice truths[] = {
+static const struct ica_choice booleans[] = {
     {"true", true}, {"false", false}, {"yes", true}, {"no", false}, {"on", true},
     {"off", false}, {"1", true},      {"0", false},  {"", false},   {0},
 };
@@ -92,7 +92,7 @@ bool ica_option_parse(const struct ica_option *option, const char *value, void *
     int truth;
     switch (option->type) {
     case ICA_OPTION_FLAG:
-        if (!ica_choice_find(truths, value, &truth)) {
+        if (!ica_choice_find(booleans, value, &truth)) {
             return false;
         }
         *(bool *)place = truth;
@@ -130,7 +130,7 @@ void ica_option_value(const struct ica_option *option, const void *place, char *
         (void)snprintf(text, size, "%.15g", *(const double *)place);
         return;
     case ICA_OPTION_FLAG:
-        word = ica_choice_name(truths, *(const bool *)place);
+        word = ica_choice_name(booleans, *(const bool *)place);
         break;
     case ICA_OPTION_CHOICE:
         word = ica_choice_name(option->choices, *(const int *)place);

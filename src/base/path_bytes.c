@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Encodes a path in base64 if its displayed UTF-8 form differs from its bytes. */
 #include "base/path_bytes.h"
 
 #include <stdint.h>

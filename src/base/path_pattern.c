@@ -17,7 +17,7 @@ static const char *next_name(const char *path)
 }
 
 /* Whether the first component of `pattern` matches that of `path`. */
-static bool name_fits(const struct ica_path_patterns *all, const char *pattern, const char *path)
+static bool name_matches(const struct ica_path_patterns *all, const char *pattern, const char *path)
 {
     char wanted[MAX_NAME];
     char name[MAX_NAME];
@@ -34,8 +34,8 @@ static bool name_fits(const struct ica_path_patterns *all, const char *pattern, 
         all->compose(wanted);
         all->compose(name);
     }
-    bool is_here_or_above = strcmp(name, ".") == 0 || strcmp(name, "..") == 0;
-    return is_here_or_above ? strcmp(wanted, name) == 0 : fnmatch(wanted, name, 0) == 0;
+    bool is_dot_entry = strcmp(name, ".") == 0 || strcmp(name, "..") == 0;
+    return is_dot_entry ? strcmp(wanted, name) == 0 : fnmatch(wanted, name, 0) == 0;
 }
 
 static bool is_any_depth(const char *pattern)
@@ -45,10 +45,10 @@ static bool is_any_depth(const char *pattern)
 
 /* Whether the pattern matches the whole path or, with `anywhere`, its end. On a mismatch, the last
  * "**" consumes one more folder; earlier ones need no backtracking. */
-static bool path_fits(const struct ica_path_patterns *all, const char *pattern, const char *path,
-                      bool anywhere)
+static bool path_matches(const struct ica_path_patterns *all, const char *pattern, const char *path,
+                         bool anywhere)
 {
-    const char *behind_any = anywhere ? pattern : NULL;
+    const char *after_globstar = anywhere ? pattern : NULL;
     const char *taken = path; /* end of what the last "**" has consumed */
     while (*path) {
         if (is_any_depth(pattern)) {
@@ -56,14 +56,14 @@ static bool path_fits(const struct ica_path_patterns *all, const char *pattern, 
             if (!*pattern) {
                 return true;
             }
-            behind_any = pattern;
+            after_globstar = pattern;
             taken = path;
-        } else if (*pattern && name_fits(all, pattern, path)) {
+        } else if (*pattern && name_matches(all, pattern, path)) {
             pattern = next_name(pattern);
             path = next_name(path);
-        } else if (behind_any) {
+        } else if (after_globstar) {
             taken = next_name(taken);
-            pattern = behind_any;
+            pattern = after_globstar;
             path = taken;
         } else {
             return false;
@@ -72,26 +72,26 @@ static bool path_fits(const struct ica_path_patterns *all, const char *pattern, 
     return !*pattern;
 }
 
-static bool fits(const struct ica_path_patterns *all, const char *pattern, const char *path,
-                 size_t root, bool is_folder)
+static bool pattern_matches(const struct ica_path_patterns *all, const char *pattern,
+                            const char *path, size_t root, bool is_folder)
 {
     size_t length = strlen(pattern);
     if (length == 0 || (pattern[length - 1] == '/' && !is_folder)) {
         return false;
     }
     if (*pattern != '/') {
-        return path_fits(all, pattern, path, true);
+        return path_matches(all, pattern, path, true);
     }
     const char *from_root = path + root + strspn(path + root, "/");
-    return path_fits(all, pattern + 1, from_root, false) ||
-           (*path == '/' && path_fits(all, pattern + 1, path + 1, false));
+    return path_matches(all, pattern + 1, from_root, false) ||
+           (*path == '/' && path_matches(all, pattern + 1, path + 1, false));
 }
 
 bool ica_path_patterns_fit(const struct ica_path_patterns *patterns, const char *path, size_t root,
                            bool is_folder)
 {
     for (size_t i = 0; i < patterns->n; i++) {
-        if (fits(patterns, patterns->items[i], path, root, is_folder)) {
+        if (pattern_matches(patterns, patterns->items[i], path, root, is_folder)) {
             return true;
         }
     }

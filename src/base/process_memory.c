@@ -52,7 +52,7 @@ static uint64_t read_limits(const char *mount, char *group, const char *name)
 }
 
 /* Whether a line of /proc/self/cgroup, "number:controllers:group", has the v1 memory controller. */
-static bool has_memory(const char *controllers, const char *end)
+static bool has_memory_controller(const char *controllers, const char *end)
 {
     const char *found = strstr(controllers, "memory");
     return found && found < end && (found[-1] == ':' || found[-1] == ',') &&
@@ -77,7 +77,7 @@ uint64_t ica_cgroup_memory_limit(const char *root)
         if (group == controllers + 1) {
             (void)snprintf(path, sizeof path, "%s/sys/fs/cgroup", root);
             limit = read_limits(path, group + 1, "memory.max");
-        } else if (has_memory(controllers, group)) {
+        } else if (has_memory_controller(controllers, group)) {
             (void)snprintf(path, sizeof path, "%s/sys/fs/cgroup/memory", root);
             limit = read_limits(path, group + 1, "memory.limit_in_bytes");
         }

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Generates unguessable ids as hexadecimal strings. */
 #include "base/random_id.h"
 
 #include <stdio.h>

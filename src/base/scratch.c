@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* An arena: allocate many arrays, check for failure once, and free them in one call. */
 #include "base/scratch.h"
 
 #include <stdint.h>
@@ -8,10 +9,10 @@
 
 void *ica_scratch_array(struct ica_scratch *scratch, size_t count, size_t element_size)
 {
-    bool has_place = !scratch->failed &&
-                     ica_array_reserve((void **)&scratch->arrays, &scratch->capacity,
-                                       scratch->n_arrays + 1, SIZE_MAX, sizeof *scratch->arrays);
-    void *array = has_place ? ica_array_new(count, element_size) : NULL;
+    bool has_slot = !scratch->failed &&
+                    ica_array_reserve((void **)&scratch->arrays, &scratch->capacity,
+                                      scratch->n_arrays + 1, SIZE_MAX, sizeof *scratch->arrays);
+    void *array = has_slot ? ica_array_new(count, element_size) : NULL;
     if (!array) {
         scratch->failed = true;
         return NULL;

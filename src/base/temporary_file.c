@@ -11,7 +11,7 @@
 #define MAX_PATH_BYTES 4096
 
 /* If the file system lacks O_TMPFILE, create a named file and unlink it. */
-static int open_nameless(const char *folder)
+static int open_unlinked(const char *folder)
 {
     int fd = open(folder, O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
     if (fd >= 0) {
@@ -33,10 +33,10 @@ int ica_temporary_file_open(const char **folder)
     const char *given = getenv("TMPDIR");
     bool is_given = given && *given;
     *folder = is_given ? given : "/var/tmp";
-    int fd = open_nameless(*folder);
+    int fd = open_unlinked(*folder);
     if (fd < 0 && !is_given) {
         *folder = "/tmp";
-        fd = open_nameless(*folder);
+        fd = open_unlinked(*folder);
     }
     return fd;
 }

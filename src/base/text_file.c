@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Reads user-edited text files, accepting byte order marks, UTF-16 and any line ending. */
 #include "base/text_file.h"
 
 #include <stdbool.h>
@@ -7,9 +8,9 @@
 #include "base/file_io.h"
 #include "base/memory.h"
 
-#define MARK      "\uFEFF" /* byte order mark */
-#define MARK_SIZE (sizeof MARK - 1)
-#define COMMENT   '#'
+#define BOM      "\uFEFF" /* byte order mark */
+#define BOM_SIZE (sizeof BOM - 1)
+#define COMMENT  '#'
 
 /* ---- Bytes to text --------------------------------------------------------------------------- */
 
@@ -29,7 +30,7 @@ static enum encoding find_encoding(const struct ica_buffer *text)
 }
 
 /* Decode the UTF-16 character at `*at` and advance past it; 0 for an unpaired surrogate. */
-static uint32_t next_wide(const struct ica_buffer *text, enum encoding encoding, size_t *at)
+static uint32_t next_utf16(const struct ica_buffer *text, enum encoding encoding, size_t *at)
 {
     uint32_t units[2] = {0};
     for (size_t i = 0; i < 2 && *at + 2 * i < text->size; i++) {
@@ -37,12 +38,12 @@ static uint32_t next_wide(const struct ica_buffer *text, enum encoding encoding,
         units[i] = encoding == UTF16_LE ? unit[0] | (uint32_t)unit[1] << 8
                                         : unit[1] | (uint32_t)unit[0] << 8;
     }
-    bool is_half = units[0] >> 11 == 0xD800 >> 11;
+    bool is_surrogate = units[0] >> 11 == 0xD800 >> 11;
     bool is_pair = units[0] >> 10 == 0xD800 >> 10 && units[1] >> 10 == 0xDC00 >> 10;
     *at += is_pair ? 4 : 2;
-    return is_pair   ? 0x10000 + ((units[0] & 0x3FF) << 10 | (units[1] & 0x3FF))
-           : is_half ? 0
-                     : units[0];
+    return is_pair        ? 0x10000 + ((units[0] & 0x3FF) << 10 | (units[1] & 0x3FF))
+           : is_surrogate ? 0
+                          : units[0];
 }
 
 /* Write a character as UTF-8 and return how many bytes it has. */
@@ -57,15 +58,15 @@ static size_t encode(uint32_t c, uint8_t out[4])
     return size;
 }
 
-static enum ica_status narrow(struct ica_buffer *text, enum encoding encoding,
-                              struct ica_error *err)
+static enum ica_status convert_to_utf8(struct ica_buffer *text, enum encoding encoding,
+                                       struct ica_error *err)
 {
     struct ica_buffer out;
     ica_buffer_init(&out, text->max_bytes);
     enum ica_status status = ICA_OK;
     for (size_t at = 0; at < text->size && !status;) {
         uint8_t bytes[4];
-        size_t size = encode(next_wide(text, encoding, &at), bytes);
+        size_t size = encode(next_utf16(text, encoding, &at), bytes);
         status = ica_buffer_append(&out, bytes, size, err);
     }
     ica_buffer_move(text, &out);
@@ -75,11 +76,10 @@ static enum ica_status narrow(struct ica_buffer *text, enum encoding encoding,
 enum ica_status ica_text_decode(struct ica_buffer *text, struct ica_error *err)
 {
     enum encoding encoding = find_encoding(text);
-    enum ica_status status = encoding == BYTES ? ICA_OK : narrow(text, encoding, err);
+    enum ica_status status = encoding == BYTES ? ICA_OK : convert_to_utf8(text, encoding, err);
     size_t kept = 0;
     size_t line = 1;
-    size_t begin =
-        text->size >= MARK_SIZE && memcmp(text->data, MARK, MARK_SIZE) == 0 ? MARK_SIZE : 0;
+    size_t begin = text->size >= BOM_SIZE && memcmp(text->data, BOM, BOM_SIZE) == 0 ? BOM_SIZE : 0;
     uint8_t before = 0;
     for (size_t i = begin; i < text->size && !status; i++) {
         uint8_t byte = text->data[i];
@@ -111,7 +111,7 @@ enum ica_status ica_text_file_read(const char *path, struct ica_buffer *out, str
 
 /* Blanks include the no-break space, as pasted from web pages, and the byte order mark left where
  * two files were concatenated. */
-static const char *const blanks[] = {" ", "\t", "\u00A0", MARK};
+static const char *const blanks[] = {" ", "\t", "\u00A0", BOM};
 
 /* Length of the blank at the start of `text` or, if `end` is given, just before `end`; 0 if
  * none. */
@@ -158,7 +158,7 @@ char *ica_text_lines_next(struct ica_text_lines *lines)
 }
 
 /* Whether only blanks or a comment remain. */
-static bool ends(const char *text)
+static bool is_line_end(const char *text)
 {
     size_t size;
     while ((size = blank_size(text, NULL))) {
@@ -175,7 +175,7 @@ char *ica_text_value(char *text)
         size_t size = strlen(quotes[i][0]);
         char *end =
             strncmp(text, quotes[i][0], size) == 0 ? strstr(text + size, quotes[i][1]) : NULL;
-        if (end && ends(end + strlen(quotes[i][1]))) {
+        if (end && is_line_end(end + strlen(quotes[i][1]))) {
             *end = 0;
             return text + size;
         }

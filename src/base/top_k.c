@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Keeps the best k items of a stream, in a heap with the worst item first. */
 #include "base/top_k.h"
 
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* https://www.w3.org/TR/trace-context/: "00-TRACE-SPAN-FLAGS" in lower-case hex digits. Later
- * versions may append more fields. */
+/* Parses and writes the traceparent header of https://www.w3.org/TR/trace-context/:
+ * "00-TRACE-SPAN-FLAGS" in lower-case hex digits. Later versions may append more fields. */
 #include "base/trace.h"
 
 #include <stdio.h>

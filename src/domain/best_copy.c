@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Which of several copies of one picture to keep, and why. */
+/* Chooses which of several copies of one picture to keep, and why. A look is a visibly distinct
+ * version, found by comparing miniatures (tiny copies); companions are related files such as
+ * sidecars; a merit is a criterion; a copy's fate says whether it stays or is spare (removable). */
 #include "domain/best_copy.h"
 
 #include <string.h>
@@ -364,14 +366,14 @@ struct ica_best_copy ica_best_copy(const struct ica_result *result, size_t s)
 /* ---- What stays ---- */
 
 /* The members of a set with their fates. */
-struct judging {
+struct copy_set {
     const struct ica_result_image *images;
     const size_t *rows;
     size_t n;
     struct ica_copy_fate *fates;
 };
 
-static const struct ica_result_image *member(const struct judging *set, size_t m)
+static const struct ica_result_image *member(const struct copy_set *set, size_t m)
 {
     return &set->images[set->rows[m]];
 }
@@ -381,25 +383,25 @@ static struct ica_copy_fate spare_for(size_t row)
     return (struct ica_copy_fate){.verdict = ICA_COPY_SPARE, .instead = row};
 }
 
-static void follow_choice(const struct judging *set)
+static void follow_choice(const struct copy_set *set)
 {
     struct ica_copy_fate others = {.verdict = ICA_COPY_UNCONFIRMED};
-    bool is_whole = true; /* all chosen copies are intact; any may be another's replacement */
+    bool all_intact = true; /* all chosen copies are intact; any may be another's replacement */
     for (size_t m = set->n; m-- > 0;) {
         const struct ica_result_image *image = member(set, m);
-        is_whole &= !(image->copy.is_chosen && image->copy.is_changed);
+        all_intact &= !(image->copy.is_chosen && image->copy.is_changed);
         others = image->copy.is_chosen && is_reliable(image) ? spare_for(set->rows[m]) : others;
     }
     for (size_t m = 0; m < set->n; m++) {
         set->fates[m] = member(set, m)->copy.is_chosen ? (struct ica_copy_fate){ICA_COPY_CHOSEN, 0}
-                        : is_whole                     ? others
-                                   : (struct ica_copy_fate){ICA_COPY_UNCONFIRMED, 0};
+                        : all_intact                   ? others
+                                     : (struct ica_copy_fate){ICA_COPY_UNCONFIRMED, 0};
     }
 }
 
 /* Mark member `m` as spare if the best copy replaces it, or else a preferred copy that is still
  * kept. */
-static void find_replacement(const struct judging *set, size_t m, size_t best)
+static void find_replacement(const struct copy_set *set, size_t m, size_t best)
 {
     const struct ica_result_image *image = member(set, m);
     if (is_reliable(&set->images[best]) && copy_replaces(&set->images[best], image)) {
@@ -416,7 +418,7 @@ static void find_replacement(const struct judging *set, size_t m, size_t best)
     }
 }
 
-static void suggest(const struct judging *set, size_t best)
+static void suggest(const struct copy_set *set, size_t best)
 {
     for (size_t m = 0; m < set->n; m++) {
         bool is_version = ica_copies_are_versions(&set->images[best], member(set, m));
@@ -438,7 +440,7 @@ static void suggest(const struct judging *set, size_t best)
 }
 
 /* Whether member `m` is a link, or the same file as a member that is a link or is kept. */
-static bool is_linked(const struct judging *set, size_t m)
+static bool is_linked(const struct copy_set *set, size_t m)
 {
     const struct ica_copy_facts *copy = &member(set, m)->copy;
     bool found = copy->is_link;
@@ -454,7 +456,7 @@ void ica_copy_fates(const struct ica_result *result, size_t s, bool follows_choi
                     struct ica_copy_fate fates[])
 {
     const struct ica_duplicate_set *found = &result->clustering.near_duplicates.sets[s];
-    const struct judging set = {result->images, found->members, found->n_members, fates};
+    const struct copy_set set = {result->images, found->members, found->n_members, fates};
     bool is_decided = false;
     for (size_t m = 0; m < set.n; m++) {
         is_decided |= follows_choice && member(&set, m)->copy.is_chosen;

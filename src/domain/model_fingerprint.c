@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Fingerprints a model's embedding of a synthetic test picture. If this fingerprint (proof) differs
+ * from the recorded one, the model's file, engine or device is faulty. */
 #include "domain/model_fingerprint.h"
 
 #include <math.h>

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Explanations are templates whose {placeholders} are filled with values such as "6 groups". All
+/* Writes the sentence that explains how a clustering came about (its reason).
+ *
+ * Explanations are templates whose {placeholders} are filled with values such as "6 groups". All
  * translations of a template stand together, so that none is forgotten and each can order the
  * values as it needs. */
 #include "domain/reason.h"
@@ -222,7 +224,7 @@ static char *value(struct writer *writer, const char *name)
 }
 
 /* Look up the placeholder `name`, which ends at a closing brace. Its value must have been set. */
-static const char *named(const struct writer *writer, const char *name)
+static const char *lookup_value(const struct writer *writer, const char *name)
 {
     size_t length = strcspn(name, "}");
     for (size_t v = 0; v < writer->n_values; v++) {
@@ -242,7 +244,8 @@ static size_t write_phrase(const struct writer *writer, enum phrase phrase, char
     while (*rest && used < size) {
         bool is_name = *rest == '{';
         size_t length = strcspn(rest, is_name ? "}" : "{");
-        used += (size_t)(is_name ? snprintf(out + used, size - used, "%s", named(writer, rest + 1))
+        used += (size_t)(is_name ? snprintf(out + used, size - used, "%s",
+                                            lookup_value(writer, rest + 1))
                                  : snprintf(out + used, size - used, "%.*s", (int)length, rest));
         rest += length + is_name;
     }
@@ -257,7 +260,7 @@ static void set_phrase(struct writer *writer, const char *name, enum phrase phra
     (void)snprintf(value(writer, name), MAX_VALUE, "%s", text);
 }
 
-static void set_whole(struct writer *writer, const char *name, uint64_t n)
+static void set_integer(struct writer *writer, const char *name, uint64_t n)
 {
     (void)snprintf(value(writer, name), MAX_VALUE, "%" PRIu64, n);
 }
@@ -265,7 +268,7 @@ static void set_whole(struct writer *writer, const char *name, uint64_t n)
 /* `one` is the phrase for one thing; that for several follows it. */
 static void set_count(struct writer *writer, const char *name, enum phrase one, size_t n)
 {
-    set_whole(writer, "n", n);
+    set_integer(writer, "n", n);
     set_phrase(writer, name, n == 1 ? one : one + 1);
 }
 
@@ -318,7 +321,7 @@ static enum phrase explain_hdbscan(struct writer *writer)
     struct ica_hdbscan_options asked = ica_clustering_hdbscan_options(writer->options);
     (void)snprintf(value(writer, "selection"), MAX_VALUE, "%s",
                    asked.selection == ICA_SELECTION_LEAF ? "leaf" : "eom");
-    set_whole(writer, "min_size", asked.min_cluster_size);
+    set_integer(writer, "min_size", asked.min_cluster_size);
     set_count(writer, "neighbours", ONE_NEIGHBOUR, asked.min_samples);
     return HDBSCAN;
 }
@@ -357,7 +360,7 @@ static enum phrase explain_agglomerative(struct writer *writer)
 static enum phrase explain_kmeans(struct writer *writer)
 {
     set_cause(writer, BEST_NUMBER, NO_NUMBER);
-    set_whole(writer, "seed", writer->options->seed);
+    set_integer(writer, "seed", writer->options->seed);
     return KMEANS;
 }
 
@@ -381,12 +384,12 @@ static enum phrase explain(struct writer *writer)
 }
 
 /* Write a caveat if the search was approximate or incomplete; returns the length. */
-static size_t write_limits(struct writer *writer, char *out, size_t size)
+static size_t write_caveat(struct writer *writer, char *out, size_t size)
 {
     const struct ica_neighbour_quality *neighbours = &writer->clustering->neighbours;
     size_t n_given_up = writer->clustering->findings.certainty.n_given_up;
     if (n_given_up > 0) {
-        set_whole(writer, "n", n_given_up);
+        set_integer(writer, "n", n_given_up);
         return write_phrase(writer, n_given_up == 1 ? ONE_GIVEN_UP : MANY_GIVEN_UP, out, size);
     }
     if (neighbours->approximate) {
@@ -401,7 +404,7 @@ static size_t write_limits(struct writer *writer, char *out, size_t size)
 /* Write the sentence `one`, or its plural, unless `n` is 0; returns the length. */
 static size_t write_count(struct writer *writer, enum phrase one, size_t n, char *out, size_t size)
 {
-    set_whole(writer, "n", n);
+    set_integer(writer, "n", n);
     return n > 0 ? write_phrase(writer, n == 1 ? one : one + 1, out, size) : 0;
 }
 
@@ -411,8 +414,8 @@ static void set_found(struct writer *writer)
     const struct ica_tally *found = &writer->clustering->findings.found;
     set_count(writer, "images", ONE_IMAGE, writer->clustering->n);
     set_tally(writer, "found", found);
-    set_whole(writer, "grouped", writer->clustering->n - found->n_alone);
-    set_whole(writer, "none", found->n_alone);
+    set_integer(writer, "grouped", writer->clustering->n - found->n_alone);
+    set_integer(writer, "none", found->n_alone);
 }
 
 void ica_reason_write_corrected(const struct ica_clustering *clustering, enum ica_language language,
@@ -431,7 +434,7 @@ void ica_reason_write(const struct ica_clustering_options *options,
     struct writer writer = {.options = options, .clustering = clustering, .language = language};
     set_found(&writer);
     size_t used = write_phrase(&writer, explain(&writer), text, ICA_MAX_REASON);
-    used += write_limits(&writer, text + used, ICA_MAX_REASON - used);
+    used += write_caveat(&writer, text + used, ICA_MAX_REASON - used);
     size_t n_before = findings->before.n_clusters + findings->before.n_alone;
     size_t n_after = findings->after.n_clusters + findings->after.n_alone;
     if (n_after != n_before) {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* A linear layer on top of one particular model's embeddings. */
 #include "domain/weight_rows.h"
 
 #include <math.h>

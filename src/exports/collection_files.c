@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Finds the files for a collection's export: images, videos and companions (related files such as
+ * sidecars). Withheld images are those that the user has hidden or set aside. */
 #include "exports/collection_files.h"
 
 #include <fcntl.h>
@@ -75,8 +77,8 @@ static enum ica_status find_withheld(struct ica_withheld_images *out,
     const struct ica_decided_groups *groups = &snapshot->groups[grouping];
     out->paths = ica_array_new(snapshot->images->n, sizeof *out->paths);
     out->hidden = ica_array_new(snapshot->images->n, sizeof *out->hidden);
-    bool has_room = out->paths && out->hidden;
-    for (size_t i = 0; i < snapshot->images->n && has_room; i++) {
+    bool has_memory = out->paths && out->hidden;
+    for (size_t i = 0; i < snapshot->images->n && has_memory; i++) {
         const struct ica_collection_image *image = &snapshot->images->items[i];
         const struct ica_decided_group *group = ica_decided_groups_find(groups, groups->groups[i]);
         bool is_hidden = group && group->is_hidden;
@@ -85,10 +87,10 @@ static enum ica_status find_withheld(struct ica_withheld_images *out,
         }
         if (is_hidden || snapshot->marks[i].is_aside) {
             out->paths[out->n] = ica_file_path(snapshot->collection.folder, image->path);
-            has_room = out->paths[out->n++] != NULL;
+            has_memory = out->paths[out->n++] != NULL;
         }
     }
-    return has_room ? ICA_OK : ica_error_nomem(err, "the images' paths");
+    return has_memory ? ICA_OK : ica_error_nomem(err, "the images' paths");
 }
 
 enum ica_status ica_collection_files_find(struct ica_collection_files *out,
@@ -146,13 +148,14 @@ void ica_collection_file_key(const char *path, char key[ICA_SHA256_TEXT_SIZE])
 /* Returns -1 unless it is a regular file. Without O_NONBLOCK, opening a pipe would hang. */
 static int open_regular(const char *path, uint64_t *size)
 {
-    struct stat facts = {0};
+    struct stat file_stat = {0};
     int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
-    if (fd >= 0 && (fstat(fd, &facts) || !S_ISREG(facts.st_mode) || fcntl(fd, F_SETFL, 0))) {
+    if (fd >= 0 &&
+        (fstat(fd, &file_stat) || !S_ISREG(file_stat.st_mode) || fcntl(fd, F_SETFL, 0))) {
         (void)close(fd);
         return -1;
     }
-    *size = (uint64_t)facts.st_size;
+    *size = (uint64_t)file_stat.st_size;
     return fd;
 }
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Companions are a photo's related files, such as sidecars. Those of all folders are held in one
- * sorted list. */
+/* Finds a photo's companions: related files such as sidecars, raw files and Live Photo videos.
+ * Those of all folders are held in one sorted list. */
 #include "exports/companions.h"
 
 #include <dirent.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Turns untrusted names, such as those of uploads, into paths that cannot leave a target folder. */
 #include "exports/confined_path.h"
 
 #include <errno.h>
@@ -30,8 +31,8 @@ static size_t extension_start(const char *name, size_t length)
 static void compose(char out[ICA_NAME_SIZE], const char *stem, const char *number,
                     const char *extension, size_t reserve)
 {
-    size_t room = ICA_NAME_SIZE - 1 - reserve - strlen(number) - strlen(extension);
-    size_t length = strlen(stem) <= room ? strlen(stem) : ica_text_cut(stem, room);
+    size_t available = ICA_NAME_SIZE - 1 - reserve - strlen(number) - strlen(extension);
+    size_t length = strlen(stem) <= available ? strlen(stem) : ica_text_cut(stem, available);
     char *end = mempcpy(out, stem, length);
     end = mempcpy(end, number, strlen(number));
     memcpy(end, extension, strlen(extension) + 1);
@@ -100,11 +101,11 @@ static enum ica_status make_real_folders(char *path, size_t trusted, struct ica_
 {
     enum ica_status status = ICA_OK;
     for (char *slash = path + trusted; !status && (slash = strchr(slash + 1, '/'));) {
-        struct stat facts;
+        struct stat info;
         *slash = 0;
-        if ((mkdir(path, 0777) && errno != EEXIST) || lstat(path, &facts)) {
+        if ((mkdir(path, 0777) && errno != EEXIST) || lstat(path, &info)) {
             status = ica_error_prefix(err, ica_error_set_errno(err, errno), "%.300s: ", path);
-        } else if (!S_ISDIR(facts.st_mode)) {
+        } else if (!S_ISDIR(info.st_mode)) {
             status =
                 ica_error_set(err, ICA_EINVALID, "%.300s is a link or a file, not a folder.", path);
         }
@@ -118,11 +119,11 @@ static enum ica_status claim(struct ica_target_folder *target, const char *path,
                              struct ica_error *err)
 {
     struct ica_taken_name *taken;
-    struct stat facts;
+    struct stat info;
     enum ica_status status = ica_taken_names_find(&target->names, path, &taken, err);
     /* Local names that differ only in case are different files, and must keep their names. */
     bool is_taken = taken && (!target->has_local_names || strcmp(taken->name, path) == 0);
-    bool is_blocked = lstat(path, &facts) == 0 && !(target->replaces && S_ISREG(facts.st_mode));
+    bool is_blocked = lstat(path, &info) == 0 && !(target->replaces && S_ISREG(info.st_mode));
     *is_free = !status && !is_taken && !is_blocked;
     return *is_free ? ica_taken_names_add(&target->names, path, &taken, err) : status;
 }
@@ -133,14 +134,14 @@ static char *numbered(const char *plain, size_t number, const char *suffix)
     const char *name = strrchr(plain, '/') + 1;
     size_t start = extension_start(name, strlen(name));
     char stem[ICA_NAME_SIZE];
-    char behind[MAX_NUMBER_BYTES] = "";
+    char counter[MAX_NUMBER_BYTES] = "";
     char last[ICA_NAME_SIZE];
     char *path = NULL;
     (void)snprintf(stem, sizeof stem, "%.*s", (int)start, name);
     if (number > 1) {
-        (void)snprintf(behind, sizeof behind, " (%zu)", number);
+        (void)snprintf(counter, sizeof counter, " (%zu)", number);
     }
-    compose(last, stem, behind, name + start, strlen(suffix));
+    compose(last, stem, counter, name + start, strlen(suffix));
     return asprintf(&path, "%.*s%s%s", (int)(name - plain), plain, last, suffix) < 0 ? NULL : path;
 }
 

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Chooses unique names for a photo and its related files in a folder of an export. */
 #include "exports/copy_names.h"
 
 #include <stdio.h>
@@ -55,14 +56,14 @@ static void split(const struct ica_photo_set *set, struct parts *parts)
 /* "IMG_1", or "IMG_1 (2)" for the number 2, truncated to leave room for the suffixes. */
 static void number_stem(const struct parts *parts, size_t number, char out[ICA_NAME_SIZE])
 {
-    char behind[MAX_NUMBER_BYTES] = "";
+    char counter[MAX_NUMBER_BYTES] = "";
     if (number > 1) {
-        (void)snprintf(behind, sizeof behind, " (%zu)", number);
+        (void)snprintf(counter, sizeof counter, " (%zu)", number);
     }
-    size_t used = parts->longest + strlen(behind) + 1; /* a stem is reserved with a trailing dot */
-    size_t room = used < ICA_NAME_SIZE ? ICA_NAME_SIZE - used : 0;
-    (void)snprintf(out, ICA_NAME_SIZE, "%.*s%s", (int)ica_text_cut(parts->stem, room), parts->stem,
-                   behind);
+    size_t used = parts->longest + strlen(counter) + 1; /* a stem is reserved with a trailing dot */
+    size_t available = used < ICA_NAME_SIZE ? ICA_NAME_SIZE - used : 0;
+    (void)snprintf(out, ICA_NAME_SIZE, "%.*s%s", (int)ica_text_cut(parts->stem, available),
+                   parts->stem, counter);
 }
 
 /* number_stem() has left room for the suffix. */
@@ -75,7 +76,7 @@ static void join(char out[ICA_NAME_SIZE], const char *stem, const char *suffix)
     out[length + more] = 0;
 }
 
-static bool is_company(const struct ica_photo_set *set)
+static bool has_related_files(const struct ica_photo_set *set)
 {
     return set->n > 1 || set->has_siblings;
 }
@@ -97,7 +98,7 @@ static enum ica_status is_stem_free(const struct ica_copy_folder *folder,
     join(name, stem, ".");
     enum ica_status status = ica_taken_names_find(&folder->names, name, &taken, err);
     *out = !status &&
-           (!taken || has_same_stem(taken, set) || !(taken->has_company || is_company(set)));
+           (!taken || has_same_stem(taken, set) || !(taken->has_company || has_related_files(set)));
     return status;
 }
 
@@ -111,11 +112,13 @@ static enum ica_status is_name_free(const struct ica_copy_folder *folder,
     struct ica_taken_name *taken;
     enum ica_status status = ica_taken_names_find(&folder->names, out->names[i], &taken, err);
     bool is_known = !status && taken;
-    bool is_of_before = is_known && !taken->source && strcmp(taken->name, out->names[i]) == 0 &&
-                        folder->is_copy_of(source, folder->link, folder->fd, taken->name);
-    bool is_of_now = is_known && taken->source && strcmp(taken->source, set->identities[i]) == 0;
-    out->is_there[i] = is_of_before || is_of_now;
-    out->n_of_before += is_of_before;
+    bool is_from_earlier_export = is_known && !taken->source &&
+                                  strcmp(taken->name, out->names[i]) == 0 &&
+                                  folder->is_copy_of(source, folder->link, folder->fd, taken->name);
+    bool is_from_this_export =
+        is_known && taken->source && strcmp(taken->source, set->identities[i]) == 0;
+    out->is_there[i] = is_from_earlier_export || is_from_this_export;
+    out->n_of_before += is_from_earlier_export;
     *is_free = !status && (!taken || out->is_there[i]);
     return status;
 }
@@ -142,9 +145,10 @@ static enum ica_status try_number(const struct ica_copy_folder *folder,
     return status;
 }
 
-static enum ica_status take_all(struct ica_copy_folder *folder, const struct ica_photo_set *set,
-                                const struct parts *parts, size_t number,
-                                const struct ica_copy_names *names, struct ica_error *err)
+static enum ica_status reserve_names(struct ica_copy_folder *folder,
+                                     const struct ica_photo_set *set, const struct parts *parts,
+                                     size_t number, const struct ica_copy_names *names,
+                                     struct ica_error *err)
 {
     char stem[ICA_NAME_SIZE];
     char stem_name[ICA_NAME_SIZE];
@@ -155,7 +159,7 @@ static enum ica_status take_all(struct ica_copy_folder *folder, const struct ica
     if (!status && !taken->source) {
         taken->source = set->name;
         taken->stem = set->stem;
-        taken->has_company = is_company(set);
+        taken->has_company = has_related_files(set);
     }
     for (size_t i = 0; i < set->n && !status; i++) {
         status = ica_taken_names_add(&folder->names, names->names[i], &taken, err);
@@ -184,7 +188,7 @@ enum ica_status ica_copy_folder_name(struct ica_copy_folder *folder,
         status = try_number(folder, set, &parts, ++number, out, &is_free, err);
     }
     if (!status) {
-        status = take_all(folder, set, &parts, number, out, err);
+        status = reserve_names(folder, set, &parts, number, out, err);
     }
     if (!status) {
         status = ica_taken_names_find(&folder->names, name, &taken, err);

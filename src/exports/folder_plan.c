@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Which folders an export has, and which images and videos are in each. */
+/* Plans an export's folders, and the images and videos in each. Companions are a photo's related
+ * files, such as sidecars; withheld images are hidden or set aside. */
 #include "exports/folder_plan.h"
 
 #include <stdio.h>
@@ -92,7 +93,7 @@ static bool has_real_date(const struct ica_cluster *cluster, const struct ica_ca
 }
 
 /* Give each cluster of the result a unique name; of those that are `unclustered`, only the first.
- * `captures` has one per image. ICA_ENOMEM. */
+ * `captures` has one per image. Fails with ICA_ENOMEM. */
 static enum ica_status name_event_folders(const struct ica_result *result,
                                           const struct ica_capture captures[],
                                           struct ica_event_folder out[], struct ica_error *err)

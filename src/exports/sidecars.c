@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The images are taken folder by folder, so that each folder is listed once. */
+/* Adds metadata (facts) from sidecar files to a run's images. They are processed folder by folder,
+ * so that each folder is listed once. */
 #include "exports/sidecars.h"
 
 #include <stdlib.h>

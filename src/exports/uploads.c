@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Opens uploaded images as files for an export, downloading them if the blob store is remote. */
 #include "exports/uploads.h"
 
 #include <errno.h>
@@ -26,8 +27,8 @@ enum ica_status ica_upload_init(struct ica_upload *upload, struct ica_blob_store
         .name = ica_text_copy(name),
         .sidecar_name = has_sidecar ? ica_sidecar_path(name, image->sidecar.naming) : NULL,
     };
-    bool is_whole = upload->name && (!has_sidecar || upload->sidecar_name);
-    return is_whole ? ICA_OK : ica_error_nomem(err, "the path of an upload");
+    bool has_memory = upload->name && (!has_sidecar || upload->sidecar_name);
+    return has_memory ? ICA_OK : ica_error_nomem(err, "the path of an upload");
 }
 
 static enum ica_status verify(const char *file, const char *sha256, struct ica_error *err)

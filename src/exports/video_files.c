@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Finds the videos among the photos, and assigns each to an event by its date. Videos that belong
+ * to a photo (companions) are left out. */
 #include "exports/video_files.h"
 
 #include <fcntl.h>
@@ -79,15 +81,15 @@ static bool read_at(void *context, uint64_t offset, void *out, size_t size)
 
 static void read_date(const char *path, struct ica_image_info *info)
 {
-    struct stat facts;
+    struct stat file_stat;
     int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
     if (fd < 0) {
         return; /* copying it will report why */
     }
-    if (fstat(fd, &facts) == 0) {
-        ica_mp4_take_date(&(struct ica_mp4_file){(uint64_t)facts.st_size, &fd, read_at}, info);
+    if (fstat(fd, &file_stat) == 0) {
+        ica_mp4_take_date(&(struct ica_mp4_file){(uint64_t)file_stat.st_size, &fd, read_at}, info);
         if (!*info->taken_at) {
-            ica_photo_set_moment(info, ICA_DATE_CHANGED, facts.st_mtime);
+            ica_photo_set_moment(info, ICA_DATE_CHANGED, file_stat.st_mtime);
         }
     }
     (void)close(fd);

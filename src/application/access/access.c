@@ -9,7 +9,7 @@
 #include "application/collections/snapshot.h"
 #include "base/text.h"
 
-static bool is_clean(const char *name)
+static bool is_valid_name(const char *name)
 {
     bool clean = *name && ica_text_is_utf8(name, strlen(name));
     for (; *name && clean; name++) {
@@ -18,7 +18,7 @@ static bool is_clean(const char *name)
     return clean;
 }
 
-static void draw_secret(char secret[ICA_KEY_SECRET_SIZE], char sha256[ICA_SHA256_TEXT_SIZE])
+static void generate_secret(char secret[ICA_KEY_SECRET_SIZE], char sha256[ICA_SHA256_TEXT_SIZE])
 {
     char halves[2][ICA_RANDOM_ID_SIZE];
     struct ica_sha256 hash;
@@ -34,13 +34,13 @@ enum ica_status ica_access_new_key(struct ica_key_store *store, const struct ica
                                    char secret[ICA_KEY_SECRET_SIZE], struct ica_error *err)
 {
     struct ica_access_key key = *wanted;
-    if (!is_clean(key.name)) {
+    if (!is_valid_name(key.name)) {
         return ica_error_set(err, ICA_EINVALID,
                              "An API key's name must have 1 to %d bytes and no control characters.",
                              ICA_MAX_ACCESS_KEY_NAME - 1);
     }
     ica_random_id(key.id);
-    draw_secret(secret, key.sha256);
+    generate_secret(secret, key.sha256);
     key.created_s = (int64_t)time(NULL);
     return store->ops->add(store, &key, err);
 }
@@ -49,7 +49,7 @@ enum ica_status ica_access_rotate_key(struct ica_key_store *store, const char *i
                                       char secret[ICA_KEY_SECRET_SIZE], struct ica_error *err)
 {
     char sha256[ICA_SHA256_TEXT_SIZE];
-    draw_secret(secret, sha256);
+    generate_secret(secret, sha256);
     return store->ops->set_secret(store, id, sha256, err);
 }
 

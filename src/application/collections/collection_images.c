@@ -6,7 +6,7 @@
 #include <stdatomic.h>
 #include <string.h>
 
-/* ---- Reads a collection's original image files from its folder or from the blob store ---- */
+/* ---- Originals, from the folder or the blob store -------------------------------------------- */
 
 enum ica_status ica_original_files_read(const struct ica_original_files *files,
                                         const struct ica_collection_image *image,

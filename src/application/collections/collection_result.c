@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Converts a collection's grouping, with the user's edits (decisions) applied, to a struct
+ * ica_result: the input of all reports, galleries and exports. */
 #include "application/collections/collection_result.h"
 
 #include <stdio.h>
@@ -24,7 +26,7 @@
 
 /* ---- Applying decisions to names, previews and duplicates ------------------------------------ */
 
-static void put_text(char *out, size_t size, const char *text)
+static void copy_truncated(char *out, size_t size, const char *text)
 {
     (void)snprintf(out, size, "%.*s", (int)ica_text_cut(text, size - 1), text);
 }
@@ -38,7 +40,7 @@ static void set_themes(struct ica_result *result, const struct ica_decided_group
         const char *theme = !has_themes          ? ""
                             : label == ICA_NOISE ? ica_other_theme(result->language)
                                                  : groups->items[label].theme;
-        put_text(result->descriptions[c].theme, ICA_MAX_THEME, theme);
+        copy_truncated(result->descriptions[c].theme, ICA_MAX_THEME, theme);
     }
 }
 
@@ -62,7 +64,7 @@ static enum ica_status name_clusters(struct ica_collection_result *out,
         struct ica_description *description = &out->result.descriptions[c];
         out->result.group_ids[c] = group->id;
         if (*name) {
-            put_text(description->text, sizeof description->text, name);
+            copy_truncated(description->text, sizeof description->text, name);
         }
         if (group->text && group->score > 0) { /* an imported name has no score */
             description->score = group->score;
@@ -94,8 +96,8 @@ static enum ica_status add_previews(struct ica_collection_result *out,
 }
 
 /* If a decision marks images as distinct, leave only the first of them in the set. */
-static void tell_apart(struct ica_collection_result *out, size_t s,
-                       const struct ica_decision *decision)
+static void apply_distinct_decision(struct ica_collection_result *out, size_t s,
+                                    const struct ica_decision *decision)
 {
     struct ica_duplicate_set *set = &out->result.clustering.near_duplicates.sets[s];
     size_t n = 0;
@@ -174,7 +176,7 @@ static void narrow_sets(struct ica_collection_result *out, const struct ica_snap
         const struct ica_decision *decision = &decisions->items[d];
         bool counts = decision->kind == ICA_DECISION_DISTINCT && !decision->is_undone;
         for (size_t s = 0; s < out->result.clustering.near_duplicates.n_sets && counts; s++) {
-            tell_apart(out, s, decision);
+            apply_distinct_decision(out, s, decision);
         }
     }
     for (size_t s = 0; s < out->result.clustering.near_duplicates.n_sets; s++) {
@@ -212,8 +214,8 @@ static enum ica_status choose_copies(struct ica_collection_result *out,
     struct ica_copy_fate *fates = ica_array_new(out->result.n_images, sizeof *fates);
     out->is_decided = ica_array_new(found->n_sets, sizeof *out->is_decided);
     out->fates = ica_array_new(out->result.n_images, sizeof *out->fates);
-    bool has_room = numbers && fates && out->is_decided && out->fates;
-    for (size_t s = 0; s < found->n_sets && has_room; s++) {
+    bool is_allocated = numbers && fates && out->is_decided && out->fates;
+    for (size_t s = 0; s < found->n_sets && is_allocated; s++) {
         out->is_decided[s] = mark_chosen(out, snapshot, s, numbers);
         ica_copy_fates(&out->result, s, true, fates);
         for (size_t m = 0; m < found->sets[s].n_members; m++) {
@@ -222,7 +224,7 @@ static enum ica_status choose_copies(struct ica_collection_result *out,
     }
     free(numbers);
     free(fates);
-    return has_room ? ICA_OK : ica_error_nomem(err, "near-duplicates");
+    return is_allocated ? ICA_OK : ica_error_nomem(err, "near-duplicates");
 }
 
 /* Confirmations are stored, so that each file is decoded only once. */
@@ -256,7 +258,7 @@ static enum ica_status confirm_copies(struct ica_collection_result *out,
 /* ---- Building the result --------------------------------------------------------------------- */
 
 /* Whether the groups are those that the strategy found: no user has moved an image. */
-static bool is_as_found(const struct ica_snapshot *snapshot, size_t grouping)
+static bool is_unedited(const struct ica_snapshot *snapshot, size_t grouping)
 {
     int64_t scope = ica_grouping_scope(&snapshot->groupings->items[grouping]);
     for (size_t i = 0; i < snapshot->decisions->n; i++) {
@@ -289,7 +291,7 @@ static enum ica_status finish_groups(struct ica_result *result, const struct ica
             ica_run_finish_groups(run, shown->labels, n_groups, shown->sets, &options, result, err);
     }
     if (!status && is_slow) {
-        put_text(result->describer, sizeof result->describer, describer->ops->name);
+        copy_truncated(result->describer, sizeof result->describer, describer->ops->name);
     }
     return status;
 }
@@ -397,10 +399,11 @@ static bool are_all_named(const struct ica_decided_groups *groups,
     return is_named;
 }
 
-static enum ica_status make(struct ica_collection_result *out, struct ica_collections *collections,
-                            const struct ica_snapshot *snapshot,
-                            const struct ica_result_options *result_options,
-                            struct ica_shown_images *shown, struct ica_error *err)
+static enum ica_status build_result(struct ica_collection_result *out,
+                                    struct ica_collections *collections,
+                                    const struct ica_snapshot *snapshot,
+                                    const struct ica_result_options *result_options,
+                                    struct ica_shown_images *shown, struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(collections);
     const char *settings = snapshot->groupings->items[result_options->grouping].settings;
@@ -423,7 +426,7 @@ static enum ica_status make(struct ica_collection_result *out, struct ica_collec
     if (status) {
         return status;
     }
-    if (is_as_found(snapshot, result_options->grouping)) {
+    if (is_unedited(snapshot, result_options->grouping)) {
         (void)snprintf(out->result.reason, sizeof out->result.reason, "%s",
                        snapshot->groupings->items[result_options->grouping].reason);
     } else {
@@ -451,7 +454,7 @@ enum ica_status ica_collection_result_make(struct ica_collection_result *out,
     enum ica_status status =
         ica_shown_images_find(&shown, collections, snapshot, result_options, err);
     if (!status && (!shown.is_narrowed || shown.n > 0)) {
-        status = make(out, collections, snapshot, result_options, &shown, err);
+        status = build_result(out, collections, snapshot, result_options, &shown, err);
     }
     ica_shown_images_clear(&shown);
     return status;
@@ -475,18 +478,18 @@ static enum ica_status add_clusters(struct ica_result *result, const struct ica_
     out->memberships = ica_array_new(shown->n, sizeof *out->memberships);
     out->clusters = ica_array_new(n_groups + 1, sizeof *out->clusters);
     result->descriptions = ica_array_new(n_groups + 1, sizeof *result->descriptions);
-    bool has_room = order && out->memberships && out->clusters && result->descriptions;
-    if (has_room) {
+    bool is_allocated = order && out->memberships && out->clusters && result->descriptions;
+    if (is_allocated) {
         ica_index_fill(order, shown->n);
-        has_room = ica_index_sort(order, shown->n, compare_labels, shown->labels);
+        is_allocated = ica_index_sort(order, shown->n, compare_labels, shown->labels);
     }
-    for (size_t first = 0, end = 0; first < shown->n && has_room; first = end) {
+    for (size_t first = 0, end = 0; first < shown->n && is_allocated; first = end) {
         int32_t label = shown->labels[order[first]];
         for (; end < shown->n && shown->labels[order[end]] == label; end++) {
             out->memberships[order[end]].cluster = (int32_t)out->n_clusters;
         }
         size_t *members = ica_array_new(end - first, sizeof *members);
-        has_room = members != NULL;
+        is_allocated = members != NULL;
         if (members) {
             memcpy(members, order + first, (end - first) * sizeof *members);
             out->clusters[out->n_clusters++] =
@@ -497,7 +500,7 @@ static enum ica_status add_clusters(struct ica_result *result, const struct ica_
         }
     }
     free(order);
-    return has_room ? ICA_OK : ica_error_nomem(err, "the groups");
+    return is_allocated ? ICA_OK : ica_error_nomem(err, "the groups");
 }
 
 enum ica_status ica_collection_result_outline(struct ica_collection_result *out,
@@ -514,8 +517,8 @@ enum ica_status ica_collection_result_outline(struct ica_collection_result *out,
     enum ica_status status = ica_grouping_settings_read(
         settings, &ica_collections_config(collections)->grouping, &options, err);
     result->language = options.language;
-    put_text(result->clustering.strategy, sizeof result->clustering.strategy,
-             ica_strategy_name(options.clustering.strategy));
+    copy_truncated(result->clustering.strategy, sizeof result->clustering.strategy,
+                   ica_strategy_name(options.clustering.strategy));
     status =
         status ? status : ica_shown_images_find(&shown, collections, snapshot, result_options, err);
     status = status ? status : add_images(out, snapshot, &shown, err);

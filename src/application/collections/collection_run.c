@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Sets up a clustering run from a collection's stored embeddings, without decoding its images. */
 #include "application/collections/collection_run.h"
 
 #include <stdlib.h>
@@ -7,8 +8,8 @@
 #include "base/memory.h"
 #include "base/text.h"
 
-static enum ica_status add(void *context, int64_t number, const struct ica_image_features *seen,
-                           struct ica_error *err)
+static enum ica_status add_features(void *context, int64_t number,
+                                    const struct ica_image_features *stored, struct ica_error *err)
 {
     struct ica_collection_run *run = context;
     size_t index = ica_snapshot_find_image(run->snapshot, number);
@@ -16,12 +17,12 @@ static enum ica_status add(void *context, int64_t number, const struct ica_image
         return ICA_OK; /* added or removed since the snapshot */
     }
     const struct ica_collection_image *image = &run->snapshot->images->items[index];
-    struct ica_image_features features = *seen;
+    struct ica_image_features features = *stored;
     features.info = image->info;
     features.quality = image->quality;
     features.file_bytes = image->size_bytes;
     memcpy(features.sha256, image->sha256, sizeof features.sha256);
-    features.numbers = ica_array_new(seen->n_numbers, sizeof *seen->numbers);
+    features.numbers = ica_array_new(stored->n_numbers, sizeof *stored->numbers);
     features.notes = image->notes ? ica_text_copy(image->notes) : NULL;
     if (!features.numbers || !ica_array_reserve((void **)&run->images, &run->capacity, run->n + 1,
                                                 SIZE_MAX, sizeof *run->images)) {
@@ -29,7 +30,7 @@ static enum ica_status add(void *context, int64_t number, const struct ica_image
         free(features.notes);
         return ica_error_nomem(err, "the image features");
     }
-    memcpy(features.numbers, seen->numbers, seen->n_numbers * sizeof *seen->numbers);
+    memcpy(features.numbers, stored->numbers, stored->n_numbers * sizeof *stored->numbers);
     run->images[run->n++] = image;
     return ica_run_add_known(run->run, image->path, strlen(image->path), &features, err);
 }
@@ -54,8 +55,9 @@ enum ica_status ica_collection_run_open(struct ica_collection_run *run,
         status = ica_run_open(&run->run, config->engine, &options, monitor, err);
     }
     if (!status) {
-        status = store->ops->features(store, snapshot->collection.id,
-                                      &config->engine->embedder->model, which, n, add, run, err);
+        status =
+            store->ops->features(store, snapshot->collection.id, &config->engine->embedder->model,
+                                 which, n, add_features, run, err);
     }
     run->files.images = run->images;
     return status;

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Creates, reads, changes and deletes collections: stored sets of images with their groupings. */
 
 #include "application/collections/collections.h"
 
@@ -114,8 +115,8 @@ enum ica_status ica_collections_check_settings(const struct ica_collections *sel
 }
 
 /* Open the folder to get its canonical path: absolute, with links resolved. */
-static enum ica_status find_folder(struct ica_collections *self, const char *path,
-                                   char out[ICA_MAX_COLLECTION_PATH], struct ica_error *err)
+static enum ica_status resolve_folder(struct ica_collections *self, const char *path,
+                                      char out[ICA_MAX_COLLECTION_PATH], struct ica_error *err)
 {
     struct ica_image_folder *folder = NULL;
     enum ica_status status = self->config.open_folder(self->config.context, path, &folder, err);
@@ -141,7 +142,7 @@ enum ica_status ica_collections_create(struct ica_collections *self, const char 
         status = ica_collections_check_settings(self, settings, err);
     }
     if (!status && *path) {
-        status = find_folder(self, path, out->folder, err);
+        status = resolve_folder(self, path, out->folder, err);
     }
     if (status) {
         return status;
@@ -155,9 +156,9 @@ enum ica_status ica_collections_create(struct ica_collections *self, const char 
     return store->ops->create(store, out, &grouping, err);
 }
 
-static enum ica_status find_new_folder(struct ica_collections *self, const char *id,
-                                       const char *path, char out[ICA_MAX_COLLECTION_PATH],
-                                       struct ica_error *err)
+static enum ica_status resolve_new_folder(struct ica_collections *self, const char *id,
+                                          const char *path, char out[ICA_MAX_COLLECTION_PATH],
+                                          struct ica_error *err)
 {
     struct ica_collection now = {0};
     enum ica_status status = ica_collection_read(self->config.store, id, &now, err);
@@ -166,7 +167,7 @@ static enum ica_status find_new_folder(struct ica_collections *self, const char 
                                *path ? "This collection holds uploaded images and has no folder."
                                      : "The folder's path is empty.");
     }
-    return status ? status : find_folder(self, path, out, err);
+    return status ? status : resolve_folder(self, path, out, err);
 }
 
 enum ica_status ica_collections_change(struct ica_collections *self, const char *id,
@@ -178,7 +179,7 @@ enum ica_status ica_collections_change(struct ica_collections *self, const char 
     const struct ica_collection_change change = {.name = name, .folder = path ? folder : NULL};
     enum ica_status status = name ? ica_collection_name_check(name, err) : ICA_OK;
     if (!status && path) {
-        status = find_new_folder(self, id, path, folder, err);
+        status = resolve_new_folder(self, id, path, folder, err);
     }
     return status ? status : store->ops->change(store, id, revision, &change, NULL, err);
 }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Records edits of a collection as decisions, and undoes and redoes them. */
+/* Records edits of a collection in its log of decisions, and undoes and redoes them. A gather moves
+ * images into a group; a cull keeps some images and sets others aside. */
 #include "application/collections/optimistic_change.h"
 
 #include <stdlib.h>
@@ -15,7 +16,7 @@
 
 /* ---- Decisions ------------------------------------------------------------------------------- */
 
-struct edit_maker {
+struct edit_builder {
     struct ica_change_maker base;
     const struct ica_edit *edit;
     struct ica_decision decision;
@@ -28,30 +29,31 @@ struct edit_maker {
     bool changes_a_date;
 };
 
-static enum ica_status add_members(const struct edit_maker *maker,
+static enum ica_status add_members(const struct edit_builder *builder,
                                    struct ica_collection_queries *queries, int64_t group,
                                    struct ica_number_list *out, struct ica_error *err)
 {
     size_t n_before = out->n;
     enum ica_status status =
         group < 0 ? ICA_OK
-                  : ica_lookup_members(queries, maker->grouping, group, SIZE_MAX, out, err);
+                  : ica_lookup_members(queries, builder->grouping, group, SIZE_MAX, out, err);
     return status || out->n > n_before
                ? status
                : ica_error_set(err, ICA_ENOTFOUND, "Group %lld not found.", (long long)group);
 }
 
-static enum ica_status add_named_images(struct edit_maker *maker,
+static enum ica_status add_named_images(struct edit_builder *builder,
                                         struct ica_collection_queries *queries,
                                         struct ica_error *err)
 {
-    const struct ica_edit *edit = maker->edit;
+    const struct ica_edit *edit = builder->edit;
     const struct ica_image_query query = {
         .filter = {.numbers = edit->images, .n_numbers = edit->n_images}, .limit = SIZE_MAX};
     enum ica_status status =
-        edit->n_images ? ica_lookup_images(queries, &query, &maker->images, err) : ICA_OK;
+        edit->n_images ? ica_lookup_images(queries, &query, &builder->images, err) : ICA_OK;
     for (size_t i = 0; i < edit->n_images && !status; i++) {
-        if (ica_number_find(maker->images.items, maker->images.n, edit->images[i]) == SIZE_MAX) {
+        if (ica_number_find(builder->images.items, builder->images.n, edit->images[i]) ==
+            SIZE_MAX) {
             status = ica_error_set(err, ICA_ENOTFOUND, "Image %lld not found.",
                                    (long long)edit->images[i]);
         }
@@ -60,57 +62,59 @@ static enum ica_status add_named_images(struct edit_maker *maker,
 }
 
 /* Collect the edit's images and the members of its groups, ascending and without repeats. */
-static enum ica_status collect_images(struct edit_maker *maker,
+static enum ica_status collect_images(struct edit_builder *builder,
                                       struct ica_collection_queries *queries, struct ica_error *err)
 {
-    const struct ica_edit *edit = maker->edit;
-    enum ica_status status = add_named_images(maker, queries, err);
+    const struct ica_edit *edit = builder->edit;
+    enum ica_status status = add_named_images(builder, queries, err);
     for (size_t i = 0; i < edit->n_groups && !status; i++) {
         bool is_repeated = false;
         for (size_t k = 0; k < i; k++) {
             is_repeated |= edit->groups[k] == edit->groups[i];
         }
-        status = is_repeated ? ICA_OK
-                             : add_members(maker, queries, edit->groups[i], &maker->images, err);
+        status = is_repeated
+                     ? ICA_OK
+                     : add_members(builder, queries, edit->groups[i], &builder->images, err);
     }
-    maker->images.n = ica_numbers_sort_unique(maker->images.items, maker->images.n);
+    builder->images.n = ica_numbers_sort_unique(builder->images.items, builder->images.n);
     return status;
 }
 
 /* Choose witnesses: sample members that identify the group after regrouping. */
-static enum ica_status choose_witnesses(struct edit_maker *maker,
+static enum ica_status choose_witnesses(struct edit_builder *builder,
                                         struct ica_collection_queries *queries,
                                         struct ica_error *err)
 {
-    struct ica_number_list *members = &maker->members;
-    enum ica_status status = add_members(maker, queries, maker->edit->group, members, err);
-    size_t n = maker->decision.group_size = ica_numbers_sort_unique(members->items, members->n);
-    maker->decision.n_witnesses = ica_witnesses_choose(members->items, n, maker->witnesses);
-    maker->decision.witnesses = maker->witnesses;
+    struct ica_number_list *members = &builder->members;
+    enum ica_status status = add_members(builder, queries, builder->edit->group, members, err);
+    size_t n = builder->decision.group_size = ica_numbers_sort_unique(members->items, members->n);
+    builder->decision.n_witnesses = ica_witnesses_choose(members->items, n, builder->witnesses);
+    builder->decision.witnesses = builder->witnesses;
     return status;
 }
 
 /* Bring the replacements of a cull into the order of its images. */
-static enum ica_status sort_replacements(struct edit_maker *maker, struct ica_error *err)
+static enum ica_status sort_replacements(struct edit_builder *builder, struct ica_error *err)
 {
-    const struct ica_edit *edit = maker->edit;
-    const struct ica_number_list *images = &maker->images;
+    const struct ica_edit *edit = builder->edit;
+    const struct ica_number_list *images = &builder->images;
     if (images->n != edit->n_images || edit->n_groups > 0) {
         return ica_error_set(err, ICA_EINVALID, "A cull must list each image once, and no groups.");
     }
-    maker->decision.instead = maker->instead = ica_array_new(images->n, sizeof *maker->instead);
-    if (!maker->instead) {
+    builder->decision.instead = builder->instead =
+        ica_array_new(images->n, sizeof *builder->instead);
+    if (!builder->instead) {
         return ica_error_nomem(err, "a decision");
     }
     for (size_t i = 0; edit->instead && i < images->n; i++) {
-        maker->instead[ica_number_find(images->items, images->n, edit->images[i])] =
+        builder->instead[ica_number_find(images->items, images->n, edit->images[i])] =
             edit->instead[i];
     }
     for (size_t i = 0; i < images->n; i++) {
-        int64_t keeper = maker->instead[i];
+        int64_t keeper = builder->instead[i];
         size_t at = ica_number_find(images->items, images->n, keeper);
         if (keeper != 0 &&
-            (at == SIZE_MAX ? !edit->may_omit_keepers : maker->instead[at] != keeper)) {
+            (at == SIZE_MAX ? !edit->may_omit_keepers : builder->instead[at] != keeper)) {
             return ica_error_set(err, ICA_EINVALID,
                                  "Image %lld replaces another, so the same decision must keep it.",
                                  (long long)keeper);
@@ -138,11 +142,11 @@ static size_t images_needed(enum ica_decision_kind kind)
     }
 }
 
-static enum ica_status check_edit(const struct edit_maker *maker, struct ica_error *err)
+static enum ica_status check_edit(const struct edit_builder *builder, struct ica_error *err)
 {
-    const struct ica_edit *edit = maker->edit;
+    const struct ica_edit *edit = builder->edit;
     size_t size = edit->text ? strlen(edit->text) : 0;
-    if (maker->images.n < images_needed(edit->kind)) {
+    if (builder->images.n < images_needed(edit->kind)) {
         return ica_error_set(err, ICA_EINVALID, "The decision lists too few images.");
     }
     if (edit->kind == ICA_DECISION_LABEL && size && ica_verdict_check(edit->text, err)) {
@@ -161,8 +165,8 @@ struct theme_search {
     bool is_found;
 };
 
-static enum ica_status note_theme(void *context, const struct ica_group *group,
-                                  struct ica_error *err)
+static enum ica_status match_theme(void *context, const struct ica_group *group,
+                                   struct ica_error *err)
 {
     struct theme_search *search = context;
     (void)err;
@@ -172,17 +176,17 @@ static enum ica_status note_theme(void *context, const struct ica_group *group,
     return search->has_themes && !search->is_found ? ICA_OK : ICA_ECANCELLED;
 }
 
-static enum ica_status check_theme(const struct edit_maker *maker,
+static enum ica_status check_theme(const struct edit_builder *builder,
                                    struct ica_collection_queries *queries, struct ica_error *err)
 {
-    const char *text = maker->decision.text;
+    const char *text = builder->decision.text;
     if (!text[strspn(text, " ")] || strlen(text) >= ICA_MAX_THEME) {
         return ica_error_set(err, ICA_EINVALID, "A theme needs a name of 1 to %d bytes.",
                              ICA_MAX_THEME - 1);
     }
-    const struct ica_group_query all = {.grouping = maker->grouping};
-    struct theme_search search = {.wanted = maker->decision.theme};
-    enum ica_status status = queries->ops->groups(queries, &all, note_theme, &search, err);
+    const struct ica_group_query all = {.grouping = builder->grouping};
+    struct theme_search search = {.wanted = builder->decision.theme};
+    enum ica_status status = queries->ops->groups(queries, &all, match_theme, &search, err);
     if (status || search.is_found) {
         return status;
     }
@@ -197,23 +201,24 @@ static enum ica_status check_theme(const struct edit_maker *maker,
 static enum ica_status try_date(void *context, const struct ica_collection_image *image,
                                 const struct ica_assignment *assignment, struct ica_error *err)
 {
-    struct edit_maker *maker = context;
+    struct edit_builder *builder = context;
     struct ica_image_info info = image->info;
     (void)assignment;
     (void)err;
-    maker->changes_a_date |= ica_correction_apply(ICA_DECISION_DATE, maker->decision.text, &info);
+    builder->changes_a_date |=
+        ica_correction_apply(ICA_DECISION_DATE, builder->decision.text, &info);
     return ICA_OK;
 }
 
-static enum ica_status check_date(struct edit_maker *maker, struct ica_collection_queries *queries,
-                                  struct ica_error *err)
+static enum ica_status check_date(struct edit_builder *builder,
+                                  struct ica_collection_queries *queries, struct ica_error *err)
 {
     const struct ica_image_query query = {
-        .filter = {.numbers = maker->images.items, .n_numbers = maker->images.n},
+        .filter = {.numbers = builder->images.items, .n_numbers = builder->images.n},
         .limit = ICA_MAX_COLLECTION_IMAGES};
-    enum ica_status status = ica_correction_check_date(maker->decision.text, err);
-    status = status ? status : queries->ops->images(queries, &query, try_date, maker, err);
-    return status || maker->changes_a_date
+    enum ica_status status = ica_correction_check_date(builder->decision.text, err);
+    status = status ? status : queries->ops->images(queries, &query, try_date, builder, err);
+    return status || builder->changes_a_date
                ? status
                : ica_error_set(err, ICA_EINVALID,
                                "None of these photos has a full date to shift. Set one first.");
@@ -223,8 +228,8 @@ static enum ica_status make_decision(struct ica_change_maker *base,
                                      struct ica_collection_queries *queries,
                                      struct ica_collection_change *change, struct ica_error *err)
 {
-    struct edit_maker *maker = (struct edit_maker *)base;
-    const struct ica_edit *edit = maker->edit;
+    struct edit_builder *builder = (struct edit_builder *)base;
+    const struct ica_edit *edit = builder->edit;
     int64_t next_group = queries->reader.collection.next_group;
     struct ica_found_grouping grouping;
     struct ica_collection_history history;
@@ -235,12 +240,12 @@ static enum ica_status make_decision(struct ica_change_maker *base,
                       : ica_error_set(err, ICA_ENOTFOUND, "Grouping %lld not found.",
                                       (long long)edit->grouping);
     }
-    maker->grouping = grouping.id;
+    builder->grouping = grouping.id;
     bool gathers = edit->kind == ICA_DECISION_GATHER;
     bool is_new = gathers && edit->group == ICA_NEW_GROUP;
     bool has_group = ica_decision_has_group(edit->kind) && !is_new && !edit->theme &&
                      !(gathers && edit->group == ICA_NO_CLUSTER);
-    maker->decision = (struct ica_decision){
+    builder->decision = (struct ica_decision){
         .number = history.last_decision + 1,
         .kind = edit->kind,
         .scope = grouping.scope,
@@ -252,66 +257,66 @@ static enum ica_status make_decision(struct ica_change_maker *base,
         .text = edit->text ? edit->text : "",
         .theme = edit->theme,
     };
-    status = collect_images(maker, queries, err);
-    status = status ? status : check_edit(maker, err);
+    status = collect_images(builder, queries, err);
+    status = status ? status : check_edit(builder, err);
     if (!status && edit->kind == ICA_DECISION_CULL) {
-        status = sort_replacements(maker, err);
+        status = sort_replacements(builder, err);
     }
     if (!status && edit->kind == ICA_DECISION_THEME) {
-        status = check_theme(maker, queries, err);
+        status = check_theme(builder, queries, err);
     }
     if (!status && edit->kind == ICA_DECISION_DATE) {
-        status = check_date(maker, queries, err);
+        status = check_date(builder, queries, err);
     }
     if (!status && edit->kind == ICA_DECISION_PLACE) {
-        status = ica_correction_resolve_place(maker->decision.text, maker->coordinates, err);
-        maker->decision.text = maker->coordinates;
+        status = ica_correction_resolve_place(builder->decision.text, builder->coordinates, err);
+        builder->decision.text = builder->coordinates;
     }
     if (!status && has_group) {
-        status = choose_witnesses(maker, queries, err);
+        status = choose_witnesses(builder, queries, err);
     }
-    maker->decision.images = maker->images.items;
-    maker->decision.n_images = maker->images.n;
-    change->decision = &maker->decision;
+    builder->decision.images = builder->images.items;
+    builder->decision.n_images = builder->images.n;
+    change->decision = &builder->decision;
     change->next_group = is_new ? next_group + 1 : 0;
     return status;
 }
 
 static void clear_decision(struct ica_change_maker *base)
 {
-    struct edit_maker *maker = (struct edit_maker *)base;
-    free(maker->images.items);
-    free(maker->members.items);
-    free(maker->instead);
-    maker->instead = NULL;
-    maker->images = maker->members = (struct ica_number_list){0};
+    struct edit_builder *builder = (struct edit_builder *)base;
+    free(builder->images.items);
+    free(builder->members.items);
+    free(builder->instead);
+    builder->instead = NULL;
+    builder->images = builder->members = (struct ica_number_list){0};
 }
 
 enum ica_status ica_collections_edit(struct ica_collections *self, const char *id, int64_t revision,
                                      const struct ica_edit *edit, int64_t *group,
                                      struct ica_error *err)
 {
-    struct edit_maker maker = {.base = {.make = make_decision, .clear = clear_decision},
-                               .edit = edit};
-    enum ica_status status = ica_optimistic_change(self, id, revision, &maker.base, err);
+    struct edit_builder builder = {.base = {.make = make_decision, .clear = clear_decision},
+                                   .edit = edit};
+    enum ica_status status = ica_optimistic_change(self, id, revision, &builder.base, err);
     if (group) {
-        *group = maker.decision.group;
+        *group = builder.decision.group;
     }
     return status;
 }
 
 /* ---- Undo ------------------------------------------------------------------------------------ */
 
-struct undoing {
+struct undo_builder {
     struct ica_change_maker base;
     bool redoes;
 };
 
-static enum ica_status make_undoing(struct ica_change_maker *base,
-                                    struct ica_collection_queries *queries,
-                                    struct ica_collection_change *change, struct ica_error *err)
+static enum ica_status make_undo(struct ica_change_maker *base,
+                                 struct ica_collection_queries *queries,
+                                 struct ica_collection_change *change, struct ica_error *err)
 {
-    bool redoes = ((const struct undoing *)base)->redoes;
+    bool redoes = ((const struct undo_builder *)base)->redoes;
     struct ica_collection_history history = {0};
     enum ica_status status = queries->ops->history(queries, &history, err);
     change->toggled_decision = redoes ? history.redoable : history.undoable;
@@ -324,13 +329,13 @@ static enum ica_status make_undoing(struct ica_change_maker *base,
 enum ica_status ica_collections_undo(struct ica_collections *self, const char *id, int64_t revision,
                                      struct ica_error *err)
 {
-    struct undoing undoing = {.base.make = make_undoing};
-    return ica_optimistic_change(self, id, revision, &undoing.base, err);
+    struct undo_builder undo_builder = {.base.make = make_undo};
+    return ica_optimistic_change(self, id, revision, &undo_builder.base, err);
 }
 
 enum ica_status ica_collections_redo(struct ica_collections *self, const char *id, int64_t revision,
                                      struct ica_error *err)
 {
-    struct undoing undoing = {.base.make = make_undoing, .redoes = true};
-    return ica_optimistic_change(self, id, revision, &undoing.base, err);
+    struct undo_builder undo_builder = {.base.make = make_undo, .redoes = true};
+    return ica_optimistic_change(self, id, revision, &undo_builder.base, err);
 }

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Imports an existing grouping from a list or from the images' folders. */
 #include "application/collections/grouping_import.h"
 
 #include <stdlib.h>
@@ -96,27 +97,27 @@ static int compare_groups(const void *context, size_t a, size_t b)
 /* Number the groups from `*next_group` on and fill the assignments, by image, and the texts, by
  * group.
  */
-static void place_images(const struct ica_grouping_import *self, const size_t order[],
-                         struct ica_assignment assignments[], struct ica_group_text texts[],
-                         struct ica_grouping *out, int64_t *next_group)
+static void assign_images(const struct ica_grouping_import *self, const size_t order[],
+                          struct ica_assignment assignments[], struct ica_group_text texts[],
+                          struct ica_grouping *out, int64_t *next_group)
 {
     uint32_t position = 0;
     for (size_t i = 0; i < self->snapshot->images->n; i++) {
         size_t image = order[i];
-        bool is_in_one = self->groups[image] != NULL;
+        bool is_grouped = self->groups[image] != NULL;
         position++;
         if (i == 0 || compare_groups(self, order[i - 1], image) != 0) {
             position = 0;
-            if (is_in_one) {
+            if (is_grouped) {
                 texts[out->n_texts++] =
                     (struct ica_group_text){.group = (*next_group)++, .text = self->texts[image]};
             }
-        } else if (is_in_one && strcmp(self->texts[image], self->texts[order[i - 1]]) != 0) {
+        } else if (is_grouped && strcmp(self->texts[image], self->texts[order[i - 1]]) != 0) {
             texts[out->n_texts - 1].text = self->groups[image]; /* names differ: use the key */
         }
         assignments[image] =
             (struct ica_assignment){.image = self->snapshot->images->numbers[image],
-                                    .group = is_in_one ? *next_group - 1 : ICA_NO_CLUSTER,
+                                    .group = is_grouped ? *next_group - 1 : ICA_NO_CLUSTER,
                                     .position = position};
     }
     out->n_assignments = self->snapshot->images->n;
@@ -132,7 +133,7 @@ enum ica_status ica_grouping_import_save(struct ica_grouping_import *self,
     size_t n = snapshot->images->n;
     size_t n_groupings = snapshot->groupings->n;
     int64_t next_group = snapshot->collection.next_group;
-    struct ica_grouping made = {
+    struct ica_grouping imported = {
         .id = n_groupings > 0 ? snapshot->groupings->items[n_groupings - 1].id + 1 : 1,
         .name = name,
         .settings = "",
@@ -149,10 +150,10 @@ enum ica_status ica_grouping_import_save(struct ica_grouping_import *self,
         status = ica_error_nomem(err, "the groups");
     }
     if (!status) {
-        place_images(self, order, assignments, texts, &made, &next_group);
-        status = ica_grouping_put(collections, snapshot, &made, next_group, err);
+        assign_images(self, order, assignments, texts, &imported, &next_group);
+        status = ica_grouping_put(collections, snapshot, &imported, next_group, err);
     }
-    *grouping = made.id;
+    *grouping = imported.id;
     free(order);
     free(assignments);
     free(texts);

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Parses and writes a grouping's options in their stored form: "strategy=kmeans&clusters=12". */
 #include "application/collections/grouping_settings.h"
 
 #include <stdio.h>
@@ -9,7 +10,7 @@
 #define EMBEDDINGS "embeddings"
 #define SLIDER     "slider" /* the page keeps the stops of its slider here */
 
-static const struct ica_option *find(const char *name)
+static const struct ica_option *find_option(const char *name)
 {
     char known[ICA_MAX_OPTION_NAME];
     for (size_t i = 0; i < ica_n_grouping_options(); i++) {
@@ -21,8 +22,8 @@ static const struct ica_option *find(const char *name)
     return NULL;
 }
 
-static enum ica_status set(const char *name, const char *value, struct ica_grouping_options *out,
-                           struct ica_error *err)
+static enum ica_status set_option(const char *name, const char *value,
+                                  struct ica_grouping_options *out, struct ica_error *err)
 {
     char expected[200];
     if (strcmp(name, SLIDER) == 0) {
@@ -34,7 +35,7 @@ static enum ica_status set(const char *name, const char *value, struct ica_group
                    : ica_error_set(err, ICA_EINVALID,
                                    "The option \"" EMBEDDINGS "\" takes the name of a model.");
     }
-    const struct ica_option *option = find(name);
+    const struct ica_option *option = find_option(name);
     if (!option) {
         return ica_error_set(err, ICA_EINVALID, "Unknown grouping option \"%.40s\".", name);
     }
@@ -62,7 +63,7 @@ enum ica_status ica_grouping_settings_read(const char *settings,
     (void)snprintf(text, sizeof text, "%s", settings);
     char *rest = text;
     for (const char *name, *value; !status && (name = ica_settings_text_next(&rest, &value));) {
-        status = *name ? set(name, value, out, err) : ICA_OK;
+        status = *name ? set_option(name, value, out, err) : ICA_OK;
     }
     return status ? status : ica_clustering_options_check(&out->clustering, err);
 }

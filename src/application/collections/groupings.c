@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The groupings of a collection. */
+/* Adds, changes and deletes groupings: the alternative ways to group one collection. */
 #include "application/collections/optimistic_change.h"
 
 #include <stdio.h>
@@ -8,7 +8,7 @@
 #include "application/collections/grouping_settings.h"
 #include "application/collections/lookups.h"
 
-struct grouping_maker {
+struct grouping_builder {
     struct ica_change_maker base;
     struct ica_grouping grouping;
     const char *name;
@@ -18,16 +18,16 @@ struct grouping_maker {
     char old_settings[ICA_MAX_GROUPING_SETTINGS + 1];
 };
 
-static enum ica_status take_old(void *context, const struct ica_grouping_summary *summary,
-                                struct ica_error *err)
+static enum ica_status copy_old_settings(void *context, const struct ica_grouping_summary *summary,
+                                         struct ica_error *err)
 {
-    struct grouping_maker *maker = context;
+    struct grouping_builder *builder = context;
     (void)err;
-    if (summary->grouping.id == maker->id) {
-        (void)snprintf(maker->old_name, sizeof maker->old_name, "%s", summary->grouping.name);
-        (void)snprintf(maker->old_settings, sizeof maker->old_settings, "%s",
+    if (summary->grouping.id == builder->id) {
+        (void)snprintf(builder->old_name, sizeof builder->old_name, "%s", summary->grouping.name);
+        (void)snprintf(builder->old_settings, sizeof builder->old_settings, "%s",
                        summary->grouping.settings);
-        maker->grouping.is_due = summary->grouping.is_due;
+        builder->grouping.is_due = summary->grouping.is_due;
     }
     return ICA_OK;
 }
@@ -36,21 +36,22 @@ static enum ica_status make_grouping(struct ica_change_maker *base,
                                      struct ica_collection_queries *queries,
                                      struct ica_collection_change *change, struct ica_error *err)
 {
-    struct grouping_maker *maker = (struct grouping_maker *)base;
+    struct grouping_builder *builder = (struct grouping_builder *)base;
     struct ica_found_grouping found;
-    enum ica_status status = ica_lookup_grouping(queries, maker->id, &found, err);
-    if (!status && maker->id && !found.id) {
-        return ica_error_set(err, ICA_ENOTFOUND, "Grouping %lld not found.", (long long)maker->id);
+    enum ica_status status = ica_lookup_grouping(queries, builder->id, &found, err);
+    if (!status && builder->id && !found.id) {
+        return ica_error_set(err, ICA_ENOTFOUND, "Grouping %lld not found.",
+                             (long long)builder->id);
     }
-    maker->grouping =
-        (struct ica_grouping){.id = maker->id ? maker->id : found.last_id + 1,
-                              .name = maker->name ? maker->name : maker->old_name,
-                              .settings = maker->settings ? maker->settings : maker->old_settings,
-                              .reason = "",
-                              .is_due = true};
-    status = status ? status : queries->ops->groupings(queries, take_old, maker, err);
-    maker->grouping.is_due |= strcmp(maker->grouping.settings, maker->old_settings) != 0;
-    *(maker->id ? &change->grouping_settings : &change->grouping) = &maker->grouping;
+    builder->grouping = (struct ica_grouping){
+        .id = builder->id ? builder->id : found.last_id + 1,
+        .name = builder->name ? builder->name : builder->old_name,
+        .settings = builder->settings ? builder->settings : builder->old_settings,
+        .reason = "",
+        .is_due = true};
+    status = status ? status : queries->ops->groupings(queries, copy_old_settings, builder, err);
+    builder->grouping.is_due |= strcmp(builder->grouping.settings, builder->old_settings) != 0;
+    *(builder->id ? &change->grouping_settings : &change->grouping) = &builder->grouping;
     return status;
 }
 
@@ -58,16 +59,16 @@ enum ica_status ica_collections_put_grouping(struct ica_collections *self, const
                                              int64_t revision, int64_t *grouping, const char *name,
                                              const char *settings, struct ica_error *err)
 {
-    struct grouping_maker maker = {
+    struct grouping_builder builder = {
         .base.make = make_grouping, .name = name, .settings = settings, .id = *grouping};
     enum ica_status status = name && *name ? ica_collection_name_check(name, err) : ICA_OK;
     if (!status && settings) {
         status = ica_collections_check_settings(self, settings, err);
     }
     if (!status) {
-        status = ica_optimistic_change(self, id, revision, &maker.base, err);
+        status = ica_optimistic_change(self, id, revision, &builder.base, err);
     }
-    *grouping = maker.grouping.id;
+    *grouping = builder.grouping.id;
     return status;
 }
 

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Implements the collection client by calling the use cases in this process, without a server. */
 #include "application/collections/local_client.h"
 
 #include <stdio.h>
@@ -49,10 +50,10 @@ static enum ica_status create(struct ica_collection_client *self, const char *na
                               const char *folder, const char *settings,
                               char id[ICA_COLLECTION_ID_SIZE], struct ica_error *err)
 {
-    struct ica_collection made;
+    struct ica_collection created;
     enum ica_status status =
-        ica_collections_create(collections_of(self), name, folder, settings, "", &made, err);
-    memcpy(id, made.id, sizeof made.id);
+        ica_collections_create(collections_of(self), name, folder, settings, "", &created, err);
+    memcpy(id, created.id, sizeof created.id);
     return status;
 }
 
@@ -163,8 +164,9 @@ static void name_changed_groups(struct ica_collections *collections, const char 
     }
 }
 
-static enum ica_status decide(struct ica_collection_client *self, const char *id, int64_t revision,
-                              const struct ica_edit *edit, struct ica_error *err)
+static enum ica_status apply_edit(struct ica_collection_client *self, const char *id,
+                                  int64_t revision, const struct ica_edit *edit,
+                                  struct ica_error *err)
 {
     struct ica_group_census before = {0};
     bool regroups = edit->kind == ICA_DECISION_GATHER || ica_decision_is_correction(edit->kind);
@@ -224,7 +226,7 @@ static const struct ica_collection_client_ops ops = {
     .outliers = outliers,
     .finished_model = finished_model,
     .share = share,
-    .edit = decide,
+    .edit = apply_edit,
     .undo = undo,
     .destroy = destroy,
 };

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Common queries about a collection's groupings, members and marked images. */
 #include "application/collections/lookups.h"
 
 #include <stdlib.h>
@@ -22,8 +23,8 @@ struct grouping_search {
     struct ica_found_grouping *found;
 };
 
-static enum ica_status note_grouping(void *context, const struct ica_grouping_summary *summary,
-                                     struct ica_error *err)
+static enum ica_status match_grouping(void *context, const struct ica_grouping_summary *summary,
+                                      struct ica_error *err)
 {
     const struct grouping_search *search = context;
     struct ica_found_grouping *found = search->found;
@@ -43,7 +44,7 @@ enum ica_status ica_lookup_grouping(struct ica_collection_queries *queries, int6
 {
     struct grouping_search search = {id, out};
     *out = (struct ica_found_grouping){0};
-    return queries->ops->groupings(queries, note_grouping, &search, err);
+    return queries->ops->groupings(queries, match_grouping, &search, err);
 }
 
 static enum ica_status add_member(void *context, const struct ica_assignment *assignment,

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Optimistic concurrency: computes a change from a collection's current state, and stores it only
+ * if the revision is still the same. */
 #include "application/collections/optimistic_change.h"
 
 #define MAX_ATTEMPTS 64 /* attempts on conflict, if the caller accepts any revision */

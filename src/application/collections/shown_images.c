@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Selects the images of a collection that appear in a result, with their groups and duplicate
+ * sets. */
 #include "application/collections/shown_images.h"
 
 #include <stdlib.h>

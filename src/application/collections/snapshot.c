@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A collection and its embeddings in memory. */
+/* Loads a snapshot: an in-memory copy of a collection's images, groupings and user edits
+ * (decisions). Also loads the embeddings of its images. */
 #include "application/collections/snapshot.h"
 
 #include <stdlib.h>
@@ -111,10 +112,10 @@ static void *copy_array(const void *items, size_t n, size_t size)
     return copy;
 }
 
-static char *copy_optional(const char *text, bool *good)
+static char *copy_optional(const char *text, bool *ok)
 {
     char *copy = text ? ica_text_copy(text) : NULL;
-    *good &= copy || !text;
+    *ok &= copy || !text;
     return copy;
 }
 
@@ -135,19 +136,19 @@ static enum ica_status add_grouping(void *context, const struct ica_grouping *gr
     copy->assignments =
         copy_array(grouping->assignments, grouping->n_assignments, sizeof *grouping->assignments);
     copy->texts = texts;
-    bool good = copy->name && copy->settings && copy->reason && copy->assignments && texts;
+    bool ok = copy->name && copy->settings && copy->reason && copy->assignments && texts;
     for (size_t i = 0; i < grouping->n_texts && texts; i++) {
         texts[i] = grouping->texts[i];
         texts[i].text = ica_text_copy(grouping->texts[i].text);
-        texts[i].theme = copy_optional(grouping->texts[i].theme, &good);
-        good = good && texts[i].text;
+        texts[i].theme = copy_optional(grouping->texts[i].theme, &ok);
+        ok = ok && texts[i].text;
     }
-    return good ? ICA_OK : ica_error_nomem(err, "a grouping");
+    return ok ? ICA_OK : ica_error_nomem(err, "a grouping");
 }
 
 /* ---- Groups ---- */
 
-struct group_loading {
+struct group_loader {
     const struct ica_snapshot_images *images;
     struct ica_assignment *assignments; /* per image */
     struct ica_decided_groups *groups;
@@ -155,14 +156,14 @@ struct group_loading {
     size_t n_by_id;
 };
 
-static enum ica_status take_assignment(void *context, const struct ica_assignment *assignment,
-                                       struct ica_error *err)
+static enum ica_status collect_assignment(void *context, const struct ica_assignment *assignment,
+                                          struct ica_error *err)
 {
-    const struct group_loading *loading = context;
-    size_t image = ica_number_find(loading->images->numbers, loading->images->n, assignment->image);
+    const struct group_loader *loader = context;
+    size_t image = ica_number_find(loader->images->numbers, loader->images->n, assignment->image);
     (void)err;
     if (image != SIZE_MAX) { /* else a concurrent update has removed the image */
-        loading->assignments[image] = *assignment;
+        loader->assignments[image] = *assignment;
     }
     return ICA_OK;
 }
@@ -173,30 +174,30 @@ static int compare_ids(const void *a, const void *b)
                               &((const struct ica_decided_group *)b)->id);
 }
 
-static enum ica_status take_group(void *context, const struct ica_group *group,
-                                  struct ica_error *err)
+static enum ica_status collect_group(void *context, const struct ica_group *group,
+                                     struct ica_error *err)
 {
-    const struct group_loading *loading = context;
-    struct ica_decided_groups *groups = loading->groups;
+    const struct group_loader *loader = context;
+    struct ica_decided_groups *groups = loader->groups;
     const struct ica_decided_group wanted = {.id = group->id};
     const struct ica_decided_group *found =
-        bsearch(&wanted, loading->by_id, loading->n_by_id, sizeof wanted, compare_ids);
-    if (!found || groups->n_groups == loading->n_by_id) {
+        bsearch(&wanted, loader->by_id, loader->n_by_id, sizeof wanted, compare_ids);
+    if (!found || groups->n_groups == loader->n_by_id) {
         return ICA_OK; /* the groups changed between two requests to a server */
     }
     struct ica_decided_group *item = &groups->items[groups->n_groups++];
-    size_t cover = ica_number_find(loading->images->numbers, loading->images->n, group->cover);
-    bool good = true;
+    size_t cover = ica_number_find(loader->images->numbers, loader->images->n, group->cover);
+    bool ok = true;
     *item = *found;
-    item->name = copy_optional(group->name, &good);
-    item->description = copy_optional(group->description, &good);
-    item->text = copy_optional(group->text, &good);
+    item->name = copy_optional(group->name, &ok);
+    item->description = copy_optional(group->description, &ok);
+    item->text = copy_optional(group->text, &ok);
     item->score = group->score;
-    item->theme = copy_optional(group->theme, &good);
+    item->theme = copy_optional(group->theme, &ok);
     item->cover = cover == SIZE_MAX ? item->cover : cover;
     item->is_hidden = group->is_hidden;
     item->is_pinned = group->is_pinned;
-    return good ? ICA_OK : ica_error_nomem(err, "the groups");
+    return ok ? ICA_OK : ica_error_nomem(err, "the groups");
 }
 
 /* The members come from the assignments, the order and all else from the groups. */
@@ -205,32 +206,32 @@ static enum ica_status load_groups(struct ica_decided_groups *out,
                                    struct ica_collection_reader *reader, int64_t grouping,
                                    struct ica_error *err)
 {
-    struct group_loading loading = {.images = images, .groups = out};
-    loading.assignments = ica_array_new(images->n, sizeof *loading.assignments);
-    if (!loading.assignments) {
+    struct group_loader loader = {.images = images, .groups = out};
+    loader.assignments = ica_array_new(images->n, sizeof *loader.assignments);
+    if (!loader.assignments) {
         return ica_error_nomem(err, "the groups");
     }
     for (size_t i = 0; i < images->n; i++) {
-        loading.assignments[i] = (struct ica_assignment){images->numbers[i], ICA_NO_CLUSTER, 0};
+        loader.assignments[i] = (struct ica_assignment){images->numbers[i], ICA_NO_CLUSTER, 0};
     }
     enum ica_status status =
-        reader->ops->assignments(reader, grouping, take_assignment, &loading, err);
+        reader->ops->assignments(reader, grouping, collect_assignment, &loader, err);
     if (!status) {
-        const struct ica_grouping now = {.assignments = loading.assignments,
+        const struct ica_grouping now = {.assignments = loader.assignments,
                                          .n_assignments = images->n};
         status = ica_decided_groups_make(out, images->numbers, images->n, &now, NULL, 0, err);
     }
-    loading.n_by_id = out->n_groups;
-    loading.by_id = copy_array(out->items, out->n_groups, sizeof *out->items);
+    loader.n_by_id = out->n_groups;
+    loader.by_id = copy_array(out->items, out->n_groups, sizeof *out->items);
     out->n_groups = 0;
-    if (!status && loading.by_id) {
-        qsort(loading.by_id, loading.n_by_id, sizeof *loading.by_id, compare_ids);
-        status = reader->ops->groups(reader, grouping, take_group, &loading, err);
+    if (!status && loader.by_id) {
+        qsort(loader.by_id, loader.n_by_id, sizeof *loader.by_id, compare_ids);
+        status = reader->ops->groups(reader, grouping, collect_group, &loader, err);
     } else if (!status) {
         status = ica_error_nomem(err, "the groups");
     }
-    free(loading.by_id);
-    free(loading.assignments);
+    free(loader.by_id);
+    free(loader.assignments);
     return status;
 }
 
@@ -247,7 +248,7 @@ static void clear_groups(struct ica_decided_groups *groups)
 
 /* ---- The snapshot ---- */
 
-static enum ica_status take_collection(void *context, const struct ica_collection *collection,
+static enum ica_status copy_collection(void *context, const struct ica_collection *collection,
                                        struct ica_error *err)
 {
     (void)err;
@@ -259,7 +260,7 @@ enum ica_status ica_collection_read(struct ica_collection_store *store, const ch
                                     struct ica_collection *out, struct ica_error *err)
 {
     *out = (struct ica_collection){0};
-    enum ica_status status = store->ops->list(store, id, take_collection, out, err);
+    enum ica_status status = store->ops->list(store, id, copy_collection, out, err);
     return status || *out->id
                ? status
                : ica_error_set(err, ICA_ENOTFOUND, "Collection %.16s not found.", id);
@@ -385,7 +386,7 @@ const char *ica_snapshot_group_name(const struct ica_decided_group *group)
     return group->name ? group->name : group->text ? group->text : "";
 }
 
-/* ---- The embeddings of a snapshot's images: a view of the vector store's matrix ---- */
+/* ---- Embeddings: a view of the vector store's matrix ----------------------------------------- */
 
 /* Keep only the rows of the snapshot's images, when the store has others between them. */
 static enum ica_status compact(struct ica_vector_table *table, const struct ica_vector_key keys[],

@@ -11,7 +11,7 @@
 
 #define MAX_TEXTS 3
 
-struct sending {
+struct upload {
     struct ica_change_maker base;
     const struct ica_uploaded_file *files;
     size_t n;
@@ -50,17 +50,17 @@ static struct ica_image_entry new_entry(const struct ica_uploaded_file *file, in
 }
 
 /* One upload that is being added to the change. */
-struct arrival {
-    struct sending *sending;
+struct upload_item {
+    struct upload *upload;
     const struct ica_uploaded_file *file;
     struct ica_collection_change *change;
     int64_t number; /* image number; 0 until found */
 };
 
-static const char *keep_text(struct sending *sending, const char *text, bool *good)
+static const char *retain_string(struct upload *upload, const char *text, bool *ok)
 {
-    char *copy = sending->texts[sending->n_texts++] = text ? ica_text_copy(text) : NULL;
-    *good &= copy || !text;
+    char *copy = upload->texts[upload->n_texts++] = text ? ica_text_copy(text) : NULL;
+    *ok &= copy || !text;
     return copy;
 }
 
@@ -68,45 +68,45 @@ static const char *keep_text(struct sending *sending, const char *text, bool *go
 static enum ica_status match_known(void *context, const struct ica_collection_image *image,
                                    const struct ica_assignment *assignment, struct ica_error *err)
 {
-    struct arrival *arrival = context;
-    const struct ica_uploaded_file *file = arrival->file;
-    bool good = true;
-    if (arrival->number || !is_image_of(image, file)) {
+    struct upload_item *upload_item = context;
+    const struct ica_uploaded_file *file = upload_item->file;
+    bool ok = true;
+    if (upload_item->number || !is_image_of(image, file)) {
         return ICA_OK;
     }
-    arrival->number = assignment->image;
+    upload_item->number = assignment->image;
     if (*file->sidecar.sha256 && strcmp(image->sidecar.sha256, file->sidecar.sha256) != 0) {
         struct ica_collection_image *copy =
-            &arrival->sending->entries[arrival->change->n_images++].image;
+            &upload_item->upload->entries[upload_item->change->n_images++].image;
         *copy = *image;
         copy->path = file->name;
         copy->sidecar = file->sidecar;
-        copy->problem = keep_text(arrival->sending, image->problem, &good);
-        copy->notes = keep_text(arrival->sending, image->notes, &good);
-        copy->tags = keep_text(arrival->sending, image->tags, &good);
+        copy->problem = retain_string(upload_item->upload, image->problem, &ok);
+        copy->notes = retain_string(upload_item->upload, image->notes, &ok);
+        copy->tags = retain_string(upload_item->upload, image->tags, &ok);
     }
-    return good ? ICA_OK : ica_error_nomem(err, "the images");
+    return ok ? ICA_OK : ica_error_nomem(err, "the images");
 }
 
 /* Add the file to the change, unless the change or the collection already has it unchanged. */
-static enum ica_status add_file(struct arrival *arrival, struct ica_collection_queries *queries,
-                                struct ica_error *err)
+static enum ica_status add_file(struct upload_item *upload_item,
+                                struct ica_collection_queries *queries, struct ica_error *err)
 {
-    const struct ica_uploaded_file *file = arrival->file;
-    struct ica_collection_change *change = arrival->change;
+    const struct ica_uploaded_file *file = upload_item->file;
+    struct ica_collection_change *change = upload_item->change;
     const struct ica_image_query query = {.filter.sha256 = file->sha256, .limit = SIZE_MAX};
     for (size_t i = 0; i < change->n_images; i++) {
-        struct ica_collection_image *image = &arrival->sending->entries[i].image;
+        struct ica_collection_image *image = &upload_item->upload->entries[i].image;
         if (is_image_of(image, file)) {
             image->sidecar = *file->sidecar.sha256 ? file->sidecar : image->sidecar;
-            arrival->number = image->number;
+            upload_item->number = image->number;
             return ICA_OK;
         }
     }
-    enum ica_status status = queries->ops->images(queries, &query, match_known, arrival, err);
-    if (!status && !arrival->number) {
-        arrival->number = change->next_image++;
-        arrival->sending->entries[change->n_images++] = new_entry(file, arrival->number);
+    enum ica_status status = queries->ops->images(queries, &query, match_known, upload_item, err);
+    if (!status && !upload_item->number) {
+        upload_item->number = change->next_image++;
+        upload_item->upload->entries[change->n_images++] = new_entry(file, upload_item->number);
     }
     return status;
 }
@@ -115,7 +115,7 @@ static enum ica_status make_entries(struct ica_change_maker *base,
                                     struct ica_collection_queries *queries,
                                     struct ica_collection_change *change, struct ica_error *err)
 {
-    struct sending *sending = (struct sending *)base;
+    struct upload *upload = (struct upload *)base;
     const struct ica_collection *collection = &queries->reader.collection;
     enum ica_status status = ICA_OK;
     if (*collection->folder) {
@@ -124,17 +124,17 @@ static enum ica_status make_entries(struct ica_change_maker *base,
             "This collection mirrors the folder %.200s: copy the images there instead.",
             collection->folder);
     }
-    sending->entries = ica_array_new(sending->n, sizeof *sending->entries);
-    sending->texts = ica_array_new(MAX_TEXTS * sending->n, sizeof *sending->texts);
-    if (!sending->entries || !sending->texts) {
+    upload->entries = ica_array_new(upload->n, sizeof *upload->entries);
+    upload->texts = ica_array_new(MAX_TEXTS * upload->n, sizeof *upload->texts);
+    if (!upload->entries || !upload->texts) {
         return ica_error_nomem(err, "the images");
     }
-    change->images = sending->entries;
+    change->images = upload->entries;
     change->next_image = collection->next_image;
-    for (size_t i = 0; i < sending->n && !status; i++) {
-        struct arrival arrival = {sending, &sending->files[i], change, 0};
-        status = add_file(&arrival, queries, err);
-        sending->numbers[i] = arrival.number;
+    for (size_t i = 0; i < upload->n && !status; i++) {
+        struct upload_item upload_item = {upload, &upload->files[i], change, 0};
+        status = add_file(&upload_item, queries, err);
+        upload->numbers[i] = upload_item.number;
     }
     size_t n_new = (size_t)(change->next_image - collection->next_image);
     return !status && collection->n_images + n_new > ICA_MAX_COLLECTION_IMAGES
@@ -145,25 +145,25 @@ static enum ica_status make_entries(struct ica_change_maker *base,
 
 static void clear_entries(struct ica_change_maker *base)
 {
-    struct sending *sending = (struct sending *)base;
-    while (sending->n_texts > 0) {
-        free(sending->texts[--sending->n_texts]);
+    struct upload *upload = (struct upload *)base;
+    while (upload->n_texts > 0) {
+        free(upload->texts[--upload->n_texts]);
     }
-    free((void *)sending->texts);
-    sending->texts = NULL;
-    free(sending->entries);
-    sending->entries = NULL;
+    free((void *)upload->texts);
+    upload->texts = NULL;
+    free(upload->entries);
+    upload->entries = NULL;
 }
 
 enum ica_status ica_collections_upload(struct ica_collections *self, const char *id,
                                        const struct ica_uploaded_file files[], size_t n,
                                        int64_t numbers[], struct ica_error *err)
 {
-    struct sending sending = {
+    struct upload upload = {
         .base = {.make = make_entries, .clear = clear_entries},
         .files = files,
         .n = n,
         .numbers = numbers,
     };
-    return ica_optimistic_change(self, id, 0, &sending.base, err);
+    return ica_optimistic_change(self, id, 0, &upload.base, err);
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The first model's embedding depends on the image alone, so its hash identifies the image, also
- * for uploads and renamed files. */
+/* Embeds images with a second model (SigLIP), cached in memory and on disk. The cache key hashes
+ * the first model's embedding, which identifies the image even for uploads and renamed files. */
 #include "application/describing/second_embeddings.h"
 
 #include <pthread.h>
@@ -12,7 +12,7 @@
 #include "base/sha256.h"
 
 /* A slot of a direct-mapped cache. */
-struct recent {
+struct cache_slot {
     struct ica_feature_key key;
     float *embedding; /* owned; NULL while the slot is empty */
 };
@@ -21,7 +21,7 @@ struct ica_second_embedder {
     struct ica_embedder *embedder;
     struct ica_feature_cache *cache;
     pthread_mutex_t mutex;
-    struct recent recent[ICA_RECENT_EMBEDDINGS]; /* guarded by the mutex */
+    struct cache_slot cache_slot[ICA_RECENT_EMBEDDINGS]; /* guarded by the mutex */
 };
 
 enum ica_status ica_second_embedder_open(struct ica_second_embedder **out,
@@ -56,16 +56,18 @@ static struct ica_feature_key make_key(const struct ica_second_embedder *self,
     return key;
 }
 
-static struct recent *slot_of(struct ica_second_embedder *self, const struct ica_feature_key *key)
+static struct cache_slot *slot_of(struct ica_second_embedder *self,
+                                  const struct ica_feature_key *key)
 {
     const char digits[] = {key->text[0], key->text[1], key->text[2], key->text[3], '\0'};
-    return &self->recent[strtoul(digits, NULL, 16) % ICA_RECENT_EMBEDDINGS];
+    return &self->cache_slot[strtoul(digits, NULL, 16) % ICA_RECENT_EMBEDDINGS];
 }
 
-static bool find(struct ica_second_embedder *self, const struct ica_feature_key *key, float *out)
+static bool cache_get(struct ica_second_embedder *self, const struct ica_feature_key *key,
+                      float *out)
 {
     size_t dim = self->embedder->model.dim;
-    const struct recent *slot = slot_of(self, key);
+    const struct cache_slot *slot = slot_of(self, key);
     (void)pthread_mutex_lock(&self->mutex);
     bool found = slot->embedding && strcmp(slot->key.text, key->text) == 0;
     if (found) {
@@ -82,11 +84,11 @@ static bool find(struct ica_second_embedder *self, const struct ica_feature_key 
     return found;
 }
 
-static void keep(struct ica_second_embedder *self, const struct ica_feature_key *key,
-                 float *embedding)
+static void cache_put(struct ica_second_embedder *self, const struct ica_feature_key *key,
+                      float *embedding)
 {
     size_t dim = self->embedder->model.dim;
-    struct recent *slot = slot_of(self, key);
+    struct cache_slot *slot = slot_of(self, key);
     (void)pthread_mutex_lock(&self->mutex);
     slot->embedding = slot->embedding ? slot->embedding : ica_array_new(dim, sizeof *embedding);
     if (slot->embedding) {
@@ -125,7 +127,7 @@ enum ica_status ica_second_embedder_embed(struct ica_second_embedder *self,
     if (!*out) {
         return ica_error_nomem(err, "an embedding");
     }
-    if (find(self, &key, *out)) {
+    if (cache_get(self, &key, *out)) {
         return ICA_OK;
     }
     bool is_readable = false;
@@ -134,7 +136,7 @@ enum ica_status ica_second_embedder_embed(struct ica_second_embedder *self,
         free(*out);
         *out = NULL;
     } else {
-        keep(self, &key, *out);
+        cache_put(self, &key, *out);
     }
     return status;
 }
@@ -150,7 +152,7 @@ void ica_second_embedder_close(struct ica_second_embedder *self)
         return;
     }
     for (size_t i = 0; i < ICA_RECENT_EMBEDDINGS; i++) {
-        free(self->recent[i].embedding);
+        free(self->cache_slot[i].embedding);
     }
     (void)pthread_mutex_destroy(&self->mutex);
     free(self);

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Frees the list of a folder's files. */
 #include "application/folders/folder_files.h"
 
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Facts about a photo from outside its file: its name, Takeout's JSON and XMP sidecars. `cluster`
- * and collections both use this. */
+/* Reads a photo's metadata (facts) from outside its file: its name, Google Takeout's JSON and XMP
+ * sidecars. A stamp is a hash that changes when these sources do. */
 #include "application/folders/outside_facts.h"
 
 #include <limits.h>
@@ -15,9 +15,9 @@
 
 /* ---- Finding the files ---- */
 
-#define SUPPLEMENT     ".supplemental-metadata"
-#define MIN_CUT_BYTES  46 /* Takeout cuts names to 51 characters with ".json" */
-#define MAX_NAME_BYTES (PATH_MAX + sizeof SUPPLEMENT + 32)
+#define SUPPLEMENT          ".supplemental-metadata"
+#define MIN_TRUNCATED_BYTES 46 /* Takeout cuts names to 51 characters with ".json" */
+#define MAX_NAME_BYTES      (PATH_MAX + sizeof SUPPLEMENT + 32)
 
 /* Takeout's edited copies share the JSON file of their original. */
 static const char *const edit_marks[] = {
@@ -124,7 +124,7 @@ static void find_json(const struct ica_fact_files *index, const struct parts *pa
     char end[32];
     const char *suffix = parts->path + parts->suffix;
     size_t file = stem + strlen(suffix);
-    size_t shortest = ica_size_min(file, parts->name + MIN_CUT_BYTES);
+    size_t shortest = ica_size_min(file, parts->name + MIN_TRUNCATED_BYTES);
     (void)snprintf(whole, sizeof whole, "%.*s%s" SUPPLEMENT, (int)stem, parts->path, suffix);
     (void)snprintf(end, sizeof end, "%.*s.json", (int)(parts->suffix - counter),
                    parts->path + counter);
@@ -187,8 +187,8 @@ static bool is_title_of(const char *title, const char *path, size_t n_bytes)
     return true;
 }
 
-static void take_takeout(const struct ica_takeout_facts *facts, struct ica_image_info *info,
-                         char **notes)
+static void apply_takeout(const struct ica_takeout_facts *facts, struct ica_image_info *info,
+                          char **notes)
 {
     const struct ica_image_info earlier = *info;
     if (info->facts.date_kind <= ICA_DATE_CHANGED) {
@@ -212,7 +212,7 @@ void ica_outside_facts_take_xmp(const struct ica_sidecar *sidecar, const struct 
     ica_photo_keep_local(info, &earlier);
 }
 
-/* Fill the empty `content`, which is to be cleared. */
+/* Read the file into `content`, which the caller clears. */
 static bool read_file(struct ica_image_folder *folder, const struct ica_folder_file *file,
                       size_t max_bytes, struct ica_buffer *content)
 {
@@ -230,7 +230,7 @@ void ica_outside_facts_read(const struct ica_fact_readers *readers, struct ica_i
     if (read_file(folder, files->json, ICA_MAX_TAKEOUT_BYTES, &content) && readers->takeout &&
         readers->takeout(content.data, content.size, &facts) &&
         is_title_of(facts.file_name, path, files->title_bytes)) {
-        take_takeout(&facts, info, notes);
+        apply_takeout(&facts, info, notes);
     }
     ica_buffer_clear(&content);
     for (size_t i = 0; i < ICA_ARRAY_LEN(files->xmp) && readers->sidecar; i++) {

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Embeds a batch of files and passes each result to a callback (the sink). Files of a folder go
+ * through the feature cache, so each is embedded once per model. */
 #include "application/ingest/batch_embedder.h"
 
 #include <limits.h>
@@ -117,8 +119,8 @@ static enum ica_status add_item(struct embedding *embedding, const struct ica_ba
     return status || is_added ? status : add_content(embedding, result, err);
 }
 
-static enum ica_status pass_on(void *context, const struct ica_run_finding *finding,
-                               struct ica_error *err)
+static enum ica_status forward_result(void *context, const struct ica_run_finding *finding,
+                                      struct ica_error *err)
 {
     const struct embedding *embedding = context;
     struct ica_batch_result result = embedding->in_run[finding->file];
@@ -148,7 +150,7 @@ enum ica_status ica_batch_embed(const struct ica_batch *batch, struct ica_error 
         status = add_item(&embedding, &batch->items[i], err);
     }
     if (!status) {
-        status = ica_run_embed(embedding.run, pass_on, &embedding, err);
+        status = ica_run_embed(embedding.run, forward_result, &embedding, err);
     }
     ica_run_close(embedding.run);
     if (batch->engine->features) { /* flush now, so that other processes find the entries */

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Compares a folder's listing with stored paths. Both are sorted bytewise, so one pass is
+ * enough. */
 #include "application/ingest/folder_diff.h"
 
 #include <stdlib.h>
@@ -21,7 +23,7 @@ enum ica_status ica_folder_diff_begin(struct ica_folder_diff *diff, struct ica_e
     return ICA_OK;
 }
 
-static void pass_new_file(struct ica_folder_diff *diff)
+static void report_new_file(struct ica_folder_diff *diff)
 {
     if (diff->on_new) {
         diff->on_new(diff->context, &diff->files->items[diff->next]);
@@ -36,7 +38,7 @@ const struct ica_folder_file *ica_folder_diff_match(struct ica_folder_diff *diff
         if (order >= 0) {
             return order == 0 ? &diff->files->items[diff->next++] : NULL;
         }
-        pass_new_file(diff);
+        report_new_file(diff);
     }
     return NULL;
 }
@@ -57,7 +59,7 @@ bool ica_folder_diff_hides(const struct ica_folder_diff *diff, const char *path)
 void ica_folder_diff_finish(struct ica_folder_diff *diff)
 {
     while (diff->next < diff->files->n_items) {
-        pass_new_file(diff);
+        report_new_file(diff);
     }
 }
 

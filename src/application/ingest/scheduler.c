@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* A background thread that repeats one task: at once, then after each pause or wake-up. */
 #include "application/ingest/scheduler.h"
 
 #include <pthread.h>
@@ -29,7 +30,7 @@ static void pause_for(struct ica_scheduler *self, unsigned ms)
     (void)pthread_mutex_unlock(&self->mutex);
 }
 
-static void *repeat(void *context)
+static void *run_loop(void *context)
 {
     struct ica_scheduler *self = context;
     while (!atomic_load(&self->stop)) {
@@ -58,7 +59,7 @@ enum ica_status ica_scheduler_start(struct ica_scheduler **out, ica_scheduled_ta
     self->context = context;
     (void)pthread_mutex_init(&self->mutex, NULL);
     *out = self;
-    if (pthread_create(&self->thread, NULL, repeat, self)) {
+    if (pthread_create(&self->thread, NULL, run_loop, self)) {
         *out = NULL;
         destroy(self);
         return ica_error_nomem(err, "a background thread");

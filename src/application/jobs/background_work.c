@@ -14,7 +14,7 @@
 #define IMAGES_PER_WORKER 4 /* sets the batch size, and so how long a new job waits */
 #define PAUSE_S           60
 
-static bool goes_on(void *stop, const char *stage, size_t done, size_t total)
+static bool should_continue(void *stop, const char *stage, size_t done, size_t total)
 {
     (void)stage;
     (void)done;
@@ -28,7 +28,8 @@ static enum ica_status embed_batch(const struct ica_background_pass *pass,
 {
     const struct ica_collections_config *config = ica_collections_config(pass->collections);
     struct ica_embedding_queue *queue = config->store->queue;
-    const struct ica_monitor monitor = {.step = goes_on, .context = (void *)(uintptr_t)stop};
+    const struct ica_monitor monitor = {.step = should_continue,
+                                        .context = (void *)(uintptr_t)stop};
     const struct ica_second_embedding work = {.collections = pass->collections,
                                               .id = batch->collection,
                                               .embedder = config->background,

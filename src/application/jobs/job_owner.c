@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Identifies the process that owns a job by host, PID and start time, and detects dead owners. */
 #include "application/jobs/job_owner.h"
 
 #include <stdio.h>
@@ -15,7 +16,7 @@
 #define START_FIELD  22 /* starttime in proc_pid_stat(5): ticks since boot */
 
 /* A process's start time, as digits; "" if there is no such process. */
-static void find_start(const char *pid, char start[MAX_NUMBER])
+static void read_start_time(const char *pid, char start[MAX_NUMBER])
 {
     char path[64];
     char line[1024];
@@ -58,14 +59,14 @@ static void find_scope(char scope[ICA_SHA256_TEXT_SIZE])
     ica_sha256_text(&hash, scope);
 }
 
-static void name_process(const char *pid, char name[ICA_MAX_JOB_OWNER])
+static void format_owner(const char *pid, char name[ICA_MAX_JOB_OWNER])
 {
     char host[MAX_HOST + 1] = "";
     char scope[ICA_SHA256_TEXT_SIZE];
     char start[MAX_NUMBER];
     (void)gethostname(host, MAX_HOST);
     find_scope(scope);
-    find_start(pid, start);
+    read_start_time(pid, start);
     (void)snprintf(name, ICA_MAX_JOB_OWNER, "%s/%.*s %.10s %s", host, SCOPE_DIGITS, scope, pid,
                    start);
 }
@@ -74,7 +75,7 @@ void ica_job_owner_name(char name[ICA_MAX_JOB_OWNER])
 {
     char pid[MAX_NUMBER];
     (void)snprintf(pid, sizeof pid, "%ld", (long)getpid());
-    name_process(pid, name);
+    format_owner(pid, name);
 }
 
 bool ica_job_owner_is_gone(const char *name)
@@ -86,6 +87,6 @@ bool ica_job_owner_is_gone(const char *name)
         (void)snprintf(pid, sizeof pid, "%.*s", (int)strcspn(name + host + 1, " "),
                        name + host + 1);
     }
-    name_process(pid, now);
+    format_owner(pid, now);
     return *pid && strncmp(now, name, host + 1) == 0 && strcmp(now, name) != 0;
 }

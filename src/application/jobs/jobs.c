@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Runs collection updates as queued jobs, each under a lease that a heartbeat renews. Between jobs,
+ * the worker thread scans folders, deletes unused files and embeds images in the background. */
 #include "application/jobs/jobs.h"
 
 #include <pthread.h>
@@ -20,7 +22,7 @@
 #define AREA            "jobs"
 #define REPORT_MS       500 /* interval between progress reports */
 #define BEATS_PER_LEASE 4
-#define LOOK_MS         1000 /* polling interval for jobs queued by other processes */
+#define POLL_MS         1000 /* polling interval for jobs queued by other processes */
 #define SHARING_MS      200  /* polling interval while another process runs the job */
 #define YIELD_MS        200  /* polling interval while the background pass yields to requests */
 #define SWEEP_S         3600 /* interval between garbage collections of unused files */
@@ -31,10 +33,10 @@ struct work {
     const struct ica_jobs_config *config;
     const char *owner;
     const struct ica_monitor *monitor; /* the waiting caller's monitor; may be NULL */
-    const atomic_bool *is_over;        /* set at shutdown; may be NULL */
+    const atomic_bool *is_stopping;    /* set at shutdown; may be NULL */
     atomic_bool is_cancelled;
-    atomic_bool is_lost; /* another process took or cancelled the job */
-    bool is_settled;     /* its outcome is stored */
+    atomic_bool is_lost;    /* another process took or cancelled the job */
+    bool is_outcome_stored; /* its outcome is stored */
     double reported_s;
     pthread_mutex_t *mutex; /* guards the members below */
     bool has_progress;      /* progress was made since the last report */
@@ -79,7 +81,7 @@ static bool report(struct work *work)
 }
 
 /* The heartbeat has its own thread, because a stage may go long without reporting progress. */
-static unsigned beat(void *context, const atomic_bool *stop)
+static unsigned send_heartbeat(void *context, const atomic_bool *stop)
 {
     struct work *work = context;
     double silent_ms = 1000 * (ica_now_s() - work->reported_s);
@@ -104,7 +106,7 @@ static bool step(void *context, const char *stage, size_t done, size_t total)
     work->has_progress = true;
     unlock(work);
     return !atomic_load(&work->is_lost) && !atomic_load(&work->is_cancelled) &&
-           !(work->is_over && atomic_load(work->is_over)) &&
+           !(work->is_stopping && atomic_load(work->is_stopping)) &&
            ica_monitor_step(work->monitor, stage, done, total);
 }
 
@@ -116,7 +118,7 @@ static enum ica_status update_under_lease(struct work *work, struct ica_collecti
     struct ica_job_store *store = work->config->store;
     struct ica_scheduler *heartbeat = NULL;
     work->reported_s = ica_now_s();
-    enum ica_status status = ica_scheduler_start(&heartbeat, beat, work, err);
+    enum ica_status status = ica_scheduler_start(&heartbeat, send_heartbeat, work, err);
     if (status) {
         return status;
     }
@@ -129,7 +131,7 @@ static enum ica_status update_under_lease(struct work *work, struct ica_collecti
 }
 
 /* Summarise a successful update in the job's message. */
-static void note_summary(struct ica_job *job, const struct ica_collection_summary *summary)
+static void write_summary(struct ica_job *job, const struct ica_collection_summary *summary)
 {
     if (summary->n_missing > 0) {
         (void)snprintf(
@@ -146,8 +148,8 @@ static void note_summary(struct ica_job *job, const struct ica_collection_summar
 /* A background job goes back to the queue when its process ends or the store is unavailable. */
 static bool is_interrupted(const struct work *work, enum ica_status status)
 {
-    return work->is_over && !atomic_load(&work->is_cancelled) &&
-           (status == ICA_EBUSY || (status == ICA_ECANCELLED && atomic_load(work->is_over)));
+    return work->is_stopping && !atomic_load(&work->is_cancelled) &&
+           (status == ICA_EBUSY || (status == ICA_ECANCELLED && atomic_load(work->is_stopping)));
 }
 
 /* Run a leased job. */
@@ -165,16 +167,16 @@ static enum ica_status run(struct work *work, struct ica_collection_summary *sum
     if (status) {
         (void)snprintf(work->job.message, sizeof work->job.message, "%s", error.text);
     } else {
-        note_summary(&work->job, summary);
+        write_summary(&work->job, summary);
     }
     unlock(work);
-    work->is_settled = report(work);
+    work->is_outcome_stored = report(work);
     return status ? ica_error_set(err, status, "%s", error.text) : ICA_OK;
 }
 
 /* ---- Synchronous updates --------------------------------------------------------------------- */
 
-static enum ica_status take_job(void *context, const struct ica_job *job, struct ica_error *err)
+static enum ica_status copy_job(void *context, const struct ica_job *job, struct ica_error *err)
 {
     (void)err;
     *(struct ica_job *)context = *job;
@@ -189,7 +191,7 @@ static enum ica_status watch(const struct ica_jobs_config *config, struct ica_jo
     const char *stage = *job->stage ? ICA_STAGE_EMBEDDING : ICA_STAGE_FINDING;
     (void)nanosleep(&pause, NULL);
     enum ica_status status =
-        config->store->ops->list(config->store, NULL, job->id, take_job, job, err);
+        config->store->ops->list(config->store, NULL, job->id, copy_job, job, err);
     return status || ica_monitor_step(monitor, stage, job->done, job->total)
                ? status
                : ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
@@ -238,12 +240,13 @@ struct ica_jobs {
     bool may_hold_job;     /* a write that takes or ends a job has failed, or its answer was lost */
     pthread_mutex_t mutex; /* guards the members below */
     struct work work;      /* the current job; its id is empty if there is none */
-    double looked_s;       /* time of the last folder scan */
+    double scanned_s;      /* time of the last folder scan */
     double swept_s;        /* time of the last garbage collection */
     bool has_failed;       /* a store failure was logged, and is not logged again */
 };
 
-static enum ica_status release_one(void *context, const struct ica_job *job, struct ica_error *err)
+static enum ica_status find_dead_owner(void *context, const struct ica_job *job,
+                                       struct ica_error *err)
 {
     char *owner = context;
     (void)err;
@@ -260,7 +263,7 @@ static void release_dead(struct ica_job_store *store)
     enum ica_status status;
     do {
         owner[0] = 0;
-        status = store->ops->list(store, NULL, NULL, release_one, owner, NULL);
+        status = store->ops->list(store, NULL, NULL, find_dead_owner, owner, NULL);
         if (!status && *owner) {
             status = store->ops->release(store, owner, NULL);
         }
@@ -278,15 +281,15 @@ static enum ica_status request_update(void *context, const struct ica_collection
 }
 
 /* Queue an update of each folder-based collection, if a scan is due. */
-static void look_at_folders(struct ica_jobs *jobs)
+static void scan_folders(struct ica_jobs *jobs)
 {
     struct ica_collection_store *store = ica_collections_config(jobs->config.collections)->store;
     struct ica_error error = {0};
     if (jobs->config.interval_s == 0 ||
-        ica_now_s() - jobs->looked_s < (double)jobs->config.interval_s) {
+        ica_now_s() - jobs->scanned_s < (double)jobs->config.interval_s) {
         return;
     }
-    jobs->looked_s = ica_now_s();
+    jobs->scanned_s = ica_now_s();
     if (store->ops->list(store, NULL, request_update, jobs, &error)) {
         ica_log(ICA_LOG_WARNING, AREA, "%s", error.text);
     }
@@ -360,7 +363,7 @@ static bool do_next(struct ica_jobs *jobs, const atomic_bool *stop)
     (void)pthread_mutex_lock(&jobs->mutex);
     jobs->work = (struct work){.config = &jobs->config,
                                .owner = jobs->owner,
-                               .is_over = stop,
+                               .is_stopping = stop,
                                .mutex = &jobs->mutex,
                                .job = job};
     (void)pthread_mutex_unlock(&jobs->mutex);
@@ -372,7 +375,7 @@ static bool do_next(struct ica_jobs *jobs, const atomic_bool *stop)
     (void)pthread_mutex_lock(&jobs->mutex);
     jobs->work.job.id[0] = 0;
     (void)pthread_mutex_unlock(&jobs->mutex);
-    jobs->may_hold_job = !jobs->work.is_settled;
+    jobs->may_hold_job = !jobs->work.is_outcome_stored;
     jobs->has_failed = status == ICA_EBUSY || jobs->may_hold_job;
     return !jobs->has_failed;
 }
@@ -396,7 +399,7 @@ static unsigned work_on_jobs(void *context, const atomic_bool *stop)
     if (!jobs->has_resumed) {
         resume(jobs);
     }
-    look_at_folders(jobs);
+    scan_folders(jobs);
     if (do_next(jobs, stop) ||
         (!jobs->has_failed && ica_shared_batches_help(&jobs->batches, stop))) {
         return 0;
@@ -405,7 +408,7 @@ static unsigned work_on_jobs(void *context, const atomic_bool *stop)
     enum ica_background_step done = jobs->has_failed
                                         ? ICA_BACKGROUND_NOTHING
                                         : ica_background_pass_step(&jobs->background, stop);
-    return done == ICA_BACKGROUND_WORKED ? 0 : done == ICA_BACKGROUND_YIELDED ? YIELD_MS : LOOK_MS;
+    return done == ICA_BACKGROUND_WORKED ? 0 : done == ICA_BACKGROUND_YIELDED ? YIELD_MS : POLL_MS;
 }
 
 enum ica_status ica_jobs_open(struct ica_jobs **out, const struct ica_jobs_config *config,
@@ -417,7 +420,7 @@ enum ica_status ica_jobs_open(struct ica_jobs **out, const struct ica_jobs_confi
         return ica_error_nomem(err, "the jobs");
     }
     jobs->config = *config;
-    jobs->looked_s = jobs->swept_s = -1e9; /* both are due immediately */
+    jobs->scanned_s = jobs->swept_s = -1e9; /* both are due immediately */
     ica_job_owner_name(jobs->owner);
     jobs->batches = (struct ica_batch_worker){.collections = config->collections,
                                               .store = config->store,
@@ -474,7 +477,7 @@ enum ica_status ica_jobs_find(struct ica_jobs *jobs, const char *id, struct ica_
 {
     struct ica_job_store *store = jobs->config.store;
     *out = (struct ica_job){0};
-    enum ica_status status = store->ops->list(store, NULL, id, take_job, out, err);
+    enum ica_status status = store->ops->list(store, NULL, id, copy_job, out, err);
     if (status || !*out->id) {
         return status ? status : ica_error_set(err, ICA_ENOTFOUND, "Job %.16s not found.", id);
     }

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Deletes uploaded files that are no longer used, and queues jobs for uploads that a killed process
+ * left unembedded. */
 #include "application/jobs/maintenance.h"
 
 #include <stdlib.h>
@@ -62,8 +64,8 @@ struct ids {
     size_t capacity;
 };
 
-static enum ica_status take_id(void *context, const struct ica_collection *collection,
-                               struct ica_error *err)
+static enum ica_status collect_id(void *context, const struct ica_collection *collection,
+                                  struct ica_error *err)
 {
     struct ids *ids = context;
     if (*collection->folder || collection->n_images == 0) {
@@ -78,8 +80,8 @@ static enum ica_status take_id(void *context, const struct ica_collection *colle
 }
 
 /* Stops the visit at the first unprocessed image. */
-static enum ica_status find_unseen(void *context, const struct ica_collection_image *image,
-                                   struct ica_error *err)
+static enum ica_status find_unprocessed(void *context, const struct ica_collection_image *image,
+                                        struct ica_error *err)
 {
     bool *found = context;
     (void)err;
@@ -93,12 +95,12 @@ enum ica_status ica_maintenance_resume(struct ica_collections *collections,
     const struct ica_collections_config *config = ica_collections_config(collections);
     struct ica_collection_store *store = config->store;
     struct ids ids = {0};
-    enum ica_status status = store->ops->list(store, NULL, take_id, &ids, err);
+    enum ica_status status = store->ops->list(store, NULL, collect_id, &ids, err);
     for (size_t i = 0; i < ids.n && !status; i++) {
         bool found = false;
         struct ica_job job;
         status = store->ops->images(store, ids.items[i], &config->engine->embedder->model,
-                                    find_unseen, &found, err);
+                                    find_unprocessed, &found, err);
         if (found) {
             status = jobs->ops->add(jobs, ids.items[i], false, ICA_MAX_WAITING_JOBS, &job, err);
         }
@@ -120,8 +122,8 @@ struct uploads {
     size_t capacity;
 };
 
-static enum ica_status note_upload(void *context, const struct ica_collection_image *image,
-                                   struct ica_error *err)
+static enum ica_status collect_upload(void *context, const struct ica_collection_image *image,
+                                      struct ica_error *err)
 {
     struct uploads *uploads = context;
     if (!ica_array_reserve((void **)&uploads->items, &uploads->capacity, uploads->n + 1, SIZE_MAX,
@@ -134,8 +136,9 @@ static enum ica_status note_upload(void *context, const struct ica_collection_im
     return ICA_OK;
 }
 
-/* A file that was sent again since may belong to an upload that is still under way, and stays. */
-static void free_uploads(const struct ica_collections_config *config, const struct uploads *uploads)
+/* A file that has been uploaded again stays, because that upload may still be in progress. */
+static void delete_uploads(const struct ica_collections_config *config,
+                           const struct uploads *uploads)
 {
     for (size_t i = 0; i < uploads->n; i++) {
         const struct upload *upload = &uploads->items[i];
@@ -153,11 +156,11 @@ enum ica_status ica_maintenance_remove(struct ica_collections *collections, cons
     const struct ica_collections_config *config = ica_collections_config(collections);
     struct uploads uploads = {0};
     if (config->blobs && config->blobs->ops->free_bytes(config->blobs) < NEARLY_FULL_BYTES) {
-        (void)config->store->ops->images(config->store, id, NULL, note_upload, &uploads, NULL);
+        (void)config->store->ops->images(config->store, id, NULL, collect_upload, &uploads, NULL);
     }
     enum ica_status status = ica_collections_remove(collections, id, err);
     if (!status) {
-        free_uploads(config, &uploads);
+        delete_uploads(config, &uploads);
     }
     free(uploads.items);
     return status;

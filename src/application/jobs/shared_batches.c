@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Several processes embed the images of one job. */
+/* Lets several processes embed the images of one job: its owner publishes batches of tasks in the
+ * store, and any process may lease and run one. */
 #include "application/jobs/shared_batches.h"
 
 #include <inttypes.h>
@@ -17,11 +18,9 @@
 
 /* ---- Serialised tasks ---- */
 
-/* Image tasks as bytes, so that another process can run them without listing the folder or loading
- * the collection.
- *
- * Each field is a text that ends with a 0 byte; numbers are decimal. An empty path or the number 0
- * stands for a part that the task does not have. */
+/* Tasks are serialised so that another process can run them without listing the folder or loading
+ * the collection. Each field is a NUL-terminated string; numbers are decimal. An empty path or the
+ * number 0 marks an absent part. */
 
 #define MAX_BATCH_BYTES ((size_t)4 << 20)
 
@@ -93,7 +92,7 @@ static void put_image(struct writer *writer, const struct ica_collection_image *
     }
 }
 
-/* Append up to ICA_IMAGE_CHUNK shareable tasks to `out`. ICA_ETOOLARGE, ICA_ENOMEM. */
+/* Append up to ICA_IMAGE_CHUNK shareable tasks to `out`. Fails with ICA_ETOOLARGE or ICA_ENOMEM. */
 static enum ica_status batch_tasks_encode(const struct ica_image_task tasks[], size_t n,
                                           struct ica_buffer *out, struct ica_error *err)
 {
@@ -116,7 +115,7 @@ struct reader {
     char *next;
     size_t left;
     bool is_damaged;
-    char nothing[1];
+    char empty[1];
 };
 
 static char *get_text(struct reader *reader)
@@ -125,7 +124,7 @@ static char *get_text(struct reader *reader)
     const char *end = reader->left ? memchr(text, 0, reader->left) : NULL;
     if (!end) {
         reader->is_damaged = true;
-        return reader->nothing;
+        return reader->empty;
     }
     reader->left -= (size_t)(end + 1 - text);
     reader->next += end + 1 - text;
@@ -172,7 +171,7 @@ static const struct ica_collection_image *get_image(struct reader *reader,
     return image;
 }
 
-/* Fill the all-zero `out`. ICA_ECORRUPT. */
+/* Fill the zeroed `out`. Fails with ICA_ECORRUPT. */
 static enum ica_status batch_tasks_decode(const struct ica_buffer *bytes, struct batch_tasks *out,
                                           struct ica_error *err)
 {
@@ -354,50 +353,51 @@ enum ica_status ica_shared_batches_run(struct ica_image_intake *intake, struct i
 
 /* ---- The other processes ---- */
 
-struct help {
+struct helper {
     const struct ica_batch_worker *worker;
     const atomic_bool *stop;
     struct ica_lease lease;
-    bool has_beaten;
+    bool has_started;
     atomic_bool is_lost;
 };
 
-static void renew(struct help *help, unsigned lease_ms)
+static void renew(struct helper *helper, unsigned lease_ms)
 {
-    struct ica_job_store *store = help->worker->store;
+    struct ica_job_store *store = helper->worker->store;
     bool is_lost = false;
-    if (!store->ops->renew_batch(store, &help->lease, lease_ms, &is_lost, NULL) && is_lost) {
-        atomic_store(&help->is_lost, true);
+    if (!store->ops->renew_batch(store, &helper->lease, lease_ms, &is_lost, NULL) && is_lost) {
+        atomic_store(&helper->is_lost, true);
     }
 }
 
-static unsigned beat(void *context, const atomic_bool *stop)
+static unsigned send_heartbeat(void *context, const atomic_bool *stop)
 {
-    struct help *help = context;
+    struct helper *helper = context;
     (void)stop;
-    if (help->has_beaten) { /* at first the lease is fresh */
-        renew(help, help->worker->lease_ms);
+    if (helper->has_started) { /* at first the lease is fresh */
+        renew(helper, helper->worker->lease_ms);
     }
-    help->has_beaten = true;
-    return help->worker->lease_ms / BEATS_PER_LEASE;
+    helper->has_started = true;
+    return helper->worker->lease_ms / BEATS_PER_LEASE;
 }
 
-static bool goes_on(void *context, const char *stage, size_t done, size_t total)
+static bool should_continue(void *context, const char *stage, size_t done, size_t total)
 {
-    const struct help *help = context;
+    const struct helper *helper = context;
     (void)stage;
     (void)done;
     (void)total;
-    return !atomic_load(help->stop) && !atomic_load(&help->is_lost);
+    return !atomic_load(helper->stop) && !atomic_load(&helper->is_lost);
 }
 
-static enum ica_status open_and_run(struct help *help, const struct ica_job_batch *batch,
+static enum ica_status open_and_run(struct helper *helper, const struct ica_job_batch *batch,
                                     struct ica_error *err)
 {
-    const struct ica_collections_config *config = ica_collections_config(help->worker->collections);
-    const struct ica_monitor monitor = {.step = goes_on, .context = help};
+    const struct ica_collections_config *config =
+        ica_collections_config(helper->worker->collections);
+    const struct ica_monitor monitor = {.step = should_continue, .context = helper};
     struct ica_image_intake intake = {
-        .collections = help->worker->collections, .id = batch->collection, .monitor = &monitor};
+        .collections = helper->worker->collections, .id = batch->collection, .monitor = &monitor};
     struct ica_collection collection;
     enum ica_status status = ica_collection_read(config->store, intake.id, &collection, err);
     if (!status && *collection.folder) {
@@ -414,19 +414,20 @@ static enum ica_status run_under_lease(const struct ica_batch_worker *worker,
                                        const struct ica_job_batch *batch, const atomic_bool *stop,
                                        struct ica_error *err)
 {
-    struct help help = {.worker = worker,
-                        .stop = stop,
-                        .lease = {.job = batch->job, .owner = worker->owner, .batch = batch->id}};
+    struct helper helper = {
+        .worker = worker,
+        .stop = stop,
+        .lease = {.job = batch->job, .owner = worker->owner, .batch = batch->id}};
     struct ica_scheduler *heartbeat = NULL;
-    enum ica_status status = ica_scheduler_start(&heartbeat, beat, &help, err);
+    enum ica_status status = ica_scheduler_start(&heartbeat, send_heartbeat, &helper, err);
     if (!status) {
-        worker->store->ops->bind(worker->store, &help.lease);
-        status = open_and_run(&help, batch, err);
+        worker->store->ops->bind(worker->store, &helper.lease);
+        status = open_and_run(&helper, batch, err);
         worker->store->ops->bind(worker->store, NULL);
     }
     ica_scheduler_stop(heartbeat);
     if (status) {
-        renew(&help, 0);
+        renew(&helper, 0);
     }
     return status;
 }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Use cases: install a folder as a model of the store. */
+/* Installs a model from a folder that holds a manifest or a Hugging Face checkpoint. Files are
+ * first copied to a staging folder, so that the installation is atomic. */
 #include "application/models/add_model.h"
 
 #include <stdio.h>
@@ -12,7 +13,7 @@
 /* ---- Folders with a manifest ---- */
 
 /* Override the manifest's values with those of the request. */
-static enum ica_status change_identity(const struct ica_add_request *request,
+static enum ica_status apply_overrides(const struct ica_add_request *request,
                                        struct ica_model *model, struct ica_model_package *package,
                                        struct ica_error *err)
 {
@@ -53,7 +54,7 @@ static enum ica_status read_manifest(const struct ica_model_tools *tools,
                              "graph file instead.",
                              request->graph);
     }
-    return status ? status : change_identity(request, model, package, err);
+    return status ? status : apply_overrides(request, model, package, err);
 }
 
 /* Copy a file, and verify it against the manifest. */
@@ -61,14 +62,14 @@ static enum ica_status put_file(const struct ica_model_tools *tools, struct ica_
                                 const char *folder, struct ica_model_file *file,
                                 const struct ica_monitor *monitor, struct ica_error *err)
 {
-    const struct ica_model_file promised = *file;
+    const struct ica_model_file expected = *file;
     char *path = ica_file_path(folder, file->name);
     enum ica_status status =
         path ? ica_model_store_put(tools->store, staging, path, file, monitor, err)
              : ica_error_nomem(err, "a path");
     if (status == ICA_ENOTFOUND && file->is_optional) {
         status = ICA_OK;
-    } else if (!status && !ica_model_file_is_as_promised(&promised, file)) {
+    } else if (!status && !ica_model_file_is_as_promised(&expected, file)) {
         status = ica_error_set(
             err, ICA_EINVALID,
             "%.200s is damaged or is the wrong file: its SHA-256 does not match the manifest.",

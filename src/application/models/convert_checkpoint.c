@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The steps of an installation that only a checkpoint has (ports/checkpoint.h). */
+/* Converts a Hugging Face checkpoint during installation, and drops its int8 graphs if they are
+ * inaccurate. */
 #include "application/models/install_model.h"
 
 #include <stdlib.h>

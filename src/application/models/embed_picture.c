@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Embeds a decoded image: one square crop, or the mean of several for an elongated image. */
 #include "application/models/embed_picture.h"
 
 #include <math.h>

@@ -88,7 +88,7 @@ static enum ica_status add_file(struct lookup *lookup, const char *name, const c
         return status;
     }
     lookup->package->n_files++;
-    /* The URL names a commit now, which the next files are taken from too. */
+    /* The URL now names a commit; fetch the remaining files from the same one. */
     (void)snprintf(lookup->base_url, sizeof lookup->base_url, "%.*s",
                    (int)(strlen(file->url) - strlen(name)), file->url);
     return kind || !file->sha256[0] ? fetch(lookup, file, kind) : ICA_OK;

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* A captioner that loads its model on first use. It is an entry (resident) of the LRU model cache,
+ * which unloads it when it is idle or memory is needed. */
 #include "application/models/lazy_captioner.h"
 
 #include <stddef.h>
@@ -14,20 +16,20 @@ struct lazy_captioner {
     struct ica_captioner *loaded; /* set while the model is in memory */
 };
 
-static struct lazy_captioner *of_resident(struct ica_resident *resident)
+static struct lazy_captioner *from_resident(struct ica_resident *resident)
 {
     return (struct lazy_captioner *)((char *)resident - offsetof(struct lazy_captioner, resident));
 }
 
 static enum ica_status load(struct ica_resident *resident, struct ica_error *err)
 {
-    struct lazy_captioner *lazy = of_resident(resident);
+    struct lazy_captioner *lazy = from_resident(resident);
     return lazy->open(&lazy->loaded, &lazy->config, err);
 }
 
 static void unload(struct ica_resident *resident)
 {
-    struct lazy_captioner *lazy = of_resident(resident);
+    struct lazy_captioner *lazy = from_resident(resident);
     ica_captioner_destroy(lazy->loaded);
     lazy->loaded = NULL;
 }

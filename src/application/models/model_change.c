@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Switches a running server to another model: a thread downloads the missing files, then a callback
+ * requests the switch. */
 #include "application/models/model_change.h"
 
 #include <pthread.h>
@@ -76,7 +78,7 @@ static bool step(void *context, const char *stage, size_t done, size_t total)
     return !atomic_load(&change->is_cancelled);
 }
 
-static void *bring(void *context)
+static void *run_download(void *context)
 {
     struct ica_model_change *change = context;
     const struct ica_monitor monitor = {.step = step, .context = change};
@@ -134,7 +136,7 @@ static enum ica_status start(struct ica_model_change *change,
                                         .only_installs = only_installs,
                                         .total_bytes = ica_model_package_bytes(&entry->package)};
     (void)snprintf(change->state.name, sizeof change->state.name, "%s", entry->model.name);
-    change->has_thread = pthread_create(&change->thread, NULL, bring, change) == 0;
+    change->has_thread = pthread_create(&change->thread, NULL, run_download, change) == 0;
     if (!change->has_thread) {
         change->state.stage = ICA_MODEL_CHANGE_NONE;
         return ica_error_nomem(err, "a thread");

@@ -145,18 +145,18 @@ enum ica_status ica_split_decoder(const struct ica_model_tools *tools, struct ic
                                   struct ica_model_package *package, struct ica_error *err)
 {
     char names[2][MAX_PARTS][ICA_MAX_CACHE_NAME];
-    const char *of_step[MAX_PARTS + 1] = {"logits"};
-    const char *of_memory[MAX_PARTS];
+    const char *step_outputs[MAX_PARTS + 1] = {"logits"};
+    const char *memory_outputs[MAX_PARTS];
     size_t n_parts = 2 * shape->n_layers;
     for (size_t i = 0; i < n_parts; i++) {
         ica_cache_name(ICA_CACHE_OUT, ICA_CACHE_TOKENS, i, names[0][i]);
         ica_cache_name(ICA_CACHE_OUT, ICA_CACHE_MEMORY, i, names[1][i]);
-        of_step[i + 1] = names[0][i];
-        of_memory[i] = names[1][i];
+        step_outputs[i + 1] = names[0][i];
+        memory_outputs[i] = names[1][i];
     }
     const struct graph_cut cuts[2] = {
-        {STEP_GRAPH, {"then_branch", n_parts + 1, of_step, true}},
-        {MEMORY_GRAPH, {"else_branch", n_parts, of_memory, true}},
+        {STEP_GRAPH, {"then_branch", n_parts + 1, step_outputs, true}},
+        {MEMORY_GRAPH, {"else_branch", n_parts, memory_outputs, true}},
     };
     enum ica_status status = split_graph(tools, staging, package->text_graph, cuts, package, err);
     status = status ? status : widen_encoder(tools, staging->folder, package, err);

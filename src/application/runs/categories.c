@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Turns the options `by` (an aspect such as subject or colour) and `into` (the user's own group
+ * names) into categories for zero-shot classification. */
 #include "application/runs/categories.h"
 
 #include <stdio.h>
@@ -46,7 +48,7 @@ static const struct ica_term *suggest(const struct ica_term_index *index, const 
     return best;
 }
 
-static enum ica_status refuse_word(const struct reader *reader, const struct ica_query_term *word,
+static enum ica_status reject_word(const struct reader *reader, const struct ica_query_term *word,
                                    enum ica_language language, struct ica_error *err)
 {
     const struct ica_term *near[N_SUGGESTIONS] = {0};
@@ -93,9 +95,9 @@ static enum ica_status encode(const struct reader *reader, struct ica_categories
 
 /* The vocabulary does better than the text encoder on a noun that it knows, and on "cats or dogs".
  */
-static enum ica_status describe_name(const struct reader *reader, struct ica_categories *categories,
-                                     size_t index, const struct ica_parsed_query *terms,
-                                     const bool is_taken[], struct ica_error *err)
+static enum ica_status resolve_name(const struct reader *reader, struct ica_categories *categories,
+                                    size_t index, const struct ica_parsed_query *terms,
+                                    const bool is_taken[], struct ica_error *err)
 {
     if (!ica_query_terms(terms, false)) {
         return ica_error_set(err, ICA_EINVALID,
@@ -110,7 +112,7 @@ static enum ica_status describe_name(const struct reader *reader, struct ica_cat
             return reader->only_checks ? ICA_OK : encode(reader, categories, index, terms, err);
         }
         if (!is_known) {
-            return refuse_word(reader, term, terms->language, err);
+            return reject_word(reader, term, terms->language, err);
         }
     }
     if (!reader->only_checks) {
@@ -119,8 +121,8 @@ static enum ica_status describe_name(const struct reader *reader, struct ica_cat
     return ICA_OK;
 }
 
-static enum ica_status describe_names(const struct reader *reader,
-                                      struct ica_categories *categories, struct ica_error *err)
+static enum ica_status resolve_names(const struct reader *reader, struct ica_categories *categories,
+                                     struct ica_error *err)
 {
     struct ica_parsed_query *parsed =
         ica_scratch_array(&categories->memory, categories->n, sizeof *parsed);
@@ -142,7 +144,7 @@ static enum ica_status describe_names(const struct reader *reader,
     }
     enum ica_status status = ICA_OK;
     for (size_t i = 1; i < categories->n && !status; i++) {
-        status = describe_name(reader, categories, i, &parsed[i], is_taken, err);
+        status = resolve_name(reader, categories, i, &parsed[i], is_taken, err);
     }
     return status;
 }
@@ -183,7 +185,7 @@ static enum ica_status read_names(const struct reader *reader, struct ica_catego
     if (!status && categories->n == 1) {
         status = ica_error_set(err, ICA_EINVALID, "The option \"into\" needs at least one name.");
     }
-    return status ? status : describe_names(reader, categories, err);
+    return status ? status : resolve_names(reader, categories, err);
 }
 
 /* The user's own names take the place of the subject. */

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Confirms near-duplicates among HEIC and AVIF files by decoding their main images. They were
+ * matched by their embedded thumbnails, which are softer and may be stale. */
 #include "application/runs/copy_confirmation.h"
 
 #include <stdlib.h>
@@ -44,19 +46,19 @@ static void run_check(void *context, size_t i)
 {
     const struct batch *batch = context;
     struct check *check = &batch->checks[i];
-    struct ica_decoded whole = {0};
+    struct ica_decoded main_image = {0};
     struct ica_decoded usual = {0};
     struct ica_buffer file;
     ica_buffer_init(&file, batch->files->max_file_bytes);
     if (!ica_file_source_read(batch->files, check->image->source, &file, NULL) &&
         decode(batch->engine, &file, false, &usual) &&
-        (!usual.is_from_preview || decode(batch->engine, &file, true, &whole))) {
+        (!usual.is_from_preview || decode(batch->engine, &file, true, &main_image))) {
         check->image->sharpness =
-            ica_sharpness(usual.is_from_preview ? &whole.model : &usual.model);
+            ica_sharpness(usual.is_from_preview ? &main_image.model : &usual.model);
         check->is_confirmed =
-            !usual.is_from_preview || ica_same_look(&whole.miniature, &usual.miniature);
+            !usual.is_from_preview || ica_same_look(&main_image.miniature, &usual.miniature);
     }
-    ica_decoded_clear(&whole);
+    ica_decoded_clear(&main_image);
     ica_decoded_clear(&usual);
     ica_buffer_clear(&file);
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Which of the engine's describers a run uses. */
+/* Chooses a run's describer: the method that names its groups. */
 #include <string.h>
 
 #include "application/models/model_set.h"

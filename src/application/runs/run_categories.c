@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Grouping a run's images by aspects, or into the user's own categories. */
+/* Groups a run's images by an aspect, such as subject or colour, or into the user's own
+ * categories. */
 #include <assert.h>
 #include <stdio.h>
 #include <string.h>
@@ -74,8 +75,8 @@ static void add_level(struct job *job, const struct ica_categories *categories,
     }
 }
 
-static enum ica_status sort_subjects(const struct job *job, const struct level *level,
-                                     struct ica_error *err)
+static enum ica_status classify_subjects(const struct job *job, const struct level *level,
+                                         struct ica_error *err)
 {
     const struct ica_run_scores *scores = job->grouping->scores;
     const struct ica_label_assignment assignment = {
@@ -107,7 +108,7 @@ static enum ica_status classify_level(const struct job *job, const struct level 
         return status;
     }
     return level->theme_labels
-               ? sort_subjects(job, level, err)
+               ? classify_subjects(job, level, err)
                : ica_classify(&input, scores->work, level->labels, level->confidences, err);
 }
 
@@ -140,11 +141,11 @@ static enum ica_status find_groups(const struct job *job, struct ica_clustering 
     bool embeds_all =
         job->grouping->options->effort == ICA_EFFORT_BEST || job->n <= ICA_SIGLIP_BUDGET;
     enum ica_status status = embeds_all ? ica_run_scores_embed_all(scores, err) : ICA_OK;
-    size_t n_seen = ica_run_scores_count_seen(scores);
+    size_t n_embedded = ica_run_scores_count_seen(scores);
     status = status ? status : classify(job, err);
     status = status ? status
                     : ica_run_scores_embed_spread(scores, job->groups, job->n_groups, job->n, err);
-    if (!status && ica_run_scores_count_seen(scores) > n_seen) {
+    if (!status && ica_run_scores_count_seen(scores) > n_embedded) {
         status = classify(job, err);
     }
     const struct ica_found_groups found = {job->groups, job->n_groups, {.is_by_names = true}};

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finding a run's groups and themes. */
+/* Finds a run's groups and themes (parent categories): by clustering or, in large and varied sets,
+ * by zero-shot classification into the vocabulary's names. */
 #include "application/runs/run_steps.h"
 
 #include <math.h>
@@ -131,7 +132,7 @@ static bool has_own_concept(const struct ica_own_concepts *own, const struct ica
     return found;
 }
 
-static bool is_clean(const struct ica_clustering *clustering)
+static bool is_well_separated(const struct ica_clustering *clustering)
 {
     const struct ica_findings *findings = &clustering->findings;
     double grouped = 1 - (double)findings->found.n_alone / (double)clustering->n;
@@ -139,9 +140,9 @@ static bool is_clean(const struct ica_clustering *clustering)
 }
 
 /* Group a sample, and see whether that gives a short list or a clean split. */
-static enum ica_status needs_sorting(const struct ica_run_grouping *grouping,
-                                     const struct ica_features *features, bool *out,
-                                     struct ica_error *err)
+static enum ica_status needs_zero_shot(const struct ica_run_grouping *grouping,
+                                       const struct ica_features *features, bool *out,
+                                       struct ica_error *err)
 {
     struct ica_scratch scratch = {0};
     struct ica_features sample = {0};
@@ -151,7 +152,7 @@ static enum ica_status needs_sorting(const struct ica_run_grouping *grouping,
     enum ica_status status = take_sample(features, &scratch, &sample, err);
     status = status ? status
                     : ica_clustering_run(&sample, &options, grouping->scores->work, &probe, err);
-    *out = !status && probe.n_clusters > MAX_LISTED_GROUPS && !is_clean(&probe) &&
+    *out = !status && probe.n_clusters > MAX_LISTED_GROUPS && !is_well_separated(&probe) &&
            !has_own_concept(grouping->own_concepts, &sample, &probe);
     ica_clustering_clear(&probe);
     ica_scratch_clear(&scratch);
@@ -174,8 +175,8 @@ static enum ica_status assign_once(struct ica_run_scores *scores,
 
 /* Assign images to names by zero-shot classification. A first pass picks the images for SigLIP,
  * whose embeddings then improve the estimates of the others. */
-static enum ica_status sort_by_names(const struct ica_run_grouping *grouping,
-                                     struct ica_clustering *out, struct ica_error *err)
+static enum ica_status group_by_zero_shot(const struct ica_run_grouping *grouping,
+                                          struct ica_clustering *out, struct ica_error *err)
 {
     struct ica_run_scores *scores = grouping->scores;
     const struct ica_name_tree *tree = scores->rows.tree;
@@ -213,9 +214,9 @@ static void keep_kinds_apart(const struct ica_clustering *clustering, size_t fir
 }
 
 /* Groups that can only get the same name become one. `*clustering` is replaced if any do. */
-static enum ica_status merge_namesakes(const struct ica_run_grouping *grouping,
-                                       const struct ica_features *features,
-                                       struct ica_clustering *clustering, struct ica_error *err)
+static enum ica_status merge_same_names(const struct ica_run_grouping *grouping,
+                                        const struct ica_features *features,
+                                        struct ica_clustering *clustering, struct ica_error *err)
 {
     struct ica_run_scores *scores = grouping->scores;
     size_t *first = ica_scratch_array(&scores->scratch, clustering->n_clusters, sizeof *first);
@@ -230,7 +231,7 @@ static enum ica_status merge_namesakes(const struct ica_run_grouping *grouping,
                                            .own = grouping->own_concepts,
                                            .scored = scores->rows};
     status = status ? status : ica_namesakes_find(&input, first, err);
-    if (!status && is_clean(clustering)) {
+    if (!status && is_well_separated(clustering)) {
         keep_kinds_apart(clustering, first);
     }
     bool merges = false;
@@ -272,19 +273,20 @@ enum ica_status ica_run_find_groups(const struct ica_run_grouping *grouping,
         return run_strategy(grouping, &features, out, err);
     }
     bool embeds_all = options->effort == ICA_EFFORT_BEST || features.n <= ICA_SIGLIP_BUDGET;
-    bool is_free = options->themes != ICA_THEMES_OFF && options->clustering.n_clusters == 0;
-    bool sorts = is_free && options->themes == ICA_THEMES_ON;
+    bool is_unconstrained =
+        options->themes != ICA_THEMES_OFF && options->clustering.n_clusters == 0;
+    bool sorts = is_unconstrained && options->themes == ICA_THEMES_ON;
     enum ica_status status = embeds_all ? ica_run_scores_embed_all(scores, err) : ICA_OK;
-    if (!status && is_free && !sorts && features.n >= MIN_SORTED_IMAGES) {
-        status = needs_sorting(grouping, &features, &sorts, err);
+    if (!status && is_unconstrained && !sorts && features.n >= MIN_SORTED_IMAGES) {
+        status = needs_zero_shot(grouping, &features, &sorts, err);
     }
     if (status || sorts) {
-        return status ? status : sort_by_names(grouping, out, err);
+        return status ? status : group_by_zero_shot(grouping, out, err);
     }
     status = ica_run_scores_best_features(scores, &features, err);
     status = status ? status : run_strategy(grouping, &features, out, err);
-    if (!status && is_free && options->clustering.granularity == 0) {
-        status = merge_namesakes(grouping, &features, out, err);
+    if (!status && is_unconstrained && options->clustering.granularity == 0) {
+        status = merge_same_names(grouping, &features, out, err);
     }
     return status;
 }

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Computes the zero-shot scores of a run's images, and chooses which images SigLIP embeds to
+ * improve them, within the budget of the `effort` option. */
 #include "application/runs/run_scores.h"
 
 #include <math.h>
@@ -18,8 +20,8 @@ struct batch {
     struct ica_error failures[BATCH];
 };
 
-static enum ica_status find_means(struct ica_run_scores *self, enum ica_effort effort,
-                                  struct ica_error *err)
+static enum ica_status detect_capabilities(struct ica_run_scores *self, enum ica_effort effort,
+                                           struct ica_error *err)
 {
     const struct ica_engine *engine = self->engine;
     const struct ica_vocabulary *vocabulary = NULL;
@@ -47,7 +49,7 @@ enum ica_status ica_run_scores_init(struct ica_run_scores *self, const struct ic
                                     .pictures = pictures,
                                     .work = {&engine->executor->parallel, monitor},
                                     .is_stale = true};
-    enum ica_status status = engine->vocabulary ? find_means(self, effort, err) : ICA_OK;
+    enum ica_status status = engine->vocabulary ? detect_capabilities(self, effort, err) : ICA_OK;
     size_t n = features->n;
     struct ica_capture *captures = ica_scratch_array(&self->scratch, n, sizeof *captures);
     self->scores = ica_scratch_array(&self->scratch, self->rows.tree ? n : 0, sizeof *self->scores);
@@ -116,16 +118,17 @@ enum ica_status ica_run_scores_embed_all(struct ica_run_scores *self, struct ica
     return status;
 }
 
-static int compare_turns(const void *context, size_t a, size_t b)
+static int compare_priorities(const void *context, size_t a, size_t b)
 {
-    const double *turns = context;
-    return (turns[a] > turns[b]) - (turns[a] < turns[b]);
+    const double *priorities = context;
+    return (priorities[a] > priorities[b]) - (priorities[a] < priorities[b]);
 }
 
-/* Groups take turns in proportion to the root of their size, so small ones are checked too. Within
- * a group, the members are taken evenly from its order by content. HUGE_VAL: never. */
-static void give_turns(const int32_t labels[], const size_t order[], size_t n, size_t per_group,
-                       size_t sizes[], size_t ranks[], double turns[])
+/* Groups are sampled in proportion to the root of their size, so small ones are checked too. Within
+ * a group, members are taken evenly from its order by content. Lower priorities come first;
+ * HUGE_VAL means never. */
+static void assign_priorities(const int32_t labels[], const size_t order[], size_t n,
+                              size_t per_group, size_t sizes[], size_t ranks[], double priorities[])
 {
     const double golden_ratio = 0.6180339887498949;
     for (size_t row = 0; row < n; row++) {
@@ -135,7 +138,7 @@ static void give_turns(const int32_t labels[], const size_t order[], size_t n, s
         size_t label = (size_t)labels[order[i]];
         double size = (double)sizes[label];
         double place = floor(size * fmod((double)ranks[label]++ * golden_ratio, 1));
-        turns[order[i]] = place < (double)per_group ? (place + 0.5) / sqrt(size) : HUGE_VAL;
+        priorities[order[i]] = place < (double)per_group ? (place + 0.5) / sqrt(size) : HUGE_VAL;
     }
 }
 
@@ -148,16 +151,16 @@ enum ica_status ica_run_scores_embed_spread(struct ica_run_scores *self, const i
     size_t *order = ica_scratch_array(&scratch, n, sizeof *order);
     size_t *sizes = ica_scratch_array(&scratch, n_labels, sizeof *sizes);
     size_t *ranks = ica_scratch_array(&scratch, n_labels, sizeof *ranks);
-    double *turns = ica_scratch_array(&scratch, n, sizeof *turns);
+    double *priorities = ica_scratch_array(&scratch, n, sizeof *priorities);
     bool has_memory = !scratch.failed && !ica_canonical_order(self->features, order, err);
     if (has_memory) {
-        give_turns(labels, order, n, per_group, sizes, ranks, turns);
-        has_memory = ica_index_sort(order, n, compare_turns, turns);
+        assign_priorities(labels, order, n, per_group, sizes, ranks, priorities);
+        has_memory = ica_index_sort(order, n, compare_priorities, priorities);
     }
-    size_t n_seen = ica_run_scores_count_seen(self);
+    size_t n_embedded = ica_run_scores_count_seen(self);
     size_t n_chosen = 0;
-    for (size_t i = 0; i < n && has_memory && n_seen + n_chosen < ICA_SIGLIP_BUDGET; i++) {
-        if (!self->siglip[order[i]] && isfinite(turns[order[i]])) {
+    for (size_t i = 0; i < n && has_memory && n_embedded + n_chosen < ICA_SIGLIP_BUDGET; i++) {
+        if (!self->siglip[order[i]] && isfinite(priorities[order[i]])) {
             order[n_chosen++] = order[i];
         }
     }

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Gives text search access to indexed folders. A generation is one model's snapshot of the index;
+ * that of the refiner (the re-ranking model) stays incomplete until an update fills it. */
 #include "application/search/folder_search.h"
 
 #include <math.h>
@@ -82,14 +84,14 @@ static size_t row_of(const struct visit *visit, const struct ica_index_file *fil
                : SIZE_MAX;
 }
 
-static enum ica_status visit_embeddings(struct visit *visit, ica_index_visit_file *take,
+static enum ica_status visit_embeddings(struct visit *visit, ica_index_visit_file *callback,
                                         struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
     for (visit->folder = 0; visit->folder < visit->view->where.n && !status; visit->folder++) {
         status = ica_image_index_vectors(visit->view->where.index,
-                                         visit->pass->generations[visit->folder], NULL, take, visit,
-                                         err);
+                                         visit->pass->generations[visit->folder], NULL, callback,
+                                         visit, err);
     }
     return status;
 }

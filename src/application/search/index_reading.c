@@ -48,8 +48,8 @@ static bool decode(const struct ica_index_update *update, const char *path, size
     struct ica_buffer content;
     ica_decoded_clear(out);
     ica_buffer_init(&content, max_bytes ? max_bytes : update->folder->max_file_bytes);
-    bool good = ica_image_folder_read(update->folder, path, max_bytes, &content, NULL) == ICA_OK;
-    if (good) {
+    bool ok = ica_image_folder_read(update->folder, path, max_bytes, &content, NULL) == ICA_OK;
+    if (ok) {
         const struct ica_decode_request request = {
             .bytes = content.data,
             .size_bytes = content.size,
@@ -57,20 +57,20 @@ static bool decode(const struct ica_index_update *update, const char *path, size
             .metadata_only = true,
             .crop = update->engine->embedder->model.crop,
         };
-        good = ica_decoder_decode(update->engine->decoder, &request, out, NULL) == ICA_OK;
+        ok = ica_decoder_decode(update->engine->decoder, &request, out, NULL) == ICA_OK;
     }
     ica_buffer_clear(&content);
-    return good;
+    return ok;
 }
 
 static bool read_header(const struct ica_index_update *update, const char *path, size_t max_bytes,
                         struct ica_image_info *info)
 {
     struct ica_decoded decoded = {0};
-    bool good = decode(update, path, max_bytes, true, &decoded);
+    bool ok = decode(update, path, max_bytes, true, &decoded);
     *info = decoded.info;
     ica_decoded_clear(&decoded);
-    return good;
+    return ok;
 }
 
 bool ica_index_read_facts(const struct ica_index_update *update, const char *path,

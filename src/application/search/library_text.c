@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A library's text search, and what its thread does for it between updates: it keeps a large
- * library's embeddings in memory, and has SigLIP embed all images, the latest candidates first. */
+/* Text search in the library, the server's indexed folder. Between updates, its thread packs a
+ * large library's embeddings into memory, and has the refiner (SigLIP, which re-ranks results)
+ * embed all images, the latest search candidates first. */
 #include "application/search/library_text.h"
 
 #include <stdio.h>
@@ -11,7 +12,7 @@
 #include "base/log.h"
 #include "base/text.h"
 
-/* ---- Urgent paths ---- */
+/* ---- Priority queue of paths to embed -------------------------------------------------------- */
 
 static void urgent_paths_init(struct ica_urgent_paths *urgent)
 {
@@ -83,8 +84,8 @@ void ica_library_text_invalidate(struct ica_library_text *text)
     replace_packed(text, NULL);
 }
 
-/* A large library begins the refiner's generation now, so that its view knows where new embeddings
- * will appear. */
+/* A large library creates the refiner's generation (index snapshot) now, so that its view knows
+ * where new embeddings will appear. */
 static enum ica_status find_generations(const struct ica_library_config *config,
                                         struct ica_index_generation out[ICA_N_SEARCH_PASSES],
                                         struct ica_error *err)

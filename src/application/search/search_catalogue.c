@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* The searchable metadata of images: dates, positions and labels (folders, file names, captions,
+ * keywords). Labels are normalised (folded) and interned in a hash table. */
 #include "application/search/search_catalogue.h"
 
 #include <stdio.h>

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Parses and embeds a text query, and scores images against it. A direct query uses the model's own
+ * text encoder; others use the vocabulary, then the refiner (a re-ranking model), if any. */
 #include "application/search/text_query.h"
 
 #include <math.h>
@@ -15,8 +17,7 @@
 #include "domain/vectors/dot.h"
 #include "ports/tokenizer.h"
 
-/* For a refiner (the re-ranking model) with other weights than the vocabulary's: log-odds from the
- * plain cosine. */
+/* If the refiner's weights are not the vocabulary's, log-odds come from the plain cosine. */
 #define PLAIN_SLOPE     80.0
 #define PLAIN_EVEN_ODDS 0.11
 
@@ -78,23 +79,23 @@ bool ica_text_search_is_supported(const struct ica_engine *engine)
 /* ---- Parsing the text ------------------------------------------------------------------------ */
 
 /* State while a query is being built. */
-struct making {
+struct builder {
     struct ica_text_query *query;
     const struct ica_engine *engine;
     const struct ica_vocabulary *vocabulary;
     const struct ica_search_tables *tables;
 };
 
-static enum ica_status parse(struct making *making, enum ica_language language,
+static enum ica_status parse(struct builder *builder, enum ica_language language,
                              struct ica_error *err)
 {
-    struct ica_vocabulary_source *source = making->engine->vocabulary;
-    struct ica_text_scoring *scoring = making->query->scoring;
-    enum ica_status status = ica_vocabulary_get(source, &making->vocabulary, err);
-    status = status ? status : ica_vocabulary_get_search_tables(source, &making->tables, err);
+    struct ica_vocabulary_source *source = builder->engine->vocabulary;
+    struct ica_text_scoring *scoring = builder->query->scoring;
+    enum ica_status status = ica_vocabulary_get(source, &builder->vocabulary, err);
+    status = status ? status : ica_vocabulary_get_search_tables(source, &builder->tables, err);
     if (!status) {
-        ica_query_parse(&scoring->parsed, &making->tables->terms, scoring->text, language);
-        ica_query_find_settings(&scoring->parsed, &making->tables->terms, making->vocabulary);
+        ica_query_parse(&scoring->parsed, &builder->tables->terms, scoring->text, language);
+        ica_query_find_settings(&scoring->parsed, &builder->tables->terms, builder->vocabulary);
     }
     return status;
 }
@@ -143,14 +144,14 @@ static enum ica_status append_wanted(const struct ica_text_query *query, struct 
     return status ? status : ica_buffer_append_text(out, rest, err);
 }
 
-static enum ica_status translate(const struct making *making, struct ica_error *err)
+static enum ica_status translate(const struct builder *builder, struct ica_error *err)
 {
-    struct ica_text_query *query = making->query;
+    struct ica_text_query *query = builder->query;
     struct ica_buffer english;
     ica_buffer_init(&english, 2 * ICA_MAX_TOKEN_TEXT);
     enum ica_status status =
         needs_translation(query)
-            ? ica_query_write_english(&query->scoring->parsed, making->vocabulary, &english, err)
+            ? ica_query_write_english(&query->scoring->parsed, builder->vocabulary, &english, err)
             : append_wanted(query, &english, err);
     query->english = status ? NULL : ica_text_copy_exact(ica_buffer_text(&english), english.size);
     ica_buffer_clear(&english);
@@ -227,24 +228,24 @@ static enum ica_status find_refined_direction(struct ica_text_query *query, stru
     return ICA_OK;
 }
 
-static enum ica_status embed(const struct making *making, struct ica_error *err)
+static enum ica_status embed(const struct builder *builder, struct ica_error *err)
 {
-    struct ica_text_query *query = making->query;
+    struct ica_text_query *query = builder->query;
     struct ica_text_scoring *scoring = query->scoring;
-    const struct ica_engine *engine = making->engine;
+    const struct ica_engine *engine = builder->engine;
     const struct ica_model *model = &engine->embedder->model;
     bool has_classes = engine->models && model->n_everyday > 0 &&
-                       ica_weight_rows_fit(&making->tables->imagenet, model);
+                       ica_weight_rows_fit(&builder->tables->imagenet, model);
     const struct ica_evidence_source source = {
-        .vocabulary = making->vocabulary,
-        .index = &making->tables->terms,
-        .imagenet = has_classes ? &making->tables->imagenet : NULL,
+        .vocabulary = builder->vocabulary,
+        .index = &builder->tables->terms,
+        .imagenet = has_classes ? &builder->tables->imagenet : NULL,
         .everyday = has_classes ? ica_model_set_everyday(engine->models) : NULL,
-        .projects = ica_weight_rows_fit(&making->vocabulary->projection, model),
+        .projects = ica_weight_rows_fit(&builder->vocabulary->projection, model),
     };
     if (query->refiner) {
         scoring->refined_dim = query->refiner->model.dim;
-        scoring->refiner_fits = ica_vocabulary_fits(making->vocabulary, &query->refiner->model);
+        scoring->refiner_fits = ica_vocabulary_fits(builder->vocabulary, &query->refiner->model);
     }
     enum ica_status status = ICA_OK;
     if (needs_encoder(query)) {
@@ -263,38 +264,38 @@ static enum ica_status embed(const struct making *making, struct ica_error *err)
     return status || !query->refiner ? status : find_refined_direction(query, err);
 }
 
-static enum ica_status init_in_steps(struct making *making, enum ica_language language,
+static enum ica_status init_two_pass(struct builder *builder, enum ica_language language,
                                      struct ica_error *err)
 {
-    struct ica_text_query *query = making->query;
+    struct ica_text_query *query = builder->query;
     struct ica_text_scoring *scoring = query->scoring;
     enum ica_status status =
-        query->refiner ? ICA_OK : ica_text_search_require_first_pass(making->engine, err);
-    status = status ? status : parse(making, language, err);
-    status = status ? status : translate(making, err);
+        query->refiner ? ICA_OK : ica_text_search_require_first_pass(builder->engine, err);
+    status = status ? status : parse(builder, language, err);
+    status = status ? status : translate(builder, err);
     status = status ? status : list_unknown_words(query, err);
     query->wanted_terms = ica_query_terms(&scoring->parsed, false);
     query->excluded_terms = ica_query_terms(&scoring->parsed, true);
     query->is_foreign = is_multilingual(query) && !query->excluded_terms &&
                         2 * count_known(&scoring->parsed) <= scoring->parsed.n_terms;
     if (!status) {
-        status = ica_label_matcher_init(&scoring->labels, &scoring->parsed, &making->tables->terms,
-                                        making->vocabulary->n, err);
+        status = ica_label_matcher_init(&scoring->labels, &scoring->parsed, &builder->tables->terms,
+                                        builder->vocabulary->n, err);
     }
-    return status ? status : embed(making, err);
+    return status ? status : embed(builder, err);
 }
 
 /* Only SigLIP's text is translated: another model may know the language itself. */
-static enum ica_status init_direct(struct making *making, enum ica_language language,
+static enum ica_status init_direct(struct builder *builder, enum ica_language language,
                                    struct ica_error *err)
 {
-    const struct ica_engine *engine = making->engine;
-    struct ica_text_query *query = making->query;
+    const struct ica_engine *engine = builder->engine;
+    struct ica_text_query *query = builder->query;
     struct ica_search_query encoded = {0};
     bool translates =
         engine->vocabulary && ica_model_is_called(&engine->embedder->model, ICA_SIGLIP_MODEL);
-    enum ica_status status = translates ? parse(making, language, err) : ICA_OK;
-    status = status ? status : translate(making, err);
+    enum ica_status status = translates ? parse(builder, language, err) : ICA_OK;
+    status = status ? status : translate(builder, err);
     status = status ? status : list_unknown_words(query, err);
     if (!status) {
         const char *text = *query->english ? query->english : query->scoring->text;
@@ -308,7 +309,7 @@ enum ica_status ica_text_query_init(struct ica_text_query *out, const struct ica
                                     const char *text, enum ica_language language,
                                     struct ica_error *err)
 {
-    struct making making = {.query = out, .engine = engine};
+    struct builder builder = {.query = out, .engine = engine};
     if (text[strspn(text, " \t\r\n")] == '\0') {
         return ica_error_set(err, ICA_EINVALID,
                              "The query is empty: describe what the images should show.");
@@ -327,7 +328,7 @@ enum ica_status ica_text_query_init(struct ica_text_query *out, const struct ica
     out->scoring->dim = engine->embedder->model.dim;
     out->is_direct = encoder_of(engine, engine->embedder) != NULL;
     out->refiner = ica_text_search_refiner(engine);
-    return (out->is_direct ? init_direct : init_in_steps)(&making, language, err);
+    return (out->is_direct ? init_direct : init_two_pass)(&builder, language, err);
 }
 
 void ica_text_query_clear(struct ica_text_query *query)

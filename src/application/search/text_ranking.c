@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* One scan of the embeddings and labels picks a few hundred candidates, which are then scored in
- * full. They are refined (embedded with the re-ranking model) in the order of their estimates,
- * which no embedding changes; so repeating a search visits the same images, and embeds nothing. */
+/* Ranks images for a text query. One scan of the embeddings and labels picks a few hundred
+ * candidates, which are then scored in full. They are refined (embedded with the re-ranking model)
+ * in the order of their estimates, which no embedding changes; so repeating a search visits the
+ * same images, and embeds nothing. */
 #include "application/search/text_ranking.h"
 
 #include <math.h>

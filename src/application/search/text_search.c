@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Text search over any source of images: dates and places in the query filter the images, and its
+ * other words rank them. */
 #include "application/search/text_search.h"
 
 #include <stdlib.h>
@@ -9,7 +11,7 @@
 #include "base/memory.h"
 #include "ports/tokenizer.h"
 
-/* The text, and how each row fares with its dates and places. */
+/* The query, and whether each row passes its date and place filters. */
 struct selection {
     struct ica_filtered_text text;
     enum ica_filter_verdict *verdicts;
@@ -26,9 +28,10 @@ static int64_t local_today(void)
 }
 
 /* Find the phrases that may be filters, without looking up the places of the photos. */
-static enum ica_status foresee(const struct ica_text_search *search,
-                               struct ica_filter_context *context,
-                               struct ica_filter_phrases *phrases, struct ica_error *err)
+static enum ica_status find_filter_phrases(const struct ica_text_search *search,
+                                           struct ica_filter_context *context,
+                                           struct ica_filter_phrases *phrases,
+                                           struct ica_error *err)
 {
     static const struct ica_search_tables no_tables;
     const struct ica_search_tables *tables = &no_tables;
@@ -50,9 +53,9 @@ static uint32_t match_rules(const void *rules, const char *folded)
     return ica_filter_rules_match_label(rules, folded);
 }
 
-static enum ica_status judge(struct ica_search_source *source,
-                             const struct ica_searched_photos *photos, struct selection *selection,
-                             struct ica_error *err)
+static enum ica_status apply_filters(struct ica_search_source *source,
+                                     const struct ica_searched_photos *photos,
+                                     struct selection *selection, struct ica_error *err)
 {
     struct ica_filtered_text *text = &selection->text;
     const struct ica_label_query rules = {match_rules, &text->rules, true};
@@ -111,14 +114,14 @@ static enum ica_status select_rows(const struct ica_text_search *search,
     }
     struct ica_filter_context context;
     struct ica_filter_phrases phrases;
-    enum ica_status status = foresee(search, &context, &phrases, err);
+    enum ica_status status = find_filter_phrases(search, &context, &phrases, err);
     if (status || phrases.n == 0) {
         return status;
     }
     context.photos = ica_search_catalogue_photos(source->catalogue);
     status = ica_filtered_text_init(&selection->text, search->text, &context, err);
     if (!status && selection->text.rules.n > 0) {
-        status = judge(source, context.photos, selection, err);
+        status = apply_filters(source, context.photos, selection, err);
     }
     if (!status && !selection->text.content) {
         list_by_date(context.photos, selection, out);
@@ -206,7 +209,7 @@ static int by_rank(const void *left, const void *right)
     return order ? order : (a->row > b->row) - (a->row < b->row);
 }
 
-static void cut(const struct ica_text_search *search, struct ica_text_results *out)
+static void truncate_hits(const struct ica_text_search *search, struct ica_text_results *out)
 {
     size_t n = count_hits(out, ICA_MATCH_UNFILTERED);
     bool falls_back = search->reach == ICA_REACH_AUTO && n == 0 && search->threshold <= -1;
@@ -223,7 +226,7 @@ enum ica_status ica_text_search_check(const struct ica_text_search *search,
 {
     struct ica_filter_context context;
     struct ica_filter_phrases phrases;
-    enum ica_status status = foresee(search, &context, &phrases, err);
+    enum ica_status status = find_filter_phrases(search, &context, &phrases, err);
     if (!status && (phrases.n == 0 || phrases.has_content)) {
         status = ica_text_search_require_first_pass(search->engine, err);
     }
@@ -249,7 +252,7 @@ enum ica_status ica_text_search_run(const struct ica_text_search *search,
     status = status ? status : rank_undecided(search, &selection, out, err);
     if (!status) {
         qsort(out->hits + n_by_date, out->n_hits - n_by_date, sizeof *out->hits, by_rank);
-        cut(search, out);
+        truncate_hits(search, out);
     }
     selection_clear(&selection);
     return status;

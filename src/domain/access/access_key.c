@@ -94,7 +94,7 @@ void ica_access_keys_clear(struct ica_access_keys *keys)
 }
 
 /* Whether two strings of `size` bytes are equal, in constant time. */
-static bool secret_is(const char *a, const char *b, size_t size)
+static bool constant_time_equal(const char *a, const char *b, size_t size)
 {
     unsigned char difference = 0;
     for (size_t i = 0; i < size; i++) {
@@ -114,7 +114,8 @@ const struct ica_access_key *ica_access_keys_find(const struct ica_access_keys *
     ica_sha256_add(&hash, secret, strlen(secret));
     ica_sha256_text(&hash, text);
     for (size_t i = 0; i < keys->n; i++) {
-        found = secret_is(keys->items[i].sha256, text, sizeof text) ? &keys->items[i] : found;
+        found =
+            constant_time_equal(keys->items[i].sha256, text, sizeof text) ? &keys->items[i] : found;
     }
     return found;
 }

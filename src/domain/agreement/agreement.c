@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Sorting by group and label turns each cell of the contingency table into a run of images. All
- * measures follow from the run lengths. */
+/* Measures how well groups agree with labels: adjusted Rand index, pairwise precision and recall,
+ * and purity. Sorting by group and label turns each cell of the contingency table into a run of
+ * images; all measures follow from the run lengths. */
 #include "domain/agreement/agreement.h"
 
 #include <stdlib.h>

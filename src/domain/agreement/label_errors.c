@@ -27,8 +27,8 @@ struct search {
     struct ica_neighbour_lists near; /* neighbours with any label, nearest first */
     /* neighbours with the row's label; empty if `near` has enough */
     struct ica_neighbour_lists own;
-    uint32_t *order; /* rows sorted by label */
-    size_t *n_alike; /* per row: others that have its label */
+    uint32_t *order;      /* rows sorted by label */
+    size_t *n_same_label; /* per row: others that have its label */
 };
 
 static int compare_labels(const void *context, size_t a, size_t b)
@@ -99,7 +99,7 @@ static enum ica_status search_run(struct search *search, const uint32_t *run, si
     return status;
 }
 
-/* Fill `own` and `n_alike`, one label at a time. */
+/* Fill `own` and `n_same_label`, one label at a time. */
 static enum ica_status search_own(struct search *search, struct ica_parallel *parallel,
                                   struct ica_error *err)
 {
@@ -111,7 +111,7 @@ static enum ica_status search_own(struct search *search, struct ica_parallel *pa
             end++;
         }
         for (size_t i = begin; i < end && search->labels[run[0]] >= 0; i++) {
-            search->n_alike[search->order[i]] = end - begin - 1;
+            search->n_same_label[search->order[i]] = end - begin - 1;
         }
         if (search->labels[run[0]] >= 0) {
             size_t n_far = list_far(search, run, end - begin, far);
@@ -137,7 +137,7 @@ static double own_distance(const struct search *search, size_t row, size_t wante
 
 /* Find the label whose images are nearer than those of the row's own by the largest margin. Both
  * use equally many neighbours, so that the size of a class gives no advantage. */
-static struct ica_label_error judge(const struct search *search, size_t row)
+static struct ica_label_error score_row(const struct search *search, size_t row)
 {
     const struct ica_neighbour *list = ica_neighbours_of(&search->near, row);
     struct ica_label_error suspect = {
@@ -146,13 +146,14 @@ static struct ica_label_error judge(const struct search *search, size_t row)
     while (n_near < search->near.k && list[n_near].row != ICA_NO_NEIGHBOUR) {
         n_near++;
     }
-    for (size_t j = 0; search->n_alike[row] > 0 && j < n_near; j++) {
+    for (size_t j = 0; search->n_same_label[row] > 0 && j < n_near; j++) {
         int64_t label = search->labels[list[j].row];
         if (label < 0 || label == suspect.label) {
             continue;
         }
         double sum;
-        size_t wanted = ica_size_min(search->n_alike[row], search->n_alike[list[j].row] + 1);
+        size_t wanted =
+            ica_size_min(search->n_same_label[row], search->n_same_label[list[j].row] + 1);
         wanted = ica_size_min(wanted, NEAREST);
         size_t n = sum_distances(search, &search->near, row, label, wanted, &sum);
         sum += (double)(wanted - n) * list[n_near - 1].distance;
@@ -240,9 +241,9 @@ static enum ica_status init(struct search *search, const struct ica_features *im
         .images = ica_array_new(images->n, sizeof *search->images),
         .labels = ica_array_new(images->n, sizeof *search->labels),
         .order = ica_array_new(images->n, sizeof *search->order),
-        .n_alike = ica_array_new(images->n, sizeof *search->n_alike),
+        .n_same_label = ica_array_new(images->n, sizeof *search->n_same_label),
     };
-    if (!search->images || !search->labels || !search->order || !search->n_alike) {
+    if (!search->images || !search->labels || !search->order || !search->n_same_label) {
         return ica_error_nomem(err, "the search for wrong labels");
     }
     enum ica_status status = ica_canonical_order(&vectors, search->images, err);
@@ -290,7 +291,7 @@ static void clear(struct search *search)
     free(search->images);
     free(search->labels);
     free(search->order);
-    free(search->n_alike);
+    free(search->n_same_label);
 }
 
 enum ica_status ica_label_errors_find(const struct ica_features *images, const int64_t *labels,
@@ -311,7 +312,7 @@ enum ica_status ica_label_errors_find(const struct ica_features *images, const i
         status = find_neighbours(&search, work, err);
     }
     for (size_t row = 0; !status && search.n > 1 && row < search.n; row++) {
-        struct ica_label_error suspect = judge(&search, row);
+        struct ica_label_error suspect = score_row(&search, row);
         if (suspect.certainty > 0 && (!groups || disagrees[suspect.image])) {
             errors->items[errors->n++] = suspect;
         }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The groups of both groupings are renumbered from 0 and matched by ica_cluster_ids_carry_over(). A
- * new group that receives an old id continues that group. */
+/* Compares two groupings of the same images. Their groups are renumbered from 0 and matched by
+ * ica_cluster_ids_carry_over(): a new group that receives an old id continues that group. */
 #include "domain/agreement/agreement.h"
 
 #include <stdbool.h>
@@ -69,7 +69,7 @@ static enum ica_status match(const struct numbered *before, const struct numbere
 }
 
 /* Where the images of a group went. */
-struct fate {
+struct destination {
     bool is_continued;
     size_t n_images;
     int64_t target; /* the group that has most of them, if one has more than half */
@@ -79,31 +79,34 @@ struct fate {
 
 /* Boyer-Moore majority vote: one pass finds the only candidate, another counts its images. */
 static void find_targets(const struct numbered *before, const struct numbered *after, size_t n,
-                         struct fate *fates)
+                         struct destination *destinations)
 {
     for (size_t i = 0; i < n; i++) {
         if (before->groups[i] >= 0) {
-            struct fate *fate = &fates[before->groups[i]];
-            fate->target = fate->lead == 0 ? after->groups[i] : fate->target;
-            fate->lead = fate->target == after->groups[i] ? fate->lead + 1 : fate->lead - 1;
-            fate->n_images++;
+            struct destination *destination = &destinations[before->groups[i]];
+            destination->target = destination->lead == 0 ? after->groups[i] : destination->target;
+            destination->lead = destination->target == after->groups[i] ? destination->lead + 1
+                                                                        : destination->lead - 1;
+            destination->n_images++;
         }
     }
     for (size_t i = 0; i < n; i++) {
         if (before->groups[i] >= 0) {
-            struct fate *fate = &fates[before->groups[i]];
-            fate->n_in_target += fate->target == after->groups[i];
+            struct destination *destination = &destinations[before->groups[i]];
+            destination->n_in_target += destination->target == after->groups[i];
         }
     }
 }
 
-static bool is_merged(const struct fate *fate)
+static bool is_merged(const struct destination *destination)
 {
-    return !fate->is_continued && fate->target >= 0 && 2 * fate->n_in_target > fate->n_images;
+    return !destination->is_continued && destination->target >= 0 &&
+           2 * destination->n_in_target > destination->n_images;
 }
 
 static void list_matches(struct ica_regrouped *regrouped, const struct numbered *before,
-                         const struct numbered *after, const int64_t *ids, struct fate *fates)
+                         const struct numbered *after, const int64_t *ids,
+                         struct destination *destinations)
 {
     for (size_t a = 0; a < after->n_groups; a++) {
         bool has_match = ids[a] < (int64_t)before->n_groups;
@@ -113,25 +116,25 @@ static void list_matches(struct ica_regrouped *regrouped, const struct numbered 
             .merged_into = ICA_NO_CLUSTER,
         };
         if (has_match) {
-            fates[ids[a]].is_continued = true;
+            destinations[ids[a]].is_continued = true;
         }
     }
     for (size_t b = 0; b < before->n_groups; b++) {
-        if (!fates[b].is_continued) {
-            bool merged = is_merged(&fates[b]);
+        if (!destinations[b].is_continued) {
+            bool merged = is_merged(&destinations[b]);
             regrouped->matches[regrouped->n_matches++] = (struct ica_group_match){
                 .before = before->numbers[b],
                 .after = ICA_NO_CLUSTER,
-                .merged_into = merged ? after->numbers[fates[b].target] : ICA_NO_CLUSTER,
-                .n_merged = merged ? fates[b].n_in_target : 0,
+                .merged_into = merged ? after->numbers[destinations[b].target] : ICA_NO_CLUSTER,
+                .n_merged = merged ? destinations[b].n_in_target : 0,
             };
         }
     }
 }
 
 static void list_moved(struct ica_regrouped *regrouped, const struct numbered *before,
-                       const struct numbered *after, const int64_t *ids, const struct fate *fates,
-                       size_t n)
+                       const struct numbered *after, const int64_t *ids,
+                       const struct destination *destinations, size_t n)
 {
     for (size_t i = 0; i < n; i++) {
         int64_t group = after->groups[i];
@@ -141,7 +144,7 @@ static void list_moved(struct ica_regrouped *regrouped, const struct numbered *b
         } else if (group >= 0 || old >= 0) {
             regrouped->moved[regrouped->n_moved++] = i;
         }
-        if (old >= 0 && is_merged(&fates[old]) && fates[old].target == group) {
+        if (old >= 0 && is_merged(&destinations[old]) && destinations[old].target == group) {
             regrouped->merged[regrouped->n_merged++] = i;
         }
     }
@@ -151,18 +154,18 @@ static void list_moved(struct ica_regrouped *regrouped, const struct numbered *b
  * merged. */
 static void mark_even_merges(struct ica_regrouped *regrouped, const struct numbered *before,
                              const struct numbered *after, const int64_t *ids,
-                             const struct fate *fates)
+                             const struct destination *destinations)
 {
     struct ica_group_match *matches = regrouped->matches;
     for (size_t b = 0; b < before->n_groups; b++) {
-        if (is_merged(&fates[b])) {
-            matches[fates[b].target].n_merged += fates[b].n_in_target;
+        if (is_merged(&destinations[b])) {
+            matches[destinations[b].target].n_merged += destinations[b].n_in_target;
         }
     }
     for (size_t a = 0; a < after->n_groups; a++) {
         struct ica_group_match *match = &matches[a];
         bool is_even = match->before >= 0 && 2 * match->n_merged > match->n_shared &&
-                       2 * match->n_shared > fates[ids[a]].n_images;
+                       2 * match->n_shared > destinations[ids[a]].n_images;
         match->merged_into = is_even ? match->after : ICA_NO_CLUSTER;
         match->n_merged = is_even ? match->n_shared : 0;
     }
@@ -175,14 +178,14 @@ enum ica_status ica_regrouped_find(const int64_t *before, const int64_t *after, 
     struct numbered new = {0};
     bool numbered = number_groups(&old, before, n) && number_groups(&new, after, n);
     int64_t *ids = ica_array_new(new.n_groups, sizeof *ids);
-    struct fate *fates = ica_array_new(old.n_groups, sizeof *fates);
+    struct destination *destinations = ica_array_new(old.n_groups, sizeof *destinations);
     *regrouped = (struct ica_regrouped){
         .matches = ica_array_new(old.n_groups + new.n_groups, sizeof *regrouped->matches),
         .moved = ica_array_new(n, sizeof *regrouped->moved),
         .merged = ica_array_new(n, sizeof *regrouped->merged),
     };
     enum ica_status status = ICA_OK;
-    if (!numbered || !ids || !fates || !regrouped->matches || !regrouped->moved ||
+    if (!numbered || !ids || !destinations || !regrouped->matches || !regrouped->moved ||
         !regrouped->merged) {
         status = ica_error_nomem(err, "a comparison of groupings");
     }
@@ -190,14 +193,14 @@ enum ica_status ica_regrouped_find(const int64_t *before, const int64_t *after, 
         status = match(&old, &new, n, ids, err);
     }
     if (!status) {
-        find_targets(&old, &new, n, fates);
-        list_matches(regrouped, &old, &new, ids, fates);
-        list_moved(regrouped, &old, &new, ids, fates, n);
-        mark_even_merges(regrouped, &old, &new, ids, fates);
+        find_targets(&old, &new, n, destinations);
+        list_matches(regrouped, &old, &new, ids, destinations);
+        list_moved(regrouped, &old, &new, ids, destinations, n);
+        mark_even_merges(regrouped, &old, &new, ids, destinations);
     } else {
         ica_regrouped_clear(regrouped);
     }
-    free(fates);
+    free(destinations);
     free(ids);
     numbered_clear(&new);
     numbered_clear(&old);

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Helpers for lists of bursts: shots of one scene, taken within seconds. Merits are the reasons why
+ * a shot is the best. */
 #include "domain/bursts/burst.h"
 
 const struct ica_choice ica_shot_merits[] = {

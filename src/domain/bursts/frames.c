@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Compares the photos that may form a burst. */
+/* Compares the photos (frames) that may form a burst. A shot is one exposure, which may have
+ * several files: raw and JPEG, edits, copies. */
 #include "domain/bursts/frames.h"
 
 #include <math.h>
@@ -65,7 +66,7 @@ static int compare_numbers(const void *a, const void *b)
 }
 
 /* The median, which suits night scenes, snow and brackets alike. Mid-grey breaks a tie. */
-static double usual_brightness(const struct ica_shot_measures shots[], size_t n, double scratch[])
+static double median_brightness(const struct ica_shot_measures shots[], size_t n, double scratch[])
 {
     for (size_t i = 0; i < n; i++) {
         scratch[i] = shots[i].brightness;
@@ -80,7 +81,7 @@ static double exposure_error(const struct ica_shot_measures *shot, double usual)
     return fmax(0, fabs(log(shot->brightness / usual)) - USUAL_EXPOSURE);
 }
 
-static double worth(const struct ica_shot_measures *shot, double usual)
+static double shot_score(const struct ica_shot_measures *shot, double usual)
 {
     return log(shot->sharpness) - EXPOSURE_WEIGHT * exposure_error(shot, usual);
 }
@@ -88,11 +89,12 @@ static double worth(const struct ica_shot_measures *shot, double usual)
 struct ica_best_shot ica_best_shot(const struct ica_shot_measures shots[], size_t n,
                                    double scratch[])
 {
-    double usual = usual_brightness(shots, n, scratch);
+    double usual = median_brightness(shots, n, scratch);
     const struct ica_shot_measures *best = shots;
     for (const struct ica_shot_measures *shot = shots + 1; shot < shots + n; shot++) {
-        bool is_better = shot->rating != best->rating ? shot->rating > best->rating
-                                                      : worth(shot, usual) > worth(best, usual);
+        bool is_better = shot->rating != best->rating
+                             ? shot->rating > best->rating
+                             : shot_score(shot, usual) > shot_score(best, usual);
         best = is_better ? shot : best;
     }
     /* A merit counts if some shot falls short in it, and none is clearly better. */
@@ -112,11 +114,10 @@ struct ica_best_shot ica_best_shot(const struct ica_shot_measures shots[], size_
 /* ---- Whether two photos are files of one shot, or shots of one scene ---- */
 
 /* Blur moves an embedding far but leaves the coarse picture as it is; a subject that moves does the
- * opposite. So either one may be the evidence, if the other does not contradict it. The limits come
- * from the `tune` half of bench/bench_bursts.py. */
+ * opposite. So either one may be the evidence, if the other does not contradict it. The thresholds
+ * were tuned on the `tune` half of bench/bench_bursts.py's simulated bursts (bench/quality.md),
+ * except MIN_OVERLAP, which is a heuristic. */
 
-/* These thresholds were tuned on simulated bursts (bench/quality.md), except MIN_OVERLAP, which is
- * a heuristic. */
 #define COPY_DISTANCE 0.2 /* largest cosine distance between copies of one shot */
 #define MIN_OVERLAP   0.7 /* smallest correlation of overlapping views */
 #define MAX_DISTANCE  0.7 /* largest cosine distance within one scene */
@@ -195,17 +196,17 @@ bool ica_frame_is_plainer(const struct ica_frame *a, const struct ica_frame *b)
 static struct difference compare(const struct ica_frame *a, const struct ica_frame *b)
 {
     struct difference found = {.distance = distance_of(a, b)};
-    struct ica_miniature of_a = {0};
-    struct ica_miniature of_b = {0};
-    if (found.distance < MAX_DISTANCE && ica_miniature_load(&a->miniature, &of_a) &&
-        ica_miniature_load(&b->miniature, &of_b)) {
-        double ratio = ica_shot_measure(&of_a, a->sharpness, 0).sharpness /
-                       ica_shot_measure(&of_b, b->sharpness, 0).sharpness;
-        found.match = ica_scene_match(&of_a, &of_b);
+    struct ica_miniature miniature_a = {0};
+    struct ica_miniature miniature_b = {0};
+    if (found.distance < MAX_DISTANCE && ica_miniature_load(&a->miniature, &miniature_a) &&
+        ica_miniature_load(&b->miniature, &miniature_b)) {
+        double ratio = ica_shot_measure(&miniature_a, a->sharpness, 0).sharpness /
+                       ica_shot_measure(&miniature_b, b->sharpness, 0).sharpness;
+        found.match = ica_scene_match(&miniature_a, &miniature_b);
         found.blur = ratio > 1 ? ratio : 1 / ratio;
     }
-    ica_miniature_clear(&of_a);
-    ica_miniature_clear(&of_b);
+    ica_miniature_clear(&miniature_a);
+    ica_miniature_clear(&miniature_b);
     return found;
 }
 

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Block matching of miniatures (thumbnail pyramids) by normalised cross-correlation, which is blind
+/* Measures whether two photos show the same scene.
+ *
+ * Block matching of miniatures (thumbnail pyramids) by normalised cross-correlation, which is blind
  * to exposure. One shift for the whole picture is found on a coarse level; then each tile of a
  * finer level looks for its own best shift nearby, which takes care of rotation, zoom and parallax
  * without modelling them. */
@@ -45,12 +47,12 @@ struct fit {
     double light_b;
 };
 
-static int larger(int a, int b)
+static int max_int(int a, int b)
 {
     return a > b ? a : b;
 }
 
-static int smaller(int a, int b)
+static int min_int(int a, int b)
 {
     return a < b ? a : b;
 }
@@ -58,13 +60,13 @@ static int smaller(int a, int b)
 /* The part of `box` of `a` that `b` shows too when it is shifted. */
 static struct box overlap(struct box box, const struct ica_miniature_level *b, int dx, int dy)
 {
-    return (struct box){larger(box.left, -dx), larger(box.top, -dy),
-                        smaller(box.right, b->width - dx), smaller(box.bottom, b->height - dy)};
+    return (struct box){max_int(box.left, -dx), max_int(box.top, -dy),
+                        min_int(box.right, b->width - dx), min_int(box.bottom, b->height - dy)};
 }
 
 static int area_of(struct box box)
 {
-    return larger(box.right - box.left, 0) * larger(box.bottom - box.top, 0);
+    return max_int(box.right - box.left, 0) * max_int(box.bottom - box.top, 0);
 }
 
 /* `box` is not empty, and lies within both pictures. */
@@ -149,17 +151,17 @@ static double mean_correlation(const struct fit tiles[N_TILES], double share)
 /* Compares the mean of the four central cells, where the subject is and a shift matters least. */
 static double colour_gap(const struct ica_miniature *a, const struct ica_miniature *b)
 {
-    double of_a[2] = {0};
-    double of_b[2] = {0};
+    double chroma_a[2] = {0};
+    double chroma_b[2] = {0};
     for (int i = 0; i < 8; i++) {
-        of_a[i / 4] += a->colours[i / 4][1 + i / 2 % 2][1 + i % 2] / 4.0;
-        of_b[i / 4] += b->colours[i / 4][1 + i / 2 % 2][1 + i % 2] / 4.0;
+        chroma_a[i / 4] += a->colours[i / 4][1 + i / 2 % 2][1 + i % 2] / 4.0;
+        chroma_b[i / 4] += b->colours[i / 4][1 + i / 2 % 2][1 + i % 2] / 4.0;
     }
-    return hypot(of_a[0] - of_b[0], of_a[1] - of_b[1]) /
-           (GREY + fmax(hypot(of_a[0], of_a[1]), hypot(of_b[0], of_b[1])));
+    return hypot(chroma_a[0] - chroma_b[0], chroma_a[1] - chroma_b[1]) /
+           (GREY + fmax(hypot(chroma_a[0], chroma_a[1]), hypot(chroma_b[0], chroma_b[1])));
 }
 
-static bool is_about(double a, double b)
+static bool is_similar_size(double a, double b)
 {
     return a < MAX_STRETCH * b && b < MAX_STRETCH * a;
 }
@@ -170,7 +172,7 @@ static struct pair pair_at(const struct ica_miniature *a, const struct ica_minia
     return (struct pair){ica_miniature_level(a, level), ica_miniature_level(b, level)};
 }
 
-static struct box all_of(const struct ica_miniature_level *level)
+static struct box bounds_of(const struct ica_miniature_level *level)
 {
     return (struct box){0, 0, level->width, level->height};
 }
@@ -184,7 +186,7 @@ static struct fit doubled(struct fit fit)
 /* Tile `i` of what both pictures show. */
 static struct box tile_of(const struct pair *pair, struct fit shift, int i)
 {
-    const struct box shared = overlap(all_of(&pair->a), &pair->b, shift.dx, shift.dy);
+    const struct box shared = overlap(bounds_of(&pair->a), &pair->b, shift.dx, shift.dy);
     int width = shared.right - shared.left;
     int height = shared.bottom - shared.top;
     int x = i % TILES;
@@ -240,14 +242,14 @@ static bool is_paper(const struct ica_miniature *miniature)
 
 struct ica_scene_match ica_scene_match(const struct ica_miniature *a, const struct ica_miniature *b)
 {
-    if (!is_about(a->width, b->width) || !is_about(a->height, b->height)) {
+    if (!is_similar_size(a->width, b->width) || !is_similar_size(a->height, b->height)) {
         return (struct ica_scene_match){0};
     }
     const struct pair coarse = pair_at(a, b, 2);
     const struct pair medium = pair_at(a, b, 1);
     const struct pair fine = pair_at(a, b, 0);
     const struct fit shift =
-        doubled(search(&coarse, all_of(&coarse.a), (struct fit){0}, coarse.a.width / MAX_SHIFT,
+        doubled(search(&coarse, bounds_of(&coarse.a), (struct fit){0}, coarse.a.width / MAX_SHIFT,
                        coarse.a.height / MAX_SHIFT));
     struct fit tiles[N_TILES];
     struct fit details[N_TILES];
@@ -285,7 +287,7 @@ struct ica_scene_match ica_scene_match(const struct ica_miniature *a, const stru
 #define OFFSET_WEIGHT   0.125 /* a plain spot may be about 13 levels lighter or darker */
 /* Share of a spot's variance. Chosen by eye on 68 real pairs of frames: no changed pose passes. */
 #define MAX_SPOT_CHANGE 0.2
-#define MIN_SPOT_DETAIL 0.5 /* the keeper's detail, as a share of the frame's */
+#define MIN_SPOT_DETAIL 0.5 /* the kept photo's detail, as a share of the frame's */
 
 /* One pass of the filter 1 2 1 in both directions. */
 static void blur(uint8_t *samples, int width, int height)
@@ -304,19 +306,19 @@ static void blur(uint8_t *samples, int width, int height)
     }
 }
 
-/* Copy both pictures to `room`, blurred a little, so that whole pixels align them well enough. `b`
- * is blurred further until it is as soft as `a`. */
-static struct pair soften(struct pair pair, struct fit shift, uint8_t *room)
+/* Copy both pictures to `buffer`, blurred a little, so that whole pixels align them well enough.
+ * `b` is blurred further until it is as soft as `a`. */
+static struct pair soften(struct pair pair, struct fit shift, uint8_t *buffer)
 {
-    size_t size_a = (size_t)area_of(all_of(&pair.a));
-    pair.a.samples = memcpy(room, pair.a.samples, size_a);
-    pair.b.samples = memcpy(room + size_a, pair.b.samples, (size_t)area_of(all_of(&pair.b)));
-    blur(room, pair.a.width, pair.a.height);
-    const struct box shared = overlap(all_of(&pair.a), &pair.b, shift.dx, shift.dy);
+    size_t size_a = (size_t)area_of(bounds_of(&pair.a));
+    pair.a.samples = memcpy(buffer, pair.a.samples, size_a);
+    pair.b.samples = memcpy(buffer + size_a, pair.b.samples, (size_t)area_of(bounds_of(&pair.b)));
+    blur(buffer, pair.a.width, pair.a.height);
+    const struct box shared = overlap(bounds_of(&pair.a), &pair.b, shift.dx, shift.dy);
     double enough = MAX_GAIN * MAX_GAIN * edge_energy(&pair.a, shared);
     int passes = 0;
     do {
-        blur(room + size_a, pair.b.width, pair.b.height);
+        blur(buffer + size_a, pair.b.width, pair.b.height);
     } while (++passes < MAX_BLUR_PASSES && edge_energy(&pair.b, shifted(shared, shift)) > enough);
     return pair;
 }
@@ -355,21 +357,21 @@ bool ica_close_up_covers(const struct ica_miniature *keeper, const struct ica_mi
     }
     const struct pair sharp = levels[0];
     const struct pair *coarse = &levels[ICA_MINIATURE_LEVELS - 1];
-    const struct fit whole = search(coarse, all_of(&coarse->a), (struct fit){0},
+    const struct fit whole = search(coarse, bounds_of(&coarse->a), (struct fit){0},
                                     coarse->a.width / MAX_SHIFT, coarse->a.height / MAX_SHIFT);
     const struct fit shift = doubled(doubled(doubled(whole)));
-    const struct box shared = overlap(all_of(&sharp.a), &sharp.b, shift.dx, shift.dy);
+    const struct box shared = overlap(bounds_of(&sharp.a), &sharp.b, shift.dx, shift.dy);
     double gain = (whole.light_a + 1) / (whole.light_b + 1);
     bool covers = frame->width == keeper->width && frame->height == keeper->height &&
-                  smaller(frame->width, frame->height) > 4 * SPOT &&
+                  min_int(frame->width, frame->height) > 4 * SPOT &&
                   abs(shift.dx) <= MAX_SHAKE * frame->width &&
                   abs(shift.dy) <= MAX_SHAKE * frame->height && fabs(log(gain)) < log(MAX_GAIN) &&
                   colour_gap(frame, keeper) < MAX_COLOUR_GAP;
-    uint8_t *room = covers ? malloc(2 * (size_t)frame->width * frame->height) : NULL;
-    if (!room) {
+    uint8_t *buffer = covers ? malloc(2 * (size_t)frame->width * frame->height) : NULL;
+    if (!buffer) {
         return false;
     }
-    levels[0] = soften(sharp, shift, room);
+    levels[0] = soften(sharp, shift, buffer);
     for (int y = shared.top + SPOT; y <= shared.bottom - SPOT && covers; y += SPOT / 2) {
         for (int x = shared.left + SPOT; x <= shared.right - SPOT && covers; x += SPOT / 2) {
             const struct box spot = spot_at(&sharp.a, x, y);
@@ -379,6 +381,6 @@ bool ica_close_up_covers(const struct ica_miniature *keeper, const struct ica_mi
                                      gain);
         }
     }
-    free(room);
+    free(buffer);
     return covers;
 }

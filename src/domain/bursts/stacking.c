@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* 1. Photos are sorted by camera and time, and cut into runs at each pause.
+/* Finds bursts. A frame is a file, a shot is the files of one exposure, and a stack is a candidate
+ * burst.
+ *
+ * 1. Photos are sorted by camera and time, and cut into runs at each pause.
  * 2. Within a run, files of the same second are joined into shots.
  * 3. A shot joins a recent stack if it shows the scene of one of the stack's first shots, or of its
  *    last one. It has to share the view of the first ones, so a walk does not become one long
@@ -41,7 +44,7 @@ struct finder {
     const size_t *runs; /* where each run begins, and the last one ends */
     /* For one stack at a time: */
     size_t *shots;
-    const struct ica_frame **faces;
+    const struct ica_frame **primaries;
     struct ica_shot_measures *measures;
     double *scratch;
 };
@@ -86,14 +89,14 @@ static bool join_shot(const struct finder *f, size_t first, size_t i)
     return false;
 }
 
-/* A shot's face: the file that represents it. */
-static const struct ica_frame *face_of(const struct finder *f, size_t shot)
+/* The file that represents a shot. */
+static const struct ica_frame *primary_of(const struct finder *f, size_t shot)
 {
-    const struct ica_frame *face = &f->frames[shot];
+    const struct ica_frame *primary = &f->frames[shot];
     for (size_t i = f->links[shot].next_file; i != NONE; i = f->links[i].next_file) {
-        face = ica_frame_is_plainer(&f->frames[i], face) ? &f->frames[i] : face;
+        primary = ica_frame_is_plainer(&f->frames[i], primary) ? &f->frames[i] : primary;
     }
-    return face;
+    return primary;
 }
 
 struct stack {
@@ -103,17 +106,18 @@ struct stack {
 
 static bool fits(const struct finder *f, struct stack stack, size_t shot)
 {
-    const struct ica_frame *face = face_of(f, shot);
-    int64_t pause_s = face->clock_s - f->frames[stack.last].clock_s;
+    const struct ica_frame *primary = primary_of(f, shot);
+    int64_t pause_s = primary->clock_s - f->frames[stack.last].clock_s;
     size_t anchor = pause_s <= ICA_MAX_BURST_PAUSE_S ? stack.first : NONE;
     for (int i = 0; i < ANCHORS && anchor != NONE; i++, anchor = f->links[anchor].next_shot) {
-        if (ica_frames_show_one_scene(face_of(f, anchor), face, pause_s)) {
+        if (ica_frames_show_one_scene(primary_of(f, anchor), primary, pause_s)) {
             return true;
         }
     }
     /* A subject that keeps moving is still where it was in the last shot. */
-    return anchor != NONE && ica_frames_show_one_scene(face_of(f, stack.last), face, pause_s) &&
-           ica_frames_overlap(face_of(f, stack.first), face);
+    return anchor != NONE &&
+           ica_frames_show_one_scene(primary_of(f, stack.last), primary, pause_s) &&
+           ica_frames_overlap(primary_of(f, stack.first), primary);
 }
 
 /* `open` has `*n` stacks, the most recently extended first. */
@@ -191,17 +195,18 @@ static bool is_time_lapse(const struct finder *f, const size_t shots[], size_t n
 
 /* Files of the same second that are not numbered alike may be versions of one shot, such as
  * IMG_1.jpg and IMG_1_HDR.jpg. */
-static bool is_taken_in_one_go(const struct finder *f, const size_t shots[], size_t n)
+static bool is_rapid_sequence(const struct finder *f, const size_t shots[], size_t n)
 {
     bool is_rapid = seconds_between(f, shots[0], shots[n - 1]) <= MAX_RAPID_SPAN_S;
     for (size_t i = 1; i < n && is_rapid; i++) {
         int64_t pause_s = seconds_between(f, shots[i - 1], shots[i]);
         is_rapid = pause_s > 0 ? pause_s <= MAX_RAPID_PAUSE_S
-                               : ica_photo_names_are_serial(face_of(f, shots[i - 1])->path,
-                                                            face_of(f, shots[i])->path);
+                               : ica_photo_names_are_serial(primary_of(f, shots[i - 1])->path,
+                                                            primary_of(f, shots[i])->path);
         /* After such a pause, no subject may have moved. This spares most close-up comparisons. */
-        is_rapid = is_rapid && ica_frames_show_one_scene(face_of(f, shots[i - 1]),
-                                                         face_of(f, shots[i]), MAX_RAPID_PAUSE_S);
+        is_rapid =
+            is_rapid && ica_frames_show_one_scene(primary_of(f, shots[i - 1]),
+                                                  primary_of(f, shots[i]), MAX_RAPID_PAUSE_S);
     }
     return is_rapid;
 }
@@ -226,17 +231,17 @@ static size_t burst_length(const struct finder *f, const size_t shots[], size_t 
 /* A rating on any of the shot's files counts. */
 static bool measure(const struct finder *f, size_t shot, struct ica_shot_measures *out)
 {
-    const struct ica_frame *face = face_of(f, shot);
+    const struct ica_frame *primary = primary_of(f, shot);
     struct ica_miniature miniature;
-    int rating = face->info->facts.rating;
+    int rating = primary->info->facts.rating;
     for (size_t i = shot; i != NONE; i = f->links[i].next_file) {
         int stars = f->frames[i].info->facts.rating;
         rating = stars > 0 && stars > rating ? stars : rating;
     }
-    if (!ica_miniature_load(&face->miniature, &miniature)) {
+    if (!ica_miniature_load(&primary->miniature, &miniature)) {
         return false;
     }
-    *out = ica_shot_measure(&miniature, face->sharpness, rating);
+    *out = ica_shot_measure(&miniature, primary->sharpness, rating);
     ica_miniature_clear(&miniature);
     return true;
 }
@@ -245,16 +250,16 @@ static bool measure(const struct finder *f, size_t shot, struct ica_shot_measure
 static void add_shot(const struct finder *f, size_t shot, struct ica_burst_file file,
                      struct ica_bursts *out)
 {
-    const struct ica_frame *face = face_of(f, shot);
+    const struct ica_frame *primary = primary_of(f, shot);
     for (size_t i = shot; i != NONE; i = f->links[i].next_file) {
         file.is_suggested |= (ica_photo_traits(&f->frames[i].info->facts, f->frames[i].path) &
                               ICA_PROTECTING_TRAITS) != 0;
     }
-    file.image = face->image;
+    file.image = primary->image;
     out->files[out->n++] = file;
     file.begins_burst = file.begins_shot = false;
     for (size_t i = shot; i != NONE; i = f->links[i].next_file) {
-        if (&f->frames[i] != face) {
+        if (&f->frames[i] != primary) {
             file.image = f->frames[i].image;
             out->files[out->n++] = file;
         }
@@ -285,15 +290,15 @@ static void add_stack(const struct finder *f, size_t first, struct ica_bursts *o
         return;
     }
     for (size_t i = 0; i < n; i++) {
-        f->faces[i] = face_of(f, f->shots[i]);
+        f->primaries[i] = primary_of(f, f->shots[i]);
         if (!measure(f, f->shots[i], &f->measures[i])) {
             return;
         }
     }
     const struct ica_burst_file file = {
         .begins_shot = true,
-        .is_series = ica_frames_are_series(f->faces, f->measures, n),
-        .is_rapid = is_taken_in_one_go(f, f->shots, n),
+        .is_series = ica_frames_are_series(f->primaries, f->measures, n),
+        .is_rapid = is_rapid_sequence(f, f->shots, n),
     };
     for (size_t at = 0, length; at < n; at += length) {
         length = burst_length(f, f->shots + at, n - at);
@@ -329,7 +334,7 @@ enum ica_status ica_bursts_find(struct ica_bursts *out, struct ica_frame frames[
     struct finder f = {.frames = frames};
     f.links = ica_scratch_array(&scratch, n, sizeof *f.links);
     f.shots = ica_scratch_array(&scratch, n, sizeof *f.shots);
-    f.faces = ica_scratch_array(&scratch, n, sizeof *f.faces);
+    f.primaries = ica_scratch_array(&scratch, n, sizeof *f.primaries);
     f.measures = ica_scratch_array(&scratch, n, sizeof *f.measures);
     f.scratch = ica_scratch_array(&scratch, n + 1, sizeof *f.scratch);
     *out = (struct ica_bursts){.files = ica_array_new(n, sizeof *out->files)};

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* The little English grammar that is needed to parse captions. ASCII case is ignored. */
 #include "domain/caption/english_words.h"
 
 #include <stdio.h>

@@ -37,7 +37,7 @@ bool ica_group_changed_much(size_t n_before, size_t n_now, size_t n_shared)
     return 5 * n_shared < 4 * (n_before > n_now ? n_before : n_now);
 }
 
-/* ---- Which access keys may use a collection, and for what ---- */
+/* ---- Roles of API keys ----------------------------------------------------------------------- */
 
 const struct ica_choice ica_role_names[] = {
     {"none", ICA_ROLE_NONE},

@@ -32,7 +32,7 @@ struct fold {
 /* The group that holds most of the given images. */
 struct majority {
     size_t slot;      /* NOWHERE if none of them is in a group */
-    size_t n_there;   /* how many are in that slot */
+    size_t n_in_slot; /* how many are in that slot */
     size_t n_present; /* how many are still in the collection */
 };
 
@@ -52,13 +52,14 @@ static struct majority find_majority(const struct fold *fold, const int64_t imag
         }
     }
     qsort(at, n_at, sizeof *at, ica_number_compare);
-    for (size_t begin = 0, end; begin < n_at; begin = end) {
-        for (end = begin; end < n_at && at[end] == at[begin]; end++) {
+    for (size_t fold_init = 0, end; fold_init < n_at; fold_init = end) {
+        for (end = fold_init; end < n_at && at[end] == at[fold_init]; end++) {
         }
-        size_t slot = (size_t)at[begin];
-        if (end - begin > best.n_there || (end - begin == best.n_there && slot == preferred)) {
+        size_t slot = (size_t)at[fold_init];
+        if (end - fold_init > best.n_in_slot ||
+            (end - fold_init == best.n_in_slot && slot == preferred)) {
             best.slot = slot;
-            best.n_there = end - begin;
+            best.n_in_slot = end - fold_init;
         }
     }
     return best;
@@ -85,8 +86,8 @@ static void collect_ids(struct fold *fold, const struct ica_assignment assignmen
     fold->n_slots = ica_numbers_sort_unique(fold->ids, n);
 }
 
-static void put_into_places(struct fold *fold, const struct ica_assignment assignments[],
-                            size_t n_assignments)
+static void init_slots(struct fold *fold, const struct ica_assignment assignments[],
+                       size_t n_assignments)
 {
     size_t next = 0;
     for (size_t i = 0; i < fold->n; i++) {
@@ -101,7 +102,7 @@ static void put_into_places(struct fold *fold, const struct ica_assignment assig
     }
 }
 
-static void put_into_themes(struct fold *fold, const struct ica_grouping *found)
+static void init_themes(struct fold *fold, const struct ica_grouping *found)
 {
     const char *other = ica_grouping_other_theme(found);
     for (size_t slot = 0; slot < fold->n_slots; slot++) {
@@ -117,9 +118,9 @@ static void put_into_themes(struct fold *fold, const struct ica_grouping *found)
     fold->has_themes = other != NULL;
 }
 
-static enum ica_status begin(struct fold *fold, const struct ica_grouping *found,
-                             const struct ica_decision decisions[], size_t n_decisions,
-                             struct ica_error *err)
+static enum ica_status fold_init(struct fold *fold, const struct ica_grouping *found,
+                                 const struct ica_decision decisions[], size_t n_decisions,
+                                 struct ica_error *err)
 {
     fold->slots = ica_array_new(fold->n, sizeof *fold->slots);
     fold->positions = ica_array_new(fold->n, sizeof *fold->positions);
@@ -136,8 +137,8 @@ static enum ica_status begin(struct fold *fold, const struct ica_grouping *found
     for (size_t slot = 0; slot < fold->n_slots; slot++) {
         fold->items[slot] = (struct ica_decided_group){.id = fold->ids[slot], .cover = NOWHERE};
     }
-    put_into_places(fold, found->assignments, found->n_assignments);
-    put_into_themes(fold, found);
+    init_slots(fold, found->assignments, found->n_assignments);
+    init_themes(fold, found);
     return ICA_OK;
 }
 
@@ -244,24 +245,24 @@ static bool gather(struct fold *fold, const struct ica_decision *decision)
 }
 
 /* The group that the decision refers to; NULL if this grouping has no match. */
-static struct ica_decided_group *find_meant(struct fold *fold, const struct ica_decision *decision)
+static struct ica_decided_group *find_target(struct fold *fold, const struct ica_decision *decision)
 {
     size_t slot = ica_number_find(fold->ids, fold->n_slots, decision->group);
     if (decision->n_witnesses == 0 && slot != NOWHERE) {
         return &fold->items[slot];
     }
     struct majority group = find_majority(fold, decision->witnesses, decision->n_witnesses, slot);
-    if (group.slot == NOWHERE || 2 * group.n_there <= group.n_present) {
+    if (group.slot == NOWHERE || 2 * group.n_in_slot <= group.n_present) {
         return NULL;
     }
     double shared =
-        (double)decision->group_size * (double)group.n_there / (double)decision->n_witnesses;
+        (double)decision->group_size * (double)group.n_in_slot / (double)decision->n_witnesses;
     return 2 * shared >= (double)fold->sizes[group.slot] ? &fold->items[group.slot] : NULL;
 }
 
-static bool say(struct fold *fold, const struct ica_decision *decision)
+static bool apply_to_group(struct fold *fold, const struct ica_decision *decision)
 {
-    struct ica_decided_group *group = find_meant(fold, decision);
+    struct ica_decided_group *group = find_target(fold, decision);
     if (!group) {
         return false;
     }
@@ -313,7 +314,7 @@ static bool apply(struct fold *fold, const struct ica_decision *decision)
     return !ica_decision_has_group(decision->kind) ? true
            : decision->kind == ICA_DECISION_GATHER ? gather(fold, decision)
            : decision->theme                       ? rename_theme(fold, decision)
-                                                   : say(fold, decision);
+                                                   : apply_to_group(fold, decision);
 }
 
 /* When a group's creation is undone, images that joined it later follow its original members. */
@@ -366,19 +367,19 @@ static enum ica_status list_groups(struct fold *fold, struct ica_decided_groups 
     if (!ica_index_sort(out->members, out->n, compare_members, fold)) {
         return ica_error_nomem(err, "the groups");
     }
-    for (size_t begin = 0, end; begin < out->n; begin = end) {
-        size_t slot = fold->slots[out->members[begin]];
-        for (end = begin; end < out->n && fold->slots[out->members[end]] == slot; end++) {
+    for (size_t fold_init = 0, end; fold_init < out->n; fold_init = end) {
+        size_t slot = fold->slots[out->members[fold_init]];
+        for (end = fold_init; end < out->n && fold->slots[out->members[end]] == slot; end++) {
             out->groups[out->members[end]] = slot == NOWHERE ? ICA_NO_CLUSTER : fold->ids[slot];
-            out->positions[out->members[end]] = end - begin;
+            out->positions[out->members[end]] = end - fold_init;
         }
         if (slot == NOWHERE) {
             break;
         }
         struct ica_decided_group *group = &out->items[out->n_groups++];
         *group = fold->items[slot];
-        group->members = out->members + begin;
-        group->n_members = end - begin;
+        group->members = out->members + fold_init;
+        group->n_members = end - fold_init;
         group->chosen_cover = group->cover == NOWHERE ? 0 : fold->numbers[group->cover];
         bool has_cover = group->cover != NOWHERE && fold->slots[group->cover] == slot;
         group->cover = has_cover ? group->cover : group->members[0];
@@ -393,7 +394,7 @@ enum ica_status ica_decided_groups_make(struct ica_decided_groups *out, const in
                                         struct ica_error *err)
 {
     struct fold fold = {.numbers = numbers, .n = n};
-    enum ica_status status = begin(&fold, found, decisions, n_decisions, err);
+    enum ica_status status = fold_init(&fold, found, decisions, n_decisions, err);
     *out = (struct ica_decided_groups){.n = n};
     out->groups = ica_array_new(n, sizeof *out->groups);
     out->positions = ica_array_new(n, sizeof *out->positions);

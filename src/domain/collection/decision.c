@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Decisions: the log of manual edits to a collection. */
+/* Decisions: the log of manual edits to a collection. A gather moves images into a group; witnesses
+ * are sample members that identify a group after regrouping. */
 #include "domain/collection/decision.h"
 
 #include <stdio.h>
@@ -123,26 +124,26 @@ bool ica_decisions_for_grouping(const struct ica_decision decisions[], size_t n,
 {
     int64_t scope = ica_grouping_scope(grouping);
     bool is_by_category = ica_grouping_is_by_category(grouping->settings);
-    int64_t *founded = ica_array_new(n, sizeof *founded);
+    int64_t *created = ica_array_new(n, sizeof *created);
     bool *is_hidden = ica_array_new(n, sizeof *is_hidden); /* per group that a user created */
-    bool has_memory = founded && is_hidden;
-    size_t n_founded = 0;
+    bool has_memory = created && is_hidden;
+    size_t n_created = 0;
     for (size_t i = 0; i < n && has_memory; i++) {
         if (ica_decision_creates_group(&decisions[i])) {
-            founded[n_founded++] = decisions[i].group;
+            created[n_created++] = decisions[i].group;
         }
     }
-    n_founded = has_memory ? ica_numbers_sort_unique(founded, n_founded) : 0;
+    n_created = has_memory ? ica_numbers_sort_unique(created, n_created) : 0;
     for (size_t i = 0; i < n && has_memory; i++) {
         const struct ica_decision *decision = &decisions[i];
-        size_t slot = ica_number_find(founded, n_founded, decision->group);
+        size_t slot = ica_number_find(created, n_created, decision->group);
         if (slot != SIZE_MAX && decision->kind == ICA_DECISION_HIDE && !decision->is_undone &&
             decision->scope != scope) {
             is_hidden[slot] = *decision->text != 0;
         }
     }
     for (size_t i = 0; i < n && has_memory; i++) {
-        size_t slot = ica_number_find(founded, n_founded, decisions[i].group);
+        size_t slot = ica_number_find(created, n_created, decisions[i].group);
         out[i] = decisions[i];
         if (out[i].scope != scope) {
             out[i].is_undone |=
@@ -152,7 +153,7 @@ bool ica_decisions_for_grouping(const struct ica_decision decisions[], size_t n,
             out[i].is_undone |= !ica_grouping_fixed_text(grouping, out[i].group);
         }
     }
-    free(founded);
+    free(created);
     free(is_hidden);
     return has_memory;
 }
@@ -338,7 +339,7 @@ void ica_cull_marks_make(const struct ica_decisions *decisions, const int64_t nu
     }
 }
 
-/* A replacement is not aside when it is named, so each step leads to a later decision. */
+/* A replacement is not set aside when it is chosen, so each step leads to a later decision. */
 bool ica_cull_find_keeper(const struct ica_cull_mark marks[], const int64_t numbers[], size_t n,
                           size_t image, size_t *keeper)
 {

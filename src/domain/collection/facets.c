@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Counts facets: how many images have each tag, colour, camera and place. */
 #include "domain/collection/facets.h"
 
 #include <math.h>

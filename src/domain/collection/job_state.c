@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* The names of a job's states. */
 #include "domain/collection/job_state.h"
 
 const struct ica_choice ica_job_states[] = {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Reads and writes settings of the form "strategy=kmeans&clusters=12", escaping "%" and "&". */
 #include "domain/collection/settings_text.h"
 
 #include <stdio.h>

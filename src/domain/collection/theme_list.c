@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Collects and sorts the themes (parent categories) of a grouping's groups. */
 #include "domain/collection/theme_list.h"
 
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Each cluster gets a draft, from the zero-shot scores of its members or else from their classes.
- * Then equal names are disambiguated. */
+/* Names clusters. Each gets a draft (the chosen nouns and adjectives), from the zero-shot scores of
+ * its members or else from their classes. Then equal names (namesakes) are disambiguated. */
 #include "domain/description/concept_text.h"
 
 #include <stdio.h>
@@ -47,8 +47,8 @@ static void list_evidence(struct ica_description *out, const char *singular, con
     }
 }
 
-static struct ica_term term_of_name(const struct ica_naming_input *input,
-                                    struct ica_true_name found)
+static struct ica_term term_from_name(const struct ica_naming_input *input,
+                                      struct ica_true_name found)
 {
     const struct ica_name *name = &input->scored.tree->names[found.name];
     return (struct ica_term){&name->nouns[input->language], name->phrases[input->language],
@@ -65,7 +65,7 @@ static void draft_one_name(const struct ica_naming_input *input, const struct ic
         best++;
     }
     const struct ica_name *name = &tree->names[found->items[best].name];
-    draft->said[draft->n_said++] = term_of_name(input, found->items[best]);
+    draft->said[draft->n_said++] = term_from_name(input, found->items[best]);
     draft->is_subject = name->level <= ICA_CONCEPT_BASIC && name->size <= MAX_SUBJECT_NAMES &&
                         draft->said[0].support >= MIN_SUBJECT_SUPPORT;
     if (name->has_material && found->adjective != ICA_NO_ADJECTIVE) {
@@ -77,7 +77,7 @@ static void draft_one_name(const struct ica_naming_input *input, const struct ic
         if (!draft->adjective &&
             ica_name_implies(&tree->names[found->items[i].name], found->items[best].name) &&
             i != best) {
-            draft->alternatives[draft->n_alternatives++] = term_of_name(input, found->items[i]);
+            draft->alternatives[draft->n_alternatives++] = term_from_name(input, found->items[i]);
         }
     }
 }
@@ -91,13 +91,13 @@ static bool draft_from_scores(struct namer *namer, const struct ica_cluster *clu
     struct ica_true_names found;
     ica_true_names_find(&namer->tester, &members, &found);
     if (found.halves[0].name != ICA_NO_NAME) {
-        draft->said[draft->n_said++] = term_of_name(input, found.halves[0]);
-        draft->said[draft->n_said++] = term_of_name(input, found.halves[1]);
+        draft->said[draft->n_said++] = term_from_name(input, found.halves[0]);
+        draft->said[draft->n_said++] = term_from_name(input, found.halves[1]);
     } else if (found.n > 0) {
         draft_one_name(input, &found, draft);
     }
     for (size_t i = 0; i < found.n; i++) {
-        const struct ica_term term = term_of_name(input, found.items[i]);
+        const struct ica_term term = term_from_name(input, found.items[i]);
         list_evidence(out, term.noun->singular, term.phrase, term.support);
     }
     if (input->features->captures) {
@@ -106,7 +106,7 @@ static bool draft_from_scores(struct namer *namer, const struct ica_cluster *clu
     return !found.shows_people;
 }
 
-static struct ica_term term_of_concept(const struct ica_concept *concept, double support)
+static struct ica_term term_from_concept(const struct ica_concept *concept, double support)
 {
     return (struct ica_term){&concept->name, "", support, concept->colour};
 }
@@ -123,7 +123,7 @@ static bool draft_from_classes(struct namer *namer, const struct ica_cluster *cl
     for (; draft->n_said < found.n_chosen; draft->n_said++) {
         const struct ica_concept *concept = &concepts[found.chosen[draft->n_said]];
         draft->said[draft->n_said] =
-            term_of_concept(concept, found.support / (double)found.n_chosen);
+            term_from_concept(concept, found.support / (double)found.n_chosen);
         has_colour &= concept->colour;
     }
     const struct ica_concept *said = found.n_chosen == 1 ? &concepts[found.chosen[0]] : NULL;
@@ -135,7 +135,7 @@ static bool draft_from_classes(struct namer *namer, const struct ica_cluster *cl
         list_evidence(out, concept->name.singular, "", support);
         if (said && concept != said && draft->n_alternatives < ICA_MAX_ALTERNATIVES &&
             support >= NARROWER_SHARE * found.support && ica_concept_covers(said, concept)) {
-            draft->alternatives[draft->n_alternatives++] = term_of_concept(concept, support);
+            draft->alternatives[draft->n_alternatives++] = term_from_concept(concept, support);
         }
     }
     return has_colour;
@@ -261,8 +261,8 @@ static void describe_labels(struct namer *namer, struct ica_description *out)
     }
 }
 
-static enum ica_status tell_apart(struct namer *namer, struct ica_description *out,
-                                  struct ica_error *err)
+static enum ica_status disambiguate(struct namer *namer, struct ica_description *out,
+                                    struct ica_error *err)
 {
     const struct ica_naming_input *input = namer->input;
     size_t n = input->clustering->n_clusters;
@@ -288,7 +288,7 @@ enum ica_status ica_concept_text_describe(const struct ica_naming_input *input,
     if (!status && input->features->captures) {
         describe_events(&namer, out);
     } else if (!status) {
-        status = tell_apart(&namer, out, err);
+        status = disambiguate(&namer, out, err);
     }
     namer_clear(&namer);
     return status;

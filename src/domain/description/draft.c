@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Drafts of descriptions, and the details that tell equal ones apart. */
+/* Renders a draft (the nouns and adjectives chosen for a group's name) as text, and adds details to
+ * names that would otherwise be equal. */
 #include "domain/description/draft.h"
 
 #include <stdio.h>
@@ -13,8 +14,8 @@
 
 /* ---- Drafts ---- */
 
-/* Renders a draft as text. In English adjectives precede their noun, "black leather boots"; in
- * Portuguese and Spanish they follow and agree with it, "botas pretas de couro". */
+/* In English adjectives precede their noun, "black leather boots"; in Portuguese and Spanish they
+ * follow and agree with it, "botas pretas de couro". */
 
 /* Append words, with a space if needed. Names are so short (ICA_MAX_CONCEPT_NAME) that nothing is
  * cut off. */
@@ -92,7 +93,7 @@ void ica_draft_write(const struct ica_draft *draft, const struct ica_wording *wo
 /* ---- Contrast ---- */
 
 /* These thresholds are heuristics, not fitted to data. */
-#define SHARED_FACT     0.8 /* share of the members that must have the named town or dates */
+#define MIN_SHARE       0.8 /* share of the members that must have the named town or dates */
 #define MAX_LOCATED     16  /* members whose town is looked up */
 #define MAX_PERIOD_DAYS 366
 
@@ -128,8 +129,8 @@ static bool is_taken(const struct contrast *contrast, const char *text)
 }
 
 /* A proposal that all namesakes share distinguishes nothing, and is dropped. */
-static void tell_apart(struct contrast *contrast, const size_t same[], size_t n,
-                       propose_fn *propose)
+static void disambiguate(struct contrast *contrast, const size_t same[], size_t n,
+                         propose_fn *propose)
 {
     char shared[ICA_MAX_DESCRIPTION];
     bool differ = false;
@@ -161,7 +162,7 @@ static enum ica_status run_step(struct contrast *contrast, propose_fn *propose,
             end++;
         }
         if (end - start > 1) {
-            tell_apart(contrast, order + start, end - start, propose);
+            disambiguate(contrast, order + start, end - start, propose);
         }
     }
     free(order);
@@ -221,7 +222,7 @@ static void propose_town(struct contrast *contrast, size_t c, char text[ICA_MAX_
     const struct ica_cluster *cluster = &contrast->clustering->clusters[c];
     size_t n = ica_size_min(cluster->n_members, MAX_LOCATED);
     struct ica_place town = {0};
-    size_t n_there = 0;
+    size_t n_in_town = 0;
     for (size_t i = 0; i < n; i++) {
         const struct ica_capture *capture =
             &contrast->captures[cluster->members[i * cluster->n_members / n]];
@@ -230,10 +231,10 @@ static void propose_town(struct contrast *contrast, size_t c, char text[ICA_MAX_
             ica_gazetteer_locate(capture->position.latitude, capture->position.longitude,
                                  contrast->language, &location)) {
             town = town.id ? town : location.town;
-            n_there += town.id && location.town.id == town.id;
+            n_in_town += town.id && location.town.id == town.id;
         }
     }
-    if (town.id && (double)n_there >= SHARED_FACT * (double)n) {
+    if (town.id && (double)n_in_town >= MIN_SHARE * (double)n) {
         append(text, town.name);
     }
 }
@@ -246,7 +247,7 @@ static void propose_dates(struct contrast *contrast, size_t c, char text[ICA_MAX
     for (size_t m = 0; m < cluster->n_members; m++) {
         n_dated += contrast->captures[cluster->members[m]].has_date;
     }
-    if ((double)n_dated >= SHARED_FACT * (double)cluster->n_members &&
+    if ((double)n_dated >= MIN_SHARE * (double)cluster->n_members &&
         ica_period_find(contrast->captures, cluster->members, cluster->n_members, &period) &&
         ica_period_days(&period) <= MAX_PERIOD_DAYS) {
         char dates[ICA_PERIOD_TEXT_SIZE];

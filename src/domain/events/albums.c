@@ -133,8 +133,8 @@ static enum ica_folder_kind kind_of(const struct ica_query_words *words, const b
 static void append(char title[ICA_MAX_ALBUM_TITLE], const char *text, size_t size)
 {
     size_t used = strlen(title);
-    size_t room = ICA_MAX_ALBUM_TITLE - 1 - used;
-    size = size <= room ? size : ica_text_cut(text, room);
+    size_t available = ICA_MAX_ALBUM_TITLE - 1 - used;
+    size = size <= available ? size : ica_text_cut(text, available);
     memcpy(title + used, text, size);
     title[used + size] = '\0';
 }
@@ -243,7 +243,7 @@ static void read_folders(struct file *file, char title[ICA_MAX_ALBUM_TITLE])
     }
 }
 
-static bool is_beside(const char *path, const char *other)
+static bool is_same_folder(const char *path, const char *other)
 {
     const char *const both[] = {path, other};
     size_t size = count_shared_bytes(both, 2);
@@ -285,7 +285,7 @@ static bool is_one_period(const struct file files[], size_t n)
     return fits;
 }
 
-static void lend_date(struct ica_date date, struct ica_capture *capture)
+static void inherit_date(struct ica_date date, struct ica_capture *capture)
 {
     if (date.year && !is_dated(capture)) {
         capture->has_time = capture->has_offset = false;
@@ -311,7 +311,7 @@ static void drop_short_year(char *title, const struct ica_capture *capture)
 }
 
 /* The `n` files share their titled folder, or have none. */
-static void judge_folder(struct file files[], size_t n, size_t index, struct ica_scratch *memory)
+static void classify_folder(struct file files[], size_t n, size_t index, struct ica_scratch *memory)
 {
     size_t n_dated = 0;
     while (n_dated < n && is_dated(files[n_dated].capture)) {
@@ -327,7 +327,7 @@ static void judge_folder(struct file files[], size_t n, size_t index, struct ica
     for (size_t i = 0; i < n; i++) {
         files[i].capture->album = album;
         if (!album || n_dated == 0) {
-            lend_date(files[i].date, files[i].capture);
+            inherit_date(files[i].date, files[i].capture);
         }
     }
 }
@@ -341,7 +341,7 @@ enum ica_status ica_albums_find(struct ica_capture captures[], const char *const
     }
     size_t shared = count_shared_bytes(paths, n);
     for (size_t i = 0; i < n; i++) {
-        bool is_known = i > 0 && is_beside(paths[i], paths[i - 1]);
+        bool is_known = i > 0 && is_same_folder(paths[i], paths[i - 1]);
         files[i] = files[is_known ? i - 1 : i];
         files[i].path = paths[i] + shared;
         files[i].capture = &captures[i];
@@ -352,7 +352,7 @@ enum ica_status ica_albums_find(struct ica_capture captures[], const char *const
     qsort(files, n, sizeof *files, compare_files);
     for (size_t begin = 0, end = 1; begin < n; end++) {
         if (end == n || compare_folders(&files[begin], &files[end]) != 0) {
-            judge_folder(files + begin, end - begin, begin, memory);
+            classify_folder(files + begin, end - begin, begin, memory);
             begin = end;
         }
     }

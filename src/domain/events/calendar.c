@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Gregorian calendar arithmetic, without time zones. Day numbers count from 1 January 1970. */
 #include "domain/events/calendar.h"
 
 #include <assert.h>

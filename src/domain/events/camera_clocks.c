@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Each sampled photo votes for the offset to its best match among the trusted photos. A clock is
- * judged twice: as a whole, for errors of any size, and then for each outing, for time zones. */
+/* Corrects wrong camera clocks in the roll, the time-ordered list of all photos (shots). Cameras
+ * with GPS are trusted, or else the most used one. Each sampled photo votes for the offset to its
+ * best match among the trusted photos. A clock is checked twice: as a whole, for errors of any
+ * size, and then for each outing, for time zones. */
 #include "domain/events/event_steps.h"
 
 #include <stdlib.h>
@@ -154,10 +156,10 @@ static const struct vote *count_votes(const struct vote votes[], size_t n, const
     size_t first = 0;
     size_t unused = 0;
     size_t n_for = find_majority(votes, n, rule, &first);
-    size_t n_content = 0;
+    size_t n_unchanged = 0;
     int64_t span_s = 0;
     for (size_t i = 0; i < n; i++) {
-        n_content += llabs(votes[i].error_s) < rule->min_error_s;
+        n_unchanged += llabs(votes[i].error_s) < rule->min_error_s;
     }
     for (size_t i = first; i < first + n_for; i++) {
         for (size_t k = first; k < first + n_for; k++) {
@@ -166,7 +168,7 @@ static const struct vote *count_votes(const struct vote votes[], size_t n, const
         }
     }
     bool is_clear =
-        n_for >= MIN_VOTES && span_s >= rule->min_span_s && n_for > 3 * n_content &&
+        n_for >= MIN_VOTES && span_s >= rule->min_span_s && n_for > 3 * n_unchanged &&
         n_for >= 2 * find_majority(votes, first, rule, &unused) &&
         n_for >= 2 * find_majority(votes + first + n_for, n - first - n_for, rule, &unused);
     return is_clear ? &votes[first + n_for / 2] : NULL;
@@ -188,8 +190,8 @@ static void move_shot(const struct correction *job, struct ica_shot *shot, int64
     shot->local_s = shot->utc_s + closest->local_s - closest->utc_s;
 }
 
-static void judge(const struct correction *job, const size_t shots[], size_t n,
-                  const struct rule *rule)
+static void correct_shots(const struct correction *job, const size_t shots[], size_t n,
+                          const struct rule *rule)
 {
     struct vote votes[MAX_VOTES];
     const struct vote *winner = count_votes(votes, collect_votes(job, shots, n, rule, votes), rule);
@@ -199,12 +201,12 @@ static void judge(const struct correction *job, const size_t shots[], size_t n,
     }
 }
 
-static void judge_clock(const struct correction *job, const size_t shots[], size_t n)
+static void correct_clock(const struct correction *job, const size_t shots[], size_t n)
 {
-    judge(job, shots, n, &whole_clock);
+    correct_shots(job, shots, n, &whole_clock);
     for (size_t begin = 0, end = 1; begin < n && job->roll->shots[shots[0]].is_dated; end++) {
         if (end == n || clock_of(job, shots[end]) - clock_of(job, shots[end - 1]) > OUTING_GAP_S) {
-            judge(job, shots + begin, end - begin, &one_outing);
+            correct_shots(job, shots + begin, end - begin, &one_outing);
             begin = end;
         }
     }
@@ -263,7 +265,7 @@ static int compare_suspects(const void *context, size_t a, size_t b)
                          : ica_capture_compare(shots[a].capture, shots[b].capture);
 }
 
-static enum ica_status judge_clocks(const struct correction *job, struct ica_error *err)
+static enum ica_status correct_clocks(const struct correction *job, struct ica_error *err)
 {
     const struct ica_shot *shots = job->roll->shots;
     const size_t *suspects = job->suspects;
@@ -273,7 +275,7 @@ static enum ica_status judge_clocks(const struct correction *job, struct ica_err
     for (size_t begin = 0, end = 1; begin < job->n_suspects; end++) {
         if (end == job->n_suspects ||
             clock_number(&shots[suspects[end]]) != clock_number(&shots[suspects[begin]])) {
-            judge_clock(job, suspects + begin, end - begin);
+            correct_clock(job, suspects + begin, end - begin);
             begin = end;
         }
     }
@@ -303,7 +305,7 @@ enum ica_status ica_roll_correct_clocks(struct ica_roll *roll, struct ica_simhas
     }
     if (job.n_trusted > 0 && job.n_suspects >= MIN_VOTES) {
         status = ica_simhash_prepare(simhash, err);
-        status = status ? status : judge_clocks(&job, err);
+        status = status ? status : correct_clocks(&job, err);
         for (size_t i = 0; i < roll->n; i++) {
             *n_moved += job.is_moved[i];
         }

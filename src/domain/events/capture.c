@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* A capture is the time, position and camera of an image. It is secondhand if the image does not
+ * come straight from a camera, like a screenshot or a received picture. */
 #include "domain/events/capture.h"
 
 #include <string.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The shots are chained by event, then by time. A link's weight is the kind of boundary that it
- * crosses, plus a fraction that orders the links of one kind. */
+/* Builds the dendrogram of events. The photos (shots) are chained by event, then by time. A link's
+ * weight is the kind of boundary that it crosses, plus a fraction that orders the links of one
+ * kind. */
 #include "domain/events/event_steps.h"
 
 #include <math.h>

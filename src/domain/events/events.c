@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The steps:
+/* Groups photos into events. The roll is the time-ordered list of all photos (shots).
+ *
+ * The steps:
  *
  *   1. all images on one time axis                 roll.c
  *   2. wrong clocks are corrected                  camera_clocks.c
@@ -35,7 +37,7 @@ static enum ica_status find_events(struct ica_roll *roll, const struct ica_event
     return status ? status : ica_roll_place_undated(roll, simhash, err);
 }
 
-static void take_groups(struct ica_roll *roll, const struct ica_events_input *input)
+static void apply_given_groups(struct ica_roll *roll, const struct ica_events_input *input)
 {
     for (size_t i = 0; i < roll->n; i++) {
         int32_t group = input->groups[input->order[roll->shots[i].row]];
@@ -124,7 +126,7 @@ enum ica_status ica_events_run(const struct ica_events_input *input, struct ica_
     status = status ? status : ica_roll_correct_clocks(&roll, &simhash, &findings->n_retimed, err);
     if (!status && input->groups) {
         status = ica_roll_place_partial(&roll, err);
-        take_groups(&roll, input);
+        apply_given_groups(&roll, input);
     } else if (!status) {
         status = find_events(&roll, input, &simhash, work, err);
     }

@@ -173,7 +173,7 @@ static size_t count_below(const int64_t numbers[], size_t n, int64_t limit)
 }
 
 /* Mark the place's days from `from` to `to` if they show that someone lives there. */
-static void judge_window(struct search *search, size_t n_days, int64_t from, int64_t to)
+static void test_window(struct search *search, size_t n_days, int64_t from, int64_t to)
 {
     const int64_t *days = search->days;
     size_t begin = count_below(days, n_days, from);
@@ -204,8 +204,8 @@ static bool add_homes(struct ica_homes *out, struct search *search, size_t place
     const int64_t *days = search->days;
     for (size_t i = 0; i < n_days; i++) {
         for (size_t w = 0; w < ICA_ARRAY_LEN(window_days); w++) {
-            judge_window(search, n_days, days[i], days[i] + window_days[w]);
-            judge_window(search, n_days, days[i] - window_days[w], days[i]);
+            test_window(search, n_days, days[i], days[i] + window_days[w]);
+            test_window(search, n_days, days[i] - window_days[w], days[i]);
         }
     }
     size_t end = 0;
@@ -226,11 +226,11 @@ static bool add_homes(struct ica_homes *out, struct search *search, size_t place
     return true;
 }
 
-static bool judge_places(struct ica_homes *out, struct search *search)
+static bool test_places(struct ica_homes *out, struct search *search)
 {
     size_t next = 0;
-    bool has_room = true;
-    for (size_t place = 0; place < search->n_places && has_room; place++) {
+    bool has_memory = true;
+    for (size_t place = 0; place < search->n_places && has_memory; place++) {
         size_t n_days = 0;
         for (; next < search->n_visits && search->visits[next].place == place; next++) {
             if (n_days == 0 || search->days[n_days - 1] != search->visits[next].day) {
@@ -238,9 +238,9 @@ static bool judge_places(struct ica_homes *out, struct search *search)
                 search->days[n_days++] = search->visits[next].day;
             }
         }
-        has_room = add_homes(out, search, place, n_days);
+        has_memory = add_homes(out, search, place, n_days);
     }
-    return has_room;
+    return has_memory;
 }
 
 enum ica_status ica_homes_find(struct ica_homes *out, const struct ica_capture captures[], size_t n,
@@ -254,18 +254,18 @@ enum ica_status ica_homes_find(struct ica_homes *out, const struct ica_capture c
         .home_ends = ica_scratch_array(&scratch, n, sizeof *search.home_ends),
     };
     struct cell *cells = ica_scratch_array(&scratch, n, sizeof *cells);
-    bool has_room = !scratch.failed;
+    bool has_memory = !scratch.failed;
     *out = (struct ica_homes){0};
-    if (has_room) {
+    if (has_memory) {
         collect_visits(&search, captures, n);
     }
     if (search.n_visits > 0) {
         collect_weeks(&search);
         find_places(&search, cells);
-        has_room = judge_places(out, &search);
+        has_memory = test_places(out, &search);
     }
     ica_scratch_clear(&scratch);
-    if (!has_room) {
+    if (!has_memory) {
         ica_homes_clear(out);
         return ica_error_nomem(err, "finding home");
     }

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Recognises a group's occasion, such as a wedding, from zero-shot scores. An event's photos are
+ * mixed (the couple, the cake, the guests), so the occasion need not fit most of them. */
 #include "domain/events/occasion_finder.h"
 
 #include <assert.h>
@@ -35,8 +37,8 @@ static bool is_sign(const struct ica_occasion_finder *finder, size_t occasion, u
     return found;
 }
 
-static double show(const struct ica_occasion_finder *finder, size_t occasion,
-                   const struct ica_name_scores *photo)
+static double photo_score(const struct ica_occasion_finder *finder, size_t occasion,
+                          const struct ica_name_scores *photo)
 {
     double share = 0;
     for (size_t i = 0; i < photo->n; i++) {
@@ -53,7 +55,7 @@ struct ica_occasion_guess ica_occasion_find(const struct ica_occasion_finder *fi
     for (size_t o = 0; o < ica_n_occasions; o++) {
         double share = 0;
         for (size_t m = 0; m < members->n; m++) {
-            share += show(finder, o, members->scores[m]) / (double)members->n;
+            share += photo_score(finder, o, members->scores[m]) / (double)members->n;
         }
         bool is_activity = ica_occasions[o].kind == ICA_OCCASION_ACTIVITY;
         double rank = share * (is_activity ? 1 : CEREMONY_GAIN);

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* The occasions that events are named after: their translations, the vocabulary names that indicate
+ * them (signs), and for holidays the season as MMDD. */
 #include "domain/events/occasions.h"
 
 #include "base/memory.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Finds the date range (period) of an event, and formats it: "12-16 July 2025". */
 #include "domain/events/period.h"
 
 #include <stdio.h>

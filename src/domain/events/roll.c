@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Builds the camera roll: the photos (shots) of all cameras and time zones on one time axis. A
+ * firsthand shot has its time from a camera, unlike a screenshot or a received picture. */
 #include "domain/events/roll.h"
 
 #include <math.h>
@@ -120,19 +122,19 @@ static void apply_offset(struct ica_shot *shot)
 }
 
 /* Give `shot` the zone of the closer of two shots that have one; either may be NULL. */
-static bool borrow_zone(struct ica_shot *shot, const struct ica_shot *before,
-                        const struct ica_shot *after, int64_t max_gap_s)
+static bool inherit_zone(struct ica_shot *shot, const struct ica_shot *before,
+                         const struct ica_shot *after, int64_t max_gap_s)
 {
-    const struct ica_shot *const lenders[] = {before, after};
+    const struct ica_shot *const neighbours[] = {before, after};
     const struct ica_capture *capture = shot->capture;
     bool has_zone = false;
     for (size_t i = 0; i < 2; i++) {
-        const struct ica_capture *other = lenders[i] ? lenders[i]->capture : NULL;
+        const struct ica_capture *other = neighbours[i] ? neighbours[i]->capture : NULL;
         if (other && llabs(other->clock_s - capture->clock_s) <= max_gap_s &&
             (!capture->has_position || !other->has_position ||
              fabs(other->position.longitude - capture->position.longitude) <= SAME_ZONE_DEGREES)) {
             max_gap_s = llabs(other->clock_s - capture->clock_s);
-            shot->utc_s = shot->local_s - (lenders[i]->local_s - lenders[i]->utc_s);
+            shot->utc_s = shot->local_s - (neighbours[i]->local_s - neighbours[i]->utc_s);
             has_zone = true;
         }
     }
@@ -140,32 +142,33 @@ static bool borrow_zone(struct ica_shot *shot, const struct ica_shot *before,
 }
 
 /* Offsets come first, since solar time can be hours off the legal time. */
-static bool lends_offset(const struct ica_capture *capture)
+static bool has_reliable_offset(const struct ica_capture *capture)
 {
     return capture->has_offset && !capture->is_secondhand;
 }
 
-static bool lends_any_zone(const struct ica_capture *capture)
+static bool has_known_zone(const struct ica_capture *capture)
 {
-    return lends_offset(capture) || capture->has_position;
+    return has_reliable_offset(capture) || capture->has_position;
 }
 
 /* The first pass is for shots with a position, the second for those without. */
 static void estimate_zones(struct ica_roll *roll, bool with_position)
 {
-    bool (*lends)(const struct ica_capture *) = with_position ? lends_offset : lends_any_zone;
+    bool (*knows_zone)(const struct ica_capture *) =
+        with_position ? has_reliable_offset : has_known_zone;
     const struct ica_shot *before = NULL;
     size_t next = 0;
     for (size_t i = 0; i < roll->n_dated; i++) {
         struct ica_shot *shot = &roll->shots[i];
-        while (next < roll->n_dated && (next <= i || !lends(roll->shots[next].capture))) {
+        while (next < roll->n_dated && (next <= i || !knows_zone(roll->shots[next].capture))) {
             next++;
         }
         const struct ica_shot *after = next < roll->n_dated ? &roll->shots[next] : NULL;
-        if (lends(shot->capture)) {
+        if (knows_zone(shot->capture)) {
             before = shot;
         } else if (!shot->capture->has_offset && shot->capture->has_position == with_position &&
-                   !borrow_zone(shot, before, after, with_position ? SAME_ZONE_S : INT64_MAX) &&
+                   !inherit_zone(shot, before, after, with_position ? SAME_ZONE_S : INT64_MAX) &&
                    with_position) {
             shot->utc_s = shot->local_s - ica_capture_solar_offset_s(shot->capture);
         }

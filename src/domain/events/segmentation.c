@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Only a camera's own (firsthand) shots decide where events begin and end. Screenshots and received
+/* Splits the roll, the time-ordered list of all photos (shots), into events. A session is a run of
+ * shots in one area without a long pause.
+ *
+ * Only a camera's own (firsthand) shots decide where events begin and end. Screenshots and received
  * pictures then join the event that they fall into, or make one of their own if there are many.
  * Albums overrule all that. An event is known by the index of one of its shots. */
 #include "domain/events/event_steps.h"
@@ -80,8 +83,9 @@ static void attach_secondhand(struct ica_roll *roll)
 
 /* A loose photo follows an album's photo if the dates have put them into one event, or if it is
  * from the same moment. Google Takeout has a loose copy of every photo in an album. */
-static const struct ica_shot *find_guide(const struct ica_shot *shot, const struct ica_shot *before,
-                                         const struct ica_shot *after)
+static const struct ica_shot *find_album_neighbour(const struct ica_shot *shot,
+                                                   const struct ica_shot *before,
+                                                   const struct ica_shot *after)
 {
     bool is_in_event = shot->event != ICA_NO_EVENT;
     before = before && (is_in_event ? before->event == shot->event : is_close(shot, before))
@@ -107,12 +111,12 @@ static void gather_albums(struct ica_roll *roll, struct ica_shot *firsts[])
         while (next < roll->n_dated && (next < i || !shots[next].capture->album)) {
             next++;
         }
-        const struct ica_shot *guide =
-            find_guide(&shots[i], before, next < roll->n_dated ? &shots[next] : NULL);
+        const struct ica_shot *neighbour =
+            find_album_neighbour(&shots[i], before, next < roll->n_dated ? &shots[next] : NULL);
         if (next == i) {
             before = &shots[i];
-        } else if (guide) {
-            shots[i].event = index_of(roll, firsts[guide->capture->album->index]);
+        } else if (neighbour) {
+            shots[i].event = index_of(roll, firsts[neighbour->capture->album->index]);
         }
     }
     for (size_t i = 0; i < roll->n; i++) {

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Splits photos (shots) into sessions: runs in one area without a long pause. Events are built from
+ * sessions. */
 #include "domain/events/sessions.h"
 
 #include <math.h>
@@ -6,9 +8,8 @@
 
 #include "base/memory.h"
 
-/* The pause that ends a session (a run of shots in one area). Real albums cannot calibrate it,
- * since they hold whole days. A limit that adapted to pace and content did no better on the
- * simulated camera rolls. */
+/* The pause that ends a session. Real albums cannot calibrate it, since they hold whole days. A
+ * limit that adapted to pace and content did no better on the simulated camera rolls. */
 #define MAX_PAUSE_S  (5 * ICA_HOUR_S) /* shorter than a night's sleep */
 #define SAME_AREA_KM 50.0             /* a large city with its suburbs */
 
@@ -30,13 +31,13 @@
 
 #define NONE SIZE_MAX
 
-struct division {
+struct splitter {
     struct ica_sessions *out;
     struct ica_shot *const *shots;
-    size_t *previous;      /* per shot: the one before it in its session, or NONE */
-    size_t *latest;        /* per session: its last shot so far */
-    size_t *of_camera;     /* per camera: one more than the session of its last shot */
-    size_t open[MAX_OPEN]; /* sessions, the most recent first */
+    size_t *previous;        /* per shot: the one before it in its session, or NONE */
+    size_t *latest;          /* per session: its last shot so far */
+    size_t *camera_sessions; /* per camera: one more than the session of its last shot */
+    size_t open[MAX_OPEN];   /* sessions, the most recent first */
     size_t n_open;
 };
 
@@ -86,54 +87,54 @@ double ica_sessions_change(const struct ica_sessions *sessions, const struct ica
 
 /* ---- Where sessions end ---------------------------------------------------------------------- */
 
-static bool continues(const struct division *division, size_t s, size_t next)
+static bool continues(const struct splitter *splitter, size_t s, size_t next)
 {
-    const struct ica_session *session = &division->out->items[s];
-    const struct ica_shot *shot = division->shots[next];
+    const struct ica_session *session = &splitter->out->items[s];
+    const struct ica_shot *shot = splitter->shots[next];
     bool has_left = session->to && shot->capture->has_position &&
                     ica_position_distance_km(*session->to, shot->capture->position) > SAME_AREA_KM;
     return !has_left && shot->utc_s - session->last->utc_s <= MAX_PAUSE_S;
 }
 
 /* A shot without a position follows its camera. */
-static size_t choose_session(const struct division *division, size_t next)
+static size_t choose_session(const struct splitter *splitter, size_t next)
 {
-    const struct ica_shot *shot = division->shots[next];
-    size_t own = division->of_camera[shot->camera];
-    if (own > 0 && !shot->capture->has_position && continues(division, own - 1, next)) {
+    const struct ica_shot *shot = splitter->shots[next];
+    size_t own = splitter->camera_sessions[shot->camera];
+    if (own > 0 && !shot->capture->has_position && continues(splitter, own - 1, next)) {
         return own - 1;
     }
-    for (size_t i = 0; i < division->n_open; i++) {
-        if (continues(division, division->open[i], next)) {
-            return division->open[i];
+    for (size_t i = 0; i < splitter->n_open; i++) {
+        if (continues(splitter, splitter->open[i], next)) {
+            return splitter->open[i];
         }
     }
     return NONE;
 }
 
-static void mark_most_recent(struct division *division, size_t session)
+static void mark_most_recent(struct splitter *splitter, size_t session)
 {
     size_t place = 0;
-    while (place < division->n_open && division->open[place] != session) {
+    while (place < splitter->n_open && splitter->open[place] != session) {
         place++;
     }
-    division->n_open += place == division->n_open && place < MAX_OPEN;
+    splitter->n_open += place == splitter->n_open && place < MAX_OPEN;
     for (place = ica_size_min(place, MAX_OPEN - 1); place > 0; place--) {
-        division->open[place] = division->open[place - 1];
+        splitter->open[place] = splitter->open[place - 1];
     }
-    division->open[0] = session;
+    splitter->open[0] = session;
 }
 
-static void add_shot(struct division *division, size_t i)
+static void add_shot(struct splitter *splitter, size_t i)
 {
-    const struct ica_shot *shot = division->shots[i];
-    size_t s = choose_session(division, i);
+    const struct ica_shot *shot = splitter->shots[i];
+    size_t s = choose_session(splitter, i);
     if (s == NONE) {
-        s = division->out->n++;
-        division->out->items[s] = (struct ica_session){.first = shot, .event = ICA_NO_EVENT};
-        division->latest[s] = NONE;
+        s = splitter->out->n++;
+        splitter->out->items[s] = (struct ica_session){.first = shot, .event = ICA_NO_EVENT};
+        splitter->latest[s] = NONE;
     }
-    struct ica_session *session = &division->out->items[s];
+    struct ica_session *session = &splitter->out->items[s];
     bool is_repeat = session->last && shot->utc_s - session->last->utc_s < REPEAT_S;
     session->weight += is_repeat ? REPEAT_WEIGHT : 1;
     session->last = shot;
@@ -142,23 +143,23 @@ static void add_shot(struct division *division, size_t i)
         session->to = &shot->capture->position;
         session->from = session->from ? session->from : session->to;
     }
-    division->previous[i] = division->latest[s];
-    division->latest[s] = i;
-    division->of_camera[shot->camera] = s + 1;
-    mark_most_recent(division, s);
+    splitter->previous[i] = splitter->latest[s];
+    splitter->latest[s] = i;
+    splitter->camera_sessions[shot->camera] = s + 1;
+    mark_most_recent(splitter, s);
 }
 
 /* ---- Classifying sessions -------------------------------------------------------------------- */
 
-static void list_shots(const struct division *division, struct ica_shot **room)
+static void list_shots(const struct splitter *splitter, struct ica_shot **storage)
 {
-    for (size_t s = 0; s < division->out->n; s++) {
-        struct ica_session *session = &division->out->items[s];
+    for (size_t s = 0; s < splitter->out->n; s++) {
+        struct ica_session *session = &splitter->out->items[s];
         size_t place = session->n;
-        session->shots = room;
-        room += session->n;
-        for (size_t i = division->latest[s]; i != NONE; i = division->previous[i]) {
-            session->shots[--place] = division->shots[i];
+        session->shots = storage;
+        storage += session->n;
+        for (size_t i = splitter->latest[s]; i != NONE; i = splitter->previous[i]) {
+            session->shots[--place] = splitter->shots[i];
         }
     }
 }
@@ -260,12 +261,13 @@ enum ica_status ica_sessions_find(struct ica_sessions *out, const struct ica_rol
 {
     *out = (struct ica_sessions){.roll = roll};
     struct ica_scratch *memory = &out->memory;
-    struct division division = {
+    struct splitter splitter = {
         .out = out,
         .shots = shots,
-        .previous = ica_scratch_array(memory, n, sizeof *division.previous),
-        .latest = ica_scratch_array(memory, n, sizeof *division.latest),
-        .of_camera = ica_scratch_array(memory, roll->n_cameras, sizeof *division.of_camera),
+        .previous = ica_scratch_array(memory, n, sizeof *splitter.previous),
+        .latest = ica_scratch_array(memory, n, sizeof *splitter.latest),
+        .camera_sessions =
+            ica_scratch_array(memory, roll->n_cameras, sizeof *splitter.camera_sessions),
     };
     struct ica_shot **listed = ica_scratch_array(memory, n, sizeof(struct ica_shot *));
     double *weights = ica_scratch_array(memory, n, sizeof *weights);
@@ -274,9 +276,9 @@ enum ica_status ica_sessions_find(struct ica_sessions *out, const struct ica_rol
         return ica_error_nomem(err, "the events");
     }
     for (size_t i = 0; i < n; i++) {
-        add_shot(&division, i);
+        add_shot(&splitter, i);
     }
-    list_shots(&division, listed);
+    list_shots(&splitter, listed);
     for (size_t s = 0; s < out->n; s++) {
         locate(&out->items[s], homes);
     }

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* An embedding is folded into 256 sums, and each bit of its signature says whether a sum is above
+/* Finds similar images by SimHash, a locality-sensitive hash.
+ *
+ * An embedding is folded into 256 sums, and each bit of its signature says whether a sum is above
  * average. Similar images share most bits, so they lie close together in at least one of several
  * tables that are sorted by different bits (Charikar 2002). */
 #include "domain/events/simhash_index.h"
@@ -39,7 +41,7 @@ static void fold(const struct ica_cosine_distance *rows, size_t row, double sums
     }
 }
 
-static void sign_rows(struct ica_simhash_index *index)
+static void compute_signatures(struct ica_simhash_index *index)
 {
     size_t n = index->rows->base.n;
     size_t n_sampled = ica_size_min(n, MEAN_ROWS);
@@ -100,7 +102,7 @@ enum ica_status ica_simhash_prepare(struct ica_simhash_index *index, struct ica_
     if (index->memory.failed) {
         return ica_error_nomem(err, "finding similar images");
     }
-    sign_rows(index);
+    compute_signatures(index);
     for (size_t table = 0; table < N_TABLES; table++) {
         fill_table(index, table, starts);
     }

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A title leads with what sets the event apart from the others in the roll: its album, else an
+/* Writes and parses the titles of events. The roll is the whole set of photos; a venue is where an
+ * event took place.
+ *
+ * A title leads with what sets the event apart from the others in the roll: its album, else an
  * occasion, else the place if it is away from home, else what the photos show, else the home town.
  * The snapshots between events say so, and get their month, so that they do not look like trips. */
 #include "domain/events/title.h"

@@ -12,24 +12,24 @@
 
 /* These limits are heuristics about travel, checked on simulated camera rolls
  * (bench/quality.md). */
-#define NEARBY_KM      150.0 /* one may sleep at home in between */
-#define FAR_KM         300.0 /* one does not go home and come back in a day */
-#define OVERSEAS_KM    1500.0
-#define SAME_REGION_KM 100.0
-#define NEARBY_DAYS    2 /* longest step between days with photos, by distance from home */
-#define ABROAD_DAYS    4
-#define OVERSEAS_DAYS  7
-#define LONG_DAYS_S    (8 * ICA_HOUR_S) /* total of two sessions: sightseeing, not a party */
-#define ALIKE          0.7              /* this and RELATED are limits on ica_sessions_change() */
-#define RELATED        0.8
-#define MIN_TRIP_SHOTS 3
-#define MAX_LOOK_AHEAD 16 /* sessions */
-#define MAX_FEAST_DAYS 3
+#define NEARBY_KM            150.0 /* one may sleep at home in between */
+#define FAR_KM               300.0 /* one does not go home and come back in a day */
+#define OVERSEAS_KM          1500.0
+#define SAME_REGION_KM       100.0
+#define NEARBY_DAYS          2 /* longest step between days with photos, by distance from home */
+#define ABROAD_DAYS          4
+#define OVERSEAS_DAYS        7
+#define LONG_DAYS_S          (8 * ICA_HOUR_S) /* total of two sessions: sightseeing, not a party */
+#define ALIKE                0.7 /* this and RELATED are limits on ica_sessions_change() */
+#define RELATED              0.8
+#define MIN_TRIP_SHOTS       3
+#define MAX_LOOK_AHEAD       16 /* sessions */
+#define MAX_CELEBRATION_DAYS 3
 /* camera alternations that imply two travellers; two may be one who switched cameras at a stop */
 #define MIN_TURNS 3
 
-/* For sparse libraries; chosen on the real ones of bench/quality.md. */
-/* a gap is only a pause if the silence around its event is this many times longer */
+/* For sparse libraries; chosen on the real ones of bench/quality.md. A gap is only a pause if the
+ * time without photos around its event is SILENCE_FACTOR times longer. */
 #define SILENCE_FACTOR 7
 #define ISOLATED_DAYS  14
 #define MISSED_SHOTS   4 /* a gap that would normally hold more shots ends the event */
@@ -171,7 +171,7 @@ static bool has_camera(const struct ica_session *session, size_t camera)
 
 /* Two people who are away at the same time have a trip each, if their cameras take turns in places
  * that are far apart and never meet. */
-static void part_travellers(const struct trip *trip)
+static void split_travellers(const struct trip *trip)
 {
     struct ica_session *items = trip->sessions->items;
     const size_t camera = items[trip->first].first->camera;
@@ -227,7 +227,7 @@ static void close_trip(struct trip *trip)
             items[s].event = trip->first;
         }
     }
-    part_travellers(trip);
+    split_travellers(trip);
 }
 
 static void extend(struct trip *trip, size_t s)
@@ -246,7 +246,7 @@ static void extend(struct trip *trip, size_t s)
     }
 }
 
-static void note_home(struct trip *trip, const struct ica_session *session)
+static void record_home_session(struct trip *trip, const struct ica_session *session)
 {
     trip->saw_home = true;
     for (size_t i = 0; i < session->n; i++) {
@@ -269,7 +269,7 @@ static void visit(struct trip *trip, size_t s)
     const struct ica_session *session = &trip->sessions->items[s];
     bool is_away = session->whereabouts == ICA_AWAY;
     if (session->whereabouts == ICA_AT_HOME) {
-        note_home(trip, session);
+        record_home_session(trip, session);
     } else if (trip->is_open && continues(trip, session)) {
         extend(trip, s);
     } else if (is_away || session->is_busy) {
@@ -283,13 +283,13 @@ static void visit(struct trip *trip, size_t s)
 }
 
 /* Christmas Eve and Christmas Day: the same place or the same subjects, a day apart at most. */
-static bool continues_feast(const struct ica_sessions *sessions, const struct ica_session *last,
-                            const struct ica_session *next)
+static bool continues_celebration(const struct ica_sessions *sessions,
+                                  const struct ica_session *last, const struct ica_session *next)
 {
     const struct ica_session *first = &sessions->items[last->event];
     bool is_same_spot = ica_position_distance_km(*last->to, *next->from) < ICA_SAME_SPOT_KM;
     return days_between(last, next) <= 1 &&
-           ica_shot_day(next->first) - ica_shot_day(first->first) < MAX_FEAST_DAYS &&
+           ica_shot_day(next->first) - ica_shot_day(first->first) < MAX_CELEBRATION_DAYS &&
            ica_sessions_change(sessions, last, next) < (is_same_spot ? RELATED : ALIKE);
 }
 
@@ -299,7 +299,8 @@ static void join_at_home(struct ica_sessions *sessions)
     for (size_t s = 0; s < sessions->n; s++) {
         struct ica_session *session = &sessions->items[s];
         if (session->whereabouts == ICA_AT_HOME && session->is_busy) {
-            session->event = last && continues_feast(sessions, last, session) ? last->event : s;
+            session->event =
+                last && continues_celebration(sessions, last, session) ? last->event : s;
             last = session;
         }
     }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds events for the images that have no full date. */
+/* Finds events for the photos (shots) that have no full date. The roll is the time-ordered list of
+ * all shots. */
 #include "domain/events/event_steps.h"
 
 #include <stdlib.h>

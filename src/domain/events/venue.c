@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Names an event's venue (where it took place) as briefly as possible: one or two towns, islands or
+ * parks, a region, or up to three countries. A capture is a photo's time and position. */
 #include "domain/events/venue.h"
 
 #include <stdio.h>
@@ -14,11 +16,12 @@
 /* A town with this many inhabitants is as well known as the island or park around it. */
 #define KNOWN_TOWN 100000
 
-/* An event is cut into periods, and a position vouches for those near its own: for an hour at
- * least, but in a long event not for so many that the departure and the return cover it. */
-#define N_PERIODS       20
-#define MIN_PERIOD_S    1200
-#define VOUCHED_PERIODS 3
+/* An event is cut into periods. Those within POSITION_REACH periods of a geotagged photo count as
+ * located. That is at least an hour, but too little for the departure and the return to cover a
+ * long event. */
+#define N_PERIODS      20
+#define MIN_PERIOD_S   1200
+#define POSITION_REACH 3
 
 /* A photo's stop is its town, or the island or park if that is better known. */
 enum level { STOP, DESTINATION, REGION, COUNTRY, N_LEVELS };
@@ -98,9 +101,9 @@ static bool has_usable_date(const struct ica_capture *capture)
     return capture->has_date && !capture->precision && !ica_capture_has_default_date(capture);
 }
 
-/* Whether positions vouch for most of the periods that have photos. Counting photos instead would
- * let a camera without GPS outvote the phone beside it, so that is done only if no photo has both a
- * date and a position. */
+/* Whether most periods that have photos are located. Counting photos instead would let a camera
+ * without GPS outvote the phone beside it, so that is done only if no photo has both a date and a
+ * position. */
 static bool is_mostly_located(const struct ica_capture captures[], const size_t members[], size_t n)
 {
     int64_t first_s = INT64_MAX;
@@ -118,19 +121,19 @@ static bool is_mostly_located(const struct ica_capture captures[], const size_t 
     int64_t period_s = first_s < last_s ? (last_s - first_s) / N_PERIODS + 1 : 0;
     period_s = period_s > MIN_PERIOD_S ? period_s : MIN_PERIOD_S;
     unsigned used = 0; /* one bit for each period */
-    unsigned vouched = 0;
+    unsigned located = 0;
     for (size_t i = 0; i < n; i++) {
         const struct ica_capture *capture = &captures[members[i]];
         if (has_usable_date(capture)) {
             unsigned period = 1U << ((ica_capture_time_s(capture) - first_s) / period_s);
             used |= period;
-            vouched |= capture->has_position ? period : 0;
+            located |= capture->has_position ? period : 0;
         }
     }
-    for (int i = 0; i < VOUCHED_PERIODS; i++) {
-        vouched |= vouched << 1 | vouched >> 1;
+    for (int i = 0; i < POSITION_REACH; i++) {
+        located |= located << 1 | located >> 1;
     }
-    return vouched ? 2 * __builtin_popcount(used & vouched) > __builtin_popcount(used)
+    return located ? 2 * __builtin_popcount(used & located) > __builtin_popcount(used)
                    : 2 * n_located > n;
 }
 
@@ -182,7 +185,7 @@ struct ica_venue ica_venue_find(const struct ica_capture captures[], const size_
     struct ica_venue venue = {.is_home = 2 * n_home > size};
     struct tally tallies[N_LEVELS] = {0};
     size_t n_photos = 0;
-    /* The departure is not where a trip went, nor does an errand move a day at home. */
+    /* Ignore photos from home in a trip, and photos from elsewhere in an event at home. */
     for (size_t i = 0; i < size; i++) {
         struct ica_position at = sample[i]->position;
         struct ica_location location;
@@ -214,10 +217,10 @@ void ica_venue_write(const struct ica_venue *venue, enum ica_language language,
     *text = 0;
     for (size_t i = 0; i < venue->n_places; i++) {
         const char *name = venue->places[i].name;
-        const char *joint = i + 1 == venue->n_places ? and_before(name, language) : ", ";
-        if (length + strlen(joint) + strlen(name) < ICA_VENUE_TEXT_SIZE) {
+        const char *separator = i + 1 == venue->n_places ? and_before(name, language) : ", ";
+        if (length + strlen(separator) + strlen(name) < ICA_VENUE_TEXT_SIZE) {
             length += (size_t)snprintf(text + length, ICA_VENUE_TEXT_SIZE - length, "%s%s",
-                                       length ? joint : "", name);
+                                       length ? separator : "", name);
         }
     }
     if (venue->country && length + strlen(", ") + strlen(venue->country) < ICA_VENUE_TEXT_SIZE) {

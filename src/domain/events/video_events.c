@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Assigns a video to the event of the photos nearest to it in time. */
 #include "domain/events/video_events.h"
 
 #include <stdlib.h>
@@ -18,7 +19,7 @@ struct ica_dated_photo {
     int32_t offset_s;
 };
 
-static struct ica_dated_photo photo_of(const struct ica_capture *capture, size_t event)
+static struct ica_dated_photo photo_from_capture(const struct ica_capture *capture, size_t event)
 {
     /* Solar time is within about two hours of any zone, which is close enough here. */
     bool has_own = capture->has_offset && !capture->is_secondhand;
@@ -60,13 +61,13 @@ enum ica_status ica_video_matcher_init(struct ica_video_matcher *matcher,
         const struct ica_cluster *event = &events->clusters[c];
         for (size_t m = 0; m < event->n_members && !event->unclustered; m++) {
             if (captures[event->members[m]].has_date && !captures[event->members[m]].precision) {
-                matcher->photos[matcher->n++] = photo_of(&captures[event->members[m]], c);
+                matcher->photos[matcher->n++] = photo_from_capture(&captures[event->members[m]], c);
             }
         }
     }
     for (size_t i = 0; i < photos->n_hidden; i++) {
         if (photos->hidden[i].has_date && !photos->hidden[i].precision) {
-            matcher->photos[matcher->n++] = photo_of(&photos->hidden[i], ICA_NO_EVENT);
+            matcher->photos[matcher->n++] = photo_from_capture(&photos->hidden[i], ICA_NO_EVENT);
         }
     }
     qsort(matcher->photos, matcher->n, sizeof *matcher->photos, by_time);

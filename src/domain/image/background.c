@@ -4,9 +4,9 @@
 
 #include <stdbool.h>
 
-#define DARK        96 /* not black, so that black outlines of white art are seen too */
-#define FAINT       32 /* levels from white that are hard to see */
-#define SEEN_ONE_IN 32 /* white is used if 1 / this of the painted area shows on it */
+#define DARK           96 /* not black, so that black outlines of white art are seen too */
+#define FAINT          32 /* levels from white that are hard to see */
+#define VISIBLE_ONE_IN 32 /* white is used if 1 / this of the painted area shows on it */
 
 static uint8_t darkest(const uint8_t *rgb)
 {
@@ -18,15 +18,15 @@ static uint8_t darkest(const uint8_t *rgb)
 static bool shows_on_white(const uint8_t *samples, size_t n)
 {
     uint64_t painted = 0;
-    uint64_t seen = 0;
+    uint64_t visible = 0;
     for (size_t i = 0; i < n; i++, samples += 4) {
         uint32_t cover = 255u - samples[3];
         painted += cover;
         if ((255u - darkest(samples)) * 255 > cover * FAINT) {
-            seen += cover;
+            visible += cover;
         }
     }
-    return seen * SEEN_ONE_IN >= painted;
+    return visible * VISIBLE_ONE_IN >= painted;
 }
 
 void ica_ground_lay(uint8_t *samples, size_t n)

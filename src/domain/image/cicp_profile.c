@@ -15,9 +15,9 @@
 #define CURVE_HEADER 12
 #define CURVE_BYTES  (CURVE_HEADER + 2 * ICA_NUMBERED_PROFILE_STEPS)
 
-#define PAPER 203.0  /* cd/m2 */
-#define PEAK  1000.0 /* cd/m2; brighter light is clipped */
-#define KNEE  0.3    /* tone mapping starts at this fraction of PAPER */
+#define PAPER_WHITE 203.0  /* cd/m2 */
+#define PEAK        1000.0 /* cd/m2; brighter light is clipped */
+#define KNEE        0.3    /* tone mapping starts at this fraction of PAPER_WHITE */
 
 _Static_assert(CURVE_OFFSET + CURVE_BYTES == ICA_NUMBERED_PROFILE_BYTES, "size of the profile");
 
@@ -45,7 +45,7 @@ static const struct colorants p3 = {
     {{33759, 15807, -69}, {19135, 45367, 2745}, {10296, 4363, 51385}}};
 
 /* SMPTE ST 2084: cd/m2 of a signal. */
-static double light_of_pq(double signal)
+static double pq_to_linear(double signal)
 {
     const double m1 = 2610.0 / 16384;
     const double m2 = 2523.0 / 32;
@@ -57,7 +57,7 @@ static double light_of_pq(double signal)
 }
 
 /* ITU-R BT.2100: cd/m2 of a signal on a screen of PEAK cd/m2. */
-static double light_of_hlg(double signal)
+static double hlg_to_linear(double signal)
 {
     const double a = 0.17883277;
     const double b = 1 - 4 * a;
@@ -66,18 +66,18 @@ static double light_of_hlg(double signal)
     return PEAK * pow(scene, 1.2);
 }
 
-static double light_of_srgb(double signal)
+static double srgb_to_linear(double signal)
 {
     return signal <= 0.04045 ? signal / 12.92 : pow((signal + 0.055) / 1.055, 2.4);
 }
 
 /* Straight up to the knee, then a shoulder (Reinhard's) that reaches 1 at PEAK. */
-static double compress(double light)
+static double tone_map(double light)
 {
-    double range = (PEAK / PAPER - KNEE) / (1 - KNEE);
-    double above = (light / PAPER - KNEE) / (1 - KNEE);
+    double range = (PEAK / PAPER_WHITE - KNEE) / (1 - KNEE);
+    double above = (light / PAPER_WHITE - KNEE) / (1 - KNEE);
     if (above <= 0) {
-        return light / PAPER;
+        return light / PAPER_WHITE;
     }
     return KNEE + (1 - KNEE) * fmin(above * (1 + above / (range * range)) / (1 + above), 1);
 }
@@ -88,11 +88,11 @@ static double shown_light(unsigned transfer, double signal)
     case LINEAR:
         return signal;
     case PQ:
-        return compress(light_of_pq(signal));
+        return tone_map(pq_to_linear(signal));
     case HLG:
-        return compress(light_of_hlg(signal));
+        return tone_map(hlg_to_linear(signal));
     default:
-        return light_of_srgb(signal);
+        return srgb_to_linear(signal);
     }
 }
 

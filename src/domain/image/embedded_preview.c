@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Checks whether the preview that a camera embeds in a file can stand in for the main image, by
+ * comparing it with a decoded part of that image. */
 #include "domain/image/embedded_preview.h"
 
 #include <math.h>

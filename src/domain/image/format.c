@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* The table of image and video formats, and their detection by file suffix and magic bytes. */
 #include "domain/image/format.h"
 
 #include <string.h>
@@ -71,50 +72,50 @@ const struct ica_format ica_formats[] = {
 _Static_assert(ICA_ARRAY_LEN(ica_formats) <= ICA_MAX_FORMATS, "rows of the table");
 
 /* Magic bytes; the first match wins. */
-#define MARK(name, offset, bytes)                                                                  \
+#define MAGIC(name, offset, bytes)                                                                 \
     {                                                                                              \
         name, offset, sizeof(bytes) - 1, bytes                                                     \
     }
-static const struct mark {
+static const struct signature {
     const char *name; /* NULL: neither image nor video */
     size_t offset;
     size_t size;
     const char *bytes;
-} marks[] = {
-    MARK("jxl", 0, "\xff\x0a"),
-    MARK("jxl", 4, "JXL \r\n\x87\n"),
-    MARK("svg", 0, "<svg"),
-    MARK("raw", 4, "ftypcrx "),
-    MARK("raw", 0, "FUJIFILMCCD-RAW"),
-    MARK("raw", 0, "IIRO"),
-    MARK("raw", 0, "IIRS"),
-    MARK("raw", 0, "IIU\0"),
-    MARK("raw", 0, "FOVb"),
-    MARK("exr", 0, "v/1\x01"),
-    MARK("hdr", 0, "#?RADIANCE"),
-    MARK("dds", 0, "DDS "),
-    MARK("jxr", 0, "II\xbc"),
-    MARK("qoi", 0, "qoif"),
-    MARK("xcf", 0, "gimp xcf"),
-    MARK("fits", 0, "SIMPLE  ="),
-    MARK("pdf", 0, "%PDF-"),
-    MARK("ps", 0, "%!PS"),
-    MARK("djvu", 0, "AT&TFORM"),
-    MARK("mov", 4, "ftypqt  "),
-    MARK("mov", 4, "moov"),
-    MARK("mov", 4, "mdat"),
-    MARK("mov", 4, "wide"),
-    MARK("3gp", 4, "ftyp3g"),
-    MARK(NULL, 4, "ftypM4A"), /* audio only, like the next two */
-    MARK(NULL, 4, "ftypM4B"),
-    MARK(NULL, 4, "ftypM4P"),
-    MARK("mp4", 4, "ftyp"),
-    MARK("avi", 8, "AVI LIST"),
-    MARK("mkv", 0, "\x1a\x45\xdf\xa3"),
-    MARK("mpeg", 0, "\0\0\x01\xba"),
-    MARK("mpeg", 0, "\0\0\x01\xb3"),
-    MARK("wmv", 0, "\x30\x26\xb2\x75\x8e\x66\xcf\x11"),
-    MARK("flv", 0, "FLV\x01"),
+} signatures[] = {
+    MAGIC("jxl", 0, "\xff\x0a"),
+    MAGIC("jxl", 4, "JXL \r\n\x87\n"),
+    MAGIC("svg", 0, "<svg"),
+    MAGIC("raw", 4, "ftypcrx "),
+    MAGIC("raw", 0, "FUJIFILMCCD-RAW"),
+    MAGIC("raw", 0, "IIRO"),
+    MAGIC("raw", 0, "IIRS"),
+    MAGIC("raw", 0, "IIU\0"),
+    MAGIC("raw", 0, "FOVb"),
+    MAGIC("exr", 0, "v/1\x01"),
+    MAGIC("hdr", 0, "#?RADIANCE"),
+    MAGIC("dds", 0, "DDS "),
+    MAGIC("jxr", 0, "II\xbc"),
+    MAGIC("qoi", 0, "qoif"),
+    MAGIC("xcf", 0, "gimp xcf"),
+    MAGIC("fits", 0, "SIMPLE  ="),
+    MAGIC("pdf", 0, "%PDF-"),
+    MAGIC("ps", 0, "%!PS"),
+    MAGIC("djvu", 0, "AT&TFORM"),
+    MAGIC("mov", 4, "ftypqt  "),
+    MAGIC("mov", 4, "moov"),
+    MAGIC("mov", 4, "mdat"),
+    MAGIC("mov", 4, "wide"),
+    MAGIC("3gp", 4, "ftyp3g"),
+    MAGIC(NULL, 4, "ftypM4A"), /* audio only, like the next two */
+    MAGIC(NULL, 4, "ftypM4B"),
+    MAGIC(NULL, 4, "ftypM4P"),
+    MAGIC("mp4", 4, "ftyp"),
+    MAGIC("avi", 8, "AVI LIST"),
+    MAGIC("mkv", 0, "\x1a\x45\xdf\xa3"),
+    MAGIC("mpeg", 0, "\0\0\x01\xba"),
+    MAGIC("mpeg", 0, "\0\0\x01\xb3"),
+    MAGIC("wmv", 0, "\x30\x26\xb2\x75\x8e\x66\xcf\x11"),
+    MAGIC("flv", 0, "FLV\x01"),
 };
 
 void ica_format_count(struct ica_format_counts *counts, const struct ica_format *format)
@@ -173,11 +174,11 @@ bool ica_is_video_name(const char *path)
 
 static const struct ica_format *by_content(const uint8_t *head, size_t size)
 {
-    for (size_t i = 0; i < ICA_ARRAY_LEN(marks); i++) {
-        const struct mark *mark = &marks[i];
-        if (mark->offset + mark->size <= size &&
-            memcmp(head + mark->offset, mark->bytes, mark->size) == 0) {
-            return mark->name ? ica_format_find(mark->name) : NULL;
+    for (size_t i = 0; i < ICA_ARRAY_LEN(signatures); i++) {
+        const struct signature *signature = &signatures[i];
+        if (signature->offset + signature->size <= size &&
+            memcmp(head + signature->offset, signature->bytes, signature->size) == 0) {
+            return signature->name ? ica_format_find(signature->name) : NULL;
         }
     }
     return NULL;
@@ -185,6 +186,6 @@ static const struct ica_format *by_content(const uint8_t *head, size_t size)
 
 const struct ica_format *ica_format_unread(const char *path, const uint8_t *head, size_t size)
 {
-    const struct ica_format *promised = ica_format_by_suffix(path);
-    return promised && promised->use != ICA_FORMAT_READ ? promised : by_content(head, size);
+    const struct ica_format *by_name = ica_format_by_suffix(path);
+    return by_name && by_name->use != ICA_FORMAT_READ ? by_name : by_content(head, size);
 }

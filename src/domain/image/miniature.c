@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Builds and loads miniatures: small greyscale pyramids that, like perceptual hashes, show whether
+ * two files have the same picture. A shelf is the storage of samples that are not in memory. */
 #include "domain/image/miniature.h"
 
 #include <math.h>
@@ -17,7 +19,7 @@ uint32_t ica_miniature_side(uint32_t width, uint32_t height, uint32_t pixels)
     return (uint32_t)(side < longer ? side : longer);
 }
 
-static int keep_within(int place, int side)
+static int clamp_index(int place, int side)
 {
     return place < 0 ? 0 : place < side ? place : side - 1;
 }
@@ -66,10 +68,10 @@ static void shrink(const struct ica_miniature_level *from, uint8_t *to)
         for (int x = -1; x < from->width - 1; x += 2) {
             int sum = 32;
             for (int i = 0; i < 4; i++) {
-                const uint8_t *row = from->samples + keep_within(y + i, from->height) * from->width;
+                const uint8_t *row = from->samples + clamp_index(y + i, from->height) * from->width;
                 int across = 0;
                 for (int k = 0; k < 4; k++) {
-                    across += weights[k] * row[keep_within(x + k, from->width)];
+                    across += weights[k] * row[clamp_index(x + k, from->width)];
                 }
                 sum += weights[i] * across;
             }

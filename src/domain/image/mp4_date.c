@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A file is a tree of boxes (ISO/IEC 14496-12). The dates are in moov/mvhd and, as the item of a
+/* Reads the creation date of an MP4 or QuickTime video.
+ *
+ * A file is a tree of boxes (ISO/IEC 14496-12). The dates are in moov/mvhd and, as the item of a
  * key, in moov/meta (Apple) or moov/udta/meta (FFmpeg). */
 #include "domain/image/mp4_date.h"
 
@@ -33,7 +35,7 @@ static uint64_t big_endian(const uint8_t *bytes, size_t size)
     return value;
 }
 
-static bool take(const struct reader *reader, struct range *range, void *out, size_t size)
+static bool read_bytes(const struct reader *reader, struct range *range, void *out, size_t size)
 {
     if (range->end - range->at < size ||
         !reader->file->read(reader->file->context, range->at, out, size)) {
@@ -48,14 +50,14 @@ static bool next_box(struct reader *reader, struct range *parent, uint8_t type[4
 {
     uint64_t start = parent->at;
     uint8_t header[HEADER_BYTES];
-    if (reader->n_boxes++ >= MAX_BOXES || !take(reader, parent, header, sizeof header)) {
+    if (reader->n_boxes++ >= MAX_BOXES || !read_bytes(reader, parent, header, sizeof header)) {
         return false;
     }
     memcpy(type, header + 4, 4);
     uint64_t size = big_endian(header, 4);
     if (size == 0) { /* to the end of the file */
         size = parent->end - start;
-    } else if (size == 1 && take(reader, parent, header, sizeof header)) {
+    } else if (size == 1 && read_bytes(reader, parent, header, sizeof header)) {
         size = big_endian(header, 8);
     }
     if (size < parent->at - start || size > parent->end - start) {
@@ -78,12 +80,13 @@ static bool find_box(struct reader *reader, struct range parent, const void *wan
     return false;
 }
 
-static void take_movie_header(struct reader *reader, struct range movie,
+static void read_movie_header(struct reader *reader, struct range movie,
                               struct ica_image_info *info)
 {
     struct range header;
     uint8_t bytes[12]; /* version, flags, and a time of 32 bits, or of 64 in version 1 */
-    if (find_box(reader, movie, "mvhd", &header) && take(reader, &header, bytes, sizeof bytes)) {
+    if (find_box(reader, movie, "mvhd", &header) &&
+        read_bytes(reader, &header, bytes, sizeof bytes)) {
         uint64_t time_s = big_endian(bytes + 4, bytes[0] == 1 ? 8 : 4);
         if (time_s >= EPOCH_1904_S + YEAR_1990_S && time_s <= INT64_MAX) {
             ica_photo_set_moment(info, ICA_DATE_DIGITIZED, (int64_t)time_s - EPOCH_1904_S);
@@ -97,11 +100,11 @@ static uint32_t find_date_key(struct reader *reader, struct range meta)
     struct range keys;
     struct range key;
     uint8_t bytes[sizeof CREATION_DATE - 1];
-    if (!find_box(reader, meta, "keys", &keys) || !take(reader, &keys, bytes, 8)) {
+    if (!find_box(reader, meta, "keys", &keys) || !read_bytes(reader, &keys, bytes, 8)) {
         return 0; /* the 8 bytes are version, flags and count */
     }
     for (uint32_t number = 1; next_box(reader, &keys, bytes, &key); number++) {
-        if (key.end - key.at == sizeof bytes && take(reader, &key, bytes, sizeof bytes) &&
+        if (key.end - key.at == sizeof bytes && read_bytes(reader, &key, bytes, sizeof bytes) &&
             memcmp(bytes, CREATION_DATE, sizeof bytes) == 0) {
             return number;
         }
@@ -109,7 +112,7 @@ static uint32_t find_date_key(struct reader *reader, struct range meta)
     return 0;
 }
 
-static void take_creation_date(struct reader *reader, struct range parent,
+static void read_creation_date(struct reader *reader, struct range parent,
                                struct ica_image_info *info)
 {
     struct range meta;
@@ -119,7 +122,7 @@ static void take_creation_date(struct reader *reader, struct range parent,
     /* MP4 starts the box with a version and flags of 0; QuickTime does not. */
     struct range rest = meta;
     uint8_t bytes[8];
-    if (take(reader, &rest, bytes, 4) && big_endian(bytes, 4) == 0) {
+    if (read_bytes(reader, &rest, bytes, 4) && big_endian(bytes, 4) == 0) {
         meta = rest;
     }
     uint32_t key = find_date_key(reader, meta);
@@ -130,9 +133,10 @@ static void take_creation_date(struct reader *reader, struct range parent,
     char text[40];
     if (key && find_box(reader, meta, "ilst", &list) && find_box(reader, list, item_type, &item) &&
         find_box(reader, item, "data", &data) &&
-        take(reader, &data, bytes, 8) /* type and locale */ && data.end - data.at <= sizeof text) {
+        read_bytes(reader, &data, bytes, 8) /* type and locale */ &&
+        data.end - data.at <= sizeof text) {
         size_t size = (size_t)(data.end - data.at);
-        if (take(reader, &data, text, size)) {
+        if (read_bytes(reader, &data, text, size)) {
             ica_photo_take_date(info, ICA_DATE_TAKEN, text, size, NULL, 0);
         }
     }
@@ -146,9 +150,9 @@ void ica_mp4_take_date(const struct ica_mp4_file *file, struct ica_image_info *i
     if (!find_box(&reader, (struct range){0, file->size}, "moov", &movie)) {
         return;
     }
-    take_movie_header(&reader, movie, info);
-    take_creation_date(&reader, movie, info);
+    read_movie_header(&reader, movie, info);
+    read_creation_date(&reader, movie, info);
     if (find_box(&reader, movie, "udta", &user_data)) {
-        take_creation_date(&reader, user_data, info);
+        read_creation_date(&reader, user_data, info);
     }
 }

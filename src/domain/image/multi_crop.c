@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Cuts a picture that is more than twice as long as wide into several squares for embedding,
+ * because a centre crop would miss most of it. */
 #include "domain/image/multi_crop.h"
 
 #include <string.h>

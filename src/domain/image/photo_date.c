@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Dates as cameras and programs write them. */
+/* Parses dates as cameras and programs write them in EXIF and XMP, including partial ones. */
 #include "domain/image/photo_date.h"
 
 #include <stdio.h>
@@ -26,7 +26,7 @@ static bool skip(struct cursor *cursor, const char *any_of)
 }
 
 /* A number of that many digits. Old cameras write " 5" for "05". */
-static bool take_number(struct cursor *cursor, int digits, unsigned *out)
+static bool parse_number(struct cursor *cursor, int digits, unsigned *out)
 {
     unsigned value = 0;
     if (cursor->end - cursor->at < digits) {
@@ -44,7 +44,7 @@ static bool take_number(struct cursor *cursor, int digits, unsigned *out)
     return true;
 }
 
-static bool exists(const unsigned parts[N_PARTS])
+static bool is_valid_date(const unsigned parts[N_PARTS])
 {
     static const unsigned days[] = {31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
     unsigned year = parts[YEAR];
@@ -69,7 +69,7 @@ static bool is_epoch(const unsigned parts[N_PARTS], enum ica_date_kind kind)
 }
 
 /* Parse the time after a date; false if it is malformed. Blanks mean an unknown time. */
-static bool take_time(struct cursor *cursor, unsigned parts[N_PARTS])
+static bool parse_time(struct cursor *cursor, unsigned parts[N_PARTS])
 {
     struct cursor rest = *cursor;
     while (skip(&rest, " :")) {
@@ -77,9 +77,9 @@ static bool take_time(struct cursor *cursor, unsigned parts[N_PARTS])
     if (rest.at == rest.end || !*rest.at) {
         return true;
     }
-    if (!skip(cursor, "T ") || !take_number(cursor, 2, &parts[HOUR]) || !skip(cursor, ":") ||
-        !take_number(cursor, 2, &parts[MINUTE]) ||
-        (skip(cursor, ":") && !take_number(cursor, 2, &parts[SECOND]))) {
+    if (!skip(cursor, "T ") || !parse_number(cursor, 2, &parts[HOUR]) || !skip(cursor, ":") ||
+        !parse_number(cursor, 2, &parts[MINUTE]) ||
+        (skip(cursor, ":") && !parse_number(cursor, 2, &parts[SECOND]))) {
         return false;
     }
     if (skip(cursor, ".")) {
@@ -93,7 +93,7 @@ static bool take_time(struct cursor *cursor, unsigned parts[N_PARTS])
 }
 
 /* "+02:00", "-0330" or "Z"; "" for anything else. */
-static void take_offset(struct cursor *cursor, char out[ICA_UTC_OFFSET_SIZE])
+static void parse_offset(struct cursor *cursor, char out[ICA_UTC_OFFSET_SIZE])
 {
     unsigned hours = 0;
     unsigned minutes = 0;
@@ -101,8 +101,8 @@ static void take_offset(struct cursor *cursor, char out[ICA_UTC_OFFSET_SIZE])
     *out = '\0';
     if (skip(cursor, "Z")) {
         sign = '+';
-    } else if (!skip(cursor, "+-") || !take_number(cursor, 2, &hours) ||
-               (skip(cursor, ":"), !take_number(cursor, 2, &minutes))) {
+    } else if (!skip(cursor, "+-") || !parse_number(cursor, 2, &hours) ||
+               (skip(cursor, ":"), !parse_number(cursor, 2, &minutes))) {
         return;
     }
     if (hours <= 14 && minutes < 60) {
@@ -118,9 +118,9 @@ static bool is_rest_unknown(struct cursor rest)
     return rest.at == rest.end || !*rest.at;
 }
 
-static bool take_parts(struct cursor *cursor, unsigned parts[N_PARTS])
+static bool parse_parts(struct cursor *cursor, unsigned parts[N_PARTS])
 {
-    if (!take_number(cursor, 4, &parts[YEAR])) {
+    if (!parse_number(cursor, 4, &parts[YEAR])) {
         return false;
     }
     for (int part = MONTH; part <= DAY; part++) {
@@ -129,11 +129,11 @@ static bool take_parts(struct cursor *cursor, unsigned parts[N_PARTS])
                      : cursor->at == cursor->end || !*cursor->at) {
             return parts[YEAR] >= FIRST_YEAR && parts[YEAR] <= LAST_YEAR && parts[MONTH] <= 12;
         }
-        if (!has_more || !take_number(cursor, 2, &parts[part])) {
+        if (!has_more || !parse_number(cursor, 2, &parts[part])) {
             return false;
         }
     }
-    return take_time(cursor, parts) && exists(parts);
+    return parse_time(cursor, parts) && is_valid_date(parts);
 }
 
 void ica_photo_take_date(struct ica_image_info *info, enum ica_date_kind kind, const char *date,
@@ -144,17 +144,17 @@ void ica_photo_take_date(struct ica_image_info *info, enum ica_date_kind kind, c
         return;
     }
     struct cursor cursor = {date, date + date_bytes};
-    if (!take_parts(&cursor, parts) || is_epoch(parts, kind)) {
+    if (!parse_parts(&cursor, parts) || is_epoch(parts, kind)) {
         return;
     }
     info->facts.date_kind = kind;
     (void)snprintf(info->taken_at, sizeof info->taken_at, "%04u:%02u:%02u %02u:%02u:%02u",
                    parts[YEAR] % 10000, parts[MONTH] % 100, parts[DAY] % 100, parts[HOUR] % 100,
                    parts[MINUTE] % 100, parts[SECOND] % 100);
-    take_offset(&cursor, info->facts.utc_offset);
+    parse_offset(&cursor, info->facts.utc_offset);
     if (offset && parts[DAY] && !*info->facts.utc_offset) {
         struct cursor elsewhere = {offset, offset + offset_bytes};
-        take_offset(&elsewhere, info->facts.utc_offset);
+        parse_offset(&elsewhere, info->facts.utc_offset);
     }
 }
 

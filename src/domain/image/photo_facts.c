@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Dates are in photo_date.c. */
+/* Cleans and merges a photo's metadata (facts): camera, lens, position, rating, and flags such as
+ * "edited" (traits). */
 #include "domain/image/photo_facts.h"
 
 #include <math.h>

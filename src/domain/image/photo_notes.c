@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Notes are the text that people added to a photo, as one string of lines: the title, then keywords
+ * and remarks. A remark (a caption or a person's name) begins with a space. */
 #include "domain/image/photo_notes.h"
 
 #include <stdio.h>

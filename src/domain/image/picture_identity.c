@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Works on miniatures (small grey thumbnails). An edit is found by fitting a window of one picture
+/* Decides whether a file is a re-encoded, rotated or edited version of a known picture.
+ *
+ * Works on miniatures (small grey thumbnails). An edit is found by fitting a window of one picture
  * to the whole of the other: a coarse search over positions and sizes, then hill climbing, which
  * may also tilt the window. */
 #include "domain/image/same_picture.h"
@@ -7,8 +9,8 @@
 #include <math.h>
 #include <stdlib.h>
 
-#define N_TURNS 8 /* bit 0 mirrors x, bit 1 mirrors y, bit 2 swaps them */
-#define SWAPS   4
+#define N_ORIENTATIONS 8 /* bit 0 mirrors x, bit 1 mirrors y, bit 2 swaps them */
+#define SWAPS          4
 
 /* These thresholds are heuristics, not fitted to data. */
 #define MAX_TONE_GAP   1.5
@@ -86,25 +88,25 @@ static bool is_plain(const struct ica_miniature *miniature)
 }
 
 /* Where sample x, y of a turned picture of that size is in the unturned one. */
-static int turned_index(int x, int y, int width, int height, unsigned turn)
+static int oriented_index(int x, int y, int width, int height, unsigned orientation)
 {
-    x = turn & 1 ? width - 1 - x : x;
-    y = turn & 2 ? height - 1 - y : y;
-    return turn & SWAPS ? x * height + y : y * width + x;
+    x = orientation & 1 ? width - 1 - x : x;
+    y = orientation & 2 ? height - 1 - y : y;
+    return orientation & SWAPS ? x * height + y : y * width + x;
 }
 
 static double distance_at(const struct ica_miniature *a, const struct ica_miniature *b,
-                          unsigned turn)
+                          unsigned orientation)
 {
     int sum = 0;
-    if (a->width != (turn & SWAPS ? b->height : b->width) ||
-        a->height != (turn & SWAPS ? b->width : b->height)) {
+    if (a->width != (orientation & SWAPS ? b->height : b->width) ||
+        a->height != (orientation & SWAPS ? b->width : b->height)) {
         return HUGE_VAL;
     }
     for (int y = 0; y < a->height; y++) {
         for (int x = 0; x < a->width; x++) {
             int gap = abs(a->samples[y * a->width + x] -
-                          b->samples[turned_index(x, y, a->width, a->height, turn)]);
+                          b->samples[oriented_index(x, y, a->width, a->height, orientation)]);
             if (gap > MAX_SAMPLE_GAP) {
                 return HUGE_VAL;
             }
@@ -118,8 +120,9 @@ double ica_picture_distance(const struct ica_miniature *a, const struct ica_mini
 {
     double least = HUGE_VAL;
     double colours = colour_gap(a, b);
-    for (unsigned turn = 0; turn < N_TURNS && least > 0 && colours <= MAX_COLOUR_GAP; turn++) {
-        least = fmin(least, distance_at(a, b, turn));
+    for (unsigned orientation = 0;
+         orientation < N_ORIENTATIONS && least > 0 && colours <= MAX_COLOUR_GAP; orientation++) {
+        least = fmin(least, distance_at(a, b, orientation));
     }
     bool is_near = least <= MAX_MEAN_GAP && (least + colours <= 0 || !is_plain(a));
     return is_near ? least : HUGE_VAL;
@@ -166,7 +169,7 @@ static void sample(const struct ica_miniature *picture, const struct window *win
     }
 }
 
-static void sample_whole(const struct ica_miniature *picture, unsigned turn, int side,
+static void sample_whole(const struct ica_miniature *picture, unsigned orientation, int side,
                          struct grid *out)
 {
     const struct window whole = {.at = {[SIZE] = 1}, .span = {1, 1}};
@@ -174,7 +177,8 @@ static void sample_whole(const struct ica_miniature *picture, unsigned turn, int
     sample(picture, &whole, side, &upright);
     out->side = side;
     for (int i = 0; i < side * side; i++) {
-        out->values[i] = upright.values[turned_index(i % side, i / side, side, side, turn)];
+        out->values[i] =
+            upright.values[oriented_index(i % side, i / side, side, side, orientation)];
     }
 }
 
@@ -184,8 +188,8 @@ static double correlate(const struct grid *a, const struct grid *b)
 {
     int side = a->side;
     double both = 0;
-    double of_a = 1;
-    double of_b = 1;
+    double sum_a = 1;
+    double sum_b = 1;
     for (int i = 0; i < side * (side - 1); i++) {
         int along = i / (side - 1) * side + i % (side - 1);
         const double x[] = {a->values[along + 1] - a->values[along],
@@ -194,11 +198,11 @@ static double correlate(const struct grid *a, const struct grid *b)
                             b->values[i + side] - b->values[i]};
         for (int k = 0; k < 2; k++) {
             both += copysign(sqrt(fabs(x[k] * y[k])), x[k] * y[k]);
-            of_a += fabs(x[k]);
-            of_b += fabs(y[k]);
+            sum_a += fabs(x[k]);
+            sum_b += fabs(y[k]);
         }
     }
-    return both / sqrt(of_a * of_b);
+    return both / sqrt(sum_a * sum_b);
 }
 
 static double fit(const struct ica_miniature *picture, const struct window *window,
@@ -216,19 +220,19 @@ static double search(const struct ica_miniature *picture, const struct grid *wan
     struct window tried = *window;
     double best = -1;
     for (int k = 0; k < N_SIZES; k++) {
-        double room[2];
+        double slack[2];
         int steps[2];
         tried.at[SIZE] = pow(SIZE_STEP, k);
         for (int axis = X; axis <= Y; axis++) {
             double span = tried.span[axis] * tried.at[SIZE];
-            room[axis] = 1 - span;
-            steps[axis] = (int)fmin(COARSE, ceil(room[axis] / (span * PLACE_STEP)));
+            slack[axis] = 1 - span;
+            steps[axis] = (int)fmin(COARSE, ceil(slack[axis] / (span * PLACE_STEP)));
         }
         for (int i = 0; i < (steps[X] + 1) * (steps[Y] + 1); i++) {
             const int place[] = {i % (steps[X] + 1), i / (steps[X] + 1)};
             for (int axis = X; axis <= Y; axis++) {
                 tried.at[axis] =
-                    steps[axis] ? room[axis] * ((double)place[axis] / steps[axis] - 0.5) : 0;
+                    steps[axis] ? slack[axis] * ((double)place[axis] / steps[axis] - 0.5) : 0;
             }
             double score = fit(picture, &tried, wanted);
             *window = score > best ? tried : *window;
@@ -263,8 +267,8 @@ static double climb(const struct ica_miniature *picture, const struct grid *want
 static bool is_shifted(const struct window *window)
 {
     for (int axis = X; axis <= Y; axis++) {
-        double room = fabs(1 - window->span[axis] * window->at[SIZE]) / 2;
-        if (fabs(window->at[axis]) - room > MAX_OVERHANG && room < PLACE_STEP / 4) {
+        double slack = fabs(1 - window->span[axis] * window->at[SIZE]) / 2;
+        if (fabs(window->at[axis]) - slack > MAX_OVERHANG && slack < PLACE_STEP / 4) {
             return fabs(window->at[TILT]) < MIN_TILT;
         }
     }
@@ -273,18 +277,18 @@ static bool is_shifted(const struct window *window)
 
 /* How well a window of `whole` fits the turned `part`. */
 static double fit_part(const struct ica_miniature *whole, const struct ica_miniature *part,
-                       unsigned turn, struct window *window)
+                       unsigned orientation, struct window *window)
 {
     double shape = (double)part->width / part->height;
-    double ratio = (turn & SWAPS ? 1 / shape : shape) * whole->height / whole->width;
+    double ratio = (orientation & SWAPS ? 1 / shape : shape) * whole->height / whole->width;
     struct grid wanted;
     *window = (struct window){.span = {fmin(1, ratio), fmin(1, 1 / ratio)}};
-    sample_whole(part, turn, COARSE, &wanted);
+    sample_whole(part, orientation, COARSE, &wanted);
     if (search(whole, &wanted, window) < MIN_COARSE) {
         return 0;
     }
     (void)climb(whole, &wanted, window);
-    sample_whole(part, turn, FINE, &wanted);
+    sample_whole(part, orientation, FINE, &wanted);
     return climb(whole, &wanted, window);
 }
 
@@ -306,7 +310,7 @@ double ica_picture_edit_score(const struct ica_miniature *a, const struct ica_mi
     if (is_plain(a) && is_plain(b)) {
         return colour_gap(a, b) <= MAX_PLAIN_GAP;
     }
-    for (unsigned i = 0; i < 2 * N_TURNS && best < GOOD_SCORE; i++) {
+    for (unsigned i = 0; i < 2 * N_ORIENTATIONS && best < GOOD_SCORE; i++) {
         struct window window;
         double score = i % 2 ? fit_part(b, a, i / 2, &window) : fit_part(a, b, i / 2, &window);
         best_window = score > best ? window : best_window;

@@ -9,7 +9,7 @@
 
 #include "domain/image/tiff_block.h"
 
-/* ---- Reads the size from a JPEG's frame header ---- */
+/* ---- JPEG dimensions ------------------------------------------------------------------------- */
 
 #define START_OF_IMAGE    0xd8
 #define FIRST_FRAME       0xc0 /* baseline; extended and progressive follow */
@@ -85,8 +85,8 @@ bool ica_jpeg_size(const uint8_t *bytes, size_t size, uint32_t *width, uint32_t 
 
 #define MAX_DIRECTORIES 32
 
-#define CANON_MARK_OFFSET 8
-#define FUJI_JPEG_OFFSET  84
+#define CANON_MAGIC_OFFSET 8
+#define FUJI_JPEG_OFFSET   84
 
 struct directory {
     uint32_t width;
@@ -109,21 +109,22 @@ struct walk {
     bool raw;
 };
 
-static const char fuji_mark[] = "FUJIFILM";
+static const char fuji_magic[] = "FUJIFILM";
 
-static bool has_mark(const uint8_t *bytes, size_t size, size_t offset, const char *mark)
+static bool has_magic(const uint8_t *bytes, size_t size, size_t offset, const char *magic)
 {
-    size_t length = strlen(mark);
-    return size >= offset + length && memcmp(bytes + offset, mark, length) == 0;
+    size_t length = strlen(magic);
+    return size >= offset + length && memcmp(bytes + offset, magic, length) == 0;
 }
 
 /* Recognises raw formats that are not based on TIFF. */
-static bool has_other_mark(const uint8_t *bytes, size_t size)
+static bool has_other_magic(const uint8_t *bytes, size_t size)
 {
-    return has_mark(bytes, size, 0, fuji_mark) || has_mark(bytes, size, 4, "ftypcrx ") || /* CR3 */
-           has_mark(bytes, size, 6, "HEAPCCDR") ||                                        /* CRW */
-           has_mark(bytes, size, 0, "FOVb") ||                                            /* X3F */
-           (size >= 4 && memcmp(bytes, "\0MRM", 4) == 0);                                 /* MRW */
+    return has_magic(bytes, size, 0, fuji_magic) ||
+           has_magic(bytes, size, 4, "ftypcrx ") ||       /* CR3 */
+           has_magic(bytes, size, 6, "HEAPCCDR") ||       /* CRW */
+           has_magic(bytes, size, 0, "FOVb") ||           /* X3F */
+           (size >= 4 && memcmp(bytes, "\0MRM", 4) == 0); /* MRW */
 }
 
 static void add_directory(struct walk *walk, uint32_t offset)
@@ -147,11 +148,11 @@ static void consider_preview(struct ica_raw_photo *photo, const struct ica_tiff_
     if (offset == 0 || offset >= block->size) {
         return;
     }
-    size_t there = length < block->size - offset ? length : block->size - offset;
-    if (ica_jpeg_size(block->bytes + offset, there, &width, &height) &&
+    size_t available = length < block->size - offset ? length : block->size - offset;
+    if (ica_jpeg_size(block->bytes + offset, available, &width, &height) &&
         (uint64_t)width * height > (uint64_t)photo->preview.width * photo->preview.height) {
         photo->preview.bytes = block->bytes + offset;
-        photo->preview.size = there;
+        photo->preview.size = available;
         photo->preview.width = width;
         photo->preview.height = height;
     }
@@ -210,7 +211,7 @@ static void read_entry(struct walk *walk, const struct ica_tiff_entry *entry,
 }
 
 /* Sensor data is never a preview; everything else may be one. */
-static void judge(struct walk *walk, const struct directory *directory, bool first)
+static void classify_directory(struct walk *walk, const struct directory *directory, bool first)
 {
     struct ica_raw_photo *photo = walk->photo;
     if (directory->photometric == PHOTOMETRIC_SENSOR ||
@@ -245,7 +246,7 @@ static void read_directory(struct walk *walk, size_t i)
             read_entry(walk, &entry, &directory);
         }
     }
-    judge(walk, &directory, i == 0);
+    classify_directory(walk, &directory, i == 0);
     if (n && ica_tiff_block_next(&walk->block, offset, &next)) {
         add_directory(walk, next);
     }
@@ -268,14 +269,14 @@ bool ica_raw_photo_read(const uint8_t *bytes, size_t size, struct ica_raw_photo 
     uint32_t first;
     *photo = (struct ica_raw_photo){0};
     if (!ica_tiff_block_open(&walk.block, bytes, size, &first)) {
-        if (has_mark(bytes, size, 0, fuji_mark)) {
+        if (has_magic(bytes, size, 0, fuji_magic)) {
             read_fuji(bytes, size, photo);
         }
-        return has_other_mark(bytes, size);
+        return has_other_magic(bytes, size);
     }
     photo->has_exif = true;
     /* Olympus and Panasonic replace TIFF's magic number with their own. */
-    walk.raw = memchr(bytes, 42, 4) == NULL || has_mark(bytes, size, CANON_MARK_OFFSET, "CR\2");
+    walk.raw = memchr(bytes, 42, 4) == NULL || has_magic(bytes, size, CANON_MAGIC_OFFSET, "CR\2");
     add_directory(&walk, first);
     for (size_t i = 0; i < walk.n_directories; i++) {
         read_directory(&walk, i);

@@ -67,7 +67,7 @@ struct sample {
 };
 
 /* A pixel of `a` and its counterpart in `b`. */
-struct place {
+struct pixel_pair {
     double from[2]; /* position relative to the centre of `a` */
     struct sample b;
     double a;
@@ -77,7 +77,7 @@ struct place {
 
 #define INLINE static inline __attribute__((always_inline))
 
-INLINE bool take_sample(const struct ica_miniature_level *b, double x, double y, struct sample *out)
+INLINE bool interpolate(const struct ica_miniature_level *b, double x, double y, struct sample *out)
 {
     if (!(x > -0.5 && y > -0.5 && x < b->span_x - 0.5 && y < b->span_y - 0.5)) {
         return false;
@@ -101,14 +101,14 @@ INLINE bool take_sample(const struct ica_miniature_level *b, double x, double y,
 }
 
 /* False if the pixel falls outside `b`. */
-INLINE bool find_place(const struct ica_miniature_level *a, const struct ica_miniature_level *b,
-                       const struct warp *warp, int x, int y, struct place *out)
+INLINE bool map_pixel(const struct ica_miniature_level *a, const struct ica_miniature_level *b,
+                      const struct warp *warp, int x, int y, struct pixel_pair *out)
 {
     out->from[0] = (x + 0.5) * a->step_x - 0.5;
     out->from[1] = (y + 0.5) * a->step_y - 0.5;
     double to_x = warp->scale[0] * out->from[0] + warp->shift[0] + 0.5;
     double to_y = warp->scale[1] * out->from[1] + warp->shift[1] + 0.5;
-    if (!take_sample(b, to_x * b->span_x - 0.5, to_y * b->span_y - 0.5, &out->b)) {
+    if (!interpolate(b, to_x * b->span_x - 0.5, to_y * b->span_y - 0.5, &out->b)) {
         return false;
     }
     out->a = a->samples[y * a->width + x];
@@ -166,15 +166,15 @@ struct sums {
 };
 
 /* Add up to LANES pixels from `x` on. Uninformative ones contribute zero. */
-static void add_places(struct sums *sums, const struct ica_miniature_level *a,
+static void add_pixels(struct sums *sums, const struct ica_miniature_level *a,
                        const struct ica_miniature_level *b, const struct warp *warp, int x, int y,
                        int stride)
 {
     lanes slopes[N_UNKNOWNS] = {0};
     lanes residual = {0};
     for (int i = 0; i < LANES && x < a->width; i++, x += stride) {
-        struct place p;
-        if (!find_place(a, b, warp, x, y, &p)) {
+        struct pixel_pair p;
+        if (!map_pixel(a, b, warp, x, y, &p)) {
             continue;
         }
         sums->n++;
@@ -212,15 +212,15 @@ static double total(const lanes *values)
 
 /* One Gauss-Newton step on every `stride`th pixel. Returns the residual before the step, as a share
  * of the variance of `a`; 1 if no step is possible. */
-static double improve(const struct ica_miniature_level *a, const struct ica_miniature_level *b,
-                      int stride, struct warp *warp)
+static double gauss_newton_step(const struct ica_miniature_level *a,
+                                const struct ica_miniature_level *b, int stride, struct warp *warp)
 {
     struct sums sums = {0};
     double m[N_UNKNOWNS][N_UNKNOWNS] = {0};
     double v[N_UNKNOWNS];
     for (int y = 0; y < a->height; y += stride) {
         for (int x = 0; x < a->width; x += LANES * stride) {
-            add_places(&sums, a, b, warp, x, y, stride);
+            add_pixels(&sums, a, b, warp, x, y, stride);
         }
     }
     for (int i = 0; i < N_UNKNOWNS; i++) {
@@ -242,7 +242,7 @@ static double improve(const struct ica_miniature_level *a, const struct ica_mini
 }
 
 /* The level of `b` that is about `span` pixels wide. */
-static struct ica_miniature_level find_like(const struct ica_miniature *b, double span)
+static struct ica_miniature_level find_matching_level(const struct ica_miniature *b, double span)
 {
     unsigned level = COARSEST;
     while (level > 0 && ica_miniature_level(b, level).span_x < 0.8 * span) {
@@ -261,8 +261,8 @@ static double tile_residual(const struct ica_miniature_level *a,
     double squares[3] = {0};
     for (int y = top; y < top + TILE && y < a->height; y++) {
         for (int x = left; x < left + TILE && x < a->width; x++) {
-            struct place p;
-            if (find_place(a, b, warp, x, y, &p)) {
+            struct pixel_pair p;
+            if (map_pixel(a, b, warp, x, y, &p)) {
                 const double values[3] = {p.a, p.expected, p.residual};
                 for (int i = 0; i < 3; i++) {
                     sums[i] += values[i];
@@ -292,8 +292,7 @@ static bool is_plausible(const struct warp *warp)
 }
 
 /* Align `b` with `a`, coarse levels first. False as soon as they are too different. */
-static bool lay_over(const struct ica_miniature *a, const struct ica_miniature *b,
-                     struct warp *warp)
+static bool align(const struct ica_miniature *a, const struct ica_miniature *b, struct warp *warp)
 {
     bool is_bright = false; /* whether the first step has matched the brightness */
     for (unsigned level = COARSEST + 1; level-- > 0;) {
@@ -301,11 +300,11 @@ static bool lay_over(const struct ica_miniature *a, const struct ica_miniature *
         if (level > 0 && fmin(of_a.span_x, of_a.span_y) < LEAST_SPAN) {
             continue;
         }
-        struct ica_miniature_level of_b = find_like(b, of_a.span_x);
+        struct ica_miniature_level of_b = find_matching_level(b, of_a.span_x);
         double residual = 0;
         int n_steps = level == COARSEST ? FIRST_STEPS : STEPS;
         for (int step = 0; step < n_steps; step++) {
-            residual = improve(&of_a, &of_b, level == 0 ? 2 : 1, warp);
+            residual = gauss_newton_step(&of_a, &of_b, level == 0 ? 2 : 1, warp);
             if (is_bright && residual > HOPELESS * max_residuals[level]) {
                 return false;
             }
@@ -336,11 +335,11 @@ static bool are_colours_alike(const struct ica_miniature *a, const struct ica_mi
 static bool is_same(const struct ica_miniature *a, const struct ica_miniature *b, bool mirrored)
 {
     struct warp warp = {.scale = {mirrored ? -1 : 1, 1}, .gain = 1};
-    if (!lay_over(a, b, &warp)) {
+    if (!align(a, b, &warp)) {
         return false;
     }
     struct ica_miniature_level of_a = ica_miniature_level(a, 0);
-    struct ica_miniature_level of_b = find_like(b, of_a.span_x);
+    struct ica_miniature_level of_b = find_matching_level(b, of_a.span_x);
     for (int y = 0; y < of_a.height; y += TILE) {
         for (int x = 0; x < of_a.width; x += TILE) {
             if (tile_residual(&of_a, &of_b, &warp, x, y) > MAX_TILE_RESIDUAL) {
@@ -393,19 +392,19 @@ static double mean_light(const struct ica_miniature *miniature)
 }
 
 /* Whether some spot is clearly lighter or darker, as after a retouch. */
-static bool has_other_spot(const struct ica_miniature *a, const struct ica_miniature *b,
-                           const struct warp *warp)
+static bool has_changed_spot(const struct ica_miniature *a, const struct ica_miniature *b,
+                             const struct warp *warp)
 {
     struct ica_miniature_level of_a = ica_miniature_level(a, 0);
-    struct ica_miniature_level of_b = find_like(b, of_a.span_x);
+    struct ica_miniature_level of_b = find_matching_level(b, of_a.span_x);
     for (int top = 0; top < of_a.height; top += LOOK_SPOT) {
         for (int left = 0; left < of_a.width; left += LOOK_SPOT) {
             double residual = 0;
             for (int i = 0; i < LOOK_SPOT * LOOK_SPOT; i++) {
                 int x = left + i % LOOK_SPOT;
                 int y = top + i / LOOK_SPOT;
-                struct place p;
-                if (x < of_a.width && y < of_a.height && find_place(&of_a, &of_b, warp, x, y, &p)) {
+                struct pixel_pair p;
+                if (x < of_a.width && y < of_a.height && map_pixel(&of_a, &of_b, warp, x, y, &p)) {
                     residual += p.a - p.expected;
                 }
             }
@@ -421,13 +420,13 @@ static bool has_other_spot(const struct ica_miniature *a, const struct ica_minia
 static bool is_unedited(const struct ica_miniature *a, const struct ica_miniature *b)
 {
     struct warp warp = {.scale = {1, 1}, .gain = 1};
-    bool is_same_look = fabs(mean_light(a) - mean_light(b)) < LOOK_LIGHT && lay_over(a, b, &warp) &&
+    bool is_same_look = fabs(mean_light(a) - mean_light(b)) < LOOK_LIGHT && align(a, b, &warp) &&
                         fabs(warp.gain - 1) < LOOK_GAIN;
     for (int axis = 0; axis < 2; axis++) {
         is_same_look = is_same_look && fabs(warp.scale[axis] - 1) < LOOK_SCALE &&
                        fabs(warp.shift[axis]) < LOOK_SHIFT;
     }
-    return is_same_look && !has_other_spot(a, b, &warp);
+    return is_same_look && !has_changed_spot(a, b, &warp);
 }
 
 bool ica_same_look(const struct ica_miniature *a, const struct ica_miniature *b)

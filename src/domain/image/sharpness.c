@@ -11,8 +11,8 @@ double ica_sharpness(const struct ica_pixels *pixels)
         const uint8_t *green = ica_pixels_row(pixels, y) + 1;
         for (uint32_t x = 1; x + 1 < pixels->width; x++) {
             const uint8_t *p = green + 3 * (size_t)x;
-            int rest = 4 * p[0] - p[-3] - p[3] - p[row_bytes] - *(p - row_bytes);
-            sum += (uint64_t)(rest * rest);
+            int laplacian = 4 * p[0] - p[-3] - p[3] - p[row_bytes] - *(p - row_bytes);
+            sum += (uint64_t)(laplacian * laplacian);
             n++;
         }
     }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* All reads go through `ica_tiff_block_uint`, which refuses to leave the block. */
+/* Parses TIFF directories in memory. All reads go through the bounds check in
+ * ica_tiff_block_uint(). */
 #include "domain/image/tiff_block.h"
 
 #include "base/memory.h"
@@ -25,17 +26,17 @@ bool ica_tiff_block_uint(const struct ica_tiff_block *block, size_t offset, size
 bool ica_tiff_block_open(struct ica_tiff_block *block, const uint8_t *bytes, size_t size,
                          uint32_t *directory)
 {
-    static const uint32_t marks[] = {42, 'U', 'O' << 8 | 'R', 'S' << 8 | 'R'};
-    uint32_t mark;
+    static const uint32_t magic_numbers[] = {42, 'U', 'O' << 8 | 'R', 'S' << 8 | 'R'};
+    uint32_t magic;
     if (size < 2 || bytes[0] != bytes[1] || (bytes[0] != 'I' && bytes[0] != 'M')) {
         return false;
     }
     *block = (struct ica_tiff_block){.bytes = bytes, .size = size, .big_endian = bytes[0] == 'M'};
-    if (!ica_tiff_block_uint(block, 2, 2, &mark)) {
+    if (!ica_tiff_block_uint(block, 2, 2, &magic)) {
         return false;
     }
-    for (size_t i = 0; i < ICA_ARRAY_LEN(marks); i++) {
-        if (mark == marks[i]) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(magic_numbers); i++) {
+        if (magic == magic_numbers[i]) {
             return ica_tiff_block_uint(block, 4, 4, directory);
         }
     }

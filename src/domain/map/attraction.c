@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Affinities are a Gaussian of the distance between unit vectors, whose square is twice the cosine
+/* Computes the attractive weights of t-SNE from nearest neighbours.
+ *
+ * Affinities are a Gaussian of the distance between unit vectors, whose square is twice the cosine
  * distance. Bisection finds the width that gives the target perplexity (van der Maaten, Hinton
  * 2008). */
 #include "domain/map/attraction.h"
@@ -10,9 +12,9 @@
 
 #include "base/memory.h"
 
-#define PERPLEXITY 13 /* smaller sets use less */
-#define HALVINGS   40
-#define BLOCK      256
+#define PERPLEXITY      13 /* smaller sets use less */
+#define BISECTION_STEPS 40
+#define BLOCK           256
 
 struct weighing {
     const struct ica_neighbour_lists *lists;
@@ -25,11 +27,11 @@ static double weigh(const struct ica_neighbour *list, size_t k, double steepness
     double sum = 0;
     double mean = 0;
     for (size_t j = 0; j < k; j++) {
-        bool there = list[j].row != ICA_NO_NEIGHBOUR;
-        double beyond = there ? list[j].distance - list[0].distance : 0;
-        weights[j] = there ? exp(-steepness * beyond) : 0;
+        bool exists = list[j].row != ICA_NO_NEIGHBOUR;
+        double excess = exists ? list[j].distance - list[0].distance : 0;
+        weights[j] = exists ? exp(-steepness * excess) : 0;
         sum += weights[j];
-        mean += weights[j] * steepness * beyond;
+        mean += weights[j] * steepness * excess;
     }
     for (size_t j = 0; j < k && sum > 0; j++) {
         weights[j] /= sum;
@@ -46,7 +48,7 @@ void ica_attraction_weigh(const struct ica_neighbour *list, size_t k, size_t n, 
         low = high;
         high *= 4;
     }
-    for (size_t i = 0; i < HALVINGS && high - low > 1e-3 * high; i++) {
+    for (size_t i = 0; i < BISECTION_STEPS && high - low > 1e-3 * high; i++) {
         double middle = (low + high) / 2;
         if (weigh(list, k, middle, weights) > wanted) {
             low = middle;

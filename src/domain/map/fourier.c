@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Columns are copied into rows and transformed there, twice, so that each transform runs along
+/* A two-dimensional fast Fourier transform of square grids.
+ *
+ * Columns are copied into rows and transformed there, twice, so that each transform runs along
  * memory. Forward by decimation in frequency (Gentleman, Sande 1966), backward by decimation in
  * time (Cooley, Tukey 1965): the first produces bit-reversed order, and the second consumes it. */
 #include "domain/map/fourier.h"
@@ -67,9 +69,10 @@ enum ica_status ica_fourier_init(struct ica_fourier *fourier, size_t side, struc
 }
 
 /* a, b = a + b, (a - b) w, for `half` pairs. */
-static void part(double *restrict real_a, double *restrict imaginary_a, double *restrict real_b,
-                 double *restrict imaginary_b, const double *restrict cosines,
-                 const double *restrict sines, size_t half)
+static void forward_butterflies(double *restrict real_a, double *restrict imaginary_a,
+                                double *restrict real_b, double *restrict imaginary_b,
+                                const double *restrict cosines, const double *restrict sines,
+                                size_t half)
 {
     for (size_t j = 0; j < half; j++) {
         double real = real_a[j] - real_b[j];
@@ -82,9 +85,10 @@ static void part(double *restrict real_a, double *restrict imaginary_a, double *
 }
 
 /* a, b = a + b / w, a - b / w, for `half` pairs. */
-static void join(double *restrict real_a, double *restrict imaginary_a, double *restrict real_b,
-                 double *restrict imaginary_b, const double *restrict cosines,
-                 const double *restrict sines, size_t half)
+static void inverse_butterflies(double *restrict real_a, double *restrict imaginary_a,
+                                double *restrict real_b, double *restrict imaginary_b,
+                                const double *restrict cosines, const double *restrict sines,
+                                size_t half)
 {
     for (size_t j = 0; j < half; j++) {
         double real = real_b[j] * cosines[j] - imaginary_b[j] * sines[j];
@@ -100,8 +104,8 @@ static void row_forward(const struct ica_fourier *fourier, double *real, double 
 {
     for (size_t half = fourier->side / 2; half > 0; half /= 2) {
         for (size_t at = 0; at < fourier->side; at += 2 * half) {
-            part(real + at, imaginary + at, real + at + half, imaginary + at + half,
-                 fourier->cosines + half, fourier->sines + half, half);
+            forward_butterflies(real + at, imaginary + at, real + at + half, imaginary + at + half,
+                                fourier->cosines + half, fourier->sines + half, half);
         }
     }
 }
@@ -110,13 +114,13 @@ static void row_backward(const struct ica_fourier *fourier, double *real, double
 {
     for (size_t half = 1; half < fourier->side; half *= 2) {
         for (size_t at = 0; at < fourier->side; at += 2 * half) {
-            join(real + at, imaginary + at, real + at + half, imaginary + at + half,
-                 fourier->cosines + half, fourier->sines + half, half);
+            inverse_butterflies(real + at, imaginary + at, real + at + half, imaginary + at + half,
+                                fourier->cosines + half, fourier->sines + half, half);
         }
     }
 }
 
-static void turn_columns(const double *from, double *to, size_t side, size_t n_rows)
+static void transpose_columns(const double *from, double *to, size_t side, size_t n_rows)
 {
     for (size_t r = 0; r < n_rows; r++) {
         for (size_t c = 0; c < BAND; c++) {
@@ -137,8 +141,8 @@ static void run_band(void *context, size_t band)
     size_t first = band * BAND;
     double *real = pass->to->real + first * side;
     double *imaginary = pass->to->imaginary + first * side;
-    turn_columns(pass->from->real + first, real, side, pass->n_rows);
-    turn_columns(pass->from->imaginary + first, imaginary, side, pass->n_rows);
+    transpose_columns(pass->from->real + first, real, side, pass->n_rows);
+    transpose_columns(pass->from->imaginary + first, imaginary, side, pass->n_rows);
     for (size_t c = 0; c < BAND; c++) {
         pass->transform(pass->fourier, real + c * side, imaginary + c * side);
     }

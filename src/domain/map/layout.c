@@ -13,7 +13,7 @@
 #include "domain/stages.h"
 #include "domain/vectors/dot.h"
 
-/* ---- Projection onto the first two principal components, which initialises t-SNE ---- */
+/* ---- Principal components -------------------------------------------------------------------- */
 
 /* Orthogonal iteration (Bauer 1957) of two axes, with the second moments of a sample. The axes need
  * not be exact: they only initialise t-SNE. */
@@ -72,14 +72,14 @@ static void add(double *target, const double *source, double factor, size_t dim)
 }
 
 /* How far a row is from the mean along an axis. */
-static double along(const struct plane *plane, const double *axis, double mean, size_t row)
+static double project(const struct plane *plane, const double *axis, double mean, size_t row)
 {
     return ica_dot_mixed(axis, plane->rows->rows[row], plane->rows->dim) * unit_scale(plane, row) -
            mean;
 }
 
 /* One axis, times the second moments of the sample. */
-static void turn_axis(void *context, size_t a)
+static void iterate_axis(void *context, size_t a)
 {
     const struct plane *plane = context;
     size_t dim = plane->rows->dim;
@@ -88,7 +88,7 @@ static void turn_axis(void *context, size_t a)
     memset(plane->next[a], 0, dim * sizeof *plane->next[a]);
     for (size_t i = 0; i < plane->n_sample; i++) {
         size_t row = sample_row(plane, i);
-        double factor = along(plane, plane->axes[a], mean, row);
+        double factor = project(plane, plane->axes[a], mean, row);
         add_row(plane, row, factor, plane->next[a]);
         sum += factor;
     }
@@ -96,7 +96,7 @@ static void turn_axis(void *context, size_t a)
 }
 
 /* Gram-Schmidt orthonormalisation; a degenerate axis becomes zero. */
-static void straighten(double *const *axes, size_t dim)
+static void orthonormalise(double *const *axes, size_t dim)
 {
     for (size_t a = 0; a < AXES; a++) {
         double before = dot(axes[a], axes[a], dim);
@@ -121,15 +121,15 @@ static void find_axes(struct plane *plane, struct ica_parallel *parallel)
         add_row(plane, sample_row(plane, a * (plane->n_sample - 1)), 1, plane->axes[a]);
         add(plane->axes[a], plane->mean, -1, dim);
     }
-    straighten(plane->axes, dim);
+    orthonormalise(plane->axes, dim);
     for (size_t round = 0; round < PCA_ROUNDS; round++) {
-        ica_parallel_run(parallel, AXES, turn_axis, plane);
+        ica_parallel_run(parallel, AXES, iterate_axis, plane);
         for (size_t a = 0; a < AXES; a++) {
             double *turned = plane->next[a];
             plane->next[a] = plane->axes[a];
             plane->axes[a] = turned;
         }
-        straighten(plane->axes, dim);
+        orthonormalise(plane->axes, dim);
     }
 }
 
@@ -139,8 +139,8 @@ static void place_block(void *context, size_t block)
     size_t end = ica_size_min(plane->rows->base.n, (block + 1) * PCA_BLOCK);
     for (size_t row = block * PCA_BLOCK; row < end; row++) {
         plane->points[row] = (struct ica_point){
-            .x = along(plane, plane->axes[0], 0, row),
-            .y = along(plane, plane->axes[1], 0, row),
+            .x = project(plane, plane->axes[0], 0, row),
+            .y = project(plane, plane->axes[1], 0, row),
         };
     }
 }
@@ -179,17 +179,17 @@ enum ica_status ica_principal_plane(const struct ica_cosine_distance *rows,
  *
  * All moves of a round follow from the points as they were before it. */
 
-#define EARLY_ROUNDS 100
-#define ROUNDS       350
-#define EXAGGERATION 12.0 /* factor on attraction in the early rounds */
-#define MOMENTUM     0.8
-#define GAIN_STEP    0.2
-#define GAIN_DECAY   0.8
-#define LEAST_GAIN   0.01
-#define MOST_MOVE    5.0
-#define BLOCK        512
-#define FEW_POINTS   4096 /* below this, dispatching to threads costs more than it saves */
-#define LOOK         10   /* rounds between progress reports */
+#define EARLY_ROUNDS    100
+#define ROUNDS          350
+#define EXAGGERATION    12.0 /* factor on attraction in the early rounds */
+#define MOMENTUM        0.8
+#define GAIN_STEP       0.2
+#define GAIN_DECAY      0.8
+#define MIN_GAIN        0.01
+#define MAX_MOVE        5.0
+#define BLOCK           512
+#define FEW_POINTS      4096 /* below this, dispatching to threads costs more than it saves */
+#define PROGRESS_ROUNDS 10   /* rounds between progress reports */
 
 /* One coordinate of a point on the move. */
 struct motion {
@@ -202,7 +202,7 @@ struct motions {
     struct motion y;
 };
 
-struct arrangement {
+struct descent {
     const struct ica_attraction *attraction;
     const struct ica_point *points;
     struct ica_point *next;
@@ -213,7 +213,7 @@ struct arrangement {
     double rate;
 };
 
-static struct ica_point pull(const struct arrangement *a, size_t row)
+static struct ica_point pull(const struct descent *a, size_t row)
 {
     const struct ica_attraction *attraction = a->attraction;
     struct ica_point here = a->points[row];
@@ -232,15 +232,15 @@ static struct ica_point pull(const struct arrangement *a, size_t row)
 static double move(struct motion *motion, double force, double rate)
 {
     bool onward = (force > 0) == (motion->speed > 0);
-    motion->gain = fmax(LEAST_GAIN, onward ? motion->gain + GAIN_STEP : motion->gain * GAIN_DECAY);
+    motion->gain = fmax(MIN_GAIN, onward ? motion->gain + GAIN_STEP : motion->gain * GAIN_DECAY);
     motion->speed = MOMENTUM * motion->speed + rate * motion->gain * force;
-    motion->speed = fmax(-MOST_MOVE, fmin(MOST_MOVE, motion->speed));
+    motion->speed = fmax(-MAX_MOVE, fmin(MAX_MOVE, motion->speed));
     return motion->speed;
 }
 
 static void move_block(void *context, size_t block)
 {
-    const struct arrangement *a = context;
+    const struct descent *a = context;
     size_t end = ica_size_min(a->attraction->n, (block + 1) * BLOCK);
     for (size_t i = block * BLOCK; i < end; i++) {
         if (a->attraction->starts[i] == a->attraction->starts[i + 1]) {
@@ -255,14 +255,15 @@ static void move_block(void *context, size_t block)
     }
 }
 
-static enum ica_status look(struct ica_work work, size_t done, size_t total, struct ica_error *err)
+static enum ica_status report_progress(struct ica_work work, size_t done, size_t total,
+                                       struct ica_error *err)
 {
     return ica_monitor_step(work.monitor, ICA_STAGE_MAPPING, done, total)
                ? ICA_OK
                : ica_error_set(err, ICA_ECANCELLED, "Computing the similarity map was cancelled.");
 }
 
-static enum ica_status run_rounds(struct arrangement *a, struct ica_work work, size_t done,
+static enum ica_status run_rounds(struct descent *a, struct ica_work work, size_t done,
                                   size_t total, struct ica_point *points, struct ica_error *err)
 {
     struct ica_repulsion repulsion = {0};
@@ -272,8 +273,8 @@ static enum ica_status run_rounds(struct arrangement *a, struct ica_work work, s
         a->points = points;
         a->exaggeration = round < EARLY_ROUNDS ? EXAGGERATION : 1;
         a->rate = (double)n / a->exaggeration;
-        if (round % LOOK == 0) {
-            status = look(work, done + (total - done) * round / ROUNDS, total, err);
+        if (round % PROGRESS_ROUNDS == 0) {
+            status = report_progress(work, done + (total - done) * round / ROUNDS, total, err);
         }
         if (!status) {
             status = ica_repulsion_find(&repulsion, points, n, work.parallel, a->forces,
@@ -287,7 +288,7 @@ static enum ica_status run_rounds(struct arrangement *a, struct ica_work work, s
         }
     }
     ica_repulsion_clear(&repulsion);
-    return status ? status : look(work, total, total, err);
+    return status ? status : report_progress(work, total, total, err);
 }
 
 enum ica_status ica_layout_run(const struct ica_attraction *attraction, struct ica_work work,
@@ -297,7 +298,7 @@ enum ica_status ica_layout_run(const struct ica_attraction *attraction, struct i
     size_t n = attraction->n;
     work.parallel = n < FEW_POINTS ? NULL : work.parallel;
     struct ica_scratch scratch = {0};
-    struct arrangement a = {
+    struct descent a = {
         .attraction = attraction,
         .next = ica_scratch_array(&scratch, n, sizeof *a.next),
         .forces = ica_scratch_array(&scratch, n, sizeof *a.forces),

@@ -22,46 +22,46 @@
 #include "domain/map/point.h"
 #include "domain/stages.h"
 
-/* ---- Keeps the points of a map from overlapping ---- */
+/* ---- Separating overlapping points ----------------------------------------------------------- */
 
 /* Points are found by the cell they are in, a square as wide as the gap, through a hash table. The
  * spiral is that of a sunflower (Vogel 1979): its places are about equally far apart. */
 
 #define GAP_SHARE    0.05
 #define GOLDEN_ANGLE 2.39996322972865332
-#define NOBODY       SIZE_MAX
+#define NO_POINT     SIZE_MAX
 
-struct taken {
+struct grid {
     double gap;
     struct ica_point *points; /* in insertion order */
     size_t n_points;
-    size_t *heads; /* per slot of the table: the last point in it, or NOBODY */
+    size_t *heads; /* per slot of the table: the last point in it, or NO_POINT */
     size_t *next;  /* per point: the one before it in its slot */
     size_t n_slots;
 };
 
-static int64_t cell_of(const struct taken *taken, double value)
+static int64_t cell_of(const struct grid *grid, double value)
 {
-    return (int64_t)floor(value / taken->gap);
+    return (int64_t)floor(value / grid->gap);
 }
 
-static size_t slot_of(const struct taken *taken, int64_t column, int64_t row)
+static size_t slot_of(const struct grid *grid, int64_t column, int64_t row)
 {
     uint64_t hash = (uint64_t)column * UINT64_C(0x9E3779B97F4A7C15) ^
                     (uint64_t)row * UINT64_C(0xC2B2AE3D27D4EB4F);
-    return (size_t)((hash ^ hash >> 32) % taken->n_slots);
+    return (size_t)((hash ^ hash >> 32) % grid->n_slots);
 }
 
-static bool is_free(const struct taken *taken, struct ica_point place)
+static bool is_free(const struct grid *grid, struct ica_point place)
 {
-    int64_t column = cell_of(taken, place.x);
-    int64_t row = cell_of(taken, place.y);
+    int64_t column = cell_of(grid, place.x);
+    int64_t row = cell_of(grid, place.y);
     for (int64_t cell = 0; cell < 9; cell++) {
-        size_t slot = slot_of(taken, column + cell % 3 - 1, row + cell / 3 - 1);
-        for (size_t i = taken->heads[slot]; i != NOBODY; i = taken->next[i]) {
-            double x = taken->points[i].x - place.x;
-            double y = taken->points[i].y - place.y;
-            if (x * x + y * y < taken->gap * taken->gap) {
+        size_t slot = slot_of(grid, column + cell % 3 - 1, row + cell / 3 - 1);
+        for (size_t i = grid->heads[slot]; i != NO_POINT; i = grid->next[i]) {
+            double x = grid->points[i].x - place.x;
+            double y = grid->points[i].y - place.y;
+            if (x * x + y * y < grid->gap * grid->gap) {
                 return false;
             }
         }
@@ -69,80 +69,79 @@ static bool is_free(const struct taken *taken, struct ica_point place)
     return true;
 }
 
-static void take(struct taken *taken, struct ica_point place)
+static void insert(struct grid *grid, struct ica_point place)
 {
-    size_t slot = slot_of(taken, cell_of(taken, place.x), cell_of(taken, place.y));
-    taken->points[taken->n_points] = place;
-    taken->next[taken->n_points] = taken->heads[slot];
-    taken->heads[slot] = taken->n_points++;
+    size_t slot = slot_of(grid, cell_of(grid, place.x), cell_of(grid, place.y));
+    grid->points[grid->n_points] = place;
+    grid->next[grid->n_points] = grid->heads[slot];
+    grid->heads[slot] = grid->n_points++;
 }
 
 /* The first free place of the spiral from `*step` on. */
-static struct ica_point find_free(const struct taken *taken, struct ica_point wanted, size_t *step)
+static struct ica_point find_free(const struct grid *grid, struct ica_point wanted, size_t *step)
 {
     for (;; (*step)++) {
-        double radius = 1.01 * taken->gap * sqrt((double)*step);
+        double radius = 1.01 * grid->gap * sqrt((double)*step);
         double angle = GOLDEN_ANGLE * (double)*step;
         struct ica_point place = {wanted.x + radius * cos(angle), wanted.y + radius * sin(angle)};
-        if (fabs(place.x) <= 1 && fabs(place.y) <= 1 && is_free(taken, place)) {
+        if (fabs(place.x) <= 1 && fabs(place.y) <= 1 && is_free(grid, place)) {
             return place;
         }
     }
 }
 
-static enum ica_status init(struct taken *taken, size_t n, struct ica_error *err)
+static enum ica_status init(struct grid *grid, size_t n, struct ica_error *err)
 {
-    *taken = (struct taken){
+    *grid = (struct grid){
         .gap = GAP_SHARE * 2 / sqrt((double)n + 1),
-        .points = ica_array_new(n, sizeof *taken->points),
-        .next = ica_array_new(n, sizeof *taken->next),
+        .points = ica_array_new(n, sizeof *grid->points),
+        .next = ica_array_new(n, sizeof *grid->next),
         .n_slots = 2 * n + 1,
     };
-    assert(taken->n_slots > 0);
-    taken->heads = ica_array_new(taken->n_slots, sizeof *taken->heads);
-    if (!taken->points || !taken->next || !taken->heads) {
+    assert(grid->n_slots > 0);
+    grid->heads = ica_array_new(grid->n_slots, sizeof *grid->heads);
+    if (!grid->points || !grid->next || !grid->heads) {
         return ica_error_nomem(err, "the points of a map");
     }
-    for (size_t i = 0; i < taken->n_slots; i++) {
-        taken->heads[i] = NOBODY;
+    for (size_t i = 0; i < grid->n_slots; i++) {
+        grid->heads[i] = NO_POINT;
     }
     return ICA_OK;
 }
 
-/* Take the points order[0], order[1] and so on of `wanted`, and put each where it is or, if that is
- * within a small gap of an earlier one or of one of the `n_fixed` points at `fixed`, at the nearest
- * free place of a spiral around it. All coordinates are from -1 to 1, and stay there. The gap is a
- * twentieth of the distance that points have when they fill the map evenly. ICA_ENOMEM. */
+/* Visit the points of `wanted` in `order`. Move each one that is within a small gap of an earlier
+ * or `fixed` point to the nearest free place on a spiral around it. Coordinates stay in [-1, 1].
+ * The gap is a twentieth of the spacing of an evenly filled map. Fails with ICA_ENOMEM. */
 static enum ica_status separate_points(const struct ica_point *fixed, size_t n_fixed,
                                        const size_t *order, size_t n, struct ica_point *wanted,
                                        struct ica_error *err)
 {
-    struct taken taken;
+    struct grid grid;
     struct ica_point last = {0};
     size_t step = 0;
-    enum ica_status status = init(&taken, n_fixed + n, err);
+    enum ica_status status = init(&grid, n_fixed + n, err);
     for (size_t i = 0; !status && i < n_fixed; i++) {
-        take(&taken, fixed[i]);
+        insert(&grid, fixed[i]);
     }
     for (size_t i = 0; !status && i < n; i++) {
         struct ica_point *point = wanted + order[i];
         /* Points with the same position continue along the spiral from the previous one. */
         step = i > 0 && point->x == last.x && point->y == last.y ? step + 1 : 0;
         last = *point;
-        *point = find_free(&taken, last, &step);
-        take(&taken, *point);
+        *point = find_free(&grid, last, &step);
+        insert(&grid, *point);
     }
-    free(taken.points);
-    free(taken.next);
-    free(taken.heads);
+    free(grid.points);
+    free(grid.next);
+    free(grid.heads);
     return status;
 }
 
 /* ---- A new map ---- */
 
-#define STEPS       100
-#define GRAPH_STEPS 50 /* progress steps spent on the neighbour graph */
-#define FIRST_SIZE  1e-2
+#define STEPS        100
+#define GRAPH_STEPS  50 /* progress steps spent on the neighbour graph */
+#define INITIAL_SIZE 1e-2
 
 /* The images, and their distinct embeddings ("kinds"). */
 struct images {
@@ -158,7 +157,7 @@ struct relay {
     const struct ica_monitor *monitor;
 };
 
-static bool pass_on(void *context, const char *stage, size_t done, size_t total)
+static bool forward_progress(void *context, const char *stage, size_t done, size_t total)
 {
     const struct relay *relay = context;
     (void)stage;
@@ -206,7 +205,7 @@ static enum ica_status find_attraction(const struct ica_cosine_distance *rows, s
                                        struct ica_attraction *attraction, struct ica_error *err)
 {
     struct relay relay = {work.monitor};
-    const struct ica_monitor monitor = {.step = pass_on, .context = &relay};
+    const struct ica_monitor monitor = {.step = forward_progress, .context = &relay};
     struct ica_neighbour_lists lists = {0};
     const struct ica_graph_options options = {
         .k = ica_size_min(ICA_MAP_NEIGHBOURS, rows->base.n - 1),
@@ -256,7 +255,7 @@ static enum ica_status lay_out(const struct ica_cosine_distance *rows, struct ic
     struct ica_attraction attraction = {0};
     enum ica_status status = ica_principal_plane(rows, work.parallel, points, err);
     if (!status) {
-        resize(points, rows->base.n, FIRST_SIZE);
+        resize(points, rows->base.n, INITIAL_SIZE);
         status = find_attraction(rows, work, &attraction, err);
     }
     if (!status) {
@@ -312,8 +311,8 @@ struct placing {
 
 /* One mean-shift step: returns the neighbours' total weight at `at`; `*to` gets their weighted
  * mean. */
-static double feel(const struct placing *placing, const struct ica_neighbour *list,
-                   const double *weights, struct ica_point at, struct ica_point *to)
+static double mean_shift_step(const struct placing *placing, const struct ica_neighbour *list,
+                              const double *weights, struct ica_point at, struct ica_point *to)
 {
     double reach = 4 * REACH * REACH / (double)placing->n_known;
     struct ica_point sum = {0};
@@ -346,12 +345,12 @@ static void place_one(void *context, size_t i)
     ica_attraction_weigh(list, placing->near.k, placing->n_known, weights);
     for (size_t j = 0; j < placing->near.k && list[j].row != ICA_NO_NEIGHBOUR; j++) {
         struct ica_point point = placing->known_points[list[j].row];
-        double strength = feel(placing, list, weights, point, &next);
+        double strength = mean_shift_step(placing, list, weights, point, &next);
         best = strength > strongest ? point : best;
         strongest = fmax(strength, strongest);
     }
     for (size_t step = 0; step < PLACING_STEPS; step++) {
-        (void)feel(placing, list, weights, best, &next);
+        (void)mean_shift_step(placing, list, weights, best, &next);
         best = next;
     }
     placing->places[i] = best;

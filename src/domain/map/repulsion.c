@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A point is spread over the 4 x 4 nodes around it by a cubic B-spline, and forces are read off the
+/* Computes the repulsive forces of t-SNE by convolution on a grid.
+ *
+ * A point is spread over the 4 x 4 nodes around it by a cubic B-spline, and forces are read off the
  * nodes in the same way, as in the particle mesh Ewald method (Essmann et al. 1995). Half of the
  * grid's side stays empty: a convolution by Fourier transforms is periodic, and forces must not
  * wrap around.
@@ -18,8 +20,8 @@
 #define COARSE     0.75 /* node spacing, unless the map is too large; forces vary on a scale of 1 */
 #define FINE       0.25 /* the finest useful spacing */
 #define STEP       1.25 /* ratio of successive spacings */
-#define LEAST_SIDE 64
-#define MOST_SIDE  2048
+#define MIN_SIDE   64
+#define MAX_SIDE   2048
 #define NODES      4   /* nodes that a point touches along each axis */
 #define MARGIN     1.5 /* nodes before the first point */
 #define BLOCK      1024
@@ -70,7 +72,7 @@ static double offset(size_t i, size_t side, double spacing)
 }
 
 /* Fill the grid with a kernel centred on node 0. */
-static void draw(struct ica_grid *grid, enum kernel kernel, double spacing)
+static void fill_kernel(struct ica_grid *grid, enum kernel kernel, double spacing)
 {
     size_t side = grid->side;
     double scale = 1 / ((double)side * (double)side);
@@ -94,14 +96,14 @@ static void make_kernels(struct ica_repulsion *repulsion, struct ica_parallel *p
     struct ica_grid *blur = &repulsion->field;
     struct ica_grid *forces = &repulsion->forces;
     size_t side = forces->side;
-    draw(blur, KERNEL_BLUR, repulsion->spacing);
+    fill_kernel(blur, KERNEL_BLUR, repulsion->spacing);
     ica_fourier_forward(&repulsion->fourier, blur, side, parallel);
-    draw(forces, KERNEL_CLOSENESS, repulsion->spacing);
+    fill_kernel(forces, KERNEL_CLOSENESS, repulsion->spacing);
     ica_fourier_forward(&repulsion->fourier, forces, side, parallel);
     for (size_t i = 0; i < side * side; i++) {
         repulsion->closeness[i] = forces->real[i] / (blur->real[i] * blur->real[i]);
     }
-    draw(forces, KERNEL_FORCE, repulsion->spacing);
+    fill_kernel(forces, KERNEL_FORCE, repulsion->spacing);
     ica_fourier_forward(&repulsion->fourier, forces, side, parallel);
     for (size_t i = 0; i < side * side; i++) {
         forces->real[i] /= blur->real[i] * blur->real[i];
@@ -119,11 +121,11 @@ static bool fits(double size, double spacing, size_t side)
 static enum ica_status fit(struct ica_repulsion *repulsion, double size,
                            struct ica_parallel *parallel, struct ica_error *err)
 {
-    size_t side = LEAST_SIDE;
+    size_t side = MIN_SIDE;
     double spacing = COARSE;
     while (!fits(size, spacing, side)) {
-        spacing *= side < MOST_SIDE ? 1 : STEP;
-        side *= side < MOST_SIDE ? 2 : 1;
+        spacing *= side < MAX_SIDE ? 1 : STEP;
+        side *= side < MAX_SIDE ? 2 : 1;
     }
     while (spacing / STEP >= FINE && fits(size, spacing / STEP, side)) {
         spacing /= STEP;

@@ -20,7 +20,7 @@
 #define OUTSKIRTS_KM  12.0 /* a town gives its name this far beyond its radius */
 #define MAX_WEIGHT    5.0
 #define BORDER_KM     1.5 /* up to this far from its centre, a town overrules the map */
-#define FIRST_LOOK_KM 6.0
+#define FIRST_SCAN_KM 6.0
 #define REGION_KM     600.0 /* farther than this from any town, only the country is given */
 
 struct search {
@@ -130,9 +130,9 @@ static void scan(struct search *search, double km)
 /* A small scan first: its best score limits how far away a better town can be. */
 static void find_town(struct search *search)
 {
-    scan(search, FIRST_LOOK_KM);
+    scan(search, FIRST_SCAN_KM);
     double km = fmin(search->best_score * MAX_WEIGHT, MAX_RADIUS_KM + OUTSKIRTS_KM);
-    if (km > FIRST_LOOK_KM) {
+    if (km > FIRST_SCAN_KM) {
         scan(search, km);
     }
 }

@@ -27,7 +27,7 @@ void ica_location_text(const struct ica_location *location, char out[ICA_LOCATIO
                    has_part ? ", " : "", country);
 }
 
-static bool find_namesakes(const char *text, struct ica_namesakes *out)
+static bool find_by_name(const char *text, struct ica_namesakes *out)
 {
     struct ica_place found[ICA_MAX_NAMESAKES];
     uint64_t id;
@@ -44,7 +44,7 @@ bool ica_place_filter_init(struct ica_place_filter *filter, const char *text)
 {
     const char *comma = strrchr(text, ',');
     filter->within.n = 0;
-    if (find_namesakes(text, &filter->place)) { /* some names have a comma of their own */
+    if (find_by_name(text, &filter->place)) { /* some names have a comma of their own */
         return true;
     }
     char first[2 * ICA_PLACE_NAME_SIZE];
@@ -52,7 +52,7 @@ bool ica_place_filter_init(struct ica_place_filter *filter, const char *text)
         return false;
     }
     (void)snprintf(first, sizeof first, "%.*s", (int)(comma - text), text);
-    return find_namesakes(comma + 1, &filter->within) && find_namesakes(first, &filter->place);
+    return find_by_name(comma + 1, &filter->within) && find_by_name(first, &filter->place);
 }
 
 static bool is_in_any(const struct ica_location *location, const struct ica_namesakes *places)
@@ -75,7 +75,7 @@ bool ica_place_filter_matches(const struct ica_place_filter *filter, double lati
            (filter->within.n == 0 || is_in_any(&location, &filter->within));
 }
 
-/* ---- Finds the position of a town, district, island or park by its name ---- */
+/* ---- The position of a named town, district, island or park ---------------------------------- */
 
 #define N_OUTLINE_BANDS 180
 #define WELL_KNOWN_SIZE 3162 /* This stands for 100,000 inhabitants. */

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Scores the faults that depend on the image alone, such as blur and bad exposure. */
 #include "domain/quality/assessment.h"
 
 #include <math.h>

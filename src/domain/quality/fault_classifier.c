@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Evaluates the networks that turn image measurements into a fault score. They have one hidden
+ * layer, and are trained by tools/training/fit_quality.py. */
 #include "domain/quality/fault_classifier.h"
 
 #include <math.h>

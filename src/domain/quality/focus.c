@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Blur removes fine detail faster than coarse detail, so the features are mostly ratios of the
+/* Computes the blur classifier's features from the bands of a Laplacian pyramid.
+ *
+ * Blur removes fine detail faster than coarse detail, so the features are mostly ratios of the
  * energy in two bands, which do not depend on contrast.
  *
  * They are taken per tile, and the best tiles count: a sharp subject on a soft background is sharp.

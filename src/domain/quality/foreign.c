@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* An image's familiarity is its mean similarity to its nearest neighbours in a sample of the set.
+/* Scores how foreign each image is: how unlike the rest of its set.
+ *
+ * An image's familiarity is its mean similarity to its nearest neighbours in a sample of the set.
  * It counts from the similarity of unrelated images, which differs from model to model. An image is
  * foreign if it falls well below what is usual in the set; the more uniform the set, the less it
  * has to fall.

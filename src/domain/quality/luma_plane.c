@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Computes a picture's luma and its Laplacian pyramid, as integers so that every processor gives
+ * the same quality scores. */
 #include "domain/quality/luma_plane.h"
 
 #include <string.h>
@@ -46,15 +48,15 @@ static void shrink_row(const int32_t sums[], size_t n_from, size_t weight, int16
 {
     double scale = 1 / ((double)n_from * (double)weight);
     int64_t sum = 0;
-    size_t room = n_from;
+    size_t remaining = n_from;
     for (size_t x = 0; x < n_from; x++) {
-        size_t share = ica_size_min(room, n_to);
+        size_t share = ica_size_min(remaining, n_to);
         sum += sums[x] * (int64_t)share;
-        room -= share;
-        if (room == 0) {
+        remaining -= share;
+        if (remaining == 0) {
             *out++ = (int16_t)((double)sum * scale + 0.5);
             sum = sums[x] * (int64_t)(n_to - share);
-            room = n_from - (n_to - share);
+            remaining = n_from - (n_to - share);
         }
     }
 }
@@ -72,18 +74,18 @@ static void shrink(const struct ica_pixels *picture, const struct ica_luma_plane
     int16_t *row = ica_scratch_array(scratch, picture->width, sizeof *row);
     int32_t *sums = ica_scratch_array(scratch, picture->width, sizeof *sums);
     int16_t *out = plane->values;
-    size_t room = picture->height;
+    size_t remaining = picture->height;
     for (size_t y = 0; y < picture->height && !scratch->failed; y++) {
-        size_t share = ica_size_min(room, plane->height);
+        size_t share = ica_size_min(remaining, plane->height);
         read_row(picture, y, row);
         add_row(sums, row, picture->width, share);
-        room -= share;
-        if (room == 0) {
+        remaining -= share;
+        if (remaining == 0) {
             shrink_row(sums, picture->width, picture->height, out, plane->width);
             out += plane->width;
             memset(sums, 0, picture->width * sizeof *sums);
             add_row(sums, row, picture->width, plane->height - share);
-            room = picture->height - (plane->height - share);
+            remaining = picture->height - (plane->height - share);
         }
     }
 }

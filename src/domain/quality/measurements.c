@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Takes the raw measurements that quality scores are computed from. Brightness is from 0 to 255. */
 #include "domain/quality/measurements.h"
 
 #include <math.h>

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A night shot has lights, and an underexposed photo has none. A product on white, a document or
+/* Computes the histogram features of the exposure classifiers.
+ *
+ * A night shot has lights, and an underexposed photo has none. A product on white, a document or
  * snow has dark tones too, and white only around its subject; an overexposed photo has neither, and
  * clips one or two channels on the way to white. */
 #include "domain/quality/measurements.h"

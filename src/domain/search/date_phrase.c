@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Parses the dates of a search text: one date, a range ("12-16 July 2025") or an open range
+ * ("before 2020", "since last summer"). */
 #include "domain/search/date_phrase.h"
 
 #include "base/memory.h"

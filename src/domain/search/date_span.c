@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Tests and formats the days that a search asks for: a range, a part of every year, or both. */
 #include "domain/search/date_span.h"
 
 #include <stdio.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Recognises the words of dates in English, Portuguese and Spanish. Languages may be mixed. */
 #include "domain/search/date_words.h"
 
 #include <stdlib.h>

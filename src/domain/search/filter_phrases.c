@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Decides which words of a search text are date and place filters, and which are content. Many
+ * towns and months are also ordinary words, so this depends on the surrounding words and on when
+ * and where the photos were taken; docs/search.md has the rules. */
 #include "domain/search/filter_phrases.h"
 
 #include <stdlib.h>
@@ -11,7 +14,8 @@
 #define MAX_NAME_WORDS 6
 #define LARGE_CITY     100000 /* inhabitants */
 
-/* Folded. A cue announces a date or place; other prepositions merely belong to one. */
+/* These lists are in lower case, without accents. A cue announces a date or place; other
+ * prepositions merely belong to one. */
 #define CUES         "in|at|on|during|from|near|em|no|na|nos|nas|en|durante|perto de|cerca de"
 #define PREPOSITIONS "of|to|de|do|da|dos|das|del|a|ao|al|para"
 #define ARTICLES     "the|o|os|as|el|la|los|las"
@@ -147,7 +151,7 @@ static void set_name(const struct finder *finder, struct ica_filter_phrase *phra
 
 /* ---- Dates ---- */
 
-static bool take_date(const struct finder *finder, struct candidate *candidate)
+static bool match_date(const struct finder *finder, struct candidate *candidate)
 {
     struct ica_filter_phrase *phrase = &candidate->phrase;
     struct ica_date_phrase date =
@@ -166,7 +170,8 @@ static bool take_date(const struct finder *finder, struct candidate *candidate)
     if (!date.is_ambiguous) {
         return true;
     }
-    /* "in May" is a date; "in spring" is also a look, and "in summer clothes" nothing else. */
+    /* "in May" is a date; "in spring" may also describe the picture, and "in summer clothes" always
+     * does. */
     const struct ica_query_word *next = &finder->words->items[phrase->end];
     bool is_month = date.span.yearly.kind == ICA_YEARLY_DAYS && date.span.yearly.from % 100 == 1 &&
                     date.span.yearly.to % 100 == 31;
@@ -296,7 +301,7 @@ static bool means_place(const struct finder *finder, const struct candidate *can
                      is_lone(finder, phrase);
 }
 
-static bool take_place(const struct finder *finder, struct candidate *candidate)
+static bool match_place(const struct finder *finder, struct candidate *candidate)
 {
     struct ica_filter_phrase *phrase = &candidate->phrase;
     struct ica_filter_rule *rule = &phrase->rule;
@@ -324,12 +329,12 @@ static bool take_place(const struct finder *finder, struct candidate *candidate)
 
 /* The longer reading wins, and the date wins a tie. But "Natal" is the city after "em", if it has
  * photos, and otherwise only where Christmas has none. */
-static bool take_either(const struct finder *finder, struct candidate *candidate)
+static bool match_date_or_place(const struct finder *finder, struct candidate *candidate)
 {
     struct candidate place = *candidate;
     size_t name = candidate->phrase.name;
-    bool is_date = take_date(finder, candidate);
-    bool is_place = take_place(finder, &place);
+    bool is_date = match_date(finder, candidate);
+    bool is_place = match_place(finder, &place);
     if (is_place && place.phrase.end == name + 1 &&
         ica_date_word_read(finder->words, name, ICA_PART_PERIOD, 0).n_words > 0) {
         bool follows_in = name > 0 && ica_query_words_match(finder->words, name - 1, "in|em|en");
@@ -345,7 +350,7 @@ static bool take_either(const struct finder *finder, struct candidate *candidate
 
 /* The filter that begins at `first`: [not] [preposition] [article] name. A name may itself begin
  * with such a word: "from May to July", "La Paz". */
-static bool take_phrase(const struct finder *finder, size_t first, struct candidate *out)
+static bool match_filter(const struct finder *finder, size_t first, struct candidate *out)
 {
     const struct ica_query_words *words = finder->words;
     bool is_excluded = ica_query_words_match(words, first, NEGATIONS) > 0;
@@ -358,19 +363,19 @@ static bool take_phrase(const struct finder *finder, size_t first, struct candid
         *out = (struct candidate){
             .phrase = {.first = first, .name = names[i], .rule.is_excluded = is_excluded},
             .has_cue = n_cue > 0 && i > 0};
-        if ((i == 0 || names[i] > names[i - 1]) && take_either(finder, out)) {
+        if ((i == 0 || names[i] > names[i - 1]) && match_date_or_place(finder, out)) {
             return true;
         }
     }
     return false;
 }
 
-static void take_all(struct finder *finder)
+static void match_filters(struct finder *finder)
 {
     struct ica_filter_phrases *out = finder->out;
     struct candidate candidate;
     for (size_t at = 0; at < finder->words->n && out->n < ICA_MAX_SEARCH_FILTERS; at++) {
-        if (!finder->uses[at].is_taken && take_phrase(finder, at, &candidate)) {
+        if (!finder->uses[at].is_taken && match_filter(finder, at, &candidate)) {
             out->items[out->n++] = candidate.phrase;
             for (size_t i = at; i < candidate.phrase.end; i++) {
                 finder->uses[i].is_taken = true;
@@ -428,9 +433,9 @@ void ica_filter_phrases_find(struct ica_filter_phrases *out, const char *text,
     ica_query_parse(&finder.parsed, context->terms, text, context->language);
     out->language = finder.parsed.language;
     find_uses(&finder);
-    take_all(&finder);
+    match_filters(&finder);
     finder.accepts_lone = true;
-    take_all(&finder);
+    match_filters(&finder);
     qsort(out->items, out->n, sizeof *out->items, by_first_word);
     for (size_t i = 1; i < out->n; i++) {
         link_neighbours(&finder, &out->items[i - 1], &out->items[i]);

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Splits a search text into date and place filters and the words that describe content. Loose
+ * content also includes the filters that may be meant as content, such as "Christmas". */
 #include "domain/search/filtered_text.h"
 
 #include <stdio.h>

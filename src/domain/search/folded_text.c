@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Splits text into words and folds case and accents, so that "São_João2019" equals "sao joao
+ * 2019". */
 #include "domain/search/folded_text.h"
 
 #include <stdint.h>

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Finds a query's terms, their synonyms and narrower names in labels: paths, captions, keywords and
+ * group names. Folded text has its case and accents removed. */
 #include "domain/search/label_matcher.h"
 
 #include <stdlib.h>
@@ -39,9 +41,9 @@ static enum ica_status add_known(struct ica_label_matcher *matcher,
     for (size_t i = 0; i < index->n_terms && !status; i++) {
         const struct ica_term *known = &index->terms[i];
         const struct ica_term_meaning *meaning = &known->meaning;
-        bool is_spoken =
+        bool is_query_language =
             meaning->language == ICA_LANGUAGE_EN || meaning->language == query->language;
-        if (is_spoken && meaning->entry != ICA_NO_TERM && is_narrower[meaning->entry] &&
+        if (is_query_language && meaning->entry != ICA_NO_TERM && is_narrower[meaning->entry] &&
             (meaning->entry == entry || meaning->rank == ICA_TERM_MAIN)) {
             /* "on the beach" is to match a folder called "beach". */
             bool is_modifier = meaning->role == ICA_TERM_MODIFIER;

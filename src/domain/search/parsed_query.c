@@ -185,7 +185,7 @@ static struct match match_typo(const struct words *words, size_t first, enum ica
 
 /* ---- Terms ---- */
 
-static struct ica_query_term term_of(const struct ica_text_word words[], size_t n)
+static struct ica_query_term term_from_words(const struct ica_text_word words[], size_t n)
 {
     struct ica_query_term term = {
         .typed = words[0].typed,
@@ -218,7 +218,7 @@ static void split(struct ica_parsed_query *out, const struct words *words, uint3
             is_adjacent = false;
             continue;
         }
-        struct ica_query_term term = term_of(words->items + i, n);
+        struct ica_query_term term = term_from_words(words->items + i, n);
         if (match.n_words) {
             term.is_modifier = match.name == ICA_NO_TERM;
             term.entry = term.is_modifier ? match.modifier : match.name;
@@ -273,7 +273,7 @@ void ica_query_parse(struct ica_parsed_query *out, const struct ica_term_index *
     }
     out->has_only_stop_words = true;
     for (; out->n_terms < words.n; out->n_terms++) { /* they may still be a file's name */
-        out->terms[out->n_terms] = term_of(&words.items[out->n_terms], 1);
+        out->terms[out->n_terms] = term_from_words(&words.items[out->n_terms], 1);
     }
 }
 
@@ -339,8 +339,9 @@ static uint32_t find_setting(const struct ica_query_term *term, enum ica_languag
     int best = 0;
     for (size_t i = 0; i < index->n_terms; i++) {
         const struct ica_term_meaning *meaning = &index->terms[i].meaning;
-        bool is_spoken = meaning->language == language || meaning->language == ICA_LANGUAGE_EN;
-        int found = is_spoken && is_setting(vocabulary, meaning->entry)
+        bool is_query_language =
+            meaning->language == language || meaning->language == ICA_LANGUAGE_EN;
+        int found = is_query_language && is_setting(vocabulary, meaning->entry)
                         ? fit(index, &index->terms[i], term)
                         : 0;
         if (found > best) {

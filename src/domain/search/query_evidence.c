@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Scores an image for a whole query. */
+/* Scores an image for a whole query by combining the log-odds (evidence) of its terms and of the
+ * whole sentence. A term is seen if it was compared with the image's embedding; others can only
+ * match labels, such as file names and keywords. */
 #include "domain/search/query_evidence.h"
 
 #include <math.h>
@@ -169,7 +171,7 @@ double ica_match_cutoff(double best)
     return fmax(CUTOFF, SHARE_OF_BEST * best);
 }
 
-/* ---- Compares images with all terms of a query, and with its whole sentence ---- */
+/* ---- Evidence for terms and sentence --------------------------------------------------------- */
 
 #define EXCLUDED_WEIGHT (-0.3) /* at full weight, candidates would be the term's opposite */
 #define MAX_SHORT_QUERY 3      /* terms; the embedding of a longer text needs no help from them */
@@ -202,8 +204,8 @@ static const bool *find_related(struct ica_query_evidence *evidence, uint32_t en
     return narrower;
 }
 
-static struct ica_term_evidence *make(struct ica_query_evidence *evidence, uint32_t entry,
-                                      const float *sentence)
+static struct ica_term_evidence *new_term_evidence(struct ica_query_evidence *evidence,
+                                                   uint32_t entry, const float *sentence)
 {
     const bool *related = find_related(evidence, entry);
     struct ica_term_evidence *made = ica_scratch_array(&evidence->source.memory, 1, sizeof *made);
@@ -224,13 +226,14 @@ enum ica_status ica_query_evidence_init(struct ica_query_evidence *out,
     ica_evidence_source_init(&out->source);
     for (size_t i = 0, n = 0; i < query->n_terms && n < ICA_MAX_SEEN_TERMS; i++) {
         if (query->terms[i].entry != ICA_NO_TERM && (needs_terms || query->terms[i].is_excluded)) {
-            out->terms[i] = make(out, query->terms[i].entry, NULL);
+            out->terms[i] = new_term_evidence(out, query->terms[i].entry, NULL);
             uint32_t setting = query->terms[i].setting;
-            out->settings[i] = setting != ICA_NO_TERM ? make(out, setting, NULL) : NULL;
+            out->settings[i] =
+                setting != ICA_NO_TERM ? new_term_evidence(out, setting, NULL) : NULL;
             n++;
         }
     }
-    out->sentence = sentence ? make(out, ICA_NO_TERM, sentence) : NULL;
+    out->sentence = sentence ? new_term_evidence(out, ICA_NO_TERM, sentence) : NULL;
     return out->source.memory.failed ? ica_error_nomem(err, "a search") : ICA_OK;
 }
 

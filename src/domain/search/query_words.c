@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Splits a search text into words, recording the punctuation that matters to dates and places. */
 #include "domain/search/query_words.h"
 
 #include <string.h>

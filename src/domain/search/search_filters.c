@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Names and cleanup for the date and place filters and the match kinds that a search reports. */
 #include "domain/search/search_filters.h"
 
 #include <stdlib.h>

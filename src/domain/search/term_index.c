@@ -226,7 +226,7 @@ void ica_term_index_clear(struct ica_term_index *index)
     *index = (struct ica_term_index){0};
 }
 
-/* ---- Adds the taxonomy's is-a relations to the term index ---- */
+/* ---- The taxonomy's is-a relations ----------------------------------------------------------- */
 
 /* All arrays have an element per node. */
 struct walk {

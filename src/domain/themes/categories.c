@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Builds the categories for zero-shot classification: the values of an aspect (such as colour), or
+ * names that the user typed. Each has prompts, which are SigLIP text embeddings. */
 #include "domain/themes/categories.h"
 
 #include <math.h>
@@ -10,7 +12,7 @@
 /* A phrase has no learnt bias. This one gave phrases the logits of the vocabulary's names. */
 #define PHRASE_BIAS 0.03
 
-static enum ica_colour_term colour_called(const char *english)
+static enum ica_colour_term colour_from_name(const char *english)
 {
     enum ica_colour_term term = 0;
     while (term < ICA_COLOUR_COUNT && strcmp(ica_colour_term_text(term), english) != 0) {
@@ -45,7 +47,7 @@ static void set_value(struct ica_categories *self, size_t index,
         return;
     }
     category->floor = value->floor;
-    category->colour = colour_called(value->names[ICA_LANGUAGE_EN]);
+    category->colour = colour_from_name(value->names[ICA_LANGUAGE_EN]);
     for (size_t i = value->first_prompt; i < value->first_prompt + value->n_prompts; i++) {
         add_prompt(category, tree->value_embeddings + i * tree->vocabulary->dim, value->lead);
     }
@@ -150,8 +152,8 @@ void ica_category_set_terms(struct ica_categories *self, size_t index,
         const struct ica_vocabulary_entry *entry = &tree->vocabulary->entries[term->entry];
         if (term->is_modifier && !term->is_excluded) {
             blend_in(&modifiers, entry->embedding, fmin(entry->bias, PHRASE_BIAS));
-            category->colour =
-                entry->kind == ICA_ENTRY_COLOUR ? colour_called(entry->english) : category->colour;
+            category->colour = entry->kind == ICA_ENTRY_COLOUR ? colour_from_name(entry->english)
+                                                               : category->colour;
         }
     }
     for (size_t i = 0; i < tree->n_names; i++) {

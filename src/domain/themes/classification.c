@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* An image's logit for a category is that of its best prompt. Then a few rounds, as in k-means, add
+/* Zero-shot classification of images into categories, each described by prompts (text embeddings).
+ *
+ * An image's logit for a category is that of its best prompt. Then a few rounds, as in k-means, add
  * its cosine to the mean of the category's other members.
  *
  * The user's own names are expected to occur, which allows two more steps. A part of each name's
@@ -51,7 +53,7 @@
 static const struct rule {
     double pull;
     enum { ANY_PHOTOS, ONLY_PEOPLE, NO_PEOPLE } applies_to;
-    double least_confidence; /* a category with a lower mean confidence is dropped */
+    double min_confidence; /* a category with a lower mean confidence is dropped */
 } rules[] = {
     [ICA_ASPECT_SUBJECT] = {4, ANY_PHOTOS, 0},    [ICA_ASPECT_COLOUR] = {0, NO_PEOPLE, 0},
     [ICA_ASPECT_SETTING] = {2, ANY_PHOTOS, 0.53}, [ICA_ASPECT_ACTIVITY] = {4, ONLY_PEOPLE, 0},
@@ -325,9 +327,9 @@ static void weigh_examples(struct job *job)
             values[c] = ica_dot(job->vectors[row], job->sums[c], job->dim);
         }
         weigh(job, row, values);
-        double lack =
+        double deficit =
             values[highest(values, job->n_categories)] - values[job->input->examples[row]];
-        job->boosts[e] = isfinite(lack) ? lack + EXAMPLE_MARGIN : 0;
+        job->boosts[e] = isfinite(deficit) ? deficit + EXAMPLE_MARGIN : 0;
     }
 }
 
@@ -435,7 +437,7 @@ static void drop_doubtful_values(const struct job *job)
         size_t row = job->order[i];
         bool is_example = job->input->examples[row] != ICA_NO_EXAMPLE;
         surplus[job->labels[row]] +=
-            is_example ? HUGE_VAL : (double)job->confidences[row] - job->rule.least_confidence;
+            is_example ? HUGE_VAL : (double)job->confidences[row] - job->rule.min_confidence;
     }
     for (size_t row = 0; row < job->n; row++) {
         job->labels[row] = surplus[job->labels[row]] < 0 ? ICA_OTHER_CATEGORY : job->labels[row];

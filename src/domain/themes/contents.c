@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Builds a result's table of contents: its clusters, listed by theme (parent category). */
 #include "domain/themes/contents.h"
 
 #include <stdlib.h>

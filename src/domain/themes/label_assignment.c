@@ -35,7 +35,7 @@
 #define MIN_THEME_SHARE  0.45
 
 /* The fewest images that are worth a theme, or a typical group, in a library of `n_images`. */
-static size_t least_group_size(size_t n_images)
+static size_t min_group_size(size_t n_images)
 {
     return MIN_GROUP_SIZE + (size_t)round(GROUP_SIZE_SCALE * sqrt((double)n_images));
 }
@@ -114,7 +114,7 @@ static double worth(const struct tally *tally, const struct ica_theme_choice *ch
         }
     }
     for (size_t t = 0; t < tally->tree->n_themes; t++) {
-        if (sizes[t] >= least_group_size(tally->n_library)) {
+        if (sizes[t] >= min_group_size(tally->n_library)) {
             sum += (double)sizes[t] * (1 + log((double)tally->n_library / (double)sizes[t]) +
                                        NARROW_BONUS * depth(tally->tree, t));
         }
@@ -162,7 +162,7 @@ void ica_themes_choose(const struct ica_name_tree *tree, const size_t counts[ICA
     size_t sizes[ICA_MAX_THEMES];
     (void)worth(&tally, choice, sizes);
     for (size_t t = 0; t < tree->n_themes; t++) {
-        choice->is_listed[t] = given.is_listed[t] || sizes[t] >= least_group_size(n_library);
+        choice->is_listed[t] = given.is_listed[t] || sizes[t] >= min_group_size(n_library);
     }
 }
 
@@ -170,7 +170,7 @@ void ica_themes_choose(const struct ica_name_tree *tree, const size_t counts[ICA
 
 /* These values were developed on the same photos as those for themes above. */
 #define MAX_CHOICES 8
-/* The support that a name needs; see least_support(). */
+/* The support that a name needs; see min_support(). */
 #define MIN_SUPPORT            0.1
 #define MIN_ESTIMATE_SUPPORT   0.28
 #define MIN_DOUBTFUL_SUPPORT   0.36
@@ -203,7 +203,7 @@ struct candidate {
     size_t votes;
 };
 
-struct sorter {
+struct assigner {
     const struct ica_label_assignment *in;
     struct ica_theme_label *out;
     size_t n_library;
@@ -227,7 +227,7 @@ static bool may_name_group(const struct ica_name_tree *tree, uint16_t index)
 /* A very particular name ("salt flats") attracts its lookalikes. Estimated embeddings recognise
  * settings well, subjects less well, and actions or small things poorly. A broad name collects
  * stray evidence from all the names below it, and so needs more. */
-static double least_support(const struct ica_name *name, bool is_estimate)
+static double min_support(const struct ica_name *name, bool is_estimate)
 {
     double least = MIN_SUPPORT;
     if (name->is_variety || (name->level == ICA_CONCEPT_FINE && name->size == 1)) {
@@ -245,11 +245,11 @@ static int best_first(const void *left, const void *right)
     return a->worth != b->worth ? (a->worth > b->worth ? -1 : 1) : (int)a->name - (int)b->name;
 }
 
-static void fill_ballot(const struct sorter *sorter, size_t row, struct ica_support *support)
+static void fill_ballot(const struct assigner *assigner, size_t row, struct ica_support *support)
 {
-    const struct ica_label_assignment *in = sorter->in;
+    const struct ica_label_assignment *in = assigner->in;
     const struct ica_name_scores *scores = &in->scores[row];
-    struct ballot *ballot = &sorter->ballots[row];
+    struct ballot *ballot = &assigner->ballots[row];
     struct ica_top_k top = {ballot->choices, 0, MAX_CHOICES, sizeof(struct choice), best_first};
     double themes[ICA_MAX_THEMES] = {0};
     theme_shares_add(in->tree, scores, themes);
@@ -257,7 +257,7 @@ static void fill_ballot(const struct sorter *sorter, size_t row, struct ica_supp
     for (size_t i = 0; i < support->n; i++) {
         uint16_t index = support->names[i];
         const struct ica_name *name = &in->tree->names[index];
-        bool is_true = (double)support->of[index] >= least_support(name, scores->is_estimate) &&
+        bool is_true = (double)support->of[index] >= min_support(name, scores->is_estimate) &&
                        themes[name->theme] >= MIN_THEME_SUPPORT &&
                        (name->subject == ICA_NO_NAME ||
                         (double)support->of[name->subject] >= MIN_SUBJECT_SUPPORT);
@@ -273,14 +273,14 @@ static void fill_ballot(const struct sorter *sorter, size_t row, struct ica_supp
 }
 
 /* File the image under the first open name on its ballot. */
-static void vote(const struct sorter *sorter, size_t row)
+static void vote(const struct assigner *assigner, size_t row)
 {
-    const struct ballot *ballot = &sorter->ballots[row];
-    sorter->out[row].name = ICA_NO_NAME;
+    const struct ballot *ballot = &assigner->ballots[row];
+    assigner->out[row].name = ICA_NO_NAME;
     for (size_t k = 0; k < ballot->n; k++) {
-        struct candidate *candidate = &sorter->candidates[ballot->choices[k].name];
+        struct candidate *candidate = &assigner->candidates[ballot->choices[k].name];
         if (!candidate->is_closed) {
-            sorter->out[row].name = ballot->choices[k].name;
+            assigner->out[row].name = ballot->choices[k].name;
             candidate->votes += ballot->choices[k].vote;
             return;
         }
@@ -289,14 +289,14 @@ static void vote(const struct sorter *sorter, size_t row)
 
 /* The next name to close, or ICA_NO_NAME if all have enough votes. Narrow names go before broad
  * ones, which may still get enough from them. */
-static uint16_t find_loser(const struct sorter *sorter)
+static uint16_t find_loser(const struct assigner *assigner)
 {
-    const struct ica_name_tree *tree = sorter->in->tree;
-    size_t least = TYPICAL_VOTE * least_group_size(sorter->n_library);
+    const struct ica_name_tree *tree = assigner->in->tree;
+    size_t least = TYPICAL_VOTE * min_group_size(assigner->n_library);
     uint16_t loser = ICA_NO_NAME;
     size_t lowest = SIZE_MAX;
     for (uint16_t i = 0; i < tree->n_names; i++) {
-        const struct candidate *candidate = &sorter->candidates[i];
+        const struct candidate *candidate = &assigner->candidates[i];
         size_t rank = tree->names[i].size * least + candidate->votes;
         if (!candidate->is_closed && !candidate->given && candidate->votes > 0 &&
             candidate->votes < least && rank < lowest) {
@@ -307,17 +307,17 @@ static uint16_t find_loser(const struct sorter *sorter)
     return loser;
 }
 
-static void elect_names(const struct sorter *sorter, struct ica_support *support)
+static void elect_names(const struct assigner *assigner, struct ica_support *support)
 {
-    for (size_t row = 0; row < sorter->in->n; row++) {
-        fill_ballot(sorter, row, support);
-        vote(sorter, row);
+    for (size_t row = 0; row < assigner->in->n; row++) {
+        fill_ballot(assigner, row, support);
+        vote(assigner, row);
     }
-    for (uint16_t loser; (loser = find_loser(sorter)) != ICA_NO_NAME;) {
-        sorter->candidates[loser].is_closed = true;
-        for (size_t row = 0; row < sorter->in->n; row++) {
-            if (sorter->out[row].name == loser) {
-                vote(sorter, row);
+    for (uint16_t loser; (loser = find_loser(assigner)) != ICA_NO_NAME;) {
+        assigner->candidates[loser].is_closed = true;
+        for (size_t row = 0; row < assigner->in->n; row++) {
+            if (assigner->out[row].name == loser) {
+                vote(assigner, row);
             }
         }
     }
@@ -334,25 +334,25 @@ static bool repeats_theme(const struct ica_name_tree *tree, struct ica_theme_lab
 }
 
 /* `themes` starts with those that the library has. */
-static void assign_themes(const struct sorter *sorter, struct ica_theme_choice *themes)
+static void assign_themes(const struct assigner *assigner, struct ica_theme_choice *themes)
 {
-    const struct ica_label_assignment *in = sorter->in;
+    const struct ica_label_assignment *in = assigner->in;
     size_t counts[ICA_MAX_THEMES] = {0};
     for (size_t row = 0; row < in->n; row++) {
-        struct ica_theme_label *theme_label = &sorter->out[row];
+        struct ica_theme_label *theme_label = &assigner->out[row];
         if (theme_label->name == ICA_NO_NAME) {
             theme_label->theme = ica_theme_of_images(in->tree, in->scores, &row, 1);
         } else {
-            const struct ica_theme_label *given = sorter->candidates[theme_label->name].given;
+            const struct ica_theme_label *given = assigner->candidates[theme_label->name].given;
             theme_label->theme = given ? given->theme : in->tree->names[theme_label->name].theme;
         }
         if (theme_label->theme != ICA_NO_THEME) {
             counts[theme_label->theme]++;
         }
     }
-    ica_themes_choose(in->tree, counts, sorter->n_library, themes);
+    ica_themes_choose(in->tree, counts, assigner->n_library, themes);
     for (size_t row = 0; row < in->n; row++) {
-        struct ica_theme_label *theme_label = &sorter->out[row];
+        struct ica_theme_label *theme_label = &assigner->out[row];
         theme_label->theme = ica_listed_theme(in->tree, themes, theme_label->theme);
         if (theme_label->name != ICA_NO_NAME &&
             (theme_label->theme == ICA_NO_THEME || repeats_theme(in->tree, *theme_label))) {
@@ -361,24 +361,24 @@ static void assign_themes(const struct sorter *sorter, struct ica_theme_choice *
     }
 }
 
-static void sort(const struct sorter *sorter, struct ica_support *support)
+static void assign_all(const struct assigner *assigner, struct ica_support *support)
 {
     struct ica_theme_choice themes = {0};
-    for (size_t i = 0; i < sorter->in->n_theme_labels; i++) {
-        const struct ica_theme_label *theme_label = &sorter->in->theme_labels[i];
+    for (size_t i = 0; i < assigner->in->n_theme_labels; i++) {
+        const struct ica_theme_label *theme_label = &assigner->in->theme_labels[i];
         uint16_t name = theme_label->name;
         if (theme_label->theme != ICA_NO_THEME) {
             themes.is_listed[theme_label->theme] = true;
             /* The rest of a theme holds the images that voted for its synonym. */
             name =
-                name == ICA_NO_NAME ? sorter->in->tree->themes[theme_label->theme].synonym : name;
+                name == ICA_NO_NAME ? assigner->in->tree->themes[theme_label->theme].synonym : name;
         }
         if (name != ICA_NO_NAME) {
-            sorter->candidates[name].given = theme_label;
+            assigner->candidates[name].given = theme_label;
         }
     }
-    elect_names(sorter, support);
-    assign_themes(sorter, &themes);
+    elect_names(assigner, support);
+    assign_themes(assigner, &themes);
 }
 
 enum ica_status ica_assign_labels(const struct ica_label_assignment *assignment,
@@ -386,17 +386,17 @@ enum ica_status ica_assign_labels(const struct ica_label_assignment *assignment,
 {
     struct ica_scratch scratch = {0};
     struct ica_support support = ica_support_new(assignment->tree, &scratch);
-    const struct sorter sorter = {
+    const struct assigner assigner = {
         .in = assignment,
         .out = out,
         .n_library = assignment->n_library > assignment->n ? assignment->n_library : assignment->n,
-        .ballots = ica_scratch_array(&scratch, assignment->n, sizeof *sorter.ballots),
+        .ballots = ica_scratch_array(&scratch, assignment->n, sizeof *assigner.ballots),
         .candidates =
-            ica_scratch_array(&scratch, assignment->tree->n_names, sizeof *sorter.candidates),
+            ica_scratch_array(&scratch, assignment->tree->n_names, sizeof *assigner.candidates),
     };
     enum ica_status status = scratch.failed ? ica_error_nomem(err, "the themes") : ICA_OK;
     if (!scratch.failed) {
-        sort(&sorter, &support);
+        assign_all(&assigner, &support);
     }
     ica_scratch_clear(&scratch);
     return status;

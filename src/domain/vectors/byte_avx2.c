@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* AVX2 multiplies unsigned bytes with signed ones and adds two neighbouring products in 16 bits. So
+/* The AVX2 kernel that quantizes blocks of rows (packs) to 7 bits and bounds their dot products.
+ *
+ * AVX2 multiplies unsigned bytes with signed ones and adds two neighbouring products in 16 bits. So
  * one side is offset by 64, which is subtracted at the end. A product is at most 127 * 63, so a sum
  * of four still fits. */
 #include <immintrin.h>
@@ -22,8 +24,8 @@
 #define ROUNDING_SHARE 1.01F
 #define ROUNDING       1e-5F
 /* Range of a row's largest element in which squares and reciprocals are safe in float. */
-#define LEAST 1e-15F
-#define MOST  1e15F
+#define MIN_MAGNITUDE 1e-15F
+#define MAX_MAGNITUDE 1e15F
 
 #define INLINE static inline __attribute__((always_inline))
 /* No other thread writes to the rows and packs, so ThreadSanitizer need not check each access. */
@@ -77,7 +79,7 @@ PLAIN_READS static void measure(struct row *row)
     measure_rest(row, k);
 }
 
-PLAIN_READS static void make_numbers(struct row *row)
+PLAIN_READS static void quantise(struct row *row)
 {
     const __m256 step = _mm256_set1_ps(row->step);
     const __m256 per_step = _mm256_set1_ps(1 / row->step);
@@ -110,8 +112,8 @@ PLAIN_READS static void make_numbers(struct row *row)
 
 /* A row that cannot be quantized. A zero row sets the extra last element (row_packs.h); one with
  * extreme values is stored as pure error. */
-static void fill_odd_row(struct ica_byte_pack *pack, size_t r, const struct row *row,
-                         bool has_length)
+static void fill_degenerate_row(struct ica_byte_pack *pack, size_t r, const struct row *row,
+                                bool has_length)
 {
     for (size_t k = 0; k < row->dim; k++) {
         row->numbers[k / GROUP * GROUP_BYTES + k % GROUP] = 0;
@@ -128,13 +130,13 @@ static void fill_row(struct ica_byte_pack *pack, size_t r, const float *elements
 {
     struct row row = {.elements = elements, .dim = dim, .numbers = pack->numbers + r * GROUP};
     measure(&row);
-    if (row.largest < LEAST || row.largest > MOST) {
-        fill_odd_row(pack, r, &row, squared_norm > 0);
+    if (row.largest < MIN_MAGNITUDE || row.largest > MAX_MAGNITUDE) {
+        fill_degenerate_row(pack, r, &row, squared_norm > 0);
         return;
     }
     float scale = (float)(1 / sqrt(squared_norm));
     row.step = row.largest / MAX_NUMBER;
-    make_numbers(&row);
+    quantise(&row);
     pack->scales[r] = row.step * scale;
     pack->errors[r] = sqrtf(row.squared_error) * scale * ROUNDING_SHARE + ROUNDING;
     pack->sums[r] = row.sum;

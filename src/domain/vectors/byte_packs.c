@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Stores rows quantized to 7 bits in blocks (packs), for fast upper bounds of their dot
+ * products. */
 #include "domain/vectors/byte_packs.h"
 
 #include <stdlib.h>

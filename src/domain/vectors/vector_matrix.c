@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* An immutable, reference-counted matrix of embeddings. One that only appends rows to an older
+ * matrix shares its memory. */
 #include "domain/vectors/vector_matrix.h"
 
 #include <stdbool.h>

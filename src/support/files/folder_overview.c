@@ -13,10 +13,8 @@
 #include "support/files/system_folder.h"
 #include "support/files/walk.h"
 
-#define COUNTING_S 1.0 /* about as long as anyone waits for a dialog */
-#define SURE_STEPS                                                                                 \
-    2000 /* steps allowed even past the deadline, so small trees are counted fully                 \
-          */
+#define COUNTING_S 1.0  /* about as long as anyone waits for a dialog */
+#define MIN_STEPS  2000 /* steps allowed past the deadline, so small trees count fully */
 
 struct budget {
     double until_s;
@@ -27,7 +25,7 @@ static bool spend_step(void *context, const char *stage, size_t done, size_t tot
 {
     struct budget *budget = context;
     (void)stage, (void)done, (void)total;
-    return ++budget->steps <= SURE_STEPS || ica_now_s() < budget->until_s;
+    return ++budget->steps <= MIN_STEPS || ica_now_s() < budget->until_s;
 }
 
 static struct ica_image_count count_images(char *folder, struct budget *budget)
@@ -60,13 +58,12 @@ enum ica_status ica_folder_overview(const char *folder, ica_subfolder_visit *vis
     for (size_t i = 0; i < entries.n && !status; i++) {
         const char *name = entries.names[i];
         char path[PATH_MAX];
-        struct stat facts;
-        if (*name == '.' || !join(path, folder, name) || lstat(path, &facts)) {
+        struct stat info;
+        if (*name == '.' || !join(path, folder, name) || lstat(path, &info)) {
             continue;
         }
-        total->n += S_ISREG(facts.st_mode) && ica_is_image_name(name);
-        if (S_ISDIR(facts.st_mode) && !ica_is_system_folder(name) &&
-            !ica_is_no_media_folder(path)) {
+        total->n += S_ISREG(info.st_mode) && ica_is_image_name(name);
+        if (S_ISDIR(info.st_mode) && !ica_is_system_folder(name) && !ica_is_no_media_folder(path)) {
             /* One huge folder may use only half of the remaining time. */
             budget.until_s = (ica_now_s() + end_s) / 2;
             struct ica_image_count count = count_images(path, &budget);
@@ -80,7 +77,7 @@ enum ica_status ica_folder_overview(const char *folder, ica_subfolder_visit *vis
 }
 
 /* Read XDG_PICTURES_DIR from user-dirs.dirs(5). Its value is "$HOME/name" or "/absolute/path". */
-static bool read_desktop_choice(const char *home, char path[static PATH_MAX])
+static bool read_xdg_pictures_dir(const char *home, char path[static PATH_MAX])
 {
     const char *config = getenv("XDG_CONFIG_HOME");
     bool has_name = config && *config == '/' ? join(path, config, "user-dirs.dirs")
@@ -105,15 +102,15 @@ static bool read_desktop_choice(const char *home, char path[static PATH_MAX])
 
 static bool is_folder(const char *path)
 {
-    struct stat facts;
-    return stat(path, &facts) == 0 && S_ISDIR(facts.st_mode);
+    struct stat info;
+    return stat(path, &info) == 0 && S_ISDIR(info.st_mode);
 }
 
 void ica_pictures_folder(char path[static PATH_MAX])
 {
     const char *home = getenv("HOME");
     bool found = home && *home == '/' &&
-                 ((read_desktop_choice(home, path) && is_folder(path)) ||
+                 ((read_xdg_pictures_dir(home, path) && is_folder(path)) ||
                   (join(path, home, "Pictures") && is_folder(path)) ||
                   (join(path, home, "") && is_folder(path)));
     if (!found) {

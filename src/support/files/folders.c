@@ -35,9 +35,6 @@ char *ica_path_below(const char *folder, const char *name)
     return path;
 }
 
-/* scandir() does the same, but cannot be interrupted, and a folder on a network drive may have a
- * million entries. */
-
 static enum ica_status append(struct ica_folder_entries *entries, const char *name,
                               struct ica_error *err)
 {
@@ -56,6 +53,8 @@ static int by_bytes(const void *a, const void *b)
     return strcmp(*(char *const *)a, *(char *const *)b);
 }
 
+/* scandir() does the same, but cannot be interrupted, and a folder on a network drive may have a
+ * million entries. */
 enum ica_status ica_folder_entries_read(struct ica_folder_entries *entries, const char *path,
                                         const struct ica_monitor *monitor, size_t n_found,
                                         struct ica_error *err)

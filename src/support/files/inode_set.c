@@ -7,7 +7,7 @@
 
 #include "base/memory.h"
 
-#define FIRST_SLOTS 64 /* a power of two */
+#define INITIAL_SLOTS 64 /* a power of two */
 
 static struct ica_inode *find_slot(const struct ica_inode_set *set, dev_t device, ino_t inode)
 {
@@ -22,7 +22,7 @@ static struct ica_inode *find_slot(const struct ica_inode_set *set, dev_t device
 
 static bool grow(struct ica_inode_set *set)
 {
-    struct ica_inode_set larger = {.capacity = set->capacity ? set->capacity * 2 : FIRST_SLOTS,
+    struct ica_inode_set larger = {.capacity = set->capacity ? set->capacity * 2 : INITIAL_SLOTS,
                                    .count = set->count};
     larger.slots = ica_array_new(larger.capacity, sizeof *larger.slots);
     if (!larger.slots) {

@@ -171,19 +171,19 @@ static bool write_list(const json_t *array, char text[ICA_MAX_OPTION_LIST])
     return used < ICA_MAX_OPTION_LIST;
 }
 
-/* The value as option text, using `room` as storage if needed; NULL if it has no text form. */
-static const char *value_text(const json_t *value, char room[ICA_MAX_OPTION_LIST])
+/* The value as option text, using `storage` as storage if needed; NULL if it has no text form. */
+static const char *value_text(const json_t *value, char storage[ICA_MAX_OPTION_LIST])
 {
     if (json_is_array(value)) {
-        return write_list(value, room) ? room : NULL;
+        return write_list(value, storage) ? storage : NULL;
     }
     if (json_is_integer(value)) {
-        (void)snprintf(room, ICA_MAX_OPTION_LIST, "%lld", (long long)json_integer_value(value));
-        return room;
+        (void)snprintf(storage, ICA_MAX_OPTION_LIST, "%lld", (long long)json_integer_value(value));
+        return storage;
     }
     if (json_is_real(value)) {
-        (void)snprintf(room, ICA_MAX_OPTION_LIST, "%.15g", json_real_value(value));
-        return room;
+        (void)snprintf(storage, ICA_MAX_OPTION_LIST, "%.15g", json_real_value(value));
+        return storage;
     }
     return json_is_boolean(value) ? (json_is_true(value) ? "true" : "false")
                                   : json_string_value(value);
@@ -196,8 +196,8 @@ bool ica_json_settings_text(const json_t *object, char settings[ICA_MAX_GROUPING
     settings[0] = 0;
     json_object_foreach((json_t *)(uintptr_t)object, name, value)
     {
-        char room[ICA_MAX_OPTION_LIST];
-        const char *text = value_text(value, room);
+        char storage[ICA_MAX_OPTION_LIST];
+        const char *text = value_text(value, storage);
         if (!text || (json_is_array(value) && strcmp(name, "into") != 0) ||
             !ica_settings_text_add(settings, name, text)) {
             return false;

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Reads and writes the part of the protocol buffers wire format that ONNX graphs need. */
 #include "support/onnx/onnx_wire.h"
 
 #include <string.h>
 
-#define MAX_VARINT_BITS 64
-#define MAX_HEAD_BYTES  15 /* a tag and a number */
+#define MAX_VARINT_BITS  64
+#define MAX_HEADER_BYTES 15 /* a tag and a number */
 
 enum wire { WIRE_VARINT = 0, WIRE_64 = 1, WIRE_BYTES = 2, WIRE_32 = 5 };
 
@@ -101,10 +102,10 @@ static size_t write_varint(uint8_t *out, uint64_t value)
 }
 
 /* A tag, followed by a number or by the length of what comes next. */
-static enum ica_status append_head(struct ica_buffer *out, unsigned number, enum wire wire,
-                                   uint64_t value, struct ica_error *err)
+static enum ica_status append_header(struct ica_buffer *out, unsigned number, enum wire wire,
+                                     uint64_t value, struct ica_error *err)
 {
-    uint8_t head[MAX_HEAD_BYTES];
+    uint8_t head[MAX_HEADER_BYTES];
     size_t size = write_varint(head, number << 3 | wire);
     size += write_varint(head + size, value);
     return ica_buffer_append(out, head, size, err);
@@ -113,20 +114,20 @@ static enum ica_status append_head(struct ica_buffer *out, unsigned number, enum
 enum ica_status ica_onnx_append_bytes(struct ica_buffer *out, unsigned number, const void *bytes,
                                       size_t size, struct ica_error *err)
 {
-    enum ica_status status = append_head(out, number, WIRE_BYTES, size, err);
+    enum ica_status status = append_header(out, number, WIRE_BYTES, size, err);
     return status || size == 0 ? status : ica_buffer_append(out, bytes, size, err);
 }
 
 enum ica_status ica_onnx_append_integer(struct ica_buffer *out, unsigned number, int64_t value,
                                         struct ica_error *err)
 {
-    return append_head(out, number, WIRE_VARINT, (uint64_t)value, err);
+    return append_header(out, number, WIRE_VARINT, (uint64_t)value, err);
 }
 
 enum ica_status ica_onnx_append_float(struct ica_buffer *out, unsigned number, float value,
                                       struct ica_error *err)
 {
-    uint8_t field[MAX_HEAD_BYTES];
+    uint8_t field[MAX_HEADER_BYTES];
     size_t size = write_varint(field, number << 3 | WIRE_32);
     memcpy(field + size, &value, sizeof value);
     return ica_buffer_append(out, field, size + sizeof value, err);

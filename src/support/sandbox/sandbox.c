@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The seccomp system call filter is the main barrier. Where the kernel has Landlock, that is a
+/* Confines the calling process, so that it can handle untrusted files.
+ *
+ * The seccomp system call filter is the main barrier. Where the kernel has Landlock, that is a
  * second layer and confines reads to system folders. */
 #include "support/sandbox/sandbox.h"
 
@@ -183,7 +185,7 @@ static void allow_system_files(int ruleset)
 }
 
 /* Deny every access right of Landlock ABI 1 that is not explicitly allowed. */
-static void fence_files(enum ica_sandbox_files files)
+static void restrict_files(enum ica_sandbox_files files)
 {
     const struct landlock_ruleset_attr all = {.handled_access_fs =
                                                   (LANDLOCK_ACCESS_FS_MAKE_SYM << 1) - 1};
@@ -203,6 +205,6 @@ bool ica_sandbox_enter(enum ica_sandbox_files files)
     if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0)) {
         return false;
     }
-    fence_files(files);
+    restrict_files(files);
     return filter_calls(files);
 }

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Forwards the calls on a SQL connection to its driver: SQLite or PostgreSQL. */
 #include "support/sql/database.h"
 
 #include "support/sql/driver.h"

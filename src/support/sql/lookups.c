@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Runs a query for each of many keys by index lookups. A plain join may take quadratic time in
+ * PostgreSQL, which has no statistics for rows that were just written. */
 #include "support/sql/lookups.h"
 
 #include <inttypes.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Borrows connections from a pool, and retries write transactions after transient failures. */
 #include "support/sql/pool.h"
 
 #define MAX_ATTEMPTS 4

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Runs a SQL statement in one call: prepares it, binds parameters, visits its rows and frees it. */
 #include "support/sql/rows.h"
 
 #include <string.h>
@@ -54,7 +55,7 @@ enum ica_status ica_sql_stream(const struct ica_database *database, const struct
     return status;
 }
 
-static enum ica_status take_number(void *context, struct ica_statement *row, struct ica_error *err)
+static enum ica_status read_number(void *context, struct ica_statement *row, struct ica_error *err)
 {
     (void)err;
     *(int64_t *)context = ica_column_int64(row, 0);
@@ -65,7 +66,7 @@ enum ica_status ica_sql_number(const struct ica_database *database, const struct
                                int64_t *out, struct ica_error *err)
 {
     *out = 0;
-    return ica_sql_run(database, sql, take_number, out, err);
+    return ica_sql_run(database, sql, read_number, out, err);
 }
 
 const char *ica_row_text(struct ica_statement *row, int column)

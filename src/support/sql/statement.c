@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Forwards the calls on a SQL statement to its driver. Parameters count from 1, columns from 0. */
 #include "support/sql/statement.h"
 
 #include <string.h>

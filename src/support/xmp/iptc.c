@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Datasets are those of IIM 4.2, mapped as the IPTC Photo Metadata Standard does. Photoshop's image
+/* Converts the IPTC metadata of an image file to XMP.
+ *
+ * Datasets are those of IIM 4.2, mapped as the IPTC Photo Metadata Standard does. Photoshop's image
  * resources hold them in JPEG and PSD; a TIFF has a tag for either. */
 #include "support/xmp/embedded_metadata.h"
 
@@ -34,7 +36,7 @@ static size_t number_at(struct span span, size_t offset, size_t n_bytes)
 }
 
 /* A subspan, clamped to the bounds of `span`. */
-static struct span part(struct span span, size_t offset, size_t size)
+static struct span subspan(struct span span, size_t offset, size_t size)
 {
     offset = offset < span.size ? offset : span.size;
     return (struct span){span.at + offset, size < span.size - offset ? size : span.size - offset};
@@ -53,11 +55,11 @@ static struct span find_in_resources(struct span rest)
         size_t size_at = 6 + ((number_at(rest, 6, 1) + 2) & ~(size_t)1); /* after a padded name */
         size_t size = number_at(rest, size_at, 4);
         if (number_at(rest, 4, 2) == RESOURCE_IPTC) {
-            return part(rest, size_at + 4, size);
+            return subspan(rest, size_at + 4, size);
         }
-        rest = part(rest, size_at + 4 + size + size % 2, SIZE_MAX);
+        rest = subspan(rest, size_at + 4 + size + size % 2, SIZE_MAX);
     }
-    return part(rest, 0, 0);
+    return subspan(rest, 0, 0);
 }
 
 /* The resources may be spread over several segments. */
@@ -66,17 +68,17 @@ static enum ica_status join_jpeg_resources(struct span file, struct ica_buffer *
 {
     static const char name[] = "Photoshop 3.0"; /* with its 0 */
     enum ica_status status = ICA_OK;
-    struct span rest = part(file, 2, SIZE_MAX);
+    struct span rest = subspan(file, 2, SIZE_MAX);
     while (!status && number_at(rest, 0, 1) == 0xff &&
            number_at(rest, 1, 1) != JPEG_START_OF_SCAN) {
         size_t marker = number_at(rest, 1, 1);
         size_t end = marker == 0xff ? 1 : 2 + number_at(rest, 2, 2);
-        struct span content = part(part(rest, 0, end), 4, SIZE_MAX);
+        struct span content = subspan(subspan(rest, 0, end), 4, SIZE_MAX);
         if (marker == JPEG_APP13 && begins_with(content, name, sizeof name)) {
             status =
                 ica_buffer_append(out, content.at + sizeof name, content.size - sizeof name, err);
         }
-        rest = part(rest, end, SIZE_MAX);
+        rest = subspan(rest, end, SIZE_MAX);
     }
     return status;
 }
@@ -84,7 +86,7 @@ static enum ica_status join_jpeg_resources(struct span file, struct ica_buffer *
 static struct span find_in_tiff(struct span file)
 {
     struct ica_tiff_block block;
-    struct span found = part(file, 0, 0);
+    struct span found = subspan(file, 0, 0);
     uint32_t directory = 0;
     bool is_tiff = ica_tiff_block_open(&block, file.at, file.size, &directory);
     for (uint32_t i = 0; is_tiff && i < ica_tiff_block_entries(&block, directory); i++) {
@@ -93,7 +95,7 @@ static struct span find_in_tiff(struct span file)
             continue;
         }
         struct span value =
-            part(file, entry.value, (size_t)entry.count * (entry.type == ICA_TIFF_LONG ? 4 : 1));
+            subspan(file, entry.value, (size_t)entry.count * (entry.type == ICA_TIFF_LONG ? 4 : 1));
         if (entry.tag == TAG_IPTC) {
             return value;
         }
@@ -105,7 +107,7 @@ static struct span find_in_tiff(struct span file)
 static struct span find_in_psd(struct span file)
 {
     size_t size_at = PSD_HEADER_BYTES + 4 + number_at(file, PSD_HEADER_BYTES, 4);
-    return find_in_resources(part(file, size_at + 4, number_at(file, size_at, 4)));
+    return find_in_resources(subspan(file, size_at + 4, number_at(file, size_at, 4)));
 }
 
 /* ---- Writing XMP ---- */
@@ -130,7 +132,7 @@ struct property {
 };
 
 /* Take the next dataset off `rest`; false at the end, or at padding. */
-static bool next_dataset(struct span *rest, size_t *key, struct span *value, bool *is_cut)
+static bool next_dataset(struct span *rest, size_t *key, struct span *value, bool *is_truncated)
 {
     size_t head = DATASET_HEAD;
     size_t size = number_at(*rest, 3, 2);
@@ -144,9 +146,9 @@ static bool next_dataset(struct span *rest, size_t *key, struct span *value, boo
                    : rest->size;
     }
     *key = number_at(*rest, 1, 2);
-    *value = part(*rest, head, size);
-    *is_cut |= value->size < size;
-    *rest = part(*rest, head + size, SIZE_MAX);
+    *value = subspan(*rest, head, size);
+    *is_truncated |= value->size < size;
+    *rest = subspan(*rest, head + size, SIZE_MAX);
     return true;
 }
 
@@ -154,12 +156,12 @@ static enum ica_status append_property(struct ica_buffer *out, const struct prop
                                        struct span rest, struct ica_error *err)
 {
     bool is_single = strcmp(property->kind, "Alt") == 0;
-    bool is_cut = false;
+    bool is_truncated = false;
     size_t n = 0;
     size_t key = 0;
     struct span value;
     enum ica_status status = ICA_OK;
-    while (!status && next_dataset(&rest, &key, &value, &is_cut)) {
+    while (!status && next_dataset(&rest, &key, &value, &is_truncated)) {
         if (key != (APPLICATION_RECORD << 8 | property->dataset) || !value.size ||
             (is_single && n)) {
             continue;
@@ -171,7 +173,7 @@ static enum ica_status append_property(struct ica_buffer *out, const struct prop
         status = status ? status
                         : append_item(out, is_single ? " xml:lang=\"x-default\"" : "", value, err);
     }
-    if (!status && is_cut) {
+    if (!status && is_truncated) {
         return ica_error_set(err, ICA_ECORRUPT, "The IPTC data is damaged.");
     }
     return status || n == 0 ? status

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Escapes text and attribute values for XML, dropping the characters that XML forbids. */
 #include "support/xmp/xml_text.h"
 
 #include <stdbool.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Collects XMP properties first and then combines them: a camera's make and model, for example, are
- * separate properties. */
+/* Reads a photo's metadata (facts) from XMP, including flags such as "edited" (traits). Properties
+ * are collected first and then combined: a camera's make and model, for example, are separate. */
 #include "support/xmp/embedded_metadata.h"
 
 #include <ctype.h>
@@ -33,10 +33,10 @@ struct findings {
 
 /* Properties that give a photo a trait when they are set. An entry that ends in a space stands for
  * a whole namespace. Phones record faces by themselves, so only a region's name counts. */
-static const struct sign {
+static const struct trait_rule {
     const char *name;
     enum ica_photo_trait trait;
-} signs[] = {
+} trait_rules[] = {
     {ADOBE "xap/1.0/ Label", ICA_TRAIT_CHOSEN},
     {ADOBE "photoshop/1.0/ Urgency", ICA_TRAIT_CHOSEN},
     {ADOBE "xmp/1.0/DynamicMedia/ good", ICA_TRAIT_CHOSEN},
@@ -115,12 +115,12 @@ static void read_rating(struct findings *found, const char *text, size_t size)
 static void read_date(struct ica_image_info *info, enum ica_date_kind kind, const char *text,
                       size_t size)
 {
-    struct ica_image_info said = {0};
-    ica_photo_take_date(&said, kind, text, size, NULL, 0);
-    if (size > strlen("1985-01-01") || strstr(said.taken_at, ":01:01 ")) {
-        ica_photo_recognise_placeholder(&said);
+    struct ica_image_info parsed = {0};
+    ica_photo_take_date(&parsed, kind, text, size, NULL, 0);
+    if (size > strlen("1985-01-01") || strstr(parsed.taken_at, ":01:01 ")) {
+        ica_photo_recognise_placeholder(&parsed);
     }
-    ica_photo_complete(info, &said);
+    ica_photo_complete(info, &parsed);
 }
 
 static void on_text(void *context, enum ica_xmp_property property, const char *text, size_t size)
@@ -178,10 +178,12 @@ static void on_text(void *context, enum ica_xmp_property property, const char *t
 
 static unsigned trait_of(const char *name)
 {
-    for (const struct sign *sign = signs; sign < signs + ICA_ARRAY_LEN(signs); sign++) {
-        size_t length = strlen(sign->name);
-        if (strncmp(name, sign->name, length) == 0 && (!name[length] || name[length - 1] == ' ')) {
-            return sign->trait;
+    for (const struct trait_rule *trait_rule = trait_rules;
+         trait_rule < trait_rules + ICA_ARRAY_LEN(trait_rules); trait_rule++) {
+        size_t length = strlen(trait_rule->name);
+        if (strncmp(name, trait_rule->name, length) == 0 &&
+            (!name[length] || name[length - 1] == ' ')) {
+            return trait_rule->trait;
         }
     }
     return 0;

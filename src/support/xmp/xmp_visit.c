@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Properties are the child elements or attributes of each rdf:Description in rdf:RDF. Deeper nodes
+/* Parses an XMP packet with Expat, and passes its properties to callbacks.
+ *
+ * Properties are the child elements or attributes of each rdf:Description in rdf:RDF. Deeper nodes
  * belong to lists, whose items are texts, or to structures, which only the `value` callback
  * sees. */
 #include "support/xmp/xmp_visit.h"
@@ -96,7 +98,7 @@ static size_t position(const struct walk *walk)
     return walk->begin + (size_t)XML_GetCurrentByteIndex(walk->parser);
 }
 
-static void give_text(const struct walk *walk)
+static void emit_text(const struct walk *walk)
 {
     walk->visitor->text(walk->visitor->context, walk->property, walk->text, walk->n_text);
 }
@@ -151,8 +153,8 @@ static void on_start(void *context, const char *name, const char **attributes)
 static void on_text(void *context, const char *text, int size)
 {
     struct walk *walk = context;
-    size_t room = sizeof walk->text - walk->n_text;
-    size_t n = (size_t)size < room ? (size_t)size : room;
+    size_t available = sizeof walk->text - walk->n_text;
+    size_t n = (size_t)size < available ? (size_t)size : available;
     if (walk->is_leaf) {
         memcpy(walk->text + walk->n_text, text, n);
         walk->n_text += n;
@@ -162,7 +164,7 @@ static void on_text(void *context, const char *text, int size)
 static void end_property(struct walk *walk)
 {
     if (!walk->has_children) {
-        give_text(walk);
+        emit_text(walk);
     }
     if (walk->visitor->element) {
         size_t end = position(walk) + (size_t)XML_GetCurrentByteCount(walk->parser);
@@ -183,7 +185,7 @@ static void on_end(void *context, const char *name)
         return;
     }
     if (walk->property && walk->depth == ITEM && is_name(name, RDF, "li")) {
-        give_text(walk);
+        emit_text(walk);
     } else if (walk->property && walk->depth == PROPERTY) {
         end_property(walk);
     }
@@ -215,7 +217,7 @@ static void on_declaration(void *context, const char *version, const char *encod
 }
 
 /* Packets are often padded with blanks or zeros. */
-static bool is_filler(uint8_t byte)
+static bool is_padding(uint8_t byte)
 {
     return byte == 0 || isspace(byte);
 }
@@ -227,7 +229,7 @@ static bool may_be_utf8(struct ica_xmp_bytes packet)
 
 struct ica_xmp_bytes ica_xmp_trim(struct ica_xmp_bytes packet)
 {
-    while (may_be_utf8(packet) && is_filler(packet.data[packet.size - 1])) {
+    while (may_be_utf8(packet) && is_padding(packet.data[packet.size - 1])) {
         packet.size--;
     }
     while (packet.size > 0 && isspace(*packet.data)) {
@@ -256,9 +258,9 @@ struct ica_xmp_packet ica_xmp_visit(const uint8_t *bytes, size_t size,
     XML_SetCharacterDataHandler(walk.parser, on_text);
     XML_SetStartDoctypeDeclHandler(walk.parser, on_doctype);
     XML_SetXmlDeclHandler(walk.parser, on_declaration);
-    bool is_good = XML_Parse(walk.parser, (const char *)bytes + walk.begin, (int)size, XML_TRUE) ==
-                   XML_STATUS_OK;
+    bool ok = XML_Parse(walk.parser, (const char *)bytes + walk.begin, (int)size, XML_TRUE) ==
+              XML_STATUS_OK;
     XML_ParserFree(walk.parser);
-    return (struct ica_xmp_packet){.is_whole = is_good && walk.is_utf8 && !walk.has_references,
+    return (struct ica_xmp_packet){.is_whole = ok && walk.is_utf8 && !walk.has_references,
                                    .insert_at = walk.insert_at};
 }

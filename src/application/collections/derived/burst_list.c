@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Finds a collection's bursts, and caches them until its images change. A shot is one exposure,
+ * which may have several files; a miniature is a tiny copy of an image, used for comparisons. */
 #include "application/collections/derived/burst_list.h"
 
 #include <stdlib.h>
@@ -48,9 +50,9 @@ static void list_candidates(struct candidates *out, const struct ica_snapshot *s
     }
 }
 
-static enum ica_status take_miniature(void *context, int64_t image,
-                                      const struct ica_image_features *features,
-                                      struct ica_error *err)
+static enum ica_status collect_miniature(void *context, int64_t image,
+                                         const struct ica_image_features *features,
+                                         struct ica_error *err)
 {
     const struct candidates *candidates = context;
     (void)err;
@@ -78,7 +80,7 @@ static enum ica_status compute(struct ica_bursts *out, const struct ica_collecti
     if (!status) {
         list_candidates(&candidates, snapshot, matrix, is_hidden);
         status = store->ops->features(store, id, NULL, candidates.numbers, candidates.n,
-                                      take_miniature, &candidates, err);
+                                      collect_miniature, &candidates, err);
     }
     if (!status) {
         const struct ica_work work = {&config->engine->executor->parallel, monitor};

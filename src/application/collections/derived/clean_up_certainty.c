@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A suggestion is certain if the file that stays shows everything that the other does. The stored
- * miniatures (tiny copies) cannot tell two faces' expressions or two pages apart, so both files are
- * decoded again at a larger size. The verdicts are stored by the files' hashes. */
+/* Marks the clean-up suggestions that are certain: the keeper (the file that stays) shows
+ * everything that the removed file does. A question is a duplicate set, burst or bad photo to
+ * review. The stored miniatures (tiny copies) cannot tell two faces' expressions or two pages
+ * apart, so both files are decoded again at a larger size. Verdicts are cached by file hashes. */
 #include "application/collections/derived/clean_up.h"
 
 #include <stdlib.h>
@@ -93,17 +94,17 @@ static bool is_certain(const struct verifier *verifier, const struct ica_questio
     if (file->keeper == ICA_NO_KEEPER) {
         return false;
     }
-    const struct ica_collection_image *goes = image_at(verifier, file->image);
-    const struct ica_collection_image *stays = image_at(verifier, file->keeper);
+    const struct ica_collection_image *removed = image_at(verifier, file->image);
+    const struct ica_collection_image *kept = image_at(verifier, file->keeper);
     if (question->section == ICA_CLEAN_UP_DUPLICATES) {
         /* A smaller copy is an export; one of the same size could be another page or screenshot. */
-        bool is_smaller = (uint64_t)goes->info.width * goes->info.height <
-                          (uint64_t)stays->info.width * stays->info.height;
-        return strcmp(goes->sha256, stays->sha256) == 0 || is_smaller ||
+        bool is_smaller = (uint64_t)removed->info.width * removed->info.height <
+                          (uint64_t)kept->info.width * kept->info.height;
+        return strcmp(removed->sha256, kept->sha256) == 0 || is_smaller ||
                is_same_up_close(verifier, file, keeper);
     }
     return question->is_rapid && !(file->traits & ICA_TRAIT_VIDEO) &&
-           strcmp(goes->info.format, stays->info.format) == 0 &&
+           strcmp(removed->info.format, kept->info.format) == 0 &&
            is_same_up_close(verifier, file, keeper);
 }
 

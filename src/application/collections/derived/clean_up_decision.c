@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Counting a plan's suggestions, accepting them, and checking a decision before files are removed.
- */
+/* Counts and accepts clean-up suggestions, and checks them again before files are removed. A
+ * question is a duplicate set, burst or bad photo to review; a shot is the files of one exposure; a
+ * keeper is the file that stays in place of a removed one. */
 #include "application/collections/derived/clean_up.h"
 
 #include <stdlib.h>
@@ -24,7 +25,7 @@ enum ica_status ica_clean_up_summarize(const struct ica_clean_up *plan,
     const struct ica_snapshot_images *images = plan->snapshot->images;
     struct suggestion {
         enum ica_clean_up_section section;
-        bool goes;
+        bool to_remove;
         bool is_certain;
     } *surest = ica_array_new(images->n, sizeof *surest);
     if (!surest) {
@@ -42,7 +43,7 @@ enum ica_status ica_clean_up_summarize(const struct ica_clean_up *plan,
     *out = (struct ica_clean_up_summary){0};
     for (size_t i = 0; i < images->n; i++) {
         count(&out->aside, plan->snapshot->marks[i].is_aside, &images->items[i]);
-        count(&out->suggested[surest[i].section], surest[i].goes, &images->items[i]);
+        count(&out->suggested[surest[i].section], surest[i].to_remove, &images->items[i]);
         count(&out->certain[surest[i].section], surest[i].is_certain, &images->items[i]);
     }
     free(surest);
@@ -50,35 +51,35 @@ enum ica_status ica_clean_up_summarize(const struct ica_clean_up *plan,
 }
 
 /* What the decision says about an image. */
-struct fate {
-    bool is_named;
+struct outcome {
+    bool is_listed;
     size_t keeper;
 };
 
-/* Naming the shots that stay closes the question, so that is done only if nothing is left to
- * review. */
+/* Listing the kept shots in the decision closes the question, so they are listed only if nothing is
+ * left to review. */
 static void accept_question(const struct ica_snapshot *snapshot,
-                            const struct ica_question *question, bool takes_all,
-                            struct fate fates[])
+                            const struct ica_question *question, bool accepts_all,
+                            struct outcome outcomes[])
 {
-    bool has_taken = false;
+    bool has_accepted = false;
     bool stays_open = question->is_hidden || question->is_decided;
     for (size_t i = 0; i < question->n_files; i++) {
         const struct ica_question_file *file = &question->files[i];
-        if (ica_question_file_goes(file) && (takes_all || file->is_certain)) {
-            fates[file->image] = (struct fate){true, file->keeper};
-            has_taken = true;
+        if (ica_question_file_goes(file) && (accepts_all || file->is_certain)) {
+            outcomes[file->image] = (struct outcome){true, file->keeper};
+            has_accepted = true;
         } else {
             stays_open |= ica_question_file_goes(file) || file->is_changed;
         }
     }
-    bool is_shot_named = false;
-    for (size_t i = 0; i < question->n_files && (has_taken || takes_all) && !stays_open; i++) {
+    bool is_shot_listed = false;
+    for (size_t i = 0; i < question->n_files && (has_accepted || accepts_all) && !stays_open; i++) {
         size_t image = question->files[i].image;
-        is_shot_named &= !question->files[i].begins_shot;
-        if (!is_shot_named && !fates[image].is_named && !snapshot->marks[image].is_aside) {
-            fates[image] = (struct fate){true, image};
-            is_shot_named = true;
+        is_shot_listed &= !question->files[i].begins_shot;
+        if (!is_shot_listed && !outcomes[image].is_listed && !snapshot->marks[image].is_aside) {
+            outcomes[image] = (struct outcome){true, image};
+            is_shot_listed = true;
         }
     }
 }
@@ -89,21 +90,21 @@ enum ica_status ica_clean_up_accept(const struct ica_clean_up *plan, unsigned wh
     const struct ica_snapshot *snapshot = plan->snapshot;
     size_t n = snapshot->images->n;
     struct ica_scratch scratch = {0};
-    struct fate *fates = ica_scratch_array(&scratch, n, sizeof *fates);
+    struct outcome *outcomes = ica_scratch_array(&scratch, n, sizeof *outcomes);
     int64_t *images = ica_scratch_array(&scratch, n, sizeof *images);
     int64_t *instead = ica_scratch_array(&scratch, n, sizeof *instead);
     struct ica_edit edit = {
         .kind = ICA_DECISION_CULL, .images = images, .instead = instead, .may_omit_keepers = true};
     for (size_t q = 0; q < plan->n_questions && !scratch.failed; q++) {
         const struct ica_question *question = &plan->questions[q];
-        accept_question(snapshot, question, whole_sections >> question->section & 1U, fates);
+        accept_question(snapshot, question, whole_sections >> question->section & 1U, outcomes);
     }
     for (size_t i = 0; i < n && !scratch.failed; i++) {
-        size_t keeper = fates[i].keeper;
-        if (keeper != ICA_NO_KEEPER && fates[keeper].is_named) {
-            keeper = fates[keeper].keeper; /* a copy's original may go as a frame of a burst */
+        size_t keeper = outcomes[i].keeper;
+        if (keeper != ICA_NO_KEEPER && outcomes[keeper].is_listed) {
+            keeper = outcomes[keeper].keeper; /* a copy's original may go as a frame of a burst */
         }
-        if (fates[i].is_named) {
+        if (outcomes[i].is_listed) {
             images[edit.n_images] = snapshot->images->numbers[i];
             instead[edit.n_images++] =
                 keeper == ICA_NO_KEEPER ? 0 : snapshot->images->numbers[keeper];
@@ -125,8 +126,8 @@ enum ica_status ica_clean_up_check_removal(const struct ica_snapshot *snapshot, 
                                            size_t *keeper, struct ica_error *err)
 {
     const struct ica_snapshot_images *images = snapshot->images;
-    const struct ica_collection_image *goes = &images->items[image];
-    int64_t modified_s = goes->mtime_ns / NS_PER_S; /* a time in the future says nothing */
+    const struct ica_collection_image *to_remove = &images->items[image];
+    int64_t modified_s = to_remove->mtime_ns / NS_PER_S; /* a time in the future is ignored */
     if (modified_s > snapshot->marks[image].decided_s && modified_s <= time(NULL)) {
         return ica_error_set(err, ICA_ECONFLICT, "It was modified after it was set aside.");
     }
@@ -134,10 +135,11 @@ enum ica_status ica_clean_up_check_removal(const struct ica_snapshot *snapshot, 
         return ica_error_set(err, ICA_ECONFLICT,
                              "The photo that was kept in its place has left the collection.");
     }
-    const struct ica_collection_image *stays =
+    const struct ica_collection_image *to_keep =
         *keeper == ICA_NO_KEEPER ? NULL : &images->items[*keeper];
-    return stays && (stays->problem || (stays->info.incomplete && !goes->info.incomplete))
+    return to_keep &&
+                   (to_keep->problem || (to_keep->info.incomplete && !to_remove->info.incomplete))
                ? ica_error_set(err, ICA_ECONFLICT,
-                               "%.300s, which is kept in its place, is damaged.", stays->path)
+                               "%.300s, which is kept in its place, is damaged.", to_keep->path)
                : ICA_OK;
 }

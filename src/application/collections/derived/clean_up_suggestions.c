@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The user meets an image in one open question at a time: its burst, then its copies, then its
- * faults. */
+/* Plans a clean-up as a list of questions: bursts, duplicate sets and bad photos to review. An
+ * image is in one open question at a time, in that order. A shot is the files of one exposure; a
+ * keeper is the file that stays in place of a removed one. */
 #include "application/collections/derived/clean_up.h"
 
 #include <stdlib.h>
@@ -58,7 +59,7 @@ static struct ica_question_file *add_file(const struct planner *planner, size_t 
 }
 
 /* Withdraw the suggestions of a question that is decided or has a changed file. */
-static void settle(struct ica_question *question)
+static void withdraw_stale_suggestions(struct ica_question *question)
 {
     bool is_void = question->is_decided;
     for (size_t i = 0; i < question->n_files; i++) {
@@ -77,8 +78,8 @@ static bool are_one_shot(const struct planner *planner, size_t image, size_t oth
 
 /* ---- Duplicates ---- */
 
-static void ask_about_set(const struct planner *planner, const struct ica_listed_copy copies[],
-                          size_t n)
+static void add_set_question(const struct planner *planner, const struct ica_listed_copy copies[],
+                             size_t n)
 {
     const struct ica_snapshot *snapshot = planner->snapshot;
     struct ica_question *set = add_question(planner->plan, ICA_CLEAN_UP_DUPLICATES);
@@ -91,13 +92,14 @@ static void ask_about_set(const struct planner *planner, const struct ica_listed
         struct ica_question_file *file = add_file(planner, image);
         /* Keeping a shot of a burst says nothing about which of its copies to keep. */
         bool was_kept = snapshot->marks[image].decision && !are_one_shot(planner, image, keeper);
-        bool goes = keeper != SIZE_MAX && !was_kept && !(file->traits & ICA_PROTECTING_TRAITS);
-        file->keeper = goes ? keeper : image;
+        bool is_removed =
+            keeper != SIZE_MAX && !was_kept && !(file->traits & ICA_PROTECTING_TRAITS);
+        file->keeper = is_removed ? keeper : image;
         set->is_decided &= snapshot->marks[image].decision != 0;
         set->best = copy->is_best ? image : set->best;
         set->because |= copy->because;
     }
-    settle(set);
+    withdraw_stale_suggestions(set);
     for (size_t i = 0; i < set->n_files; i++) {
         struct role *role = &planner->roles[set->files[i].image];
         role->is_spare_copy = ica_question_file_goes(&set->files[i]);
@@ -105,7 +107,7 @@ static void ask_about_set(const struct planner *planner, const struct ica_listed
     }
 }
 
-static bool is_met_in_burst(const struct planner *planner, const struct ica_question *set)
+static bool is_covered_by_burst(const struct planner *planner, const struct ica_question *set)
 {
     bool waits = false;
     bool has_only_frames = true;
@@ -171,8 +173,8 @@ static size_t find_keeper(const struct planner *planner, const struct ica_questi
     return keeper;
 }
 
-static void ask_about_burst(const struct planner *planner, const struct ica_burst_file files[],
-                            size_t n)
+static void add_burst_question(const struct planner *planner, const struct ica_burst_file files[],
+                               size_t n)
 {
     struct ica_question *burst = add_question(planner->plan, ICA_CLEAN_UP_BURSTS);
     burst->is_rapid = files->is_rapid;
@@ -189,7 +191,7 @@ static void ask_about_burst(const struct planner *planner, const struct ica_burs
             file->keeper = find_keeper(planner, burst, file->image);
         }
     }
-    settle(burst);
+    withdraw_stale_suggestions(burst);
 }
 
 /* ---- Bad shots ---- */
@@ -204,7 +206,7 @@ static unsigned faults_of(const struct ica_collection_image *image)
 }
 
 /* A photo that is set aside stays listed without a fault, so that it can be restored. */
-static void ask_about_faults(const struct planner *planner, size_t image)
+static void add_fault_question(const struct planner *planner, size_t image)
 {
     const struct ica_cull_mark *mark = &planner->snapshot->marks[image];
     const struct role *role = &planner->roles[image];
@@ -215,7 +217,7 @@ static void ask_about_faults(const struct planner *planner, size_t image)
         question->because = faults;
         question->is_decided = mark->is_aside || mark->is_fine;
         add_file(planner, image)->keeper = ICA_NO_KEEPER;
-        settle(question);
+        withdraw_stale_suggestions(question);
     }
 }
 
@@ -242,30 +244,30 @@ static void find_candidates(const struct planner *planner, const struct ica_burs
     }
 }
 
-static void ask(const struct planner *planner, const struct ica_bursts *bursts,
-                const struct ica_duplicate_list *list)
+static void add_questions(const struct planner *planner, const struct ica_bursts *bursts,
+                          const struct ica_duplicate_list *list)
 {
     struct ica_clean_up *plan = planner->plan;
     for (size_t first = 0, end = 1; first < list->n; end++) {
         if (end == list->n || list->copies[end].begins_set) {
-            ask_about_set(planner, list->copies + first, end - first);
+            add_set_question(planner, list->copies + first, end - first);
             first = end;
         }
     }
     size_t n_sets = plan->n_questions;
     for (size_t first = 0; first < bursts->n; first = ica_burst_end(bursts, first)) {
-        ask_about_burst(planner, bursts->files + first, ica_burst_end(bursts, first) - first);
+        add_burst_question(planner, bursts->files + first, ica_burst_end(bursts, first) - first);
     }
     for (size_t i = 0; i < n_sets; i++) {
-        plan->questions[i].is_hidden = is_met_in_burst(planner, &plan->questions[i]);
+        plan->questions[i].is_hidden = is_covered_by_burst(planner, &plan->questions[i]);
     }
     for (size_t image = 0; image < planner->snapshot->images->n; image++) {
-        ask_about_faults(planner, image);
+        add_fault_question(planner, image);
     }
 }
 
-static enum ica_status fill(struct ica_clean_up *plan, const struct ica_bursts *bursts,
-                            const struct ica_duplicate_list *list, struct ica_error *err)
+static enum ica_status build_plan(struct ica_clean_up *plan, const struct ica_bursts *bursts,
+                                  const struct ica_duplicate_list *list, struct ica_error *err)
 {
     size_t n = plan->snapshot->images->n;
     struct ica_scratch scratch = {0};
@@ -283,7 +285,7 @@ static enum ica_status fill(struct ica_clean_up *plan, const struct ica_bursts *
     enum ica_status status =
         ica_current_traits(plan->collections, plan->snapshot, is_candidate, planner.traits, err);
     if (!status) {
-        ask(&planner, bursts, list);
+        add_questions(&planner, bursts, list);
     }
     ica_scratch_clear(&scratch);
     return status;
@@ -306,7 +308,7 @@ enum ica_status ica_clean_up_plan(struct ica_clean_up *out, struct ica_collectio
     status =
         status ? status
                : ica_duplicate_list_get(&list, collections, snapshot->collection.id, monitor, err);
-    status = status ? status : fill(out, &bursts, &list, err);
+    status = status ? status : build_plan(out, &bursts, &list, err);
     free(list.copies);
     free(bursts.files);
     return status;

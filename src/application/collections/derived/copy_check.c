@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Checks that the files of near-duplicates are unchanged since they were indexed, and reads their
+ * traits: flags such as "edited" that can protect a photo from clean-up. */
 #include "application/collections/derived/copy_check.h"
 
 #include <stdlib.h>

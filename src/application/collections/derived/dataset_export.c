@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Exports a collection as a labelled dataset, with label corrections applied and duplicates
+ * marked. */
 #include "application/collections/derived/dataset_export.h"
 
 #include <stdlib.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Caches computed results in the store, keyed by a hash of their inputs. */
 #include "application/collections/derived/derived_result.h"
 
 #include <stdio.h>

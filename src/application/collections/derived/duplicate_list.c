@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Two results are stored per revision: the paths of the copies, and the list. The sizes and times
- * of the files at these paths are inputs of the list. */
+/* Lists a collection's near-duplicates and which copies to keep. Two results are cached per
+ * revision: the paths of the copies, and the list, whose key includes the sizes and times of the
+ * files at these paths. */
 #include "application/collections/derived/duplicate_list.h"
 
 #include <stdlib.h>
@@ -17,9 +18,9 @@
 
 _Static_assert(ICA_N_MERITS <= 16 && sizeof(struct ica_listed_copy) == 24, "the stored layout");
 
-static struct ica_derived_result stored_as(struct ica_collections *collections,
-                                           const struct ica_collection *collection,
-                                           const char *name)
+static struct ica_derived_result cache_entry(struct ica_collections *collections,
+                                             const struct ica_collection *collection,
+                                             const char *name)
 {
     struct ica_derived_result result = ica_derived_result_of(collections, collection->id, name);
     ica_sha256_add(&result.inputs, &collection->revision, sizeof collection->revision);
@@ -30,11 +31,11 @@ static struct ica_derived_result stored_as(struct ica_collections *collections,
 }
 
 /* `paths` are 0-terminated, one after the other. */
-static struct ica_derived_result stored_list(struct ica_collections *collections,
-                                             const struct ica_collection *collection,
-                                             const char *paths, size_t size)
+static struct ica_derived_result list_cache_entry(struct ica_collections *collections,
+                                                  const struct ica_collection *collection,
+                                                  const char *paths, size_t size)
 {
-    struct ica_derived_result result = stored_as(collections, collection, "duplicate-list");
+    struct ica_derived_result result = cache_entry(collections, collection, "duplicate-list");
     for (size_t at = 0; at < size; at += strlen(paths + at) + 1) {
         const struct ica_file_stamp stamp = ica_file_stamp(paths + at);
         ica_sha256_add(&result.inputs, &stamp, sizeof stamp);
@@ -46,13 +47,13 @@ static struct ica_derived_result stored_list(struct ica_collections *collections
 static enum ica_status load(struct ica_duplicate_list *out, struct ica_collections *collections,
                             const struct ica_collection *collection, struct ica_error *err)
 {
-    struct ica_derived_result stored = stored_as(collections, collection, "duplicate-paths");
+    struct ica_derived_result stored = cache_entry(collections, collection, "duplicate-paths");
     void *paths = NULL;
     void *copies = NULL;
     size_t size = 0;
     enum ica_status status = ica_derived_result_load(&stored, 1, &paths, &size, err);
     if (!status && paths) {
-        stored = stored_list(collections, collection, paths, size);
+        stored = list_cache_entry(collections, collection, paths, size);
         status = ica_derived_result_load(&stored, sizeof *out->copies, &copies, &out->n, err);
     }
     out->copies = copies;
@@ -131,12 +132,12 @@ static enum ica_status list_sets(struct ica_duplicate_list *out,
 {
     struct ica_copy_fate *suggested = ica_array_new(made->result.n_images, sizeof *suggested);
     out->copies = ica_array_new(made->result.n_images, sizeof *out->copies);
-    bool has_room = suggested && out->copies;
-    for (size_t s = 0; s < made->result.clustering.near_duplicates.n_sets && has_room; s++) {
+    bool is_allocated = suggested && out->copies;
+    for (size_t s = 0; s < made->result.clustering.near_duplicates.n_sets && is_allocated; s++) {
         list_set(out, made, s, suggested);
     }
     free(suggested);
-    return has_room ? ICA_OK : ica_error_nomem(err, "near-duplicates");
+    return is_allocated ? ICA_OK : ica_error_nomem(err, "near-duplicates");
 }
 
 static enum ica_status compute(struct ica_duplicate_list *out, struct ica_collections *collections,
@@ -154,7 +155,7 @@ static enum ica_status compute(struct ica_duplicate_list *out, struct ica_collec
     enum ica_status status = list_paths(&paths, collections, snapshot, monitor, err);
     /* Read sizes and times first: a file that changes during the work then invalidates the list. */
     const struct ica_derived_result list =
-        stored_list(collections, &snapshot->collection, ica_buffer_text(&paths), paths.size);
+        list_cache_entry(collections, &snapshot->collection, ica_buffer_text(&paths), paths.size);
     status = status
                  ? status
                  : ica_collection_result_make(&made, collections, snapshot, &result_options, err);
@@ -166,7 +167,7 @@ static enum ica_status compute(struct ica_duplicate_list *out, struct ica_collec
     }
     if (!status && out->copies) {
         const struct ica_derived_result stored =
-            stored_as(collections, &snapshot->collection, "duplicate-paths");
+            cache_entry(collections, &snapshot->collection, "duplicate-paths");
         ica_derived_result_save(&stored, 1, paths.data, paths.size);
         ica_derived_result_save(&list, sizeof *out->copies, out->copies, out->n);
     }

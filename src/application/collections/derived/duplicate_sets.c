@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The stored result lists every embedding that was compared, so it is a valid starting point
- * however old it is, and whichever process wrote last. */
+/* Updates a collection's sets of near-duplicates incrementally, by comparing embeddings and
+ * miniatures (tiny copies). The cached result lists every embedding that was compared, so it is a
+ * valid starting point however old it is, and whichever process wrote last. */
 #include "application/collections/derived/duplicate_sets.h"
 
 #include <stdio.h>
@@ -28,9 +29,9 @@ static void finder_clear(struct finder *finder)
     free(finder->sets.items);
 }
 
-static enum ica_status take_miniature(void *context, int64_t image,
-                                      const struct ica_image_features *features,
-                                      struct ica_error *err)
+static enum ica_status collect_miniature(void *context, int64_t image,
+                                         const struct ica_image_features *features,
+                                         struct ica_error *err)
 {
     const struct finder *finder = context;
     (void)err;
@@ -52,7 +53,7 @@ static enum ica_status load_miniatures(void *context, const size_t rows[], size_
     }
     finder->miniatures = miniatures;
     enum ica_status status = store->ops->features(store, finder->collection->id, NULL, numbers, n,
-                                                  take_miniature, finder, err);
+                                                  collect_miniature, finder, err);
     free(numbers);
     return status;
 }
@@ -89,13 +90,13 @@ static enum ica_status update(struct finder *finder, const bool *is_excluded, st
 
 static bool is_well_formed(struct ica_compared_images sets)
 {
-    bool good = true;
-    for (size_t i = 0; i < sets.n && good; i++) {
+    bool ok = true;
+    for (size_t i = 0; i < sets.n && ok; i++) {
         int64_t set = sets.items[i].set;
-        good = set == ICA_NO_DUPLICATE_SET ||
-               (set >= 0 && (size_t)set <= i && sets.items[set].set == set);
+        ok = set == ICA_NO_DUPLICATE_SET ||
+             (set >= 0 && (size_t)set <= i && sets.items[set].set == set);
     }
-    return good;
+    return ok;
 }
 
 static enum ica_status save(struct finder *finder, const struct ica_derived_result *stored,

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Treats folders as class labels: measures how well the groups agree with them, and finds likely
+ * label errors, which the API calls `doubts`. */
 #include "application/collections/derived/folder_labels.h"
 
 #include <stdlib.h>
@@ -81,13 +83,13 @@ static enum ica_status find_label_errors(struct ica_folder_labels *out,
 
 static bool are_valid(const struct ica_folder_labels *labels, size_t n_images)
 {
-    bool good = labels->doubts.items != NULL;
-    for (size_t i = 0; i < labels->doubts.n && good; i++) {
+    bool ok = labels->doubts.items != NULL;
+    for (size_t i = 0; i < labels->doubts.n && ok; i++) {
         const struct ica_label_error *doubt = &labels->doubts.items[i];
-        good = doubt->image < n_images && (uint64_t)doubt->label < labels->classes.n &&
-               (uint64_t)doubt->likely < labels->classes.n;
+        ok = doubt->image < n_images && (uint64_t)doubt->label < labels->classes.n &&
+             (uint64_t)doubt->likely < labels->classes.n;
     }
-    return good;
+    return ok;
 }
 
 /* Load the stored label errors, or compute them. */

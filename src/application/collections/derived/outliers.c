@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Finds outliers: scores how badly each image fits its group, and finds the nearest other group. */
 #include "application/collections/derived/outliers.h"
 
 #include <math.h>
@@ -37,31 +38,31 @@ static void fit_clear(struct fit *fit)
 static enum ica_status label(struct fit *fit, struct ica_error *err)
 {
     const struct ica_vector_table *table = fit->table;
-    int32_t *of_images = ica_array_new(fit->groups->n, sizeof *of_images);
-    if (!of_images) {
+    int32_t *image_labels = ica_array_new(fit->groups->n, sizeof *image_labels);
+    if (!image_labels) {
         return ica_error_nomem(err, "the groups of images");
     }
     for (size_t i = 0; i < fit->groups->n; i++) {
-        of_images[i] = ICA_NOISE;
+        image_labels[i] = ICA_NOISE;
     }
     for (size_t g = 0; g < fit->groups->n_groups; g++) {
         const struct ica_decided_group *group = &fit->groups->items[g];
         for (size_t m = 0; m < group->n_members; m++) {
-            of_images[group->members[m]] = (int32_t)g;
+            image_labels[group->members[m]] = (int32_t)g;
         }
     }
     for (size_t row = 0; row < table->n; row++) {
-        fit->labels[row] = of_images[table->images[row]];
+        fit->labels[row] = image_labels[table->images[row]];
     }
-    free(of_images);
+    free(image_labels);
     return ICA_OK;
 }
 
 /* The outlier scores of ica_rate(), without its search for the next group. */
 static enum ica_status score(struct fit *fit, struct ica_error *err)
 {
-    double *most = ica_array_new(fit->groups->n_groups, sizeof *most);
-    if (!most) {
+    double *max_scores = ica_array_new(fit->groups->n_groups, sizeof *max_scores);
+    if (!max_scores) {
         return ica_error_nomem(err, "the scores of images");
     }
     for (size_t row = 0; row < fit->table->n; row++) {
@@ -69,15 +70,15 @@ static enum ica_status score(struct fit *fit, struct ica_error *err)
         if (group != ICA_NOISE) {
             fit->scores[row] =
                 1 - ica_centroids_member_distance(&fit->centroids, row, (size_t)group);
-            most[group] = fmax(most[group], fit->scores[row]);
+            max_scores[group] = fmax(max_scores[group], fit->scores[row]);
         }
     }
     for (size_t row = 0; row < fit->table->n; row++) {
         int32_t group = fit->labels[row];
         fit->scores[row] =
-            group == ICA_NOISE ? 1 : ica_outlier_score(fit->scores[row], most[group]);
+            group == ICA_NOISE ? 1 : ica_outlier_score(fit->scores[row], max_scores[group]);
     }
-    free(most);
+    free(max_scores);
     return ICA_OK;
 }
 
@@ -134,7 +135,7 @@ struct finder {
     bool junk_stands_out;
 };
 
-static enum ica_status need_fit(struct finder *finder, struct ica_error *err)
+static enum ica_status ensure_fit(struct finder *finder, struct ica_error *err)
 {
     struct fit *fit = &finder->fit;
     enum ica_status status = ica_clustering_look(finder->query->monitor, 0, 1, err);
@@ -157,7 +158,7 @@ static enum ica_status rate(struct finder *finder, struct ica_error *err)
     for (size_t i = 0; i < n; i++) {
         finder->ratings[i].score = -1;
     }
-    enum ica_status status = need_fit(finder, err);
+    enum ica_status status = ensure_fit(finder, err);
     for (size_t row = 0; !status && row < fit->table->n; row++) {
         int32_t group = fit->labels[row];
         finder->ratings[fit->table->images[row]] =
@@ -211,7 +212,7 @@ static int compare(const void *a, const void *b)
     return (left->image > right->image) - (left->image < right->image);
 }
 
-static size_t choose(const struct finder *finder, struct ica_outlier out[])
+static size_t select_top(const struct finder *finder, struct ica_outlier out[])
 {
     struct ica_top_k top = {out, 0, finder->query->limit, sizeof *out, compare};
     for (size_t i = 0; i < finder->snapshot->images->n; i++) {
@@ -229,7 +230,7 @@ static size_t choose(const struct finder *finder, struct ica_outlier out[])
 static enum ica_status add_nearest(struct finder *finder, struct ica_outlier *outlier,
                                    struct ica_error *err)
 {
-    enum ica_status status = need_fit(finder, err);
+    enum ica_status status = ensure_fit(finder, err);
     if (status) {
         return status;
     }
@@ -265,7 +266,7 @@ enum ica_status ica_outliers_find(struct ica_collections *collections,
     if (!status && (!items || n_items != snapshot->images->n)) {
         status = rate(&finder, err);
     }
-    *n = status ? 0 : choose(&finder, out);
+    *n = status ? 0 : select_top(&finder, out);
     for (size_t i = 0; i < *n && !status; i++) {
         status = out[i].nearest == NOT_SEARCHED ? add_nearest(&finder, &out[i], err) : ICA_OK;
     }

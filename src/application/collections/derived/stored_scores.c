@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The bytes are a header, each cluster with its description and members, each set of
- * near-duplicates, each image with its tags, and a checksum. They are full of indexes, so damaged
- * ones must not be used. */
+/* Serialises a grouping's scores for the cache: a header, each cluster with its description and
+ * members, each set of near-duplicates, each image with its tags, and a checksum. The data is full
+ * of indexes, so a damaged entry must not be used. */
 #include "application/collections/derived/stored_scores.h"
 
 #include <stdlib.h>
@@ -53,7 +53,7 @@ struct ica_derived_result ica_stored_scores_of(struct ica_collections *collectio
     return stored;
 }
 
-static void find_checksum(const void *bytes, size_t size, char out[ICA_SHA256_TEXT_SIZE])
+static void compute_checksum(const void *bytes, size_t size, char out[ICA_SHA256_TEXT_SIZE])
 {
     struct ica_sha256 hash;
     ica_sha256_init(&hash);
@@ -61,12 +61,12 @@ static void find_checksum(const void *bytes, size_t size, char out[ICA_SHA256_TE
     ica_sha256_text(&hash, out);
 }
 
-static bool put(struct ica_buffer *out, const void *bytes, size_t size)
+static bool write_bytes(struct ica_buffer *out, const void *bytes, size_t size)
 {
     return ica_buffer_append(out, bytes, size, NULL) == ICA_OK;
 }
 
-static bool put_images(struct ica_buffer *out, const struct ica_result *result)
+static bool write_images(struct ica_buffer *out, const struct ica_result *result)
 {
     bool ok = true;
     for (size_t i = 0; i < result->n_images && ok; i++) {
@@ -76,30 +76,30 @@ static bool put_images(struct ica_buffer *out, const struct ica_result *result)
         for (; result->tags && record.n_tags < result->tags[i].n; record.n_tags++) {
             record.certainties[record.n_tags] = result->tags[i].items[record.n_tags].certainty;
         }
-        ok = put(out, &record, sizeof record);
+        ok = write_bytes(out, &record, sizeof record);
         for (size_t t = 0; t < record.n_tags && ok; t++) {
             const char *name = result->tags[i].items[t].name;
-            ok = put(out, name, strlen(name) + 1);
+            ok = write_bytes(out, name, strlen(name) + 1);
         }
     }
     return ok;
 }
 
-static bool put_groups(struct ica_buffer *out, const struct ica_result *result)
+static bool write_groups(struct ica_buffer *out, const struct ica_result *result)
 {
     const struct ica_clustering *clustering = &result->clustering;
     bool ok = true;
     for (size_t c = 0; c < clustering->n_clusters && ok; c++) {
         struct ica_cluster cluster = clustering->clusters[c];
         cluster.members = NULL;
-        ok = put(out, &cluster, sizeof cluster) &&
-             put(out, &result->descriptions[c], sizeof *result->descriptions) &&
-             put(out, clustering->clusters[c].members, cluster.n_members * sizeof(size_t));
+        ok = write_bytes(out, &cluster, sizeof cluster) &&
+             write_bytes(out, &result->descriptions[c], sizeof *result->descriptions) &&
+             write_bytes(out, clustering->clusters[c].members, cluster.n_members * sizeof(size_t));
     }
     for (size_t s = 0; s < clustering->near_duplicates.n_sets && ok; s++) {
         const struct ica_duplicate_set *set = &clustering->near_duplicates.sets[s];
-        ok = put(out, &set->n_members, sizeof(size_t)) &&
-             put(out, set->members, set->n_members * sizeof(size_t));
+        ok = write_bytes(out, &set->n_members, sizeof(size_t)) &&
+             write_bytes(out, set->members, set->n_members * sizeof(size_t));
     }
     return ok;
 }
@@ -117,11 +117,11 @@ void ica_stored_scores_save(const struct ica_derived_result *stored,
     memcpy(header.strategy, clustering->strategy, sizeof clustering->strategy);
     memcpy(header.describer, result->describer, sizeof header.describer);
     ica_buffer_init(&out, SIZE_MAX);
-    bool ok =
-        put(&out, &header, sizeof header) && put_groups(&out, result) && put_images(&out, result);
+    bool ok = write_bytes(&out, &header, sizeof header) && write_groups(&out, result) &&
+              write_images(&out, result);
     char checksum[ICA_SHA256_TEXT_SIZE];
-    find_checksum(out.data, out.size, checksum);
-    if (ok && put(&out, checksum, sizeof checksum)) {
+    compute_checksum(out.data, out.size, checksum);
+    if (ok && write_bytes(&out, checksum, sizeof checksum)) {
         ica_derived_result_save(stored, 1, out.data, out.size);
     }
     ica_buffer_clear(&out);
@@ -132,7 +132,7 @@ struct reader {
     size_t left;
 };
 
-static bool take(struct reader *reader, void *out, size_t size)
+static bool read_bytes(struct reader *reader, void *out, size_t size)
 {
     if (!out || size > reader->left) {
         return false;
@@ -143,13 +143,13 @@ static bool take(struct reader *reader, void *out, size_t size)
     return true;
 }
 
-static bool take_members(struct reader *reader, size_t n, size_t **members)
+static bool read_members(struct reader *reader, size_t n, size_t **members)
 {
     *members = ica_array_new(n, sizeof **members);
-    return take(reader, *members, n * sizeof **members);
+    return read_bytes(reader, *members, n * sizeof **members);
 }
 
-static bool take_groups(struct reader *reader, const struct header *header,
+static bool read_groups(struct reader *reader, const struct header *header,
                         struct ica_result *result)
 {
     struct ica_clustering *clustering = &result->clustering;
@@ -160,20 +160,20 @@ static bool take_groups(struct reader *reader, const struct header *header,
     bool ok = clustering->clusters && result->descriptions && copies->sets;
     for (size_t c = 0; c < header->n_clusters && ok; c++) {
         struct ica_cluster *cluster = &clustering->clusters[clustering->n_clusters++];
-        ok = take(reader, cluster, sizeof *cluster) &&
-             take(reader, &result->descriptions[c], sizeof *result->descriptions) &&
-             take_members(reader, cluster->n_members, &cluster->members);
+        ok = read_bytes(reader, cluster, sizeof *cluster) &&
+             read_bytes(reader, &result->descriptions[c], sizeof *result->descriptions) &&
+             read_members(reader, cluster->n_members, &cluster->members);
     }
     while (copies->n_sets < header->n_sets && ok) {
         struct ica_duplicate_set *set = &copies->sets[copies->n_sets++];
-        ok = take(reader, &set->n_members, sizeof(size_t)) &&
-             take_members(reader, set->n_members, &set->members);
+        ok = read_bytes(reader, &set->n_members, sizeof(size_t)) &&
+             read_members(reader, set->n_members, &set->members);
     }
     return ok;
 }
 
 /* The names of the tags share the allocation of `result->tags`, and are freed with it. */
-static bool take_images(struct reader *reader, bool has_tags, struct ica_result *result)
+static bool read_images(struct reader *reader, bool has_tags, struct ica_result *result)
 {
     size_t n = result->n_images;
     struct ica_membership *memberships = result->clustering.memberships =
@@ -183,7 +183,7 @@ static bool take_images(struct reader *reader, bool has_tags, struct ica_result 
     char *names = result->tags ? (char *)(result->tags + n) : NULL;
     for (size_t i = 0; i < n && ok; i++) {
         struct image_record record = {0};
-        ok = take(reader, &record, sizeof record);
+        ok = read_bytes(reader, &record, sizeof record);
         memberships[i] = record.membership;
         result->images[i].copy =
             (struct ica_copy_facts){.look = record.look, .chroma = record.chroma};
@@ -191,7 +191,7 @@ static bool take_images(struct reader *reader, bool has_tags, struct ica_result 
             size_t size = strnlen(reader->at, reader->left) + 1;
             result->tags[i].items[result->tags[i].n++] =
                 (struct ica_image_tag){names, record.certainties[t]};
-            ok = take(reader, names, size);
+            ok = read_bytes(reader, names, size);
             names += size;
         }
     }
@@ -210,9 +210,9 @@ bool ica_stored_scores_load(const struct ica_derived_result *stored, const struc
         return false;
     }
     struct reader reader = {bytes, size - sizeof checksum};
-    find_checksum(bytes, reader.left, checksum);
+    compute_checksum(bytes, reader.left, checksum);
     bool ok = memcmp(reader.at + reader.left, checksum, sizeof checksum) == 0 &&
-              take(&reader, &header, sizeof header);
+              read_bytes(&reader, &header, sizeof header);
     if (ok) {
         result->clustering = (struct ica_clustering){
             .n = result->n_images, .neighbours = header.neighbours, .findings = header.findings};
@@ -223,7 +223,7 @@ bool ica_stored_scores_load(const struct ica_derived_result *stored, const struc
         result->granularity = options->clustering.granularity;
         result->duplicate_threshold = options->clustering.duplicate_threshold;
         result->n_unused = ica_unused_options(&options->clustering, options->given, result->unused);
-        ok = take_groups(&reader, &header, result) && take_images(&reader, header.has_tags, result);
+        ok = read_groups(&reader, &header, result) && read_images(&reader, header.has_tags, result);
     }
     free(bytes);
     return ok;

@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Keeps the generated names (texts) of groups in step with their members: quickly after an edit,
+ * then with the slower describer. A survey lists the groups and marks outdated texts; a census
+ * holds the group sizes before an edit. Names that users gave are not touched. */
 #include "application/collections/naming/group_names.h"
 
 #include <stdlib.h>

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds the groups whose texts no longer fit their members. */
+/* Surveys a grouping: finds the groups whose generated names (texts) no longer fit their members. A
+ * census holds the group sizes before an edit, so that unchanged groups can be skipped. A gathering
+ * is a user's merge, split or move. */
 #include "application/collections/naming/group_survey.h"
 
 #include <stdio.h>
@@ -41,7 +43,7 @@ void ica_group_census_take(struct ica_group_census *census, struct ica_collectio
     }
 }
 
-/* Whether the group was there with that size. */
+/* Whether the group existed with that size. */
 static bool group_census_has(const struct ica_group_census *census, struct ica_group_count count)
 {
     const struct ica_group_count *known =
@@ -61,10 +63,10 @@ void ica_group_census_clear(struct ica_group_census *census)
 /* A group's current members, compared with those that clustering assigned to it. */
 struct tally {
     size_t n_images;
-    bool is_examined;               /* else the lists and numbers below stay empty */
-    struct ica_number_list members; /* ascending */
-    struct ica_number_list leavers; /* assigned by clustering, since moved or removed */
-    size_t n_found;                 /* assigned by clustering, not counting removed images */
+    bool is_examined;                      /* else the lists and numbers below stay empty */
+    struct ica_number_list members;        /* ascending */
+    struct ica_number_list former_members; /* assigned by clustering, since moved or removed */
+    size_t n_found;                        /* assigned by clustering, not counting removed images */
     size_t n_shared;
     const struct ica_group_text *text; /* the effective text, or NULL */
 };
@@ -123,7 +125,7 @@ static enum ica_status compare_with_found(const struct surveyor *surveyor, struc
         if (ica_number_find(tally->members.items, tally->members.n, found->image) != SIZE_MAX) {
             tally->n_shared++;
         } else {
-            status = ica_number_list_add(&tally->leavers, found->image, err);
+            status = ica_number_list_add(&tally->former_members, found->image, err);
         }
     }
     return status;
@@ -135,11 +137,12 @@ static enum ica_status count_found(const struct surveyor *surveyor, struct ica_e
     enum ica_status status = compare_with_found(surveyor, err);
     for (size_t id = 0; id < surveyor->n_ids && !status; id++) {
         struct tally *tally = &surveyor->tallies[id];
-        const struct ica_image_query leavers = {
-            .filter = {.numbers = tally->leavers.items, .n_numbers = tally->leavers.n}};
+        const struct ica_image_query former_members = {
+            .filter = {.numbers = tally->former_members.items,
+                       .n_numbers = tally->former_members.n}};
         size_t n_elsewhere = 0;
-        if (tally->leavers.n > 0) {
-            status = queries->ops->count(queries, &leavers, &n_elsewhere, NULL, err);
+        if (tally->former_members.n > 0) {
+            status = queries->ops->count(queries, &former_members, &n_elsewhere, NULL, err);
         }
         tally->n_found = tally->n_shared + n_elsewhere;
     }
@@ -270,7 +273,7 @@ enum ica_status ica_group_survey_take(struct ica_group_survey *survey,
     status = queries->reader.ops->groupings(&queries->reader, survey_grouping, &surveyor, err);
     for (size_t id = 0; id < surveyor.n_ids; id++) {
         free(surveyor.tallies[id].members.items);
-        free(surveyor.tallies[id].leavers.items);
+        free(surveyor.tallies[id].former_members.items);
     }
     free(surveyor.tallies);
     return status;

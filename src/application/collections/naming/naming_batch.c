@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Giving some groups of a grouping new texts that differ from those of the others. */
+/* Generates new names (texts) for a batch of groups from samples of their members, and keeps them
+ * distinct from those of the other groups. The survey is the list of all groups. */
 #include "application/collections/naming/naming_batch.h"
 
 #include <stdlib.h>
@@ -145,8 +146,8 @@ static int compare_members(const void *left, const void *right)
                                 : ica_capture_compare(&a->capture, &b->capture);
 }
 
-static enum ica_status take_members(struct ica_event_titles *titles, struct member_list *list,
-                                    enum ica_language language, struct ica_error *err)
+static enum ica_status index_members(struct ica_event_titles *titles, struct member_list *list,
+                                     enum ica_language language, struct ica_error *err)
 {
     titles->groups = ica_scratch_array(&titles->memory, list->n, sizeof *titles->groups);
     titles->captures = ica_scratch_array(&titles->memory, list->n, sizeof *titles->captures);
@@ -186,7 +187,7 @@ enum ica_status ica_event_titles_load(struct ica_event_titles **out,
     enum ica_status status = ica_collections_query(collections, id, &queries, err);
     status = status ? status : queries->ops->images(queries, &all, add_member, &list, err);
     ica_collection_queries_close(queries);
-    status = status ? status : take_members(*out, &list, language, err);
+    status = status ? status : index_members(*out, &list, language, err);
     for (size_t i = 0; i < list.n; i++) {
         free(list.items[i].path);
     }
@@ -230,7 +231,7 @@ void ica_event_titles_check(const struct ica_event_titles *titles, struct ica_gr
     }
 }
 
-/* Turn the descriptions of the `n` groups with these ids into titles. ICA_ENOMEM. */
+/* Turn the descriptions of the `n` groups with these ids into titles. Fails with ICA_ENOMEM. */
 static enum ica_status write_event_titles(const struct ica_event_titles *titles,
                                           const int64_t groups[], size_t n,
                                           struct ica_description descriptions[],
@@ -305,7 +306,7 @@ static enum ica_status describe(struct batch *batch, struct ica_error *err)
     return write_event_titles(batch->naming->titles, ids, batch->n, batch->descriptions, err);
 }
 
-static bool is_wanted_by_due(const struct batch *batch, const char *text)
+static bool clashes_with_new_text(const struct batch *batch, const char *text)
 {
     bool is_wanted = false;
     for (size_t i = 0; i < batch->n_due && *text && !is_wanted; i++) {
@@ -321,7 +322,7 @@ static enum ica_status add_rivals(struct batch *batch, struct ica_error *err)
     for (size_t g = 0; g < naming->survey.n && batch->n < CAPACITY && !status; g++) {
         struct ica_surveyed_group *group = &naming->survey.groups[g];
         if (!ica_naming_is_due(group, naming->origin) &&
-            is_wanted_by_due(batch, group->description.text)) {
+            clashes_with_new_text(batch, group->description.text)) {
             status = ica_surveyed_group_sample(group, naming->run.collections, naming->run.id,
                                                naming->grouping, err);
             add(batch, g);
@@ -331,7 +332,7 @@ static enum ica_status add_rivals(struct batch *batch, struct ica_error *err)
 }
 
 /* A fixed text stays, and so does the final text of a group that nobody has changed. */
-static bool is_settled(const struct ica_surveyed_group *group)
+static bool has_permanent_text(const struct ica_surveyed_group *group)
 {
     return group->origin == ICA_TEXT_FIXED ||
            (group->origin != ICA_TEXT_QUICK && group->is_as_found);
@@ -339,12 +340,12 @@ static bool is_settled(const struct ica_surveyed_group *group)
 
 /* A rival keeps its text unless a group being named still needs it. The rival's new text is then
  * tied to the last merge, split or move, so that undo restores the old one. */
-static void spare_rivals(struct batch *batch)
+static void preserve_rival_texts(struct batch *batch)
 {
     int64_t last_gathering = batch->naming->survey.last_gathering;
     for (size_t i = batch->n_due; i < batch->n; i++) {
         struct ica_surveyed_group *rival = group_at(batch, i);
-        if (is_settled(rival) || !is_wanted_by_due(batch, rival->description.text)) {
+        if (has_permanent_text(rival) || !clashes_with_new_text(batch, rival->description.text)) {
             batch->descriptions[i].text[0] = 0;
         } else if (last_gathering > 0) {
             rival->decision = last_gathering;
@@ -423,7 +424,7 @@ enum ica_status ica_naming_batch_run(struct ica_naming *naming, const size_t whi
     status = status ? status : add_rivals(batch, err);
     if (!status && batch->n > batch->n_due) {
         status = describe(batch, err);
-        spare_rivals(batch);
+        preserve_rival_texts(batch);
     }
     status = status ? status : number_repeats(batch, err);
     status = status ? status : store_texts(batch, err);

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Searches a collection by text, by example images or by an embedding. */
 #include "application/collections/search/collection_search.h"
 
 #include <stdlib.h>
@@ -78,8 +79,8 @@ static enum ica_status add_images(const struct ica_collections_config *config, c
     return status;
 }
 
-static enum ica_status take_vector(size_t dim, const struct ica_collection_query *query, float *out,
-                                   struct ica_error *err)
+static enum ica_status normalise_query_vector(size_t dim, const struct ica_collection_query *query,
+                                              float *out, struct ica_error *err)
 {
     if (query->n_vector != dim) {
         return ica_error_set(
@@ -128,7 +129,7 @@ static enum ica_status find_nearest(struct ica_collections *collections, const c
         free(wanted);
         return ica_error_nomem(err, "a search");
     }
-    enum ica_status status = query->vector ? take_vector(model->dim, query, wanted, err)
+    enum ica_status status = query->vector ? normalise_query_vector(model->dim, query, wanted, err)
                                            : add_images(config, id, query, wanted, err);
     if (!status) {
         const struct ica_vector_query nearest = {.vector = wanted,
@@ -166,9 +167,9 @@ static enum ica_status try_model(void *context, const char *name, const char *ve
     return ICA_OK;
 }
 
-/* Move the pending candidates to the front of the background pass, and return how many wait. The
- * results stand without this, as in a store that is read-only or full. Behind a long write all
- * candidates stay pending, so the client's next search promotes them. */
+/* Move the pending candidates to the front of the background embedding queue, and return how many
+ * wait. Failure, as in a read-only or full store, leaves the results valid. If the store is busy,
+ * all candidates stay pending, so the client's next search promotes them. */
 static size_t promote(const struct ica_collection_source *source,
                       const struct ica_text_results *results)
 {
@@ -188,9 +189,9 @@ static size_t promote(const struct ica_collection_source *source,
 }
 
 /* The filters and unknown words move out of `results`. */
-static enum ica_status take_hits(const struct ica_collection_source *source,
-                                 struct ica_text_results *results, struct ica_collection_hits *hits,
-                                 struct ica_error *err)
+static enum ica_status convert_hits(const struct ica_collection_source *source,
+                                    struct ica_text_results *results,
+                                    struct ica_collection_hits *hits, struct ica_error *err)
 {
     *hits = (struct ica_collection_hits){
         .items = ica_array_new(results->n_hits, sizeof *hits->items),
@@ -233,7 +234,7 @@ static enum ica_status search_text(struct ica_collection_source *source, struct 
                                  ? vectors->ops->models(vectors, source->id, try_model, engine, err)
                                  : ICA_OK;
     status = status ? status : ica_text_search_run(&search, &results, err);
-    status = status ? status : take_hits(source, &results, hits, err);
+    status = status ? status : convert_hits(source, &results, hits, err);
     ica_text_results_clear(&results);
     return status;
 }

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Gives text search access to a collection: its catalogue (searchable metadata, cached between
+ * searches), the names of its groups, and its embeddings. */
 #include "application/collections/search/collection_source.h"
 
 #include <stdatomic.h>
@@ -17,7 +19,7 @@
 /* ---- The catalogue ---- */
 
 struct ica_shared_catalogue {
-    atomic_size_t n_users;
+    atomic_size_t n_references;
     struct ica_collection collection; /* its state when the catalogue was built */
     struct ica_number_list numbers;
     struct ica_search_catalogue catalogue;
@@ -25,7 +27,7 @@ struct ica_shared_catalogue {
 
 void ica_shared_catalogue_release(struct ica_shared_catalogue *catalogue)
 {
-    if (catalogue && atomic_fetch_sub(&catalogue->n_users, 1) == 1) {
+    if (catalogue && atomic_fetch_sub(&catalogue->n_references, 1) == 1) {
         ica_search_catalogue_clear(&catalogue->catalogue);
         free(catalogue->numbers.items);
         free(catalogue);
@@ -49,10 +51,10 @@ static enum ica_status refresh(struct ica_label_cache *cache, struct ica_collect
                                struct ica_error *err)
 {
     const struct ica_collection *now = &reader->collection;
-    const struct ica_collection *then = cache->last ? &cache->last->collection : NULL;
+    const struct ica_collection *cached = cache->last ? &cache->last->collection : NULL;
     /* While an update runs, images arrive without a new revision. */
-    if (then && strcmp(then->id, now->id) == 0 && then->images_revision == now->images_revision &&
-        then->n_images == now->n_images) {
+    if (cached && strcmp(cached->id, now->id) == 0 &&
+        cached->images_revision == now->images_revision && cached->n_images == now->n_images) {
         return ICA_OK;
     }
     ica_shared_catalogue_release(cache->last);
@@ -60,7 +62,7 @@ static enum ica_status refresh(struct ica_label_cache *cache, struct ica_collect
     if (!shared) {
         return ica_error_nomem(err, "the labels of the images");
     }
-    atomic_init(&shared->n_users, 1);
+    atomic_init(&shared->n_references, 1);
     ica_search_catalogue_init(&shared->catalogue);
     enum ica_status status = reader->ops->images(reader, add_image, shared, err);
     if (!status) {
@@ -123,8 +125,8 @@ static enum ica_status match_group(void *context, const struct ica_group *group,
                : ICA_OK;
 }
 
-static enum ica_status note_grouping(void *context, const struct ica_grouping_summary *summary,
-                                     struct ica_error *err)
+static enum ica_status select_grouping(void *context, const struct ica_grouping_summary *summary,
+                                       struct ica_error *err)
 {
     struct group_visit *visit = context;
     int64_t *first = &visit->groupings[ica_grouping_is_by_event(summary->grouping.settings)];
@@ -141,8 +143,8 @@ static enum ica_status match_groups(struct ica_search_source *base,
     struct group_visit visit = {.source = self, .query = query, .matches = matches};
     enum ica_status status =
         ica_collections_query(self->collections, self->id, &visit.queries, err);
-    status =
-        status ? status : visit.queries->ops->groupings(visit.queries, note_grouping, &visit, err);
+    status = status ? status
+                    : visit.queries->ops->groupings(visit.queries, select_grouping, &visit, err);
     for (size_t kind = 0; kind < 2 && !status; kind++) {
         const struct ica_group_query all = {.grouping = visit.groupings[kind]};
         visit.is_by_event = kind;
@@ -265,7 +267,7 @@ enum ica_status ica_collection_source_open(struct ica_collection_source *self,
     status = status ? status : refresh(cache, &queries->reader, err);
     if (!status) {
         self->shared = cache->last;
-        atomic_fetch_add(&self->shared->n_users, 1);
+        atomic_fetch_add(&self->shared->n_references, 1);
     }
     (void)pthread_mutex_unlock(&cache->mutex);
     ica_collection_queries_close(queries);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A grouping by category is sorted again whenever its images or its examples change. */
+/* Collects the images that users moved into categories, as examples for classification. The stamp
+ * is a hash of images and examples; when it changes, the images are classified again. */
 #include "application/collections/update/grouping_steps.h"
 
 #include "base/memory.h"
@@ -12,7 +13,7 @@ static uint64_t mix_text(uint64_t hash, const char *text)
     return hash;
 }
 
-static uint32_t stamp_of(const struct ica_snapshot_images *images, const char *const texts[])
+static uint32_t hash_inputs(const struct ica_snapshot_images *images, const char *const texts[])
 {
     uint64_t hash = 0;
     for (size_t i = 0; i < images->n; i++) {
@@ -46,6 +47,6 @@ enum ica_status ica_category_examples_find(const struct ica_snapshot *snapshot, 
             }
         }
     }
-    out->stamp = stamp_of(snapshot->images, out->texts);
+    out->stamp = hash_inputs(snapshot->images, out->texts);
     return ICA_OK;
 }

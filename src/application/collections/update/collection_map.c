@@ -20,8 +20,8 @@ struct mapping {
     size_t n_known;
 };
 
-static enum ica_status take_place(void *context, const struct ica_map_place *place,
-                                  struct ica_error *err)
+static enum ica_status collect_position(void *context, const struct ica_map_place *place,
+                                        struct ica_error *err)
 {
     struct mapping *mapping = context;
     size_t image = ica_snapshot_find_image(mapping->snapshot, place->image);
@@ -54,11 +54,10 @@ static enum ica_status place_new(struct mapping *mapping, const struct ica_engin
     const struct ica_vector_table *table = mapping->table;
     const struct ica_features known = {
         .n = mapping->n_known, .dim = table->dim, .embeddings = mapping->rows};
-    const struct ica_features coming = {.n = table->n - mapping->n_known,
-                                        .dim = table->dim,
-                                        .embeddings =
-                                            mapping->rows + mapping->n_known * table->dim};
-    enum ica_status status = ica_map_place(&known, mapping->points, &coming,
+    const struct ica_features added = {.n = table->n - mapping->n_known,
+                                       .dim = table->dim,
+                                       .embeddings = mapping->rows + mapping->n_known * table->dim};
+    enum ica_status status = ica_map_place(&known, mapping->points, &added,
                                            (struct ica_work){&engine->executor->parallel, monitor},
                                            mapping->points + mapping->n_known, err);
     for (size_t i = 0; i < table->n && !status; i++) {
@@ -71,8 +70,8 @@ static enum ica_status place_new(struct mapping *mapping, const struct ica_engin
     return status;
 }
 
-static enum ica_status keep(const struct mapping *mapping, struct ica_collection_store *store,
-                            struct ica_error *err)
+static enum ica_status store_positions(const struct mapping *mapping,
+                                       struct ica_collection_store *store, struct ica_error *err)
 {
     size_t n = 0;
     for (size_t i = 0; i < mapping->snapshot->images->n; i++) {
@@ -85,7 +84,7 @@ static enum ica_status keep(const struct mapping *mapping, struct ica_collection
 }
 
 /* Whether any embedded image has no position yet. */
-static bool lacks_places(const struct mapping *mapping)
+static bool lacks_positions(const struct mapping *mapping)
 {
     const struct ica_snapshot_images *images = mapping->snapshot->images;
     size_t i = 0;
@@ -108,8 +107,10 @@ static bool is_in_order(const struct mapping *mapping)
 }
 
 /* Compute the missing positions. */
-static enum ica_status fill(struct mapping *mapping, struct ica_collections *collections,
-                            const struct ica_monitor *monitor, struct ica_error *err)
+static enum ica_status add_missing_positions(struct mapping *mapping,
+                                             struct ica_collections *collections,
+                                             const struct ica_monitor *monitor,
+                                             struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(collections);
     const struct ica_vector_table *table = mapping->table;
@@ -129,7 +130,7 @@ static enum ica_status fill(struct mapping *mapping, struct ica_collections *col
         return ICA_OK;
     }
     enum ica_status status = place_new(mapping, config->engine, monitor, err);
-    return status ? status : keep(mapping, config->store, err);
+    return status ? status : store_positions(mapping, config->store, err);
 }
 
 enum ica_status ica_collection_map_update(struct ica_collections *collections, const char *id,
@@ -144,12 +145,12 @@ enum ica_status ica_collection_map_update(struct ica_collections *collections, c
     }
     struct mapping mapping = {.snapshot = snapshot,
                               .places = ica_array_new(snapshot->images->n, sizeof *mapping.places)};
-    status = mapping.places ? store->ops->map(store, id, take_place, &mapping, err)
+    status = mapping.places ? store->ops->map(store, id, collect_position, &mapping, err)
                             : ica_error_nomem(err, "the similarity map");
-    if (!status && lacks_places(&mapping)) { /* else skip loading the embeddings */
+    if (!status && lacks_positions(&mapping)) { /* else skip loading the embeddings */
         status = ica_collections_vectors(collections, snapshot, &table, err);
         mapping.table = table;
-        status = status ? status : fill(&mapping, collections, monitor, err);
+        status = status ? status : add_missing_positions(&mapping, collections, monitor, err);
     }
     free(mapping.places);
     free(mapping.copy);

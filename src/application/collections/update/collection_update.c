@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Updates a collection: syncs its images with their files, then its groupings with its images.
+ * After an interruption, the next update resumes the work. */
 #include "application/collections/update/collection_update.h"
 
 #include <stdlib.h>
@@ -69,7 +71,7 @@ static enum ica_status find_work(struct update *update, struct ica_error *err)
                                         update->folder ? &update->files : NULL, err);
 }
 
-static enum ica_status take_images(struct update *update, struct ica_error *err)
+static enum ica_status ingest_images(struct update *update, struct ica_error *err)
 {
     struct ica_image_work *work = &update->work;
     struct ica_image_intake intake = {
@@ -95,7 +97,7 @@ static enum ica_status take_images(struct update *update, struct ica_error *err)
 
 /* Mark images whose files are missing as gone, keeping their data, and announce the changes to
  * readers. */
-static enum ica_status note_files(struct update *update, struct ica_error *err)
+static enum ica_status record_missing_files(struct update *update, struct ica_error *err)
 {
     const struct ica_image_work *work = &update->work;
     struct ica_collection_store *store = ica_collections_config(update->collections)->store;
@@ -108,16 +110,16 @@ static enum ica_status note_files(struct update *update, struct ica_error *err)
     for (size_t i = 0; i < work->n_lost; i++) {
         n_lost += ica_image_counts(work->lost[i]);
     }
-    bool is_loss = !update->forgets_missing &&
-                   ica_disk_seems_unmounted(n_lost + work->n_there, n_lost, work->n_there);
-    for (size_t i = 0; i < work->n_lost && !is_loss; i++) {
+    bool seems_unmounted = !update->forgets_missing &&
+                           ica_disk_seems_unmounted(n_lost + work->n_there, n_lost, work->n_there);
+    for (size_t i = 0; i < work->n_lost && !seems_unmounted; i++) {
         if (!work->lost[i]->is_gone) {
             entries[change.n_images].image = *work->lost[i];
             entries[change.n_images++].image.is_gone = true;
         }
     }
-    update->summary->n_gone += is_loss ? 0 : n_lost;
-    update->summary->n_missing = is_loss ? n_lost : 0;
+    update->summary->n_gone += seems_unmounted ? 0 : n_lost;
+    update->summary->n_missing = seems_unmounted ? n_lost : 0;
     /* Include the unannounced changes of an earlier update that was killed. */
     bool has_news = change.n_images > 0 || work->n_tasks > 0 || update->collection.has_news;
     enum ica_status status =
@@ -138,10 +140,10 @@ static enum ica_status update_images(struct update *update, struct ica_error *er
 {
     enum ica_status status = find_work(update, err);
     if (!status) {
-        status = take_images(update, err);
+        status = ingest_images(update, err);
     }
     if (!status) {
-        status = note_files(update, err);
+        status = record_missing_files(update, err);
     }
     update_clear(update);
     return status;
@@ -185,14 +187,14 @@ static enum ica_status update_quality(const struct update *update, struct ica_er
 struct refinement {
     const struct update *update;
     double polled_s;
-    bool gives_way;
+    bool should_yield;
 };
 
-static enum ica_status note_waiting_job(void *context, const struct ica_job *job,
-                                        struct ica_error *err)
+static enum ica_status check_waiting_job(void *context, const struct ica_job *job,
+                                         struct ica_error *err)
 {
     (void)err;
-    ((struct refinement *)context)->gives_way |= job->state == ICA_JOB_WAITING;
+    ((struct refinement *)context)->should_yield |= job->state == ICA_JOB_WAITING;
     return ICA_OK;
 }
 
@@ -202,10 +204,10 @@ static bool step_refinement(void *context, const char *stage, size_t done, size_
     const struct update *update = refinement->update;
     if (update->jobs && ica_now_s() - refinement->polled_s >= POLL_S) {
         refinement->polled_s = ica_now_s();
-        (void)update->jobs->ops->list(update->jobs, update->collection.id, NULL, note_waiting_job,
+        (void)update->jobs->ops->list(update->jobs, update->collection.id, NULL, check_waiting_job,
                                       refinement, NULL);
     }
-    return !refinement->gives_way && ica_monitor_step(update->monitor, stage, done, total);
+    return !refinement->should_yield && ica_monitor_step(update->monitor, stage, done, total);
 }
 
 static enum ica_status refine_names(const struct update *update, struct ica_error *err)
@@ -214,7 +216,7 @@ static enum ica_status refine_names(const struct update *update, struct ica_erro
     const struct ica_monitor monitor = {.step = step_refinement, .context = &refinement};
     enum ica_status status =
         ica_group_names_refine(update->collections, update->collection.id, &monitor, err);
-    return status == ICA_ECANCELLED && refinement.gives_way ? ICA_OK : status;
+    return status == ICA_ECANCELLED && refinement.should_yield ? ICA_OK : status;
 }
 
 enum ica_status ica_collection_update(struct ica_collections *collections,

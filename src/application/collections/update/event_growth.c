@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* How a grouping by events follows its collection. */
+/* Supports regrouping by event: hashes the capture metadata to detect changes, and preserves the
+ * groups that a user has edited. */
 #include "application/collections/update/grouping_steps.h"
 
 #include <stdlib.h>
@@ -64,7 +65,7 @@ static struct event *find_successor(const struct move moves[], size_t n, struct 
     return continues ? &events[label] : NULL;
 }
 
-static size_t list_decided(const struct ica_decided_groups *decided, int64_t ids[])
+static size_t list_edited_groups(const struct ica_decided_groups *decided, int64_t ids[])
 {
     size_t n = 0;
     for (size_t g = 0; g < decided->n_groups; g++) {
@@ -108,7 +109,7 @@ enum ica_status ica_events_keep_decided(const struct ica_decided_groups *decided
         ica_scratch_clear(&scratch);
         return ica_error_nomem(err, "a grouping");
     }
-    size_t n_ids = list_decided(decided, ids);
+    size_t n_ids = list_edited_groups(decided, ids);
     size_t n_moves = 0;
     for (size_t row = 0; row < n; row++) {
         if (old_ids[row] != ICA_NO_CLUSTER && labels[row] != ICA_NOISE) {

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Stores the groups of a one-off run as a collection's grouping. Unlike imported groups they keep
+ * their options, so later updates treat them like any others. */
 #include "application/collections/update/grouping_adoption.h"
 
 #include <stdlib.h>

@@ -13,10 +13,7 @@
 #include "domain/clustering/growth/growth.h"
 #include "domain/clustering/growth/growth_context.h"
 
-/* ---- Selecting images ---- */
-
-/* Selects the images of a large collection whose features incremental clustering (growth) has to
- * read. */
+/* ---- Selecting the images whose features must be read ---------------------------------------- */
 
 /* Each image of the snapshot has a row: the known ones first. */
 struct growth_rows {
@@ -30,8 +27,8 @@ struct selection {
     const struct ica_vector_table *table;
     size_t *known;
     size_t n_known;
-    size_t *coming;
-    size_t n_coming;
+    size_t *added;
+    size_t n_added;
     int64_t *clusters; /* per known row */
     bool *chosen;      /* per known row */
 };
@@ -44,7 +41,7 @@ static void split(struct selection *selection, const struct growth_rows *rows)
             selection->clusters[selection->n_known] = rows->clusters[row];
             selection->known[selection->n_known++] = i;
         } else {
-            selection->coming[selection->n_coming++] = i;
+            selection->added[selection->n_added++] = i;
         }
     }
 }
@@ -54,19 +51,19 @@ static enum ica_status choose(const struct selection *selection, size_t n_ids, s
 {
     const struct ica_vector_table *table = selection->table;
     struct ica_cosine_distance known = {0};
-    struct ica_cosine_distance coming = {0};
+    struct ica_cosine_distance added = {0};
     enum ica_status status = ica_cosine_distance_init(&known, table->rows, selection->n_known,
                                                       table->dim, selection->known, err);
     if (!status) {
-        status = ica_cosine_distance_init(&coming, table->rows, selection->n_coming, table->dim,
-                                          selection->coming, err);
+        status = ica_cosine_distance_init(&added, table->rows, selection->n_added, table->dim,
+                                          selection->added, err);
     }
     if (!status) {
-        status = ica_growth_context_choose(&known, selection->clusters, n_ids, &coming, work,
+        status = ica_growth_context_choose(&known, selection->clusters, n_ids, &added, work,
                                            selection->chosen, err);
     }
     ica_cosine_distance_clear(&known);
-    ica_cosine_distance_clear(&coming);
+    ica_cosine_distance_clear(&added);
     return status;
 }
 
@@ -87,9 +84,8 @@ static enum ica_status list_chosen(const struct selection *selection,
     return status;
 }
 
-/* Append the numbers, ascending, of the new images and of what they are to be compared with
- * (growth_context.h); none if no new image has an embedding. ICA_ECANCELLED, ICA_ENOMEM, and what
- * the store fails with. */
+/* Append the numbers, ascending, of the new images and of the known ones to compare them with; none
+ * if no new image has an embedding. Fails with ICA_ECANCELLED, ICA_ENOMEM or a store error. */
 static enum ica_status select_growth_rows(struct ica_collections *collections,
                                           const struct ica_snapshot *snapshot,
                                           const struct growth_rows *rows,
@@ -107,7 +103,7 @@ static enum ica_status select_growth_rows(struct ica_collections *collections,
     struct selection selection = {
         .table = table,
         .known = ica_scratch_array(&scratch, table->n, sizeof *selection.known),
-        .coming = ica_scratch_array(&scratch, table->n, sizeof *selection.coming),
+        .added = ica_scratch_array(&scratch, table->n, sizeof *selection.added),
         .clusters = ica_scratch_array(&scratch, table->n, sizeof *selection.clusters),
         .chosen = ica_scratch_array(&scratch, table->n, sizeof *selection.chosen),
     };
@@ -116,7 +112,7 @@ static enum ica_status select_growth_rows(struct ica_collections *collections,
     } else {
         split(&selection, rows);
     }
-    if (selection.n_coming > 0) {
+    if (selection.n_added > 0) {
         status = selection.n_known > 0
                      ? choose(&selection, (size_t)snapshot->collection.next_group, work, err)
                      : ICA_OK;
@@ -130,7 +126,7 @@ static enum ica_status select_growth_rows(struct ica_collections *collections,
 /* ---- Input of incremental clustering ---- */
 
 /* All embedded images: those already in the grouping first, then the new ones. */
-struct growing {
+struct grower {
     const struct ica_snapshot *snapshot;
     const struct ica_grouping *grouping;
     const struct ica_decided_groups *groups;
@@ -143,78 +139,78 @@ struct growing {
     float *embeddings;
     float *probabilities;
     bool *is_embedded;
-    int64_t *homes; /* owned, per existing group id: the group that now contains it */
+    int64_t *merged_into; /* owned, per existing group id: the group that now contains it */
 };
 
-static void growing_clear(struct growing *growing)
+static void grower_clear(struct grower *grower)
 {
-    free(growing->rows);
-    free(growing->numbers);
-    free(growing->clusters);
-    free(growing->embeddings);
-    free(growing->probabilities);
-    free(growing->is_embedded);
-    free(growing->homes);
+    free(grower->rows);
+    free(grower->numbers);
+    free(grower->clusters);
+    free(grower->embeddings);
+    free(grower->probabilities);
+    free(grower->is_embedded);
+    free(grower->merged_into);
 }
 
 /* The parts of a merged group grow separately: a new shoe is like the shoes, but not like shoes and
  * shirts on average. Returns the part for an image that was `found` in one group and is `now` in
  * another. */
-static int64_t part_of(struct growing *growing, int64_t found, int64_t now)
+static int64_t part_of(struct grower *grower, int64_t found, int64_t now)
 {
-    if (found < 0 || found >= growing->snapshot->collection.next_group || now == ICA_NO_CLUSTER) {
+    if (found < 0 || found >= grower->snapshot->collection.next_group || now == ICA_NO_CLUSTER) {
         return now;
     }
-    if (growing->homes[found] == ICA_NO_CLUSTER) {
-        growing->homes[found] = now;
+    if (grower->merged_into[found] == ICA_NO_CLUSTER) {
+        grower->merged_into[found] = now;
     }
-    return growing->homes[found] == now ? found : now;
+    return grower->merged_into[found] == now ? found : now;
 }
 
-static int64_t home_of(const struct growing *growing, int64_t part)
+static int64_t merged_group_of(const struct grower *grower, int64_t part)
 {
-    return part >= 0 && part < growing->snapshot->collection.next_group ? growing->homes[part]
-                                                                        : part;
+    return part >= 0 && part < grower->snapshot->collection.next_group ? grower->merged_into[part]
+                                                                       : part;
 }
 
 /* Label the known rows by part instead of by merged group. */
-static enum ica_status find_parts(struct growing *growing, struct ica_error *err)
+static enum ica_status find_parts(struct grower *grower, struct ica_error *err)
 {
-    const struct ica_grouping *grouping = growing->grouping;
-    size_t n_ids = (size_t)growing->snapshot->collection.next_group;
-    growing->homes = ica_array_new(n_ids, sizeof *growing->homes);
-    if (!growing->homes) {
+    const struct ica_grouping *grouping = grower->grouping;
+    size_t n_ids = (size_t)grower->snapshot->collection.next_group;
+    grower->merged_into = ica_array_new(n_ids, sizeof *grower->merged_into);
+    if (!grower->merged_into) {
         return ica_error_nomem(err, "the groups");
     }
     for (size_t id = 0; id < n_ids; id++) {
-        growing->homes[id] = ICA_NO_CLUSTER;
+        grower->merged_into[id] = ICA_NO_CLUSTER;
     }
-    for (size_t g = 0; g < growing->groups->n_groups; g++) {
-        int64_t id = growing->groups->items[g].id;
-        (void)part_of(growing, id, id); /* the group is a part of itself */
+    for (size_t g = 0; g < grower->groups->n_groups; g++) {
+        int64_t id = grower->groups->items[g].id;
+        (void)part_of(grower, id, id); /* the group is a part of itself */
     }
     for (size_t p = 0; p < grouping->n_assignments; p++) {
-        size_t image = ica_snapshot_find_image(growing->snapshot, grouping->assignments[p].image);
+        size_t image = ica_snapshot_find_image(grower->snapshot, grouping->assignments[p].image);
         if (image != SIZE_MAX) {
-            int64_t *cluster = &growing->clusters[growing->rows[image]];
-            *cluster = part_of(growing, grouping->assignments[p].group, *cluster);
+            int64_t *cluster = &grower->clusters[grower->rows[image]];
+            *cluster = part_of(grower, grouping->assignments[p].group, *cluster);
         }
     }
     return ICA_OK;
 }
 
 /* Give each image a row. */
-static enum ica_status growing_init(struct growing *growing, struct ica_error *err)
+static enum ica_status grower_init(struct grower *grower, struct ica_error *err)
 {
-    const struct ica_snapshot_images *images = growing->snapshot->images;
-    const struct ica_grouping *grouping = growing->grouping;
+    const struct ica_snapshot_images *images = grower->snapshot->images;
+    const struct ica_grouping *grouping = grower->grouping;
     size_t next = 0;
-    growing->rows = ica_array_new(images->n, sizeof *growing->rows);
-    growing->numbers = ica_array_new(images->n, sizeof *growing->numbers);
-    growing->clusters = ica_array_new(images->n, sizeof *growing->clusters);
-    growing->is_embedded = ica_array_new(images->n, sizeof *growing->is_embedded);
+    grower->rows = ica_array_new(images->n, sizeof *grower->rows);
+    grower->numbers = ica_array_new(images->n, sizeof *grower->numbers);
+    grower->clusters = ica_array_new(images->n, sizeof *grower->clusters);
+    grower->is_embedded = ica_array_new(images->n, sizeof *grower->is_embedded);
 
-    if (!growing->rows || !growing->numbers || !growing->clusters || !growing->is_embedded) {
+    if (!grower->rows || !grower->numbers || !grower->clusters || !grower->is_embedded) {
         return ica_error_nomem(err, "the images that are compared");
     }
     size_t n_new = 0;
@@ -225,107 +221,106 @@ static enum ica_status growing_init(struct growing *growing, struct ica_error *e
         }
         bool is_known = next < grouping->n_assignments &&
                         grouping->assignments[next].image == images->numbers[i];
-        growing->rows[i] = is_known ? growing->n_known++ : SIZE_MAX - n_new++;
+        grower->rows[i] = is_known ? grower->n_known++ : SIZE_MAX - n_new++;
     }
     for (size_t i = 0; i < images->n; i++) {
-        size_t *row = &growing->rows[i];
-        *row = *row < images->n ? *row : growing->n_known + (SIZE_MAX - *row);
-        growing->numbers[*row] = images->numbers[i];
-        growing->clusters[*row] = growing->groups->groups[i];
+        size_t *row = &grower->rows[i];
+        *row = *row < images->n ? *row : grower->n_known + (SIZE_MAX - *row);
+        grower->numbers[*row] = images->numbers[i];
+        grower->clusters[*row] = grower->groups->groups[i];
     }
-    growing->n = images->n;
-    return find_parts(growing, err);
+    grower->n = images->n;
+    return find_parts(grower, err);
 }
 
-static enum ica_status take_features(void *context, int64_t number,
-                                     const struct ica_image_features *seen, struct ica_error *err)
+static enum ica_status copy_features(void *context, int64_t number,
+                                     const struct ica_image_features *stored, struct ica_error *err)
 {
-    struct growing *growing = context;
-    size_t dim = growing->model->dim;
-    size_t n_classes = growing->model->n_classes;
-    size_t image = ica_snapshot_find_image(growing->snapshot, number);
+    struct grower *grower = context;
+    size_t dim = grower->model->dim;
+    size_t n_classes = grower->model->n_classes;
+    size_t image = ica_snapshot_find_image(grower->snapshot, number);
     (void)err;
     if (image != SIZE_MAX) {
-        size_t row = growing->rows[image];
-        memcpy(growing->embeddings + row * dim, seen->numbers, dim * sizeof(float));
-        memcpy(growing->probabilities + row * n_classes, seen->numbers + dim,
+        size_t row = grower->rows[image];
+        memcpy(grower->embeddings + row * dim, stored->numbers, dim * sizeof(float));
+        memcpy(grower->probabilities + row * n_classes, stored->numbers + dim,
                n_classes * sizeof(float));
-        growing->is_embedded[row] = true;
+        grower->is_embedded[row] = true;
     }
     return ICA_OK;
 }
 
 /* Leave out the rows of images whose features were not read. */
-static void drop_unseen(struct growing *growing)
+static void drop_unread(struct grower *grower)
 {
-    size_t dim = growing->model->dim;
-    size_t n_classes = growing->model->n_classes;
+    size_t dim = grower->model->dim;
+    size_t n_classes = grower->model->n_classes;
     size_t n = 0;
     size_t n_known = 0;
-    for (size_t row = 0; row < growing->n; row++) {
-        if (!growing->is_embedded[row]) {
+    for (size_t row = 0; row < grower->n; row++) {
+        if (!grower->is_embedded[row]) {
             continue;
         }
-        n_known += row < growing->n_known;
+        n_known += row < grower->n_known;
         if (n < row) {
-            growing->numbers[n] = growing->numbers[row];
-            growing->clusters[n] = growing->clusters[row];
-            memmove(growing->embeddings + n * dim, growing->embeddings + row * dim,
+            grower->numbers[n] = grower->numbers[row];
+            grower->clusters[n] = grower->clusters[row];
+            memmove(grower->embeddings + n * dim, grower->embeddings + row * dim,
                     dim * sizeof(float));
-            memmove(growing->probabilities + n * n_classes,
-                    growing->probabilities + row * n_classes, n_classes * sizeof(float));
+            memmove(grower->probabilities + n * n_classes, grower->probabilities + row * n_classes,
+                    n_classes * sizeof(float));
         }
         n++;
     }
-    growing->n = n;
-    growing->n_known = n_known;
+    grower->n = n;
+    grower->n_known = n_known;
 }
 
 /* Keep only the rows of the images `which`. */
-static void keep_only(struct growing *growing, const struct ica_number_list *which)
+static void keep_only(struct grower *grower, const struct ica_number_list *which)
 {
     size_t n = 0;
     size_t n_known = 0;
-    for (size_t row = 0; row < growing->n; row++) {
-        int64_t number = growing->numbers[row];
+    for (size_t row = 0; row < grower->n; row++) {
+        int64_t number = grower->numbers[row];
         if (ica_number_find(which->items, which->n, number) != SIZE_MAX) {
-            n_known += row < growing->n_known;
-            growing->rows[ica_snapshot_find_image(growing->snapshot, number)] = n;
-            growing->numbers[n] = number;
-            growing->clusters[n++] = growing->clusters[row];
+            n_known += row < grower->n_known;
+            grower->rows[ica_snapshot_find_image(grower->snapshot, number)] = n;
+            grower->numbers[n] = number;
+            grower->clusters[n++] = grower->clusters[row];
         }
     }
-    growing->n = n;
-    growing->n_known = n_known;
+    grower->n = n;
+    grower->n_known = n_known;
 }
 
-static enum ica_status read_features(struct ica_collections *collections, struct growing *growing,
+static enum ica_status read_features(struct ica_collections *collections, struct grower *grower,
                                      const struct ica_monitor *monitor, struct ica_error *err)
 {
     struct ica_collection_store *store = ica_collections_config(collections)->store;
-    const struct growth_rows rows = {growing->rows, growing->clusters, growing->n_known};
+    const struct growth_rows rows = {grower->rows, grower->clusters, grower->n_known};
     struct ica_number_list which = {0};
-    bool selects = ica_growth_context_pays(growing->n_known, growing->n - growing->n_known);
+    bool selects = ica_growth_context_pays(grower->n_known, grower->n - grower->n_known);
     enum ica_status status =
-        selects ? select_growth_rows(collections, growing->snapshot, &rows, monitor, &which, err)
+        selects ? select_growth_rows(collections, grower->snapshot, &rows, monitor, &which, err)
                 : ICA_OK;
     if (selects) {
-        keep_only(growing, &which);
+        keep_only(grower, &which);
     }
-    growing->embeddings =
-        ica_array_new(growing->n * growing->model->dim, sizeof *growing->embeddings);
-    growing->probabilities =
-        ica_array_new(growing->n * growing->model->n_classes, sizeof *growing->probabilities);
-    if (!status && (!growing->embeddings || !growing->probabilities)) {
+    grower->embeddings = ica_array_new(grower->n * grower->model->dim, sizeof *grower->embeddings);
+    grower->probabilities =
+        ica_array_new(grower->n * grower->model->n_classes, sizeof *grower->probabilities);
+    if (!status && (!grower->embeddings || !grower->probabilities)) {
         status = ica_error_nomem(err, "the images that are compared");
     }
-    if (!status && growing->n > 0) {
-        status = store->ops->features(store, growing->snapshot->collection.id, growing->model,
-                                      which.items, which.n, take_features, growing, err);
+    if (!status && grower->n > 0) {
+        status = store->ops->features(store, grower->snapshot->collection.id, grower->model,
+                                      which.items, which.n, copy_features, grower, err);
     }
     free(which.items);
     if (!status) {
-        drop_unseen(growing);
+        drop_unread(grower);
     }
     return status;
 }
@@ -334,12 +329,12 @@ static enum ica_status read_features(struct ica_collections *collections, struct
 
 /* The old assignments, updated for ungrouped images that now have a group, plus those of the new
  * images. New members come last in their group. */
-static struct ica_assignment *make_places(const struct growing *growing,
-                                          const struct ica_growth *growth, size_t *n)
+static struct ica_assignment *make_assignments(const struct grower *grower,
+                                               const struct ica_growth *growth, size_t *n)
 {
-    const struct ica_grouping *grouping = growing->grouping;
+    const struct ica_grouping *grouping = grower->grouping;
     struct ica_assignment *assignments =
-        ica_array_new(grouping->n_assignments + growing->n, sizeof *assignments);
+        ica_array_new(grouping->n_assignments + grower->n, sizeof *assignments);
     if (!assignments) {
         return NULL;
     }
@@ -347,11 +342,11 @@ static struct ica_assignment *make_places(const struct growing *growing,
         memcpy(assignments, grouping->assignments, grouping->n_assignments * sizeof *assignments);
     }
     *n = grouping->n_assignments;
-    for (size_t row = 0; row < growing->n; row++) {
-        struct ica_assignment place = {.image = growing->numbers[row],
-                                       .group = home_of(growing, growth->clusters[row]),
+    for (size_t row = 0; row < grower->n; row++) {
+        struct ica_assignment place = {.image = grower->numbers[row],
+                                       .group = merged_group_of(grower, growth->clusters[row]),
                                        .position = UINT32_MAX};
-        if (row >= growing->n_known) {
+        if (row >= grower->n_known) {
             assignments[(*n)++] = place;
         } else if (growth->changes[row] != ICA_GROWTH_KEPT) {
             *(struct ica_assignment *)bsearch(&place, assignments, grouping->n_assignments,
@@ -363,14 +358,15 @@ static struct ica_assignment *make_places(const struct growing *growing,
 }
 
 /* New groups get their texts afterwards: naming/group_names.h. */
-static enum ica_status keep(struct ica_collections *collections, const struct growing *growing,
-                            const struct ica_growth *growth, struct ica_error *err)
+static enum ica_status store_grouping(struct ica_collections *collections,
+                                      const struct grower *grower, const struct ica_growth *growth,
+                                      struct ica_error *err)
 {
-    struct ica_grouping out = *growing->grouping;
-    struct ica_assignment *assignments = make_places(growing, growth, &out.n_assignments);
+    struct ica_grouping out = *grower->grouping;
+    struct ica_assignment *assignments = make_assignments(grower, growth, &out.n_assignments);
     out.assignments = assignments;
     enum ica_status status =
-        assignments ? ica_grouping_put(collections, growing->snapshot, &out, growth->next_id, err)
+        assignments ? ica_grouping_put(collections, grower->snapshot, &out, growth->next_id, err)
                     : ica_error_nomem(err, "a grouping");
     free(assignments);
     return status;
@@ -378,32 +374,32 @@ static enum ica_status keep(struct ica_collections *collections, const struct gr
 
 /* ---- Growing a grouping ---- */
 
-static enum ica_status grow(struct ica_collections *collections, const struct growing *growing,
+static enum ica_status grow(struct ica_collections *collections, const struct grower *grower,
                             const struct ica_monitor *monitor, struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(collections);
     const struct ica_growth_input input = {
         .features =
             {
-                .n = growing->n,
-                .dim = growing->model->dim,
-                .embeddings = growing->embeddings,
-                .n_classes = growing->model->n_classes,
-                .n_everyday = growing->model->n_everyday,
-                .metric = growing->model->metric,
-                .is_image_text = growing->model->text.input[0] != 0,
-                .probabilities = growing->model->n_classes ? growing->probabilities : NULL,
+                .n = grower->n,
+                .dim = grower->model->dim,
+                .embeddings = grower->embeddings,
+                .n_classes = grower->model->n_classes,
+                .n_everyday = grower->model->n_everyday,
+                .metric = grower->model->metric,
+                .is_image_text = grower->model->text.input[0] != 0,
+                .probabilities = grower->model->n_classes ? grower->probabilities : NULL,
             },
-        .n_known = growing->n_known,
-        .clusters = growing->clusters,
-        .next_id = growing->snapshot->collection.next_group,
+        .n_known = grower->n_known,
+        .clusters = grower->clusters,
+        .next_id = grower->snapshot->collection.next_group,
     };
     struct ica_growth growth = {0};
     enum ica_status status =
         ica_growth_run(&input, (struct ica_work){&config->engine->executor->parallel, monitor},
                        &growth, NULL, err);
     if (!status) {
-        status = keep(collections, growing, &growth, err);
+        status = store_grouping(collections, grower, &growth, err);
     }
     ica_growth_clear(&growth);
     return status;
@@ -414,20 +410,20 @@ enum ica_status ica_grouping_grow(struct ica_collections *collections,
                                   const struct ica_monitor *monitor, struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(collections);
-    struct growing growing = {
+    struct grower grower = {
         .snapshot = snapshot,
         .grouping = &snapshot->groupings->items[grouping],
         .groups = &snapshot->groups[grouping],
         .model = &config->engine->embedder->model,
     };
-    enum ica_status status = growing_init(&growing, err);
-    if (!status && growing.n_known < growing.n) {
-        status = read_features(collections, &growing, monitor, err);
+    enum ica_status status = grower_init(&grower, err);
+    if (!status && grower.n_known < grower.n) {
+        status = read_features(collections, &grower, monitor, err);
     }
-    if (!status && growing.n_known < growing.n) {
-        status = grow(collections, &growing, monitor, err);
+    if (!status && grower.n_known < grower.n) {
+        status = grow(collections, &grower, monitor, err);
     }
-    growing_clear(&growing);
+    grower_clear(&grower);
     return status;
 }
 
@@ -437,25 +433,26 @@ enum ica_status ica_grouping_put(struct ica_collections *collections,
                                  struct ica_error *err)
 {
     struct ica_collection_store *store = ica_collections_config(collections)->store;
-    const struct ica_collection *seen = &snapshot->collection;
+    const struct ica_collection *stored = &snapshot->collection;
     size_t old = ica_snapshot_find_grouping(snapshot, grouping->id);
     const struct ica_collection_change change = {
         .grouping = grouping,
         .next_group = next_group,
         .keeps_groups = ica_grouping_is_by_category(grouping->settings) && old != SIZE_MAX &&
-                        !snapshot->groupings->items[old].is_due && next_group == seen->next_group};
+                        !snapshot->groupings->items[old].is_due &&
+                        next_group == stored->next_group};
     enum ica_status status = ICA_ECONFLICT;
     while (status == ICA_ECONFLICT) {
         struct ica_collection now;
-        status = ica_collection_read(store, seen->id, &now, err);
+        status = ica_collection_read(store, stored->id, &now, err);
         if (status) {
             return status;
         }
-        if (now.groupings_revision != seen->groupings_revision ||
-            now.next_group != seen->next_group) {
+        if (now.groupings_revision != stored->groupings_revision ||
+            now.next_group != stored->next_group) {
             return ica_error_set(err, ICA_ECONFLICT, "The groups were changed by another client.");
         }
-        status = store->ops->change(store, seen->id, now.revision, &change, NULL, err);
+        status = store->ops->change(store, stored->id, now.revision, &change, NULL, err);
     }
     return status;
 }

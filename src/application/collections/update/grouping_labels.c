@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A label is a theme and a name. A group's label is recovered from its stored
- * text and theme, which are those that the name tree writes for it. So stores need no ids of names,
- * and outlive changes to the vocabulary: a group whose name is gone from it merely stops
- * growing. */
+/* Assigns new images to labelled groups, and reviews old assignments once SigLIP has embedded more
+ * images. A label is a theme and a name from the vocabulary. It is recovered from a group's stored
+ * text and theme, so stores need no ids of names and survive changes to the vocabulary: a group
+ * whose name was removed merely stops growing. */
 #include "application/collections/update/grouping_steps.h"
 
 #include <stdlib.h>
@@ -17,8 +17,8 @@
 struct group {
     bool has_label;
     struct ica_theme_label theme_label;
-    int64_t home;    /* itself, or the group that a user has merged it into */
-    bool is_touched; /* a user's decision affects it */
+    int64_t merged_into; /* itself, or the group that a user has merged it into */
+    bool is_edited;      /* a user's decision affects it */
 };
 
 /* The text and theme of a new group. */
@@ -42,7 +42,7 @@ struct labelling {
     int64_t *ids;         /* group id per label number; ICA_NO_CLUSTER if there is none yet */
     struct ica_theme_label *theme_labels; /* the labels that have a group */
     size_t n_theme_labels;
-    bool *is_named; /* per image of the snapshot: a decision puts it where it is */
+    bool *is_user_placed; /* per image of the snapshot: a decision puts it where it is */
     /* The grouping to store */
     struct ica_grouping out;
     struct ica_assignment *assignments;
@@ -91,17 +91,17 @@ static void find_corrections(struct labelling *self)
 {
     const struct ica_snapshot *snapshot = self->snapshot;
     for (int64_t id = 0; id < self->next_group; id++) {
-        self->groups[id].home = id;
+        self->groups[id].merged_into = id;
     }
     for (size_t i = 0; i < self->grouping->n_assignments; i++) {
         const struct ica_assignment *found = &self->grouping->assignments[i];
         size_t image = ica_snapshot_find_image(snapshot, found->image);
         int64_t now = image == SIZE_MAX ? found->group : self->decided->groups[image];
         if (found->group >= 0 && now >= 0 && now != found->group &&
-            self->groups[found->group].home == found->group &&
+            self->groups[found->group].merged_into == found->group &&
             !ica_decided_groups_find(self->decided, found->group)) {
-            self->groups[found->group].home = now;
-            self->groups[found->group].is_touched = true;
+            self->groups[found->group].merged_into = now;
+            self->groups[found->group].is_edited = true;
         }
     }
     int64_t scope = ica_grouping_scope(self->grouping);
@@ -115,10 +115,10 @@ static void find_corrections(struct labelling *self)
                 snapshot, k < decision->n_images ? decision->images[k]
                                                  : decision->witnesses[k - decision->n_images]);
             if (image != SIZE_MAX) {
-                self->is_named[image] = true;
+                self->is_user_placed[image] = true;
             }
             if (image != SIZE_MAX && k >= decision->n_images && self->decided->groups[image] >= 0) {
-                self->groups[self->decided->groups[image]].is_touched = true;
+                self->groups[self->decided->groups[image]].is_edited = true;
             }
         }
     }
@@ -133,7 +133,7 @@ static int64_t group_for(struct labelling *self, struct ica_theme_label theme_la
     if (label) {
         *id = self->next_group++;
         self->groups[*id] =
-            (struct group){.has_label = true, .theme_label = theme_label, .home = *id};
+            (struct group){.has_label = true, .theme_label = theme_label, .merged_into = *id};
         ica_theme_label_write(self->tree, theme_label, false, self->options.language, label->text);
         ica_theme_write(self->tree, theme_label.theme, self->options.language, label->theme);
         self->texts[self->out.n_texts++] = (struct ica_group_text){.group = *id,
@@ -142,7 +142,7 @@ static int64_t group_for(struct labelling *self, struct ica_theme_label theme_la
                                                                    .score = 1,
                                                                    .origin = ICA_TEXT_SORTED};
     }
-    return *id == ICA_NO_CLUSTER ? *id : self->groups[*id].home;
+    return *id == ICA_NO_CLUSTER ? *id : self->groups[*id].merged_into;
 }
 
 static bool should_move(const struct labelling *self, const struct ica_assignment *from,
@@ -151,14 +151,14 @@ static bool should_move(const struct labelling *self, const struct ica_assignmen
 {
     int64_t target = self->ids[ica_theme_label_number(self->tree, to)];
     if (from->group < 0 || scores->is_estimate ||
-        self->is_named[ica_snapshot_find_image(self->snapshot, from->image)] ||
-        (target != ICA_NO_CLUSTER && self->groups[target].is_touched)) {
+        self->is_user_placed[ica_snapshot_find_image(self->snapshot, from->image)] ||
+        (target != ICA_NO_CLUSTER && self->groups[target].is_edited)) {
         return false;
     }
     const struct group *group = &self->groups[from->group];
     bool gets_name = group->theme_label.name == ICA_NO_NAME &&
                      (to.name != ICA_NO_NAME || group->theme_label.theme == ICA_NO_THEME);
-    return group->has_label && !group->is_touched && target != from->group &&
+    return group->has_label && !group->is_edited && target != from->group &&
            (gets_name ||
             !ica_theme_label_is_plausible(self->tree, group->theme_label, scores, support));
 }
@@ -183,7 +183,7 @@ static void assign(struct labelling *self, const struct ica_name_scores scores[]
 }
 
 /* Allocate the output, and copy the grouping into it. */
-static bool begin(struct labelling *self)
+static bool init_output(struct labelling *self)
 {
     struct ica_scratch *scratch = &self->scratch;
     const struct ica_grouping *old = self->grouping;
@@ -192,7 +192,8 @@ static bool begin(struct labelling *self)
         ica_scratch_array(scratch, (size_t)self->next_group + n_theme_labels, sizeof *self->groups);
     self->ids = ica_scratch_array(scratch, n_theme_labels, sizeof *self->ids);
     self->theme_labels = ica_scratch_array(scratch, old->n_texts, sizeof *self->theme_labels);
-    self->is_named = ica_scratch_array(scratch, self->snapshot->images->n, sizeof *self->is_named);
+    self->is_user_placed =
+        ica_scratch_array(scratch, self->snapshot->images->n, sizeof *self->is_user_placed);
     self->out.texts = self->texts =
         ica_scratch_array(scratch, old->n_texts + n_theme_labels, sizeof *self->texts);
     self->out.assignments = self->assignments =
@@ -208,8 +209,8 @@ static bool begin(struct labelling *self)
 }
 
 /* SigLIP embeds new images within its budget. A review only uses stored embeddings. */
-static enum ica_status file_images(void *context, struct ica_run_scores *scores,
-                                   struct ica_error *err)
+static enum ica_status classify_images(void *context, struct ica_run_scores *scores,
+                                       struct ica_error *err)
 {
     struct labelling *self = context;
     size_t n = self->run.n;
@@ -222,7 +223,7 @@ static enum ica_status file_images(void *context, struct ica_run_scores *scores,
     struct ica_theme_label *theme_labels =
         ica_scratch_array(&self->scratch, n, sizeof *theme_labels);
     int32_t *labels = ica_scratch_array(&self->scratch, n, sizeof *labels);
-    if (!begin(self)) {
+    if (!init_output(self)) {
         return ica_error_nomem(err, "a grouping");
     }
     find_labels(self);
@@ -272,7 +273,7 @@ static enum ica_status label_images(struct labelling *self, const struct ica_num
         status = ica_collection_run_add_siglip(&self->run, self->collections, err);
     }
     if (!status && self->run.n > 0) {
-        status = ica_run_score(self->run.run, &self->options, file_images, self, err);
+        status = ica_run_score(self->run.run, &self->options, classify_images, self, err);
     }
     if (!status && (self->tree || self->is_review)) {
         status =

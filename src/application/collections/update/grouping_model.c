@@ -6,18 +6,18 @@
 #include "application/collections/update/second_embedding.h"
 #include "base/log.h"
 
-struct wanted {
+struct lookup {
     int64_t grouping;
     char model[ICA_MAX_MODEL_NAME];
 };
 
-static enum ica_status take_model(void *context, const struct ica_grouping_summary *summary,
-                                  struct ica_error *err)
+static enum ica_status read_model_name(void *context, const struct ica_grouping_summary *summary,
+                                       struct ica_error *err)
 {
-    struct wanted *wanted = context;
+    struct lookup *lookup = context;
     (void)err;
-    if (summary->grouping.id == wanted->grouping) {
-        ica_grouping_settings_model(summary->grouping.settings, wanted->model);
+    if (summary->grouping.id == lookup->grouping) {
+        ica_grouping_settings_model(summary->grouping.settings, lookup->model);
     }
     return ICA_OK;
 }
@@ -43,12 +43,12 @@ enum ica_status ica_grouping_model_open(struct ica_collections **out,
     struct ica_collections_config config = *ica_collections_config(collections);
     struct ica_engine engine = *config.engine;
     struct ica_collection_queries *queries = NULL;
-    struct wanted wanted = {.grouping = grouping};
+    struct lookup lookup = {.grouping = grouping};
     *out = NULL;
     enum ica_status status = ica_collections_query(collections, id, &queries, err);
-    status = status ? status : queries->ops->groupings(queries, take_model, &wanted, err);
+    status = status ? status : queries->ops->groupings(queries, read_model_name, &lookup, err);
     ica_collection_queries_close(queries);
-    engine.embedder = find_embedder(config.engine, id, wanted.model);
+    engine.embedder = find_embedder(config.engine, id, lookup.model);
     if (!status && engine.embedder != config.engine->embedder) {
         const struct ica_second_embedding work = {
             .collections = collections, .id = id, .embedder = engine.embedder, .monitor = monitor};

@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Brings a grouping up to date with its collection, from scratch or incrementally (growth). A
+ * review reassigns images after SigLIP has embedded more of them; a trial regroups a small
+ * collection to see whether it now has themes. A group's text is its generated name. */
 #include "application/collections/update/grouping_update.h"
 
 #include <stdlib.h>
@@ -41,7 +44,7 @@ struct update {
 
 /* The grouping to inherit group ids from: this one or, if it has no groups yet, the first that has.
  * Decisions about those groups then apply here too. */
-static const struct ica_grouping *find_older(const struct update *update)
+static const struct ica_grouping *find_predecessor(const struct update *update)
 {
     const struct ica_snapshot_groupings *groupings = update->snapshot->groupings;
     const struct ica_grouping *older = &groupings->items[update->grouping];
@@ -55,7 +58,7 @@ static const struct ica_grouping *find_older(const struct update *update)
 static void find_old_groups(const struct update *update, const struct ica_collection_run *run,
                             int64_t groups[])
 {
-    const struct ica_grouping *older = find_older(update);
+    const struct ica_grouping *older = find_predecessor(update);
     size_t next = 0;
     for (size_t i = 0; i < run->n; i++) {
         int64_t number = run->images[i]->number;
@@ -84,8 +87,8 @@ static void keep_other_texts(struct update *update, size_t n_ids)
 }
 
 /* Images that the strategy leaves unclustered get no group. */
-static void take_result(struct update *update, const struct ica_collection_run *run,
-                        const struct ica_result *result)
+static void convert_result(struct update *update, const struct ica_collection_run *run,
+                           const struct ica_result *result)
 {
     struct ica_grouping *out = &update->out;
     for (size_t c = 0; c < result->clustering.n_clusters; c++) {
@@ -140,8 +143,8 @@ static enum ica_status identify_categories(struct update *update, const struct i
 }
 
 /* Give the clusters ids, reusing those of the old groups that they continue. */
-static enum ica_status name_groups(struct update *update, const struct ica_collection_run *run,
-                                   const struct ica_result *result, struct ica_error *err)
+static enum ica_status assign_group_ids(struct update *update, const struct ica_collection_run *run,
+                                        const struct ica_result *result, struct ica_error *err)
 {
     size_t n_clusters = result->clustering.n_clusters;
     int64_t *old_ids = ica_array_new(run->n, sizeof *old_ids);
@@ -233,11 +236,11 @@ static enum ica_status store_result(struct update *update, const struct ica_coll
     if (run->n > 0) {
         update->assignments = ica_array_new(run->n, sizeof *update->assignments);
         update->texts = ica_array_new(max_texts, sizeof *update->texts);
-        status = update->assignments && update->texts ? name_groups(update, run, result, err)
+        status = update->assignments && update->texts ? assign_group_ids(update, run, result, err)
                                                       : ica_error_nomem(err, "a grouping");
     }
     if (!status && run->n > 0) {
-        take_result(update, run, result);
+        convert_result(update, run, result);
         update->out.reason = result->reason;
     }
     return status ? status
@@ -246,7 +249,7 @@ static enum ica_status store_result(struct update *update, const struct ica_coll
 }
 
 /* The run lacks unembedded images, so reindex the examples by its rows. */
-static void give_examples(struct update *update, const struct ica_collection_run *run)
+static void set_examples(struct update *update, const struct ica_collection_run *run)
 {
     const char **texts = update->examples.texts;
     for (size_t row = 0; row < run->n; row++) {
@@ -275,7 +278,7 @@ static enum ica_status regroup(struct update *update, struct ica_error *err)
         status = ica_collection_run_add_siglip(&run, update->collections, err);
     }
     if (!status && update->is_by_category) {
-        give_examples(update, &run);
+        set_examples(update, &run);
     }
     update->is_growth = !update->out.is_due && !update->is_trial;
     if (!status && run.n > 0) {

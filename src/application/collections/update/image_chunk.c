@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Adds images to a collection in chunks, each embedded together and stored in one transaction. */
+/* Adds images to a collection in chunks, each embedded together and stored in one transaction.
+ * Facts are a photo's metadata; outside facts come from elsewhere than its bytes, such as
+ * sidecars. */
 #include "application/collections/update/image_steps.h"
 
 #include <stdio.h>
@@ -36,7 +38,7 @@ struct chunk {
 };
 
 /* Count an unreadable image, and record the reason for the first one. */
-static void note_failure(struct ica_image_intake *intake, const char *path, const char *why)
+static void record_failure(struct ica_image_intake *intake, const char *path, const char *why)
 {
     if (intake->n_failed++ == 0) {
         (void)snprintf(intake->failure, sizeof intake->failure, "%.200s: %.250s", path, why);
@@ -45,20 +47,20 @@ static void note_failure(struct ica_image_intake *intake, const char *path, cons
 
 /* ---- Results of embedding -------------------------------------------------------------------- */
 
-static enum ica_status copy_features(struct slot *slot, const struct ica_image_features *seen,
+static enum ica_status copy_features(struct slot *slot, const struct ica_image_features *source,
                                      struct ica_error *err)
 {
-    slot->features = *seen;
+    slot->features = *source;
     slot->features.miniature = (struct ica_miniature){0};
     slot->features.notes = NULL; /* owned by the run; copied below */
-    slot->features.numbers = ica_array_new(seen->n_numbers, sizeof *seen->numbers);
+    slot->features.numbers = ica_array_new(source->n_numbers, sizeof *source->numbers);
     if (!slot->features.numbers) {
         return ica_error_nomem(err, "the image features");
     }
-    slot->features.notes = seen->notes ? ica_text_copy(seen->notes) : NULL;
-    memcpy(slot->features.numbers, seen->numbers, seen->n_numbers * sizeof *seen->numbers);
-    if (seen->miniature.width) { /* else its duplicates are found by embedding alone */
-        (void)ica_miniature_load(&seen->miniature, &slot->features.miniature);
+    slot->features.notes = source->notes ? ica_text_copy(source->notes) : NULL;
+    memcpy(slot->features.numbers, source->numbers, source->n_numbers * sizeof *source->numbers);
+    if (source->miniature.width) { /* else its duplicates are found by embedding alone */
+        (void)ica_miniature_load(&source->miniature, &slot->features.miniature);
     }
     return ICA_OK;
 }
@@ -74,8 +76,8 @@ void ica_image_intake_read_facts(const struct ica_image_intake *intake,
 }
 
 /* A lost sidecar is skipped; a temporarily unreachable one is retried later. */
-static enum ica_status read_sent_sidecar(const struct chunk *chunk, struct slot *slot,
-                                         struct ica_image_info *info, struct ica_error *err)
+static enum ica_status read_uploaded_sidecar(const struct chunk *chunk, struct slot *slot,
+                                             struct ica_image_info *info, struct ica_error *err)
 {
     const struct ica_collections_config *config =
         ica_collections_config(chunk->intake->collections);
@@ -95,19 +97,20 @@ static enum ica_status read_sent_sidecar(const struct chunk *chunk, struct slot 
 }
 
 /* On entry, `entry` and `slot` hold only the metadata and notes from the image file itself. */
-static enum ica_status add_outside_facts(const struct chunk *chunk, struct ica_image_entry *entry,
-                                         struct slot *slot, struct ica_error *err)
+static enum ica_status add_external_metadata(const struct chunk *chunk,
+                                             struct ica_image_entry *entry, struct slot *slot,
+                                             struct ica_error *err)
 {
     ica_image_intake_read_facts(chunk->intake, slot->task, &entry->image.info,
                                 &slot->features.notes);
-    enum ica_status status = read_sent_sidecar(chunk, slot, &entry->image.info, err);
+    enum ica_status status = read_uploaded_sidecar(chunk, slot, &entry->image.info, err);
     entry->image.notes = slot->features.notes;
     entry->image.facts_stamp = slot->task->facts_stamp;
     return status;
 }
 
-static enum ica_status take_features(struct chunk *chunk, struct slot *slot,
-                                     const struct ica_batch_result *result, struct ica_error *err)
+static enum ica_status fill_entry(struct chunk *chunk, struct slot *slot,
+                                  const struct ica_batch_result *result, struct ica_error *err)
 {
     struct ica_image_entry *entry = slot->entry;
     const struct ica_image_features *features = result->features;
@@ -118,7 +121,7 @@ static enum ica_status take_features(struct chunk *chunk, struct slot *slot,
     }
     memcpy(entry->image.sha256, features->sha256, sizeof entry->image.sha256);
     entry->image.info = features->info;
-    status = status ? status : add_outside_facts(chunk, entry, slot, err);
+    status = status ? status : add_external_metadata(chunk, entry, slot, err);
     entry->image.sharpness = features->sharpness;
     if (!ica_blur_is_deferred(&features->info, &features->quality)) {
         entry->image.quality = features->quality; /* else quality_update.c assesses it later */
@@ -131,20 +134,20 @@ static enum ica_status take_features(struct chunk *chunk, struct slot *slot,
     return status;
 }
 
-static enum ica_status take_result(void *context, const struct ica_batch_result *result,
-                                   struct ica_error *err)
+static enum ica_status on_result(void *context, const struct ica_batch_result *result,
+                                 struct ica_error *err)
 {
     struct chunk *chunk = context;
     struct slot *slot = result->item->tag;
     const struct ica_error *failure = result->failure;
     if (result->outcome == ICA_BATCH_EMBEDDED) {
-        return take_features(chunk, slot, result, err);
+        return fill_entry(chunk, slot, result, err);
     }
     if (result->outcome == ICA_BATCH_FAILED && ica_batch_failure_is_fatal(failure->status)) {
         return ica_error_set(err, failure->status, "%s", failure->text);
     }
     if (result->outcome != ICA_BATCH_NO_IMAGE) {
-        note_failure(chunk->intake, slot->entry->image.path, failure->text);
+        record_failure(chunk->intake, slot->entry->image.path, failure->text);
         (void)snprintf(slot->problem, sizeof slot->problem, "%s", failure->text);
     }
     slot->entry->image.problem = slot->problem;
@@ -223,14 +226,14 @@ static struct ica_image_entry *add_entry(struct chunk *chunk, const struct ica_i
     return entry;
 }
 
-static bool needs_no_look(const struct ica_image_task *task)
+static bool can_skip_embedding(const struct ica_image_task *task)
 {
     return task->is_same && (ica_image_is_given_up(task->known) || task->known->is_embedded);
 }
 
 /* Reread the file's own metadata, which is not stored if a sidecar overrode it. False if the file
  * is unreadable. */
-static bool read_own_facts(const struct chunk *chunk, struct slot *slot)
+static bool read_file_metadata(const struct chunk *chunk, struct slot *slot)
 {
     const struct ica_original_files files = {.config =
                                                  ica_collections_config(chunk->intake->collections),
@@ -258,13 +261,14 @@ static enum ica_status add_unchanged(struct chunk *chunk, const struct ica_image
         return ICA_OK;
     }
     if (entry->image.facts_stamp != 0) { /* after a failure, the next update tries again */
-        return read_own_facts(chunk, slot) ? add_outside_facts(chunk, entry, slot, err) : ICA_OK;
+        return read_file_metadata(chunk, slot) ? add_external_metadata(chunk, entry, slot, err)
+                                               : ICA_OK;
     }
     slot->features.notes = entry->image.notes ? ica_text_copy(entry->image.notes) : NULL;
     if (entry->image.notes && !slot->features.notes) {
         return ica_error_nomem(err, "an image's metadata");
     }
-    return add_outside_facts(chunk, entry, slot, err);
+    return add_external_metadata(chunk, entry, slot, err);
 }
 
 static void add_to_batch(struct chunk *chunk, struct ica_batch *batch,
@@ -295,12 +299,12 @@ static enum ica_status embed(struct chunk *chunk, const struct ica_image_task ta
         .monitor = intake->monitor,
         .done = intake->done,
         .total = intake->total,
-        .sink = take_result,
+        .sink = on_result,
         .context = chunk,
     };
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < n && !status; i++) {
-        if (needs_no_look(&tasks[i])) {
+        if (can_skip_embedding(&tasks[i])) {
             status = add_unchanged(chunk, &tasks[i], err);
         } else {
             add_to_batch(chunk, &batch, &tasks[i]);
@@ -344,9 +348,9 @@ static enum ica_status store_entries(struct chunk *chunk, struct ica_error *err)
                : ICA_OK;
 }
 
-static enum ica_status take_chunk(struct ica_image_intake *intake,
-                                  const struct ica_image_task tasks[], size_t n,
-                                  struct ica_error *err)
+static enum ica_status process_chunk(struct ica_image_intake *intake,
+                                     const struct ica_image_task tasks[], size_t n,
+                                     struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(intake->collections);
     struct chunk *chunk = calloc(1, sizeof *chunk);
@@ -380,7 +384,7 @@ enum ica_status ica_image_chunks_take(struct ica_image_intake *intake,
 {
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < n && !status; i += ICA_IMAGE_CHUNK) {
-        status = take_chunk(intake, tasks + i, ica_size_min(ICA_IMAGE_CHUNK, n - i), err);
+        status = process_chunk(intake, tasks + i, ica_size_min(ICA_IMAGE_CHUNK, n - i), err);
     }
     return status;
 }

@@ -30,7 +30,7 @@ struct probe {
     struct ica_buffer content;
     struct ica_decoded decoded;
     struct ica_claims claims;
-    bool is_short_of_memory;
+    bool is_out_of_memory;
 };
 
 struct comparison {
@@ -55,25 +55,25 @@ enum ica_status ica_claims_add(struct ica_claims *claims, const struct ica_claim
 }
 
 /* Pixels that are on disk are not loaded here. */
-static enum ica_status keep_miniature(void *context, int64_t image,
-                                      const struct ica_image_features *features,
-                                      struct ica_error *err)
+static enum ica_status collect_miniature(void *context, int64_t image,
+                                         const struct ica_image_features *features,
+                                         struct ica_error *err)
 {
     struct comparison *comparison = context;
     size_t index = ica_number_find(comparison->numbers, comparison->n_stored, image);
-    struct ica_miniature at_hand;
+    struct ica_miniature loaded;
     (void)err;
     if (index == SIZE_MAX || !features->miniature.width ||
-        !ica_miniature_load(&features->miniature, &at_hand)) {
+        !ica_miniature_load(&features->miniature, &loaded)) {
         return ICA_OK;
     }
     struct stored *stored = &comparison->stored[index];
-    stored->tone = ica_picture_tone(&at_hand);
+    stored->tone = ica_picture_tone(&loaded);
     if (features->miniature.shelf) {
-        ica_miniature_clear(&at_hand);
-        at_hand = features->miniature;
+        ica_miniature_clear(&loaded);
+        loaded = features->miniature;
     }
-    stored->miniature = at_hand;
+    stored->miniature = loaded;
     comparison->n_miniatures++;
     return ICA_OK;
 }
@@ -97,8 +97,8 @@ static bool is_burst(int64_t gap_s)
 static void claim(struct probe *probe, enum ica_claim_kind kind, double distance,
                   const struct ica_collection_image *image)
 {
-    const struct ica_claim made = {kind, distance, probe->task, image};
-    probe->is_short_of_memory |= ica_claims_add(&probe->claims, &made, NULL) != ICA_OK;
+    const struct ica_claim candidate = {kind, distance, probe->task, image};
+    probe->is_out_of_memory |= ica_claims_add(&probe->claims, &candidate, NULL) != ICA_OK;
 }
 
 /* Whether the decoded file is an edit of the image that was at its path. */
@@ -121,7 +121,7 @@ static bool is_edit(const struct stored *stored, const struct ica_decoded *decod
 static bool claim_pictures(const struct comparison *comparison, struct probe *probe)
 {
     const struct ica_picture_tone tone = ica_picture_tone(&probe->decoded.miniature);
-    bool is_like = false;
+    bool is_similar = false;
     bool is_exact = false;
     for (size_t i = 0; i < comparison->n_stored; i++) {
         const struct stored *stored = &comparison->stored[i];
@@ -136,10 +136,10 @@ static bool claim_pictures(const struct comparison *comparison, struct probe *pr
                               !is_burst(date_gap_s(&stored->image->info, &probe->decoded.info)))) {
             claim(probe, ICA_CLAIM_PICTURE, distance, stored->image);
         }
-        is_like = true;
+        is_similar = true;
         is_exact |= distance <= 0;
     }
-    return is_like && !is_exact;
+    return is_similar && !is_exact;
 }
 
 /* The scale at which a file is decoded changes its miniature slightly. A stored one may be from
@@ -171,7 +171,7 @@ static bool decode(const struct comparison *comparison, struct probe *probe, str
     probe->decoded = (struct ica_decoded){0};
     if (request.size_bytes == 0 ||
         ica_decoder_decode(comparison->engine->decoder, &request, &probe->decoded, &error)) {
-        probe->is_short_of_memory |= error.status == ICA_ENOMEM;
+        probe->is_out_of_memory |= error.status == ICA_ENOMEM;
         return false;
     }
     ica_image_intake_read_facts(comparison->intake, probe->task, &probe->decoded.info,
@@ -194,8 +194,8 @@ static const struct stored *stored_at(const struct comparison *comparison,
 static bool is_explained(const struct probe *probe, const struct ica_collection_image *image)
 {
     for (size_t i = 0; i < probe->claims.n; i++) {
-        const struct ica_claim *made = &probe->claims.items[i];
-        if (made->image == image || (made->distance <= 0 && !made->image->is_gone)) {
+        const struct ica_claim *candidate = &probe->claims.items[i];
+        if (candidate->image == image || (candidate->distance <= 0 && !candidate->image->is_gone)) {
             return true;
         }
     }
@@ -247,7 +247,7 @@ static enum ica_status collect(struct comparison *comparison, size_t n, struct i
 {
     enum ica_status status = ICA_OK;
     for (struct probe *probe = comparison->probes; probe < comparison->probes + n; probe++) {
-        if (probe->is_short_of_memory) {
+        if (probe->is_out_of_memory) {
             status = ica_error_nomem(err, "comparing images");
         }
         for (size_t i = 0; i < probe->claims.n && !status; i++) {
@@ -268,7 +268,7 @@ static enum ica_status compare_all(struct comparison *comparison,
     struct ica_collection_store *store = ica_collections_config(intake->collections)->store;
     enum ica_status status =
         store->ops->features(store, intake->id, NULL, comparison->numbers, comparison->n_stored,
-                             keep_miniature, comparison, err);
+                             collect_miniature, comparison, err);
     for (size_t next = 0; next < unmatched->n_tasks && !status;) {
         if (!ica_monitor_step(intake->monitor, ICA_STAGE_FINDING, next, 0)) {
             return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");

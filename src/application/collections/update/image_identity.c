@@ -17,7 +17,7 @@ struct task_state {
 };
 
 struct image_state {
-    bool is_open; /* its file has changed or is missing */
+    bool needs_match; /* its file has changed or is missing */
     bool is_granted;
 };
 
@@ -25,8 +25,8 @@ struct matching {
     const struct ica_image_intake *intake;
     const struct ica_snapshot_images *images;
     struct ica_image_work *work;
-    struct task_state *of_tasks;
-    struct image_state *of_images;
+    struct task_state *task_states;
+    struct image_state *image_states;
     const struct ica_collection_image **by_content; /* all images that were ever read */
     size_t n_by_content;
     struct ica_unmatched unmatched;
@@ -36,10 +36,10 @@ struct matching {
 static struct image_state *state_of(const struct matching *matching,
                                     const struct ica_collection_image *image)
 {
-    return &matching->of_images[image - matching->images->items];
+    return &matching->image_states[image - matching->images->items];
 }
 
-static bool is_open(const struct ica_image_task *task)
+static bool needs_match(const struct ica_image_task *task)
 {
     return !task->is_same && !task->file->failure;
 }
@@ -49,12 +49,12 @@ static void list_unmatched(struct matching *matching)
     struct ica_unmatched *unmatched = &matching->unmatched;
     unmatched->n_tasks = unmatched->n_images = 0;
     for (size_t i = 0; i < matching->work->n_tasks; i++) {
-        if (is_open(&matching->work->tasks[i]) && !matching->of_tasks[i].image) {
+        if (needs_match(&matching->work->tasks[i]) && !matching->task_states[i].image) {
             unmatched->tasks[unmatched->n_tasks++] = &matching->work->tasks[i];
         }
     }
     for (size_t i = 0; i < matching->images->n; i++) {
-        if (matching->of_images[i].is_open && !matching->of_images[i].is_granted) {
+        if (matching->image_states[i].needs_match && !matching->image_states[i].is_granted) {
             unmatched->images[unmatched->n_images++] = &matching->images->items[i];
         }
     }
@@ -63,7 +63,7 @@ static void list_unmatched(struct matching *matching)
 /* ---- Granting ---- */
 
 /* Length of the common suffix of the file's path and the image's; equal paths score highest. */
-static size_t common_end(const struct ica_claim *claim)
+static size_t common_suffix_length(const struct ica_claim *claim)
 {
     const char *a = claim->task->file->path;
     const char *b = claim->image->path;
@@ -93,7 +93,7 @@ static int by_strength(const void *a, const void *b)
     int order = ORDER(rank(x), rank(y));
     order = order ? order : ORDER(x->distance, y->distance);
     order = order ? order : ORDER(x->image->is_gone, y->image->is_gone);
-    order = order ? order : ORDER(common_end(y), common_end(x));
+    order = order ? order : ORDER(common_suffix_length(y), common_suffix_length(x));
     order = order ? order : ORDER(x->task, y->task);
     return order ? order : strcmp(x->image->path, y->image->path);
 }
@@ -108,7 +108,7 @@ static void grant_claims(struct matching *matching)
     }
     for (size_t i = 0; i < claims->n; i++) {
         const struct ica_claim *claim = &claims->items[i];
-        struct task_state *task = &matching->of_tasks[claim->task - matching->work->tasks];
+        struct task_state *task = &matching->task_states[claim->task - matching->work->tasks];
         struct image_state *image = state_of(matching, claim->image);
         bool is_copy = task->is_copy && (claim->kind == ICA_CLAIM_PATH || claim->distance > 0);
         if (!task->image && !image->is_granted && !is_copy) {
@@ -175,7 +175,7 @@ static bool hash_file(const struct matching *matching, const struct ica_folder_f
 static enum ica_status claim_by_bytes(struct matching *matching, struct ica_image_task *task,
                                       struct ica_error *err)
 {
-    struct task_state *state = &matching->of_tasks[task - matching->work->tasks];
+    struct task_state *state = &matching->task_states[task - matching->work->tasks];
     uint64_t size = task->file->size_bytes;
     char sha256[ICA_SHA256_TEXT_SIZE];
     enum ica_status status = ICA_OK;
@@ -188,7 +188,7 @@ static enum ica_status claim_by_bytes(struct matching *matching, struct ica_imag
          i++) {
         const struct ica_claim claim = {ICA_CLAIM_BYTES, 0, task, matching->by_content[i]};
         state->is_copy = true;
-        if (state_of(matching, claim.image)->is_open) {
+        if (state_of(matching, claim.image)->needs_match) {
             status = ica_claims_add(&matching->claims, &claim, err);
         }
     }
@@ -220,8 +220,8 @@ static void apply(const struct matching *matching, size_t i, struct ica_image_en
 {
     struct ica_image_task *task = &matching->work->tasks[i];
     const struct ica_collection_image *before = task->known;
-    const struct ica_collection_image *now = matching->of_tasks[i].image;
-    if (!now && (!is_open(task) || !before || !state_of(matching, before)->is_open)) {
+    const struct ica_collection_image *now = matching->task_states[i].image;
+    if (!now && (!needs_match(task) || !before || !state_of(matching, before)->needs_match)) {
         return;
     }
     task->known = now;
@@ -273,16 +273,16 @@ static enum ica_status store_outcome(const struct matching *matching,
 }
 
 /* Files that never were images stay with their paths. */
-static void open_images(const struct matching *matching)
+static void mark_images_to_match(const struct matching *matching)
 {
     const struct ica_image_work *work = matching->work;
     for (size_t i = 0; i < work->n_lost; i++) {
-        state_of(matching, work->lost[i])->is_open = *work->lost[i]->sha256;
+        state_of(matching, work->lost[i])->needs_match = *work->lost[i]->sha256;
     }
     for (size_t i = 0; i < work->n_tasks; i++) {
         const struct ica_image_task *task = &work->tasks[i];
-        if (task->known && is_open(task)) {
-            state_of(matching, task->known)->is_open = *task->known->sha256;
+        if (task->known && needs_match(task)) {
+            state_of(matching, task->known)->needs_match = *task->known->sha256;
         }
     }
 }
@@ -295,7 +295,7 @@ static bool has_more(const struct ica_unmatched *unmatched)
 static enum ica_status match(struct matching *matching, struct ica_collection_summary *summary,
                              struct ica_error *err)
 {
-    open_images(matching);
+    mark_images_to_match(matching);
     list_unmatched(matching);
     if (!has_more(&matching->unmatched)) {
         return ICA_OK;
@@ -320,18 +320,18 @@ enum ica_status ica_image_identity_settle(const struct ica_image_intake *intake,
         .intake = intake,
         .images = images,
         .work = work,
-        .of_tasks = ica_array_new(work->n_tasks, sizeof *matching.of_tasks),
-        .of_images = ica_array_new(images->n, sizeof *matching.of_images),
+        .task_states = ica_array_new(work->n_tasks, sizeof *matching.task_states),
+        .image_states = ica_array_new(images->n, sizeof *matching.image_states),
         .by_content = ica_array_new(images->n, sizeof *matching.by_content),
         .unmatched.tasks = ica_array_new(work->n_tasks, sizeof *matching.unmatched.tasks),
         .unmatched.images = ica_array_new(images->n, sizeof *matching.unmatched.images),
     };
-    enum ica_status status = matching.of_tasks && matching.of_images && matching.by_content &&
+    enum ica_status status = matching.task_states && matching.image_states && matching.by_content &&
                                      matching.unmatched.tasks && matching.unmatched.images
                                  ? match(&matching, summary, err)
                                  : ica_error_nomem(err, "the list of images");
-    free(matching.of_tasks);
-    free(matching.of_images);
+    free(matching.task_states);
+    free(matching.image_states);
     free(matching.by_content);
     free(matching.unmatched.tasks);
     free(matching.unmatched.images);

@@ -123,7 +123,7 @@ enum ica_status ica_quality_update(struct ica_collections *collections,
 /* ---- Foreign images: those unlike the rest --------------------------------------------------- */
 
 /* The collection when it was last scored. */
-struct scored {
+struct scoring_state {
     int64_t images_revision;
     int64_t n_images;
 };
@@ -135,8 +135,8 @@ static enum ica_status is_due(const struct ica_derived_result *stored,
     void *items = NULL;
     size_t n = 0;
     enum ica_status status =
-        ica_derived_result_load(stored, sizeof(struct scored), &items, &n, err);
-    const struct scored *last = items;
+        ica_derived_result_load(stored, sizeof(struct scoring_state), &items, &n, err);
+    const struct scoring_state *last = items;
     *out = !last || n != 1;
     if (!*out && last->images_revision != collection->images_revision) {
         int64_t change = llabs((int64_t)collection->n_images - last->n_images);
@@ -208,7 +208,7 @@ enum ica_status ica_quality_update_foreign(struct ica_collections *collections, 
         return status;
     }
     struct ica_snapshot *snapshot = NULL;
-    struct scored now = {.n_images = (int64_t)collection.n_images};
+    struct scoring_state now = {.n_images = (int64_t)collection.n_images};
     status = ica_collections_snapshot(collections, id, &snapshot, err);
     status =
         status ? status : score_foreign(collections, snapshot, monitor, &now.images_revision, err);

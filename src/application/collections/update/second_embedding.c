@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Embeds a collection's existing images with an additional model, such as SigLIP. */
 #include "application/collections/update/second_embedding.h"
 
 #include <stdlib.h>
@@ -52,8 +53,8 @@ static enum ica_status find_images(const struct ica_second_embedding *work, cons
     return status;
 }
 
-static enum ica_status take_result(void *context, const struct ica_batch_result *result,
-                                   struct ica_error *err)
+static enum ica_status on_result(void *context, const struct ica_batch_result *result,
+                                 struct ica_error *err)
 {
     struct slot *slot = result->item->tag;
     const struct ica_image_features *features = result->features;
@@ -118,7 +119,7 @@ static enum ica_status embed_chunk(const struct ica_second_embedding *work,
     return status;
 }
 
-/* Whatever keeps the model from loading must not count as a failure of each image. */
+/* A model that fails to load must not count as a failure of each image. */
 static enum ica_status load_model(const struct ica_engine *engine, struct ica_error *err)
 {
     struct ica_error failure = {0};
@@ -147,7 +148,7 @@ enum ica_status ica_second_embedding_run(const struct ica_second_embedding *work
                                  .is_background = work->is_background,
                                  .monitor = work->monitor,
                                  .total = n,
-                                 .sink = take_result};
+                                 .sink = on_result};
     for (; settings.done < n && !status; settings.done += CHUNK) {
         status = embed_chunk(work, &settings, images + settings.done,
                              ica_size_min(CHUNK, n - settings.done), failed, err);

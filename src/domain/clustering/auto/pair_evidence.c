@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Prepares the inputs of the pair model, which predicts whether two images belong together:
+ * distances between embeddings and between class probabilities. */
 #include "domain/clustering/auto/pair_evidence.h"
 
 #include <math.h>
@@ -8,7 +10,7 @@
 #include "domain/clustering/cancellation.h"
 #include "domain/weight_rows.h"
 
-#define IMAGES_PER_LOOK 4096 /* images between cancellation checks */
+#define IMAGES_PER_CHECK 4096 /* images between cancellation checks */
 
 struct mapping {
     const struct ica_features *features;
@@ -35,13 +37,13 @@ static enum ica_status apply_metric(struct ica_pair_evidence *evidence,
         return ica_error_nomem(err, "comparing images");
     }
     struct mapping mapping = {.features = features, .mapped = evidence->mapped};
-    for (; mapping.first < n; mapping.first += IMAGES_PER_LOOK) {
+    for (; mapping.first < n; mapping.first += IMAGES_PER_CHECK) {
         enum ica_status status = ica_clustering_look(work.monitor, 0, n, err);
         if (status) {
             return status;
         }
-        ica_parallel_run(work.parallel, ica_size_min(n - mapping.first, IMAGES_PER_LOOK), map_image,
-                         &mapping);
+        ica_parallel_run(work.parallel, ica_size_min(n - mapping.first, IMAGES_PER_CHECK),
+                         map_image, &mapping);
     }
     evidence->embeddings = &evidence->mapped_distance.base;
     return ica_cosine_distance_init(&evidence->mapped_distance, evidence->mapped, n,

@@ -16,7 +16,7 @@
 #include "domain/clustering/index_sort.h"
 #include "domain/clustering/neighbours/list_search.h"
 
-/* ---- The near-duplicates of a few rows among many: each is compared with every row ---- */
+/* ---- Comparing new rows with all rows -------------------------------------------------------- */
 
 /* Rows are processed in batches. Their nearest neighbours are the candidates, and miniatures (small
  * thumbnails) confirm them. */
@@ -46,7 +46,7 @@ struct batch {
     bool *is_needed;
 };
 
-static void take_candidates(struct batch *batch, const struct ica_neighbour_lists *near, size_t r)
+static void select_candidates(struct batch *batch, const struct ica_neighbour_lists *near, size_t r)
 {
     const struct ica_neighbour *list = ica_neighbours_of(near, r);
     struct candidate *candidates = batch->candidates + r * batch->max_checks;
@@ -74,7 +74,7 @@ static enum ica_status find_candidates(struct batch *batch, struct ica_error *er
                                   ICA_STAGE_CLUSTERING, &near, err);
     }
     for (size_t r = 0; r < batch->n_rows && !status; r++) {
-        take_candidates(batch, &near, r);
+        select_candidates(batch, &near, r);
     }
     ica_neighbour_lists_clear(&near);
     ica_cosine_distance_clear(&rows);
@@ -204,7 +204,7 @@ static enum ica_status join_new_rows(const struct ica_duplicate_search *search, 
 
 #define FULL_SHARE 4 /* if over 1 / this of the rows are new, a full search is faster */
 
-enum row_state { ROW_NEW, ROW_SETTLED, ROW_IN_BROKEN_SET, ROW_EXCLUDED };
+enum row_state { ROW_NEW, ROW_UNCHANGED, ROW_IN_BROKEN_SET, ROW_EXCLUDED };
 
 struct update {
     const struct ica_duplicate_search *search;
@@ -244,7 +244,7 @@ static void restore(struct update *update, struct ica_compared_images known)
             continue;
         }
         bool is_broken = set != ICA_NO_DUPLICATE_SET && update->is_broken[set];
-        update->states[row] = is_broken ? ROW_IN_BROKEN_SET : ROW_SETTLED;
+        update->states[row] = is_broken ? ROW_IN_BROKEN_SET : ROW_UNCHANGED;
         if (set != ICA_NO_DUPLICATE_SET && !is_broken) {
             (void)ica_disjoint_sets_join(&update->sets, row, update->row_of[set]);
         }

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Selects the known images that incremental clustering (growth) needs: the new images' neighbours,
+ * some members of the neighbours' clusters, and an even sample of all. */
 #include "domain/clustering/growth/growth_context.h"
 
 #include "base/scratch.h"

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Captioning models tend to hallucinate likely objects, such as a table below a bowl. An unsure
+/* Cuts a caption before the first object that the classifier does not find in the images.
+ *
+ * Captioning models tend to hallucinate likely objects, such as a table below a bowl. An unsure
  * classifier spreads its probability over many classes, so 1 % is enough support. On 57 kinds of
  * labelled photos, three at a time, that rejects 2 % of right names and 95 % of wrong ones.
  *
@@ -28,17 +30,17 @@ static struct piece next_word(const char *at)
 }
 
 /* Whether the word begins another part of the caption. */
-static bool is_joint(struct piece word)
+static bool is_connective(struct piece word)
 {
-    static const char *const joints[] = {
+    static const char *const connectives[] = {
         "against", "and",    "are",      "around",  "at",      "behind",  "beside",
         "by",      "eating", "for",      "from",    "hanging", "holding", "in",
         "inside",  "is",     "lying",    "near",    "next",    "on",      "or",
         "over",    "riding", "running",  "sitting", "that",    "to",      "under",
         "walking", "while",  "standing", "wearing", "with"};
-    for (size_t i = 0; i < ICA_ARRAY_LEN(joints); i++) {
-        if (strlen(joints[i]) == word.length &&
-            strncasecmp(joints[i], word.start, word.length) == 0) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(connectives); i++) {
+        if (strlen(connectives[i]) == word.length &&
+            strncasecmp(connectives[i], word.start, word.length) == 0) {
             return true;
         }
     }
@@ -106,12 +108,12 @@ void ica_caption_check(const struct ica_taxonomy *taxonomy, const struct ica_fea
         const struct ica_concept *concept = find_concept(taxonomy, &word);
         const char *end = word.start + word.length;
         const struct piece next = next_word(end);
-        bool is_last = next.length == 0 || next.start > end + 1 || is_joint(next);
+        bool is_last = next.length == 0 || next.start > end + 1 || is_connective(next);
         if (concept && is_last && !is_supported(features, cluster, concept)) {
             caption[part] = 0;
             return;
         }
-        if (is_last && !is_joint(word)) {
+        if (is_last && !is_connective(word)) {
             part = (size_t)(end - caption);
         }
         word = next;

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The probabilities of all classes below a concept add up to its certainty. A concept that merely
+/* Derives an image's tags from its class probabilities.
+ *
+ * The probabilities of all classes below a concept add up to its certainty. A concept that merely
  * contains another one ("landscape" with "forest") is left out where it is hardly more certain. The
  * few concepts that every image is tested for, such as "document", are looked up once for all
  * images. */
@@ -44,7 +46,7 @@ static void insert(struct shown *shown, const struct ica_concept *concept, float
     shown->certainties[at] = certainty;
 }
 
-static bool says_nothing_new(const struct shown *shown, size_t i)
+static bool is_redundant(const struct shown *shown, size_t i)
 {
     for (size_t k = 0; k < shown->n; k++) {
         if (k != i && shown->certainties[k] >= MIN_OVERLAP * shown->certainties[i] &&
@@ -76,41 +78,52 @@ static void add_concepts(struct ica_image_tags *tags, const struct ica_taxonomy 
         }
     }
     for (size_t i = 0; i < shown.n && tags->n < MAX_CONCEPTS; i++) {
-        if (!says_nothing_new(&shown, i)) {
+        if (!is_redundant(&shown, i)) {
             add(tags, shown.concepts[i]->name.singular, shown.certainties[i]);
         }
     }
 }
 
 /* Tested for every image, even if a narrower tag implies them. */
-enum always { PERSON, DOCUMENT, SCREENSHOT, DRAWING, OUTDOORS, INDOORS, DAY, NIGHT, N_ALWAYS };
+enum fixed_tag {
+    PERSON,
+    DOCUMENT,
+    SCREENSHOT,
+    DRAWING,
+    OUTDOORS,
+    INDOORS,
+    DAY,
+    NIGHT,
+    N_FIXED_TAGS
+};
 
-static const char *const always_names[] = {
+static const char *const fixed_tag_names[] = {
     [PERSON] = "person",   [DOCUMENT] = "document", [SCREENSHOT] = "screenshot",
     [DRAWING] = "drawing", [OUTDOORS] = "outdoors", [INDOORS] = "indoors",
     [DAY] = "day",         [NIGHT] = "night",
 };
 
 /* Concepts that the taxonomy lacks stay NULL. */
-static void look_up(const struct ica_taxonomy *taxonomy, const struct ica_concept *always[N_ALWAYS])
+static void look_up(const struct ica_taxonomy *taxonomy,
+                    const struct ica_concept *fixed_tag[N_FIXED_TAGS])
 {
     for (size_t i = 0; i < taxonomy->n_concepts + taxonomy->n_traits; i++) {
-        for (size_t k = 0; k < N_ALWAYS; k++) {
-            if (strcmp(taxonomy->concepts[i].name.singular, always_names[k]) == 0) {
-                always[k] = &taxonomy->concepts[i];
+        for (size_t k = 0; k < N_FIXED_TAGS; k++) {
+            if (strcmp(taxonomy->concepts[i].name.singular, fixed_tag_names[k]) == 0) {
+                fixed_tag[k] = &taxonomy->concepts[i];
             }
         }
     }
 }
 
 /* Add the likelier of two mutually exclusive traits, if together they are certain enough. */
-static void add_either(struct ica_image_tags *tags, const float certainties[N_ALWAYS],
-                       enum always a, enum always b)
+static void add_either(struct ica_image_tags *tags, const float certainties[N_FIXED_TAGS],
+                       enum fixed_tag a, enum fixed_tag b)
 {
     float sum = certainties[a] + certainties[b];
     if (sum >= MIN_CERTAINTY) {
-        enum always likelier = certainties[b] > certainties[a] ? b : a;
-        add(tags, always_names[likelier], certainties[likelier] / sum);
+        enum fixed_tag likelier = certainties[b] > certainties[a] ? b : a;
+        add(tags, fixed_tag_names[likelier], certainties[likelier] / sum);
     }
 }
 
@@ -124,17 +137,17 @@ static bool is_listed(const struct ica_image_tags *tags, const char *name)
     return false;
 }
 
-static void add_always(struct ica_image_tags *tags,
-                       const struct ica_concept *const always[N_ALWAYS], const float *probabilities,
-                       size_t n_classes)
+static void add_fixed_tags(struct ica_image_tags *tags,
+                           const struct ica_concept *const fixed_tag[N_FIXED_TAGS],
+                           const float *probabilities, size_t n_classes)
 {
-    float certainties[N_ALWAYS] = {0};
-    for (size_t k = 0; k < N_ALWAYS; k++) {
-        certainties[k] = always[k] ? certainty_of(always[k], probabilities, n_classes) : 0;
+    float certainties[N_FIXED_TAGS] = {0};
+    for (size_t k = 0; k < N_FIXED_TAGS; k++) {
+        certainties[k] = fixed_tag[k] ? certainty_of(fixed_tag[k], probabilities, n_classes) : 0;
     }
     for (size_t k = PERSON; k <= DRAWING; k++) {
-        if (!is_listed(tags, always_names[k])) {
-            add(tags, always_names[k], certainties[k]);
+        if (!is_listed(tags, fixed_tag_names[k])) {
+            add(tags, fixed_tag_names[k], certainties[k]);
         }
     }
     add(tags, "photo", 1 - certainties[DOCUMENT] - certainties[SCREENSHOT] - certainties[DRAWING]);
@@ -145,12 +158,12 @@ static void add_always(struct ica_image_tags *tags,
 void ica_image_tags_find(const struct ica_taxonomy *taxonomy, const struct ica_features *features,
                          struct ica_image_tags *out)
 {
-    const struct ica_concept *always[N_ALWAYS] = {NULL};
-    look_up(taxonomy, always);
+    const struct ica_concept *fixed_tag[N_FIXED_TAGS] = {NULL};
+    look_up(taxonomy, fixed_tag);
     for (size_t i = 0; i < features->n; i++) {
         const float *probabilities = features->probabilities + i * features->n_classes;
         out[i] = (struct ica_image_tags){0};
         add_concepts(&out[i], taxonomy, probabilities, features->n_classes);
-        add_always(&out[i], always, probabilities, features->n_classes);
+        add_fixed_tags(&out[i], fixed_tag, probabilities, features->n_classes);
     }
 }

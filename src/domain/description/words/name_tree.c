@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Lookups in the name tree: all names that a group can get, each with the broader names it
+ * implies. */
 #include "domain/description/words/name_tree.h"
 
 #include <stdlib.h>

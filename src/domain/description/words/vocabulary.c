@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Lookups in the vocabulary: the words that images are compared with, as SigLIP text embeddings. */
 #include "domain/description/words/vocabulary.h"
 
 #include <stdlib.h>

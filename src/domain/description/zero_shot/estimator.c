@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* An estimated SigLIP embedding is a prior plus a correction.
+/* Estimates SigLIP embeddings from those of the fast model, for images that SigLIP has not
+ * embedded.
+ *
+ * An estimated SigLIP embedding is a prior plus a correction.
  *
  * The prior is the shipped projection, averaged over the image and its nearest neighbours, which
  * cancels much of its noise. The correction is a kernel ridge regression of the prior's errors on
@@ -234,9 +237,9 @@ bool ica_estimator_apply(const struct ica_estimator *estimator, size_t first_row
     write_seen(estimator, &seen, &scratch);
     write_priors(estimator, &unseen, &scratch);
     add_corrections(estimator, &unseen, &scratch);
-    bool is_done = !scratch.failed;
+    bool ok = !scratch.failed;
     ica_scratch_clear(&scratch);
-    return is_done;
+    return ok;
 }
 
 /* Up to `most` of the `n` rows, evenly spaced; none when out of memory. */
@@ -410,9 +413,9 @@ enum ica_status ica_estimator_fit(struct ica_estimator **out, const struct ica_f
     }
     self->first = (struct space){.embeddings = embeddings, .dim = features->dim};
     self->siglip = (struct space){.embeddings = siglip, .dim = dim};
-    bool is_done = !self->scratch.failed && !ica_canonical_order(features, order, err) &&
-                   fit(self, order, features->n, parallel);
-    return is_done ? ICA_OK : ica_error_nomem(err, "the estimates");
+    bool ok = !self->scratch.failed && !ica_canonical_order(features, order, err) &&
+              fit(self, order, features->n, parallel);
+    return ok ? ICA_OK : ica_error_nomem(err, "the estimates");
 }
 
 void ica_estimator_free(struct ica_estimator *estimator)

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* An image's shares are a softmax over its best names. These rules change the logits first:
+/* Zero-shot classification: scores each image against the vocabulary's names, by its SigLIP
+ * embedding or an estimate of it.
+ *
+ * An image's shares are a softmax over its best names. These rules change the logits first:
  *
  * - A festival or landmark is a prior claim about the date or position. Without either it must
  *   overcome a penalty, and a far larger one if they disagree or the embedding is an estimate.
@@ -22,12 +25,11 @@
 #include "domain/stages.h"
 #include "domain/vectors/dot.h"
 
-/* These values were developed on Flickr8k and three personal photo blogs (bench/quality.md). */
 #define LOGIT_SCALE           100.0 /* from cosines to logits; about SigLIP's own scale */
 #define SHARPNESS             0.8   /* below 1, because several names can be true at once */
 #define N_BEST                32    /* the rest of the list is for the classifier's names */
 #define UNKNOWN_LOGIT         6     /* logit of "none of these", which absorbs poor matches */
-#define UNSAID_PENALTY        2.0
+#define UNUSABLE_PENALTY      2.0
 #define UNCONFIRMED_PENALTY   4.0
 #define CONTRADICTED_PENALTY  10.0
 #define ANIMAL_PROBABILITY    0.6  /* animals are penalised below this */
@@ -41,7 +43,7 @@
 #define ESTIMATE_CLASS_WEIGHT 0.2
 #define MIN_CLASS_PROBABILITY 0.05F
 #define ADJECTIVE_LOGIT       2.5
-#define ESTIMATE_DOUBT        1.5 /* subtracted from an estimate's adjective logits */
+#define ESTIMATE_PENALTY      1.5 /* subtracted from an estimate's adjective logits */
 #define BLOCK_NAMES           4   /* names kept in L1 cache while all images are scored */
 #define BLOCKS_PER_ROUND      64  /* blocks between progress reports */
 
@@ -80,8 +82,8 @@ static double penalty(const struct ica_name *name, const struct ica_capture *cap
     const struct ica_condition *condition = &name->condition;
     if (condition->kind == ICA_CONDITION_NONE) {
         /* "Couple" or "tourist" would take the evidence of names that descriptions may use. */
-        bool is_unsaid = name->is_person && !name->is_sayable && name->subject == ICA_NO_NAME;
-        return is_unsaid ? UNSAID_PENALTY : 0;
+        bool is_unusable = name->is_person && !name->is_sayable && name->subject == ICA_NO_NAME;
+        return is_unusable ? UNUSABLE_PENALTY : 0;
     }
     if (condition->kind == ICA_CONDITION_SEASON && capture->has_date &&
         capture->precision != ICA_PRECISION_YEAR && !ica_capture_has_default_date(capture)) {
@@ -100,7 +102,7 @@ static bool has_classes(const struct ica_scoring *scoring)
     return n > 0 && n <= scoring->tree->n_classes;
 }
 
-static void doubt_animals(const struct ica_scoring *scoring, size_t row, double logits[])
+static void penalise_animals(const struct ica_scoring *scoring, size_t row, double logits[])
 {
     const struct ica_name_tree *tree = scoring->tree;
     size_t n_classes = scoring->features->n_classes;
@@ -210,8 +212,8 @@ static struct subjects weigh_subjects(const struct ica_name_tree *tree,
  * snowy mountain", and a boy with a snake "pythons". So a trained classifier adds its log-odds to
  * the logits, and decides alone where it is sure. It is not trusted that far with pets, whose play
  * it takes for sport. */
-static void look_for_people(const struct ica_scoring *scoring, size_t row, const float *embedding,
-                            double logits[], struct ica_name_scores *out)
+static void detect_people(const struct ica_scoring *scoring, size_t row, const float *embedding,
+                          double logits[], struct ica_name_scores *out)
 {
     const struct ica_name_tree *tree = scoring->tree;
     const struct ica_weight_rows *people = &tree->vocabulary->people;
@@ -235,7 +237,7 @@ static uint16_t find_adjective(const struct ica_vocabulary *vocabulary, const fl
                                bool is_estimate)
 {
     uint16_t best = ICA_NO_ADJECTIVE;
-    double highest = ADJECTIVE_LOGIT + (is_estimate ? ESTIMATE_DOUBT : 0);
+    double highest = ADJECTIVE_LOGIT + (is_estimate ? ESTIMATE_PENALTY : 0);
     for (size_t i = vocabulary->n_names; i < vocabulary->n; i++) {
         const struct ica_vocabulary_entry *entry = &vocabulary->entries[i];
         if (entry->describes) {
@@ -266,12 +268,12 @@ static void score_image(const struct ica_scoring *scoring, size_t row, const flo
                                      : -HUGE_VAL;
     }
     if (out->is_estimate && has_classes(scoring)) {
-        doubt_animals(scoring, row, cosines);
+        penalise_animals(scoring, row, cosines);
     }
     list_names(scoring, row, cosines, out);
     out->clothing = (float)weigh_subjects(tree, out).clothing;
     if ((double)out->clothing < CLOTHING_SHARE) {
-        look_for_people(scoring, row, embedding, cosines, out);
+        detect_people(scoring, row, embedding, cosines, out);
     }
     out->adjective = find_adjective(tree->vocabulary, embedding, out->is_estimate);
 }

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A name is true of a group if it fits most members, each judged on its own. Of the true names, the
+/* Chooses names for a group from its members' zero-shot scores. A name's support is its probability
+ * plus that of all narrower names.
+ *
+ * A name is true of a group if it fits most members, each judged on its own. Of the true names, the
  * one with the greatest support x reward wins, where the reward falls with the number of names
  * below it (Deng et al., "Hedging your bets", CVPR 2012). So a name that fails gives way to a
  * broader one.
@@ -14,7 +17,7 @@
 #include "base/top_k.h"
 
 /* These values were developed on Flickr8k and three personal photo blogs (bench/quality.md). */
-#define MIN_SEEN         3   /* real SigLIP embeddings needed to ignore the estimated ones */
+#define MIN_EMBEDDED     3   /* real SigLIP embeddings needed to ignore the estimated ones */
 #define MIN_FIT          0.1 /* a member's support, relative to that of its best name */
 #define MIN_ESTIMATE_FIT 0.03
 #define SHARPENING       1.0
@@ -24,9 +27,9 @@
 #define MIN_AGREEING         0.7 /* share of the members that a name must fit */
 #define MIN_VARIETY_AGREEING 0.85
 #define MIN_SUPPORT          0.12
-#define ESTIMATE_DOUBT       0.03 /* added to MIN_SUPPORT for one estimate; less for several */
+#define ESTIMATE_MARGIN      0.03 /* added to MIN_SUPPORT for one estimate; less for several */
 #define SIZE_PENALTY         0.45 /* exponent by which the reward falls */
-#define MAX_TELLING_SIZE     160  /* "pets" or "sports" can stand for two names, "people" cannot */
+#define MAX_SPECIFIC_SIZE    160  /* "pets" or "sports" can stand for two names, "people" cannot */
 #define MIN_HALF             0.3  /* share of the members that each of two names must fit */
 #define MIN_HALVES           0.85 /* share that the two must fit together */
 #define ADJECTIVE_AGREEING   0.8
@@ -41,12 +44,12 @@ struct ica_tested_members ica_tested_members(const struct ica_name_scores scores
                                              const struct ica_cluster *cluster)
 {
     struct ica_tested_members out = {0};
-    size_t n_seen = 0;
+    size_t n_embedded = 0;
     for (size_t m = 0; m < cluster->n_members; m++) {
-        n_seen += !scores[cluster->members[m]].is_estimate;
+        n_embedded += !scores[cluster->members[m]].is_estimate;
     }
-    bool takes_all = n_seen < MIN_SEEN;
-    size_t n = takes_all ? cluster->n_members : n_seen;
+    bool takes_all = n_embedded < MIN_EMBEDDED;
+    size_t n = takes_all ? cluster->n_members : n_embedded;
     size_t n_wanted = ica_size_min(n, ICA_MAX_TESTED_MEMBERS);
     for (size_t m = 0, rank = 0; out.n < n_wanted; m++) {
         const struct ica_name_scores *member = &scores[cluster->members[m]];
@@ -148,7 +151,7 @@ static void list_true_names(const struct ica_name_tester *tester,
 {
     struct ranked best[ICA_MAX_TRUE_NAMES];
     struct ica_top_k top = {best, 0, ICA_MAX_TRUE_NAMES, sizeof *best, most_useful_first};
-    double doubt = members->scores[0]->is_estimate ? ESTIMATE_DOUBT : 0;
+    double doubt = members->scores[0]->is_estimate ? ESTIMATE_MARGIN : 0;
     double least = MIN_SUPPORT + doubt / (double)(members->n * members->n);
     for (size_t i = 0; i < tester->group.n; i++) {
         const struct ranked ranked = rank(tester, tester->group.names[i]);
@@ -202,7 +205,7 @@ void ica_true_names_find(struct ica_name_tester *tester, const struct ica_tested
     pool_evidence(tester, members);
     find_agreeing(tester, members);
     list_true_names(tester, members, out);
-    if (out->n == 0 || tester->tree->names[out->items[0].name].size > MAX_TELLING_SIZE) {
+    if (out->n == 0 || tester->tree->names[out->items[0].name].size > MAX_SPECIFIC_SIZE) {
         find_halves(tester, members->n, out);
     }
     uint32_t people = 0;
