@@ -19,7 +19,7 @@ bool ica_choice_find(const struct ica_choice *choices, const char *name, int *ou
 /* The name of `value`; NULL if it is not in the table. */
 const char *ica_choice_name(const struct ica_choice *choices, int value);
 
-/* ---- Parses a list of choices, such as "blurred,dark", into a bit set (choice_list.c) ---- */
+/* ---- Lists of choices (choice_list.c) ---- */
 
 /* `text` is a comma-separated list of names from `choices`, or the word in `every`, which selects
  * all. `*bits` gets 1 << value for each. False if a name is unknown or empty. */

@@ -65,17 +65,15 @@ enum ica_status ica_file_replace(const char *path, const void *bytes, size_t siz
 enum ica_status ica_file_replace_private(const char *path, const void *bytes, size_t size,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- temporary_file.c ---- */
-
-/* Unlinked temporary files, which disappear when closed, however the program ends. */
+/* ---- Temporary files (temporary_file.c) ----
+ * Unlinked temporary files, which disappear when closed, however the program ends. */
 
 /* Open a read-write file in TMPDIR, else in /var/tmp (which is on disk) or /tmp. `*folder` gets the
  * folder used or last tried. On failure, returns -1 and sets errno. */
 int ica_temporary_file_open(const char **folder);
 
-/* ---- Read-ahead (read_ahead.c) ---- */
-
-/* Read-ahead over a list of files: while one is read, the system fetches the next few, which hides
+/* ---- Read-ahead (read_ahead.c) ----
+ * Read-ahead over a list of files: while one is read, the system fetches the next few, which hides
  * the latency of hard disks and network shares. */
 
 #define ICA_READ_AHEAD_FILES 4

@@ -8,7 +8,7 @@
 #include <stddef.h>
 #include <sys/types.h>
 
-/* ---- Locates the running binary ---- */
+/* ---- The running binary ---- */
 
 /* The path of the executable or shared library that contains this code. On failure, returns false
  * and sets errno. */
@@ -17,9 +17,7 @@ bool ica_binary_path(char path[PATH_MAX]);
 /* The binary's folder, without a trailing slash. */
 bool ica_own_folder(char path[PATH_MAX]);
 
-/* ---- The user's folders ---- */
-
-/* The user's data and cache folders, per the XDG Base Directory Specification. */
+/* ---- XDG data and cache folders ---- */
 
 enum ica_user_folder { ICA_USER_DATA, ICA_USER_CACHE };
 

@@ -6,9 +6,8 @@
 #include "domain/image/miniature.h"
 #include "domain/result.h"
 
-/* ---- Comparing two copies ---- */
-
-/* Whether one near-duplicate has everything that another has. When in doubt, the answer is no. */
+/* ---- Comparing two copies ----
+ * Whether one near-duplicate has everything that another has. When in doubt, the answer is no. */
 
 /* Set `look` and `chroma` of the result's near-duplicates. There is a miniature (small thumbnail)
  * for each image, or NULL; without one an image looks only like identical files. */

@@ -100,7 +100,7 @@ bool ica_model_is_called(const struct ica_model *model, const char *name);
 /* Whether vectors of the two may be compared: same name, version and weights. */
 bool ica_model_is_same(const struct ica_model *a, const struct ica_model *b);
 
-/* ---- Converts a resized picture to a model's input tensor (model_pixels.c) ---- */
+/* ---- Input tensor (model_pixels.c) ---- */
 
 /* Write (sample - mean) * scale of every sample of `picture`, which is RGB, to `out`: height *
  * width * 3 numbers in the layout and channel order of `input`. For inputs with `is_float`; each

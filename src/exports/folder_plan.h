@@ -13,9 +13,8 @@
 #include "exports/uploads.h"
 #include "exports/video_files.h"
 
-/* ---- Event folders ---- */
-
-/* Folder names of events, which sort by date: "2025-07-12 Lisbon". Events that start on the same
+/* ---- Event folders ----
+ * Folder names of events, which sort by date: "2025-07-12 Lisbon". Events that start on the same
  * day also get the time, "2025-07-12 14.30 Lisbon", and groups without a date start with
  * "undated". The page has the same rules in web/js/export/event-folders.js. */
 

@@ -13,11 +13,10 @@
 #include "domain/image/pixels.h"
 #include "domain/image/raster_sink.h"
 
-/* ---- Decoding ---- */
-
-/* Port: codec. Reads one image format. Callers detect the format, read the header, and only then,
- * if it is within the limits, decode the pixels. Codecs have no state: all operations are
- * thread-safe and borrow `bytes` for the call. */
+/* ---- Decoding ----
+ * Reads one image format. Callers detect the format, read the header, and only then, if it is
+ * within the limits, decode the pixels. Codecs have no state: all operations are thread-safe and
+ * borrow `bytes` for the call. */
 
 /* Leading bytes that suffice to detect every image format except SVG. */
 #define ICA_CODEC_SNIFF_BYTES 32
@@ -65,9 +64,8 @@ struct ica_codec {
                               struct ica_inner_file *inner, struct ica_error *err);
 };
 
-/* ---- Encoding ---- */
-
-/* Port: encoder. Turns pixels into a small file that browsers show. Thread-safe, without state. */
+/* ---- Encoding ----
+ * Turns pixels into a small file that browsers show. Thread-safe, without state. */
 
 struct ica_encoder {
     /* Append the encoded `pixels` (RGB) to `out`. ICA_ENOMEM, ICA_ETOOLARGE. */

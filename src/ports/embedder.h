@@ -10,11 +10,10 @@
 #include "domain/model.h"
 #include "domain/weight_rows.h"
 
-/* ---- Images ---- */
-
-/* Port: embedder. Turns model-size pixels into embedding vectors and, where the model has a
- * classifier, class logits, in one pass. Thread-safe: several callers share one engine, which runs
- * as many images at once as it was opened for and lets the others wait their turn. */
+/* ---- Images ----
+ * Turns model-size pixels into embedding vectors and, where the model has a classifier, class
+ * logits, in one pass. Thread-safe: several callers share one engine, which runs as many images at
+ * once as it was opened for and lets the others wait their turn. */
 
 struct ica_embedder;
 
@@ -59,10 +58,9 @@ static inline void ica_embedder_destroy(struct ica_embedder *self)
     }
 }
 
-/* ---- Texts ---- */
-
-/* Port: text embedder. Turns words into vectors of the same space as a model's images, so that the
- * cosine of the two says how well the words fit. Thread-safe. */
+/* ---- Texts ----
+ * Turns words into vectors of the same space as a model's images, so that the cosine of the two
+ * says how well the words fit. Thread-safe. */
 
 struct ica_text_embedder;
 

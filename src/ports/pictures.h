@@ -12,10 +12,9 @@
 #include "domain/image/pixels.h"
 #include "domain/image/resize.h"
 
-/* ---- File source ---- */
-
-/* Port: file source. Reads a run's files again, for steps that need pixels after all images are
- * embedded. Thread-safe. */
+/* ---- File source ----
+ * Reads a run's files again, for steps that need pixels after all images are embedded.
+ * Thread-safe. */
 
 struct ica_file_source {
     /* Append the content of the run's file with the zero-based index `file` to the empty `out`.
@@ -32,10 +31,8 @@ static inline enum ica_status ica_file_source_read(struct ica_file_source *self,
     return self->read(self, file, out, err);
 }
 
-/* ---- Pictures ---- */
-
-/* Port: pictures. Gives a describer the pixels of one image at a time, at the requested size.
- * Thread-safe. */
+/* ---- Pictures ----
+ * Gives a describer the pixels of one image at a time, at the requested size. Thread-safe. */
 
 /* Either a model's resize rule, which turns an elongated image into several square crops
  * (multi_crop.h), or, if crop.size is 0, a limit on the longer side. */

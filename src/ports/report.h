@@ -13,9 +13,8 @@
 #include "domain/result.h"
 #include "domain/search/search_filters.h"
 
-/* ---- Groups ---- */
-
-/* Port: report. Writes a result in one format. Thread-safe, without state. */
+/* ---- Groups ----
+ * Writes a result in one format. Thread-safe, without state. */
 
 struct ica_report_options {
     bool name_is_text; /* clusters[].name is the short text instead of the number */
@@ -48,9 +47,8 @@ static inline const struct ica_report *ica_report_find(const struct ica_report *
     return *reports;
 }
 
-/* ---- Search results ---- */
-
-/* Port: search report. Writes what a search has found in one format. Thread-safe, without state. */
+/* ---- Search results ----
+ * Writes what a search has found in one format. Thread-safe, without state. */
 
 struct ica_search_result {
     const char *image_id;   /* valid UTF-8 */

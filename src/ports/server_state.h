@@ -10,10 +10,9 @@
 #include "base/random_id.h"
 #include "base/sha256.h"
 
-/* ---- Login store ---- */
-
-/* Port: login store. Browser log-ins, valid on all servers of the store. It sees only SHA-256
- * hashes, of tokens and of the keys' secrets. Thread-safe. */
+/* ---- Login store ----
+ * Browser log-ins, valid on all servers of the store. It sees only SHA-256 hashes, of tokens and of
+ * the keys' secrets. Thread-safe. */
 
 #define ICA_MAX_LOGINS 1000 /* the oldest are dropped */
 #define ICA_LOGIN_S    (30 * 86400)
@@ -42,10 +41,8 @@ struct ica_login_store {
     char realm[ICA_RANDOM_ID_SIZE]; /* equal for servers that share their log-ins; not secret */
 };
 
-/* ---- Quota store ---- */
-
-/* Port: quota store. Counts what keys have used of their limits, over all servers of the store.
- * Thread-safe. */
+/* ---- Quota store ----
+ * Counts what keys have used of their limits, over all servers of the store. Thread-safe. */
 
 /* At most `max` in `period_s`, as ica_rate_limit_take() counts. */
 struct ica_quota {
@@ -71,10 +68,9 @@ struct ica_quota_store {
     const struct ica_quota_store_ops *ops;
 };
 
-/* ---- Idempotency store ---- */
-
-/* Port: idempotency store. Keeps the responses to requests with an Idempotency-Key, so that a
- * client can repeat a request, to any server of the store, without creating twice. Thread-safe. */
+/* ---- Idempotency store ----
+ * Keeps the responses to requests with an Idempotency-Key, so that a client can repeat a request,
+ * to any server of the store, without creating twice. Thread-safe. */
 
 #define ICA_MAX_STORED_RESPONSES      1000               /* the oldest are dropped */
 #define ICA_MAX_STORED_RESPONSE_BYTES ((size_t)32 << 20) /* in all; the newest may be larger */

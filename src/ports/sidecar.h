@@ -13,10 +13,9 @@
 #include "domain/image/photo_notes.h"
 #include "domain/places/gazetteer.h"
 
-/* ---- XMP ---- */
-
-/* Port: XMP sidecars, the files in which photo managers store metadata without changing the photo.
- * For their names, see domain/image/photo_name.h. Stateless and thread-safe. */
+/* ---- XMP ----
+ * XMP sidecars, the files in which photo managers store metadata without changing the photo. For
+ * their names, see domain/image/photo_name.h. Stateless and thread-safe. */
 
 #define ICA_MAX_KEYWORD_LEVELS 8
 #define ICA_MAX_SIDECAR_BYTES  ((size_t)16 << 20)
@@ -65,9 +64,8 @@ struct ica_sidecar {
                                  struct ica_error *err);
 };
 
-/* ---- Google Takeout ---- */
-
-/* Port: reader of the JSON files that Google Takeout puts beside photos. Thread-safe. */
+/* ---- Google Takeout ----
+ * Reader of the JSON files that Google Takeout puts beside photos. Thread-safe. */
 
 #define ICA_MAX_TAKEOUT_BYTES ((size_t)64 << 10)
 

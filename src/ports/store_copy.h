@@ -10,10 +10,9 @@
 #include "base/parallel.h"
 #include "domain/collection/collection.h"
 
-/* ---- Backup ---- */
-
-/* Port: backup. Copies a whole store of collections to a folder and back. If the process is killed,
- * a partial copy is always recognisable as such. */
+/* ---- Backup ----
+ * Copies a whole store of collections to a folder and back. If the process is killed, a partial
+ * copy is always recognisable as such. */
 
 struct ica_backup_request {
     const char *folder; /* location of the backup */
@@ -33,11 +32,10 @@ struct ica_backup_summary {
     char replaced[ICA_MAX_COLLECTION_PATH]; /* where a restore kept the previous store; or "" */
 };
 
-/* ---- Migration ---- */
-
-/* Port: migration. Copies all collections, their files and the keys into an empty store, which may
- * be of another kind. The source is only read. The target cannot be used until the copy has been
- * verified, and an interrupted migration continues when it is run again. */
+/* ---- Migration ----
+ * Copies all collections, their files and the keys into an empty store, which may be of another
+ * kind. The source is only read. The target cannot be used until the copy has been verified, and an
+ * interrupted migration continues when it is run again. */
 
 struct ica_migration_side {
     const char *collections; /* a folder or a PostgreSQL URL */

@@ -6,7 +6,7 @@
 #include "ports/collection_store.h"
 #include "ports/key_store.h"
 
-/* ---- Use case: create an API key, or rotate its secret ---- */
+/* ---- Creating and rotating keys ---- */
 
 #define ICA_KEY_SECRET_SIZE 37 /* "ica_", 32 hexadecimal digits and the terminator */
 
@@ -22,7 +22,7 @@ enum ica_status ica_access_rotate_key(struct ica_key_store *store, const char *i
                                       char secret[ICA_KEY_SECRET_SIZE],
                                       struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Use case: give a key a role in a collection, or withdraw it ---- */
+/* ---- Roles in collections ---- */
 
 /* `key` is the id or the name of one of `keys`; the grant of a revoked key is withdrawn by its id.
  *  ICA_ENOTFOUND (collection or key),

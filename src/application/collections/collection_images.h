@@ -7,7 +7,7 @@
 #include "ports/blob_store.h"
 #include "ports/pictures.h"
 
-/* ---- Reads a collection's original image files from its folder or from the blob store ---- */
+/* ---- Originals, from the folder or the blob store ---- */
 
 struct ica_original_files {
     struct ica_file_source base; /* file i is that of images[i] */
@@ -40,9 +40,8 @@ enum ica_status ica_original_files_decode(const struct ica_original_files *files
 /* Accepts an all-zero struct. */
 void ica_original_files_close(struct ica_original_files *files);
 
-/* ---- Previews ---- */
-
-/* Previews that are kept in the blob store. The collection store then holds a preview's SHA-256 in
+/* ---- Previews ----
+ * Previews that are kept in the blob store. The collection store then holds a preview's SHA-256 in
  * place of the JPEG, as 64 digits; no JPEG is that short. */
 
 /* Put the JPEGs into the blob store, several at a time, and replace each with its reference. Empty

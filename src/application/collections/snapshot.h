@@ -13,9 +13,8 @@
 #include "domain/vectors/vector_matrix.h"
 #include "ports/collection_store.h"
 
-/* ---- The snapshot ---- */
-
-/* A whole collection at one revision, in memory: for jobs, exports and the command line. Requests
+/* ---- The snapshot ----
+ * A whole collection at one revision, in memory: for jobs, exports and the command line. Requests
  * use queries instead (ports/collection_queries.h). Never changes. */
 
 struct ica_snapshot_images {
@@ -84,7 +83,7 @@ struct ica_cull_mark ica_snapshot_mark(const struct ica_snapshot *snapshot, int6
 /* The user's name for a group, else its generated name, else "". */
 const char *ica_snapshot_group_name(const struct ica_decided_group *group);
 
-/* ---- The embeddings of a snapshot's images: a view of the vector store's matrix ---- */
+/* ---- Embeddings: a view of the vector store's matrix ---- */
 
 struct ica_vector_table {
     size_t dim;

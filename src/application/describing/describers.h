@@ -13,9 +13,8 @@
 #include "ports/vector_cache.h"
 #include "ports/vocabulary.h"
 
-/* ---- caption_describer.c ---- */
-
-/* A describer that captions a few images of each cluster and reports what the captions have in
+/* ---- Caption describer (caption_describer.c) ----
+ * A describer that captions a few images of each cluster and reports what the captions have in
  * common. It is named after its captioner. */
 
 #define ICA_MAX_CAPTIONED_PICTURES     ICA_MAX_REPRESENTATIVES
@@ -39,9 +38,8 @@ enum ica_status ica_caption_describer_open(struct ica_describer **out,
                                            const struct ica_caption_describer_options *options,
                                            struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Zero-shot describer (zero_shot_describer.c) ---- */
-
-/* The describer "zero-shot": classifies images with their model's own text encoder. By default it
+/* ---- Zero-shot describer (zero_shot_describer.c) ----
+ * The describer "zero-shot": classifies images with their model's own text encoder. By default it
  * scores the class names of the `concepts` describer and leaves the wording to it, so texts come in
  * all languages, include colours, and distinguish groups. With the user's phrases, it gives each
  * group the best match. */
@@ -61,9 +59,8 @@ enum ica_status ica_zero_shot_describer_open(struct ica_describer **out,
                                              const struct ica_zero_shot_config *config,
                                              struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- cascade_describer.c ---- */
-
-/* The describer `cascade`: the same as `concepts`, after the run has embedded images with SigLIP
+/* ---- Cascade describer (cascade_describer.c) ----
+ * The describer `cascade`: the same as `concepts`, after the run has embedded images with SigLIP
  * (runs/run_scores.h). Callers keep the files available, as for any describer that needs pixels. */
 
 /* `concepts` is borrowed until the describer is destroyed. ICA_ENOMEM. */

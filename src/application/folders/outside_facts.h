@@ -11,9 +11,8 @@
 #include "ports/image_folder.h"
 #include "ports/sidecar.h"
 
-/* ---- Finding the files ---- */
-
-/* Finds the files beside a photo that hold facts about it: XMP sidecars and Takeout's JSON. */
+/* ---- Finding the files ----
+ * Finds the files beside a photo that hold facts about it: XMP sidecars and Takeout's JSON. */
 
 /* The XMP and JSON files of a listing, from which it borrows. Starts all zero. */
 struct ica_fact_files {

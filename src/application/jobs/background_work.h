@@ -8,9 +8,8 @@
 #include "application/collections/collections.h"
 #include "application/ingest/scheduler.h"
 
-/* ---- Background embedding ---- */
-
-/* The work with the lowest priority: embedding the images of all collections with the background
+/* ---- Background embedding ----
+ * The work with the lowest priority: embedding the images of all collections with the background
  * model, one small batch of the embedding queue at a time. It is not a job, so nobody who waits for
  * a collection's jobs waits for it. */
 
@@ -33,9 +32,8 @@ enum ica_background_step {
 enum ica_background_step ica_background_pass_step(struct ica_background_pass *pass,
                                                   const atomic_bool *stop);
 
-/* ---- Indexer ---- */
-
-/* Keeps the vector index up to date. It has its own thread, because it mostly waits for the
+/* ---- Indexer ----
+ * Keeps the vector index up to date. It has its own thread, because it mostly waits for the
  * database, for minutes at times, and jobs should not wait with it. */
 
 struct ica_indexer {

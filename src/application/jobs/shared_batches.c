@@ -16,9 +16,8 @@
 #include "base/memory.h"
 #include "domain/stages.h"
 
-/* ---- Serialised tasks ---- */
-
-/* Tasks are serialised so that another process can run them without listing the folder or loading
+/* ---- Serialised tasks ----
+ * Tasks are serialised so that another process can run them without listing the folder or loading
  * the collection. Each field is a NUL-terminated string; numbers are decimal. An empty path or the
  * number 0 marks an absent part. */
 

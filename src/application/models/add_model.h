@@ -7,7 +7,7 @@
 #include "base/error.h"
 #include "ports/model_catalogue.h"
 
-/* ---- Use case: install a user's graph file as a model in the store (add_model.c) ---- */
+/* ---- Graph files (add_model.c) ---- */
 
 /* Unset strings are "". */
 struct ica_add_request {
@@ -39,10 +39,9 @@ enum ica_status ica_name_checkpoint(const struct ica_add_request *request, struc
                                     const struct ica_model_preset **preset,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Folders with a manifest ---- */
-
-/* Use case: a folder that has a manifest already, as tools/export_*.py write it, becomes a model of
- * the store. */
+/* ---- Folders with a manifest ----
+ * A folder that has a manifest already, as tools/export_*.py write it, becomes a model of the
+ * store. */
 
 /* As ica_add_model(), with a folder as `request->graph`. Name, version, title and licence are the
  * manifest's where the request gives none; other request options are refused. ICA_EINVALID also for
@@ -53,9 +52,8 @@ enum ica_status ica_add_folder(const struct ica_model_tools *tools,
                                struct ica_model_package *package,
                                struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Checkpoints ---- */
-
-/* Use case: a folder that transformers has saved becomes a model of the store. */
+/* ---- Checkpoints ----
+ * A folder that transformers has saved becomes a model of the store. */
 
 /* As ica_add_model(), with the folder as `request->graph`. A preset replaces the checkpoint's own
  * preprocessing. ICA_ENOTFOUND names a file that is missing. */
@@ -65,9 +63,8 @@ enum ica_status ica_add_checkpoint(const struct ica_model_tools *tools,
                                    struct ica_model_package *package,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- hub_entry.c ---- */
-
-/* A catalogue entry for any checkpoint on the Hugging Face hub, so that it can be pulled like a
+/* ---- Hub checkpoints (hub_entry.c) ----
+ * A catalogue entry for any checkpoint on the Hugging Face hub, so that it can be pulled like a
  * model of the catalogue. */
 
 /* Fill the all-zero `entry` for `request->graph`, which is OWNER/NAME or OWNER/NAME@REVISION. All

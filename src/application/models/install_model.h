@@ -11,9 +11,8 @@
 #include "ports/inference.h"
 #include "ports/tokenizer.h"
 
-/* ---- graph_roles.c ---- */
-
-/* Which inputs and outputs of a graph play which role: found from their types, shapes and names, so
+/* ---- Tensor roles (graph_roles.c) ----
+ * Which inputs and outputs of a graph play which role: found from their types, shapes and names, so
  * that nobody has to write them down. */
 
 /* Fill in how `model` feeds the graph and what it reads: input, crop, outputs, dimension. The image
@@ -39,9 +38,8 @@ enum ica_status ica_graph_find_text(const struct ica_graph_info *info,
                                     const struct ica_model_preset *preset, struct ica_model *model,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Splitting graphs (split_graph.c) ---- */
-
-/* Some exports hold in one graph what is computed at different times. Such a graph is cut in two
+/* ---- Splitting graphs (split_graph.c) ----
+ * Some exports hold in one graph what is computed at different times. Such a graph is cut in two
  * when its model is installed, so that neither part costs time or memory when the other is wanted.
  */
 
@@ -69,9 +67,7 @@ enum ica_status ica_split_decoder(const struct ica_model_tools *tools, struct ic
                                   struct ica_model_package *package,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- smoke_test.c ---- */
-
-/* A smoke test for a model that was just added or pulled, before anybody relies on it. */
+/* ---- Smoke test (smoke_test.c) ---- */
 
 /* Embed a grey and a patterned picture with the graph at `graph_path` and, unless `tokenizer` is
  * NULL, two texts with the one at `text_path`. The shapes must match the model, the numbers must be
@@ -90,8 +86,6 @@ enum ica_status ica_captioner_smoke_test(ica_open_captioner *open,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- Checkpoints (convert_checkpoint.c) ---- */
-
-/* The steps of an installation that only a checkpoint has (ports/checkpoint.h). */
 
 /* The files that make a checkpoint of some kind. The config is the first. */
 struct ica_checkpoint_files {
@@ -118,9 +112,8 @@ enum ica_status ica_check_int8(const struct ica_model_tools *tools, struct ica_s
                                const struct ica_model *model, struct ica_model_package *package,
                                struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Installing (install_model.c) ---- */
-
-/* The last steps of adding or pulling a model: inspect its graphs, run a smoke test, and commit it
+/* ---- Installing (install_model.c) ----
+ * The last steps of adding or pulling a model: inspect its graphs, run a smoke test, and commit it
  * to the store. Until then the model is not listed. */
 
 /* The files of `package`, with sizes and hashes, are in the staging folder. Fill in what `model`

@@ -7,9 +7,8 @@
 #include "ports/inference.h"
 #include "ports/tokenizer.h"
 
-/* ---- Images (network_embedder.c) ---- */
-
-/* An embedder of any model: its manifest says how pixels become the input of a network and which
+/* ---- Images (network_embedder.c) ----
+ * An embedder of any model: its manifest says how pixels become the input of a network and which
  * outputs are the vector and the class logits. */
 
 /* Open the graph that `config` names for `model` (copied), and embed one grey image, which checks
@@ -21,9 +20,8 @@ enum ica_status ica_network_embedder_open(struct ica_embedder **out, struct ica_
                                           const struct ica_network_config *config,
                                           struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Texts (network_text_embedder.c) ---- */
-
-/* A text embedder of any model with a text tower: a tokenizer, then a network. */
+/* ---- Texts (network_text_embedder.c) ----
+ * A text embedder of any model with a text tower: a tokenizer, then a network. */
 
 /* Open the graph that `config` names as the text tower of `model` (copied), and embed one word as a
  * test. Takes ownership of `tokenizer`, even on failure; `engine` is needed only here. Fails with

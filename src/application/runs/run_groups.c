@@ -13,9 +13,8 @@
 #include "base/memory.h"
 #include "domain/clustering/canonical_order.h"
 
-/* ---- Roots of class probabilities ---- */
-
-/* Grouping compares the square roots of class probabilities, describing needs the probabilities. In
+/* ---- Roots of class probabilities ----
+ * Grouping compares the square roots of class probabilities, describing needs the probabilities. In
  * a large run the two take the same memory, one after the other: meanwhile the probabilities are
  * spilled to an unlinked temporary file. */
 

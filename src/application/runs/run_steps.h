@@ -11,7 +11,7 @@
 #include "ports/decoder.h"
 #include "ports/pictures.h"
 
-/* ---- Looks up a run's files in the feature cache (cache_lookup.c) ---- */
+/* ---- Feature cache (cache_lookup.c) ---- */
 
 /* A file's cache key, which also covers the run's model and decoding options. */
 void ica_cache_lookup_key(const struct ica_run_context *context,
@@ -25,9 +25,8 @@ bool ica_cache_lookup(const struct ica_run_context *context, const struct ica_fe
 /* Move the cached features, if any, into a new item. */
 void ica_cache_lookup_apply(struct ica_run_item *item, const struct ica_image_features *found);
 
-/* ---- Groups and themes (run_groups.c) ---- */
-
-/* Finding a run's groups and themes. The strategy `auto` keeps the groups of a small or cleanly
+/* ---- Groups and themes (run_groups.c) ----
+ * Finding a run's groups and themes. The strategy `auto` keeps the groups of a small or cleanly
  * separated set, and assigns the images of any other to names by zero-shot classification
  * (domain/themes/label_assignment.h). */
 
@@ -55,9 +54,8 @@ enum ica_status ica_run_check_groups(const struct ica_run_grouping *grouping,
 /* Give the described clusters of `result` their themes, if it is to have any. */
 void ica_run_add_themes(const struct ica_run_grouping *grouping, struct ica_result *result);
 
-/* ---- Categories (run_categories.c) ---- */
-
-/* Grouping a run's images by aspects, or into the user's own categories. */
+/* ---- Categories (run_categories.c) ----
+ * Grouping a run's images by aspects, or into the user's own categories. */
 
 /* Fill the clustering and the descriptions of `result`. `examples` is as for
  * ica_run_set_examples(), or NULL. Fails like ica_category_levels_read() and ica_clustering_run().
@@ -67,9 +65,6 @@ enum ica_status ica_run_classify(const struct ica_run_grouping *grouping,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- Quality (run_quality.c) ---- */
-
-/* The quality steps that involve a run's whole image set: outlier scores and the choice of
- * covers. */
 
 /* Score how foreign (unlike the rest) each image is; the rows of `features` are the result's
  * images. Fails with ICA_ECANCELLED, ICA_ENOMEM. */
@@ -86,9 +81,8 @@ enum ica_status ica_run_apply_flags(struct ica_result *result,
 enum ica_status ica_run_choose_covers(const struct ica_scored_rows *rows, struct ica_result *result,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Pictures (run_pictures.c) ---- */
-
-/* The pictures port over the files of a run: each picture is read and decoded again when it is
+/* ---- Pictures (run_pictures.c) ----
+ * The pictures port over the files of a run: each picture is read and decoded again when it is
  * asked for, so that none is kept. */
 
 struct ica_run_pictures {

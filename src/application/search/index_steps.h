@@ -13,9 +13,8 @@
 #include "ports/image_folder.h"
 #include "ports/image_index.h"
 
-/* ---- index_changes.c ---- */
-
-/* What differs between the files of a folder and those of a generation of its index. */
+/* ---- Changed files (index_changes.c) ----
+ * What differs between the files of a folder and those of a generation of its index. */
 
 /* What is out of date about a file that has not changed, and has a vector. */
 struct ica_index_staleness {
@@ -51,9 +50,8 @@ enum ica_status ica_index_changes_find(struct ica_index_changes *out, struct ica
 
 void ica_index_changes_clear(struct ica_index_changes *changes);
 
-/* ---- Entries of older releases (index_reading.c) ---- */
-
-/* Decides whether index entries written by an older release are still valid. A "reading" is a
+/* ---- Entries of older releases (index_reading.c) ----
+ * Decides whether index entries written by an older release are still valid. A "reading" is a
  * version of the decoding and preprocessing. */
 
 /* The current preprocessing version. Increase it when a release changes the embeddings of some
@@ -76,9 +74,8 @@ bool ica_index_read_facts(const struct ica_index_update *update, const char *pat
  * at most its header. */
 bool ica_old_vector_holds(const struct ica_index_update *update, const char *path);
 
-/* ---- index_chunk.c ---- */
-
-/* Indexes a chunk of a folder's files: embedded together, written in one transaction. */
+/* ---- Chunks (index_chunk.c) ----
+ * Indexes a chunk of a folder's files: embedded together, written in one transaction. */
 
 struct ica_chunk_file {
     const struct ica_folder_file *file;

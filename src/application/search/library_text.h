@@ -10,9 +10,8 @@
 #include "application/search/image_search.h"
 #include "application/search/library.h"
 
-/* ---- Urgent paths ---- */
-
-/* The images that searches want embedded before all others: the latest search's first. Thread-safe.
+/* ---- Urgent paths ----
+ * The images that searches want embedded before all others: the latest search's first. Thread-safe.
  */
 
 #define ICA_MAX_URGENT_PATHS 512 /* beyond this the oldest are dropped */

@@ -12,9 +12,8 @@
 #include "base/random_id.h"
 #include "base/sha256.h"
 
-/* ---- Rate limits ---- */
-
-/* A rate limit such as "100 images a day". The whole quota may be used at once, and refills evenly
+/* ---- Rate limits ----
+ * A rate limit such as "100 images a day". The whole quota may be used at once, and refills evenly
  * (GCRA, the generic cell rate algorithm). */
 
 /* All zero = unused. */

@@ -8,9 +8,8 @@
 
 #include "base/error.h"
 
-/* ---- Scores (agreement.c) ---- */
-
-/* How well a clustering agrees with labels, or with another clustering of the same images. */
+/* ---- Scores (agreement.c) ----
+ * How well a clustering agrees with labels, or with another clustering of the same images. */
 
 /* The majority label of one group. */
 struct ica_group_purity {
@@ -44,7 +43,7 @@ enum ica_status ica_agreement_find(const int64_t *groups, const int64_t *labels,
 /* Accepts an all-zero struct. */
 void ica_agreement_clear(struct ica_agreement *agreement);
 
-/* ---- What moved between two groupings of the same images (regrouped.c) ---- */
+/* ---- Changes between groupings (regrouped.c) ---- */
 
 /* An old group and its successor; either is negative if there is none. */
 struct ica_group_match {

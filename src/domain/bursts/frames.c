@@ -111,9 +111,8 @@ struct ica_best_shot ica_best_shot(const struct ica_shot_measures shots[], size_
     return (struct ica_best_shot){(size_t)(best - shots), ahead & ~behind};
 }
 
-/* ---- Whether two photos are files of one shot, or shots of one scene ---- */
-
-/* Blur moves an embedding far but leaves the coarse picture as it is; a subject that moves does the
+/* ---- Same shot or same scene ----
+ * Blur moves an embedding far but leaves the coarse picture as it is; a subject that moves does the
  * opposite. So either one may be the evidence, if the other does not contradict it. The thresholds
  * were tuned on the `tune` half of bench/bench_bursts.py's simulated bursts (bench/quality.md),
  * except MIN_OVERLAP, which is a heuristic. */

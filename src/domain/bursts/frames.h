@@ -30,7 +30,7 @@ struct ica_best_shot {
 struct ica_best_shot ica_best_shot(const struct ica_shot_measures shots[], size_t n,
                                    double scratch[]);
 
-/* ---- Whether two photos are files of one shot, or shots of one scene ---- */
+/* ---- Same shot or same scene ---- */
 
 /* A photo with the time of its capture. Everything is borrowed. */
 struct ica_frame {

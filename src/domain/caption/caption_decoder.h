@@ -35,9 +35,8 @@ struct ica_caption_decoder {
     size_t n_special;
 };
 
-/* ---- cache_names.c ---- */
-
-/* Tensor names of the key-value cache in text decoders exported by Hugging Face's Optimum. */
+/* ---- Cache tensors (cache_names.c) ----
+ * Tensor names of the key-value cache in text decoders exported by Hugging Face's Optimum. */
 
 #define ICA_CACHE_IN     "past_key_values"
 #define ICA_CACHE_OUT    "present"

@@ -7,7 +7,7 @@
 
 #include "domain/description/description.h"
 
-/* ---- Turns a language model's raw output into a description (caption_text.c) ---- */
+/* ---- Cleaning model output (caption_text.c) ---- */
 
 /* Write the first meaningful line of the `size` bytes at `said` to `out`. Strips reasoning
  * (<think>...</think>), fences, headings, bullets, quotation marks, emphasis, the full stop,
@@ -16,9 +16,8 @@
  * left. */
 void ica_caption_text_clean(const char *said, size_t size, char out[ICA_MAX_DESCRIPTION]);
 
-/* ---- caption_phrase.c ---- */
-
-/* Combines the captions of some of a cluster's pictures into one description. */
+/* ---- Combining captions (caption_phrase.c) ----
+ * Combines the captions of some of a cluster's pictures into one description. */
 
 #define ICA_CAPTION_SEPARATOR " / "
 
@@ -32,9 +31,8 @@ double ica_captions_summarise(const char *const captions[], size_t n, char *text
  * `size` - 1 bytes, cut after a word. */
 void ica_captions_join(const char *const captions[], size_t n, char *text, size_t size);
 
-/* ---- shared_phrase.c ---- */
-
-/* A short noun phrase for what the English captions of a group's pictures have in common. */
+/* ---- Shared phrase (shared_phrase.c) ----
+ * A short noun phrase for what the English captions of a group's pictures have in common. */
 
 #define ICA_MAX_SHARED_CAPTIONS 8
 

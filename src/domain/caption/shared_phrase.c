@@ -15,9 +15,8 @@
 #include "base/text.h"
 #include "domain/caption/english_words.h"
 
-/* ---- Parsing ---- */
-
-/* A shallow parse of an English caption: its words, and the chunks of its first clause. "a group of
+/* ---- Parsing ----
+ * A shallow parse of an English caption: its words, and the chunks of its first clause. "a group of
  * dogs running in the snow" has the chunks "dogs", "running" and "in the snow". */
 
 #define MAX_CAPTION_WORDS 48

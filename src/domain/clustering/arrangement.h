@@ -11,9 +11,8 @@
 #include "domain/clustering/partition.h"
 #include "domain/vectors/cosine_distance.h"
 
-/* ---- Order (arrangement.c) ---- */
-
-/* From labels to what a person sees: clusters in order, their members with the most typical first,
+/* ---- Order (arrangement.c) ----
+ * From labels to what a person sees: clusters in order, their members with the most typical first,
  * and each image's nearest other cluster. */
 
 /* Fill `clusters` and every field of the already allocated `memberships` except `noise`. In
@@ -26,7 +25,7 @@ enum ica_status ica_clustering_arrange(struct ica_clustering *out,
                                        const struct ica_cosine_distance *rows, const size_t *order,
                                        struct ica_work work, struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Keeps images with a quality flag from representing their group (covers.c) ---- */
+/* ---- Covers without quality flags (covers.c) ---- */
 
 /* Move flagged rows to the end of each cluster and of each node of the hierarchy. They are then
  * neither medoids nor representatives, unless all members are flagged. ICA_ENOMEM. */

@@ -16,9 +16,8 @@
 #include "domain/image/photo_name.h"
 #include "domain/quality/quality.h"
 
-/* ---- Member sample ---- */
-
-/* A fixed-size record of a group's members, to tell later whether its text still describes it. */
+/* ---- Member sample ----
+ * A fixed-size record of a group's members, to tell later whether its text still describes it. */
 
 #define ICA_MEMBER_SAMPLE_SIZE 48
 
@@ -39,7 +38,7 @@ size_t ica_member_sample_overlap(const struct ica_member_sample *sample, const i
  * has the same rule (web/js/collection/texts.js). */
 bool ica_group_changed_much(size_t n_before, size_t n_now, size_t n_shared);
 
-/* ---- Which access keys may use a collection, and for what ---- */
+/* ---- Roles of API keys ---- */
 
 #define ICA_MAX_GRANTS 64 /* keys that one collection is shared with */
 

@@ -12,9 +12,8 @@
 #include "domain/events/period.h"
 #include "domain/places/gazetteer.h"
 
-/* ---- Drafts ---- */
-
-/* In English adjectives precede their noun, "black leather boots"; in Portuguese and Spanish they
+/* ---- Drafts ----
+ * In English adjectives precede their noun, "black leather boots"; in Portuguese and Spanish they
  * follow and agree with it, "botas pretas de couro". */
 
 /* Append words, with a space if needed. Names are so short (ICA_MAX_CONCEPT_NAME) that nothing is

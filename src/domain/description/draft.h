@@ -13,9 +13,8 @@
 #include "domain/description/words/wording.h"
 #include "domain/events/capture.h"
 
-/* ---- Drafts ---- */
-
-/* A draft description: the terms chosen for one cluster, and their rendering as text. */
+/* ---- Drafts ----
+ * A draft description: the terms chosen for one cluster, and their rendering as text. */
 
 #define ICA_MAX_SAID_TERMS   3
 #define ICA_MAX_ALTERNATIVES 4
@@ -49,9 +48,8 @@ struct ica_draft {
 void ica_draft_write(const struct ica_draft *draft, const struct ica_wording *wording,
                      char text[ICA_MAX_DESCRIPTION]);
 
-/* ---- Contrast ---- */
-
-/* Distinguishes namesakes (clusters with the same name) by something that a person can see or
+/* ---- Contrast ----
+ * Distinguishes namesakes (clusters with the same name) by something that a person can see or
  * check. */
 
 /* Write the texts of the `n` drafts into `out`, with another true name or a colour where that tells

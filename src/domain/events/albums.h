@@ -8,9 +8,8 @@
 #include "domain/events/calendar.h"
 #include "domain/events/capture.h"
 
-/* ---- Folder names ---- */
-
-/* What the name of a folder says about its photos: "2023-05-14_lake-garda" has a title and a date,
+/* ---- Folder names ----
+ * What the name of a folder says about its photos: "2023-05-14_lake-garda" has a title and a date,
  * "Downloads" has neither. */
 
 #define ICA_MAX_ALBUM_TITLE 128 /* bytes with the final 0; a longer one is cut */

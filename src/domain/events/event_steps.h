@@ -8,9 +8,8 @@
 #include "domain/events/roll.h"
 #include "domain/events/simhash_index.h"
 
-/* ---- camera_clocks.c ---- */
-
-/* Correcting cameras whose clock is wrong or was left on home time. The evidence is photos of the
+/* ---- Clock correction (camera_clocks.c) ----
+ * Correcting cameras whose clock is wrong or was left on home time. The evidence is photos of the
  * same scenes from a camera that is trusted: one with GPS, or else the one that is used most. */
 
 /* Move shots to their true time where several matches agree on it; `*n_moved` is how many.
@@ -18,15 +17,14 @@
 enum ica_status ica_roll_correct_clocks(struct ica_roll *roll, struct ica_simhash_index *simhash,
                                         size_t *n_moved, struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- segmentation.c ---- */
-
-/* Dividing a camera roll into trips, occasions and months of everyday snapshots. */
+/* ---- Segmentation (segmentation.c) ----
+ * Dividing a camera roll into trips, occasions and months of everyday snapshots. */
 
 /* Give each dated shot its event. ICA_ENOMEM. */
 enum ica_status ica_roll_segment(struct ica_roll *roll, const struct ica_homes *homes,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Events for photos of which only the year or the month is known (undated.c) ---- */
+/* ---- Partial dates (undated.c) ---- */
 
 /* Such shots count as undated until this call. It dates them, and gives those without an event one
  * for each year or month. ICA_ENOMEM. */
@@ -39,9 +37,8 @@ enum ica_status ica_roll_place_partial(struct ica_roll *roll, struct ica_error *
 enum ica_status ica_roll_place_undated(struct ica_roll *roll, struct ica_simhash_index *simhash,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- event_tree.c ---- */
-
-/* The dendrogram of a camera roll: shots join into moments, moments into days, days into events,
+/* ---- Event tree (event_tree.c) ----
+ * The dendrogram of a camera roll: shots join into moments, moments into days, days into events,
  * and events into months and years. */
 
 /* Fill `edges` and `stops` of `partition`, whose labels are events in chronological order. The

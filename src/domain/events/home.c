@@ -9,9 +9,8 @@
 #include "base/scratch.h"
 #include "domain/events/calendar.h"
 
-/* ---- Homes ---- */
-
-/* Days are counted, not photos: a holiday has more photos than a year at home. Each place is judged
+/* ---- Homes ----
+ * Days are counted, not photos: a holiday has more photos than a year at home. Each place is judged
  * in windows that begin or end with one of its days, so a move shows within weeks. */
 
 /* These limits are heuristics, checked on simulated camera rolls (bench/quality.md). */

@@ -9,9 +9,8 @@
 #include "base/error.h"
 #include "domain/events/capture.h"
 
-/* ---- Homes ---- */
-
-/* Where the photographer lives: a place that photos come from week after week. There can be several
+/* ---- Homes ----
+ * Where the photographer lives: a place that photos come from week after week. There can be several
  * homes, one after another or at once, and there is none in a set of holiday photos. */
 
 #define ICA_HOME_RADIUS_KM 40.0 /* beyond it a photo is taken away from home */
@@ -40,9 +39,8 @@ double ica_homes_distance_km(const struct ica_homes *homes, int64_t day,
 /* Accepts an all-zero struct. */
 void ica_homes_clear(struct ica_homes *homes);
 
-/* ---- Rhythm ---- */
-
-/* A library's rhythm: whether it has photos week after week, as a phone's roll does, or is sparse,
+/* ---- Rhythm ----
+ * A library's rhythm: whether it has photos week after week, as a phone's roll does, or is sparse,
  * with silent weeks between its events. That can change over the years. */
 
 /* Starts all zero. */

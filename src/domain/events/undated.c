@@ -8,7 +8,7 @@
 #include "base/memory.h"
 #include "base/scratch.h"
 
-/* ---- Events for photos of which only the year or the month is known ---- */
+/* ---- Partial dates ---- */
 
 /* A photo that was really taken at midnight looks like a placeholder, but its camera has others
  * from the same hour. */

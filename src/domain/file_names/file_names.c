@@ -12,9 +12,8 @@
 #include "base/memory.h"
 #include "base/text.h"
 
-/* ---- Portable names ---- */
-
-/* Follows the rules of Windows ("Naming Files, Paths, and Namespaces" in its documentation). FAT
+/* ---- Portable names ----
+ * Follows the rules of Windows ("Naming Files, Paths, and Namespaces" in its documentation). FAT
  * and exFAT reject the same characters. */
 
 /* Write the portable UTF-8 form of the character at `text`; returns the bytes consumed. */

@@ -8,9 +8,8 @@
 
 #include "base/error.h"
 
-/* ---- Portable names ---- */
-
-/* File and folder names that are valid on Windows, macOS and Linux, including FAT and exFAT. The
+/* ---- Portable names ----
+ * File and folder names that are valid on Windows, macOS and Linux, including FAT and exFAT. The
  * page has the same rules in web/js/export/folder-names.js. */
 
 #define ICA_NAME_SIZE 256 /* file systems allow at most 255 bytes */
@@ -32,9 +31,8 @@ char *ica_name_key(const char *name);
 /* Compose the accents of a name (NFC) in place, unless it is not UTF-8 or would get longer. */
 void ica_name_compose(char *name);
 
-/* ---- Taken names ---- */
-
-/* The names in use in a folder. Case and Unicode normalisation are ignored, so that the folder can
+/* ---- Taken names ----
+ * The names in use in a folder. Case and Unicode normalisation are ignored, so that the folder can
  * be copied to any file system. */
 
 /* A file name, or a stem reserved for one photo's files. Stems end with a dot, which file names

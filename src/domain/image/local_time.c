@@ -107,7 +107,7 @@ void ica_photo_keep_local(struct ica_image_info *info, const struct ica_image_in
     }
 }
 
-/* ---- Dates in file names, as phones, messengers and screenshot tools write them ---- */
+/* ---- Dates in file names ---- */
 
 #define DIGITS "0123456789"
 

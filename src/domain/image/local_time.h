@@ -8,9 +8,8 @@
 
 #include "domain/image/image.h"
 
-/* ---- Time zones ---- */
-
-/* Dates in UTC, and their conversion to the time that the camera's clock showed. */
+/* ---- Time zones ----
+ * Dates in UTC, and their conversion to the time that the camera's clock showed. */
 
 /* The date as seconds since the epoch, as if it were in UTC; false without a date. */
 bool ica_photo_clock_s(const struct ica_image_info *info, int64_t *out);
@@ -25,7 +24,7 @@ void ica_photo_set_moment(struct ica_image_info *info, enum ica_date_kind kind, 
  * earlier date's offset or, without one, the difference of the two if it is that of a zone. */
 void ica_photo_keep_local(struct ica_image_info *info, const struct ica_image_info *earlier);
 
-/* ---- Dates in file names, as phones, messengers and screenshot tools write them ---- */
+/* ---- Dates in file names ---- */
 
 /* Give an image without a date the one in the last part of `path`, if there is one:
  * IMG-20220121-WA0004, Screenshot_20240501-102231, "2023-08-31 at 3.41.14 PM". */

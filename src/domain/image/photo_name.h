@@ -5,9 +5,8 @@
 
 #include <stdbool.h>
 
-/* ---- Related photos ---- */
-
-/* Infers from file names how photos are related. Folders in a path are ignored. */
+/* ---- Related photos ----
+ * Infers from file names how photos are related. Folders in a path are ignored. */
 
 /* What follows the last slash. */
 const char *ica_photo_name(const char *path);

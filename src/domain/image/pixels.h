@@ -9,9 +9,8 @@
 
 #include "base/error.h"
 
-/* ---- pixels.c ---- */
-
-/* Pixels: a rectangle of 8-bit samples, rows from the top, no padding. */
+/* ---- Pixel buffers (pixels.c) ----
+ * A rectangle of 8-bit samples, rows from the top, no padding. */
 
 enum ica_pixel_layout {
     ICA_PIXELS_UNSET,
@@ -56,9 +55,8 @@ enum ica_status ica_orientation_apply(struct ica_pixels *pixels, unsigned orient
 bool ica_orientation_reverses_columns(unsigned orientation);
 bool ica_orientation_reverses_rows(unsigned orientation);
 
-/* ---- background.c ---- */
-
-/* The background ("ground") for a transparent picture: white, unless that would hide the
+/* ---- Background (background.c) ----
+ * The background ("ground") for a transparent picture: white, unless that would hide the
  * picture. */
 
 /* Turn `n` pixels into RGB, in place. They come as four samples: red, green and blue as they look
@@ -66,9 +64,8 @@ bool ica_orientation_reverses_rows(unsigned orientation);
  * signatures) gets a dark ground; the choice rests on these pixels alone. */
 void ica_ground_lay(uint8_t *samples, size_t n);
 
-/* ---- sharpness.c ---- */
-
-/* A sharpness measure, comparable only between copies of a picture at the same size. */
+/* ---- Sharpness (sharpness.c) ----
+ * A sharpness measure, comparable only between copies of a picture at the same size. */
 
 /* Mean squared difference between each RGB pixel's green and the mean of its four neighbours; 0 for
  * pictures with fewer than three pixels a side. */

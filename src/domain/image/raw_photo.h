@@ -8,7 +8,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* ---- Reads the size from a JPEG's frame header ---- */
+/* ---- JPEG dimensions ---- */
 
 /* Width and height of an ordinary JPEG, baseline or progressive. False for anything else, including
  * the lossless JPEG in which raw photos store sensor data. */

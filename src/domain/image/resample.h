@@ -9,9 +9,8 @@
 #include "domain/image/pixels.h"
 #include "domain/image/resize.h"
 
-/* ---- One axis (resample_axis.c) ---- */
-
-/* One axis of a scaled picture: which inputs make each output, and with what weights. */
+/* ---- One axis (resample_axis.c) ----
+ * One axis of a scaled picture: which inputs make each output, and with what weights. */
 
 /* The part [begin, begin + outputs) of `source` inputs that are scaled to `scaled`; none is 0. */
 struct ica_axis_part {
@@ -45,7 +44,7 @@ static inline int16_t *ica_axis_weights(const struct ica_axis *axis, uint32_t ou
     return axis->weights + (size_t)output * (axis->taps + axis->taps % 2);
 }
 
-/* ---- Weighted sums of whole rows of samples, the kernel of all resampling (row_sums.c) ---- */
+/* ---- Weighted sums of rows (row_sums.c) ---- */
 
 /* out[i] = the weighted sum of `taps` rows at i, rounded and clamped to 0 to 255, for i < n. Rows
  * lie `stride` samples apart. The weights add up to 1 << sum_bits; an odd number of them must be

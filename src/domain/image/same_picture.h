@@ -9,8 +9,6 @@
 
 /* ---- Copies (same_picture.c) ---- */
 
-/* Whether two images show the same picture, judged by their miniatures (small grey thumbnails). */
-
 /* Whether one is a copy of the other that was resized, re-encoded, cropped by a few percent,
  * brightened, darkened or mirrored. A local difference makes it another picture: other words on the
  * same form, a person who moved. */
@@ -23,9 +21,8 @@ bool ica_same_look(const struct ica_miniature *a, const struct ica_miniature *b)
 /* How far the colours are from grey: 0 for a picture in black and white. */
 unsigned ica_miniature_chroma(const struct ica_miniature *miniature);
 
-/* ---- Identity and edits (picture_identity.c) ---- */
-
-/* Whether a file holds a known picture or an edit of it. Stricter than the test above in the first
+/* ---- Identity and edits (picture_identity.c) ----
+ * Whether a file holds a known picture or an edit of it. Stricter than the test above in the first
  * case and more lenient in the second. Miniatures (small grey thumbnails) must be in memory;
  * rotating by right angles and mirroring make no difference. */
 

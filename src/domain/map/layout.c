@@ -13,9 +13,8 @@
 #include "domain/stages.h"
 #include "domain/vectors/dot.h"
 
-/* ---- Principal components -------------------------------------------------------------------- */
-
-/* Orthogonal iteration (Bauer 1957) of two axes, with the second moments of a sample. The axes need
+/* ---- Principal components ----
+ * Orthogonal iteration (Bauer 1957) of two axes, with the second moments of a sample. The axes need
  * not be exact: they only initialise t-SNE. */
 
 #define AXES       2
@@ -170,9 +169,8 @@ enum ica_status ica_principal_plane(const struct ica_cosine_distance *rows,
     return ICA_OK;
 }
 
-/* ---- Gradient descent ---- */
-
-/* Gradient descent with momentum, and with gains that grow for a point that keeps its direction and
+/* ---- Gradient descent ----
+ * Gradient descent with momentum, and with gains that grow for a point that keeps its direction and
  * shrink for one that turns back (Jacobs 1988; van der Maaten, Hinton 2008). At first attraction is
  * exaggerated, so that groups gather before they get in each other's way; the rate is that of
  * Belkina et al. 2019, with which a few hundred rounds are enough for any number of points.

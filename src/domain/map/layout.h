@@ -9,7 +9,7 @@
 #include "domain/map/point.h"
 #include "domain/vectors/cosine_distance.h"
 
-/* ---- Projection onto the first two principal components, which initialises t-SNE ---- */
+/* ---- Principal components ---- */
 
 /* Set points[i] to the projection of the normalised row i. With many rows, the components come from
  * a sample. Fails with ICA_ENOMEM. */
@@ -18,8 +18,6 @@ enum ica_status ica_principal_plane(const struct ica_cosine_distance *rows,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- Gradient descent ---- */
-
-/* Moves points until neighbours lie together and others apart: t-SNE. */
 
 /* Optimise the points from any initial positions. Near neighbours end up less than 1 apart. The
  * result does not depend on the number of threads. Reports progress from `done` to `total`. Fails

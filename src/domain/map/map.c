@@ -22,9 +22,8 @@
 #include "domain/map/point.h"
 #include "domain/stages.h"
 
-/* ---- Separating overlapping points ----------------------------------------------------------- */
-
-/* Points are found by the cell they are in, a square as wide as the gap, through a hash table. The
+/* ---- Separating overlapping points ----
+ * Points are found by the cell they are in, a square as wide as the gap, through a hash table. The
  * spiral is that of a sunflower (Vogel 1979): its places are about equally far apart. */
 
 #define GAP_SHARE    0.05
@@ -293,9 +292,8 @@ enum ica_status ica_map_lay_out(const struct ica_features *images, struct ica_wo
     return status;
 }
 
-/* ---- Adding images ---- */
-
-/* A new image goes to a place among its neighbours on the map, not between two crowds of them:
+/* ---- Adding images ----
+ * A new image goes to a place among its neighbours on the map, not between two crowds of them:
  * where the pull of t-SNE, which fades with the distance, is strongest. Mean shift (Fukunaga,
  * Hostetler 1975) finds it. */
 

@@ -9,7 +9,7 @@
 #include "base/text.h"
 #include "domain/places/place_tables.h"
 
-/* ---- The place names of a photo, and filtering photos by place ---- */
+/* ---- Place names and filters ---- */
 
 bool ica_photo_locate(const struct ica_photo_facts *facts, enum ica_language language,
                       struct ica_location *out)

@@ -8,7 +8,7 @@
 #include "domain/image/photo_facts.h"
 #include "domain/places/gazetteer.h"
 
-/* ---- The place names of a photo, and filtering photos by place ---- */
+/* ---- Place names and filters ---- */
 
 #define ICA_LOCATION_TEXT_SIZE (2 * ICA_PLACE_NAME_SIZE + 1)
 #define ICA_MAX_NAMESAKES      256 /* places of one name; the smallest are left out */
@@ -38,7 +38,7 @@ bool ica_place_filter_init(struct ica_place_filter *filter, const char *text);
 bool ica_place_filter_matches(const struct ica_place_filter *filter, double latitude,
                               double longitude);
 
-/* ---- Finds the position of a town, district, island or park by its name ---- */
+/* ---- The position of a named town, district, island or park ---- */
 
 /* A point in the largest such place that `text` names, which is read as by ica_place_filter_init().
  * Returns false if there is none, or if the name is best known as a region or a country. */

@@ -37,9 +37,8 @@ static void read_row(const struct ica_pixels *picture, size_t y, int16_t *restri
     }
 }
 
-/* ---- Shrinking ---- */
-
-/* Along an axis, `n_from` pixels become `n_to`. Lengths count in units of which a source pixel has
+/* ---- Shrinking ----
+ * Along an axis, `n_from` pixels become `n_to`. Lengths count in units of which a source pixel has
  * `n_to` and a target pixel `n_from`, so all overlaps are whole numbers. */
 
 /* `sums` have weights that add up to `weight`. */

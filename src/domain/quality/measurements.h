@@ -6,7 +6,7 @@
 #include "domain/image/pixels.h"
 #include "domain/quality/luma_plane.h"
 
-/* ---- Features that tell a sharp picture from a blurred one (focus.c) ---- */
+/* ---- Blur features (focus.c) ---- */
 
 #define ICA_N_FOCUS_BANDS    3
 #define ICA_N_FOCUS_FEATURES 30
@@ -16,9 +16,8 @@
 bool ica_focus_measure(const struct ica_luma_plane bands[ICA_N_FOCUS_BANDS],
                        double features[ICA_N_FOCUS_FEATURES], struct ica_scratch *scratch);
 
-/* ---- tones.c ---- */
-
-/* Features that tell a bad exposure from a scene that is dark or bright by nature. */
+/* ---- Exposure features (tones.c) ----
+ * Features that tell a bad exposure from a scene that is dark or bright by nature. */
 
 #define ICA_N_TONE_FEATURES 24
 

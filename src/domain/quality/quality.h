@@ -84,9 +84,8 @@ struct ica_quality ica_quality_from_bytes(const uint8_t scores[ICA_N_FAULTS]);
  * both. Covers are taken from the front. `scratch` has room for `n`. */
 void ica_put_flagged_last(size_t members[], size_t n, const bool is_flagged[], size_t scratch[]);
 
-/* ---- Text ---- */
-
-/* The quality of an image as text. The functions pass on the buffer's errors. */
+/* ---- Text ----
+ * The quality of an image as text. The functions pass on the buffer's errors. */
 
 /* The header of ica_quality_append_csv(). */
 #define ICA_QUALITY_COLUMNS "flags,blurred,dark,overexposed,blank,tiny,odd_aspect_ratio,foreign"

@@ -6,9 +6,8 @@
 
 #include "domain/search/date_words.h"
 
-/* ---- single_date.c ---- */
-
-/* Reads one date, which may be an end of a range: "12 July 2025", "July", "last summer". */
+/* ---- Single dates (single_date.c) ----
+ * Reads one date, which may be an end of a range: "12 July 2025", "July", "last summer". */
 
 struct ica_single_date {
     size_t n_words; /* 0: there is none */

@@ -47,9 +47,8 @@ void ica_query_parse(struct ica_parsed_query *out, const struct ica_term_index *
 /* A bit for each term that is excluded, or for each that is not. */
 uint32_t ica_query_terms(const struct ica_parsed_query *query, bool excluded);
 
-/* ---- Settings of a scene ---- */
-
-/* Reads "dog beach" as "dog on the beach". As a name, "beach" would have to be the main subject. */
+/* ---- Settings of a scene ----
+ * Reads "dog beach" as "dog on the beach". As a name, "beach" would have to be the main subject. */
 
 /* Find the wanted terms that are the object of a setting or time, where the query requires another
  * name too. A known term gets that modifier as its `setting` and keeps its entry, because "table

@@ -6,9 +6,8 @@
 #include "domain/search/parsed_query.h"
 #include "domain/search/term_evidence.h"
 
-/* ---- Match score ---- */
-
-/* One score from the evidence for each term of a query, for its whole sentence, and from labels. */
+/* ---- Match score ----
+ * One score from the evidence for each term of a query, for its whole sentence, and from labels. */
 
 /* Masks have a bit per term of the query. */
 struct ica_match_evidence {
@@ -29,7 +28,7 @@ double ica_match_score(const struct ica_parsed_query *query,
 /* The lowest score of a confident match, in a search whose best score is `best`. */
 double ica_match_cutoff(double best);
 
-/* ---- Compares images with all terms of a query, and with its whole sentence ---- */
+/* ---- Evidence for terms and sentence ---- */
 
 #define ICA_MAX_SEEN_TERMS 12 /* further ones count only in the sentence and in labels */
 

@@ -96,7 +96,7 @@ void ica_term_index_mark_broader(const struct ica_term_index *index, bool marked
 /* Free everything and return to all zero. */
 void ica_term_index_clear(struct ica_term_index *index);
 
-/* ---- Adds the taxonomy's is-a relations to the term index ---- */
+/* ---- The taxonomy's is-a relations ---- */
 
 /* Fill the index's links from the graph. A name's entry is the number of its row. ICA_ENOMEM.
  */

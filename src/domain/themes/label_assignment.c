@@ -18,9 +18,8 @@
 #include "base/top_k.h"
 #include "domain/themes/contents.h"
 
-/* ---- Theme choice ---- */
-
-/* Themes are picked greedily from their tree, each time the one that adds most to the entropy of
+/* ---- Theme choice ----
+ * Themes are picked greedily from their tree, each time the one that adds most to the entropy of
  * the listing. So a library of dogs gets "Dogs", and one with a few of them "Pets". */
 
 /* These values were developed on Flickr8k and three personal photo blogs (bench/quality.md). */

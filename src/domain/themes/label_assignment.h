@@ -8,9 +8,8 @@
 #include "domain/description/description.h"
 #include "domain/description/zero_shot/name_scores.h"
 
-/* ---- Theme choice ---- */
-
-/* Which themes (parent categories) a set of images is listed under, and which of them each image or
+/* ---- Theme choice ----
+ * Which themes (parent categories) a set of images is listed under, and which of them each image or
  * group belongs to. */
 
 /* Starts all zero. */

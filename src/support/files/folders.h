@@ -8,7 +8,7 @@
 #include "base/error.h"
 #include "base/parallel.h"
 
-/* ---- Joins paths ---- */
+/* ---- Paths ---- */
 
 /* The length of `folder` without trailing slashes. */
 size_t ica_path_length(const char *folder);

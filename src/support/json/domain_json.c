@@ -8,7 +8,7 @@
 
 #include "base/text.h"
 
-/* ---- How well groups agree with labels or with other groups, as JSON ---- */
+/* ---- Agreement ---- */
 
 json_t *ica_json_agreement(const struct ica_agreement *agreement)
 {
@@ -17,7 +17,7 @@ json_t *ica_json_agreement(const struct ica_agreement *agreement)
                      agreement->purity);
 }
 
-/* ---- Place names as JSON, the same in reports and in the API ---- */
+/* ---- Place names ---- */
 
 static const char *or_null(const char *text)
 {
@@ -84,7 +84,7 @@ json_t *ica_json_clean_up_summary(const struct ica_clean_up_summary *summary)
                      sections_json(summary->suggested), "certain", sections_json(summary->certain));
 }
 
-/* ---- The dates and places of a text search, as members of its JSON answer ---- */
+/* ---- Search filters ---- */
 
 json_t *ica_json_with_search_filters(json_t *answer, const struct ica_search_filters *filters)
 {

@@ -13,19 +13,18 @@
 #include "domain/quality/quality.h"
 #include "domain/search/search_filters.h"
 
-/* ---- How well groups agree with labels or with other groups, as JSON ---- */
+/* ---- Agreement ---- */
 
 /* {"rand_index", "precision", "recall", "purity"}. To be released; NULL when memory is short. */
 json_t *ica_json_agreement(const struct ica_agreement *agreement);
 
-/* ---- Place names as JSON, the same in reports and in the API ---- */
+/* ---- Place names ---- */
 
 /* {town, region, country, country_code}, each null if there is none. NULL when out of memory. */
 json_t *ica_json_location(const struct ica_location *location);
 
-/* ---- Quality ---- */
-
-/* The quality of an image as JSON: {"flags": ["dark"], "scores": {"blurred": 0.1, ...}}. */
+/* ---- Quality ----
+ * The quality of an image as JSON: {"flags": ["dark"], "scores": {"blurred": 0.1, ...}}. */
 
 /* A new reference: JSON null if the quality is unknown, NULL if out of memory. */
 json_t *ica_json_quality(const struct ica_quality *quality);
@@ -36,7 +35,7 @@ struct ica_quality ica_json_read_quality(const json_t *json);
 /* {"aside", "suggested", "certain"}; NULL when memory is short. */
 json_t *ica_json_clean_up_summary(const struct ica_clean_up_summary *summary);
 
-/* ---- The dates and places of a text search, as members of its JSON answer ---- */
+/* ---- Search filters ---- */
 
 /* Add `filters`, `content` and `matching` to `answer`, unless there are no filters. Takes `answer`,
  * which may be NULL, and returns it; NULL when memory is short. */
@@ -45,9 +44,8 @@ json_t *ica_json_with_search_filters(json_t *answer, const struct ica_search_fil
 /* Fill the all-zero `out`, which the caller clears. False when memory is short. */
 bool ica_json_read_search_filters(const json_t *answer, struct ica_search_filters *out);
 
-/* ---- Grouping options ---- */
-
-/* Converts a grouping's options between their stored text form and a JSON object. */
+/* ---- Grouping options ----
+ * Converts a grouping's options between their stored text form and a JSON object. */
 
 /* Convert "strategy=kmeans&clusters=12" to {"strategy": "kmeans", "clusters": "12"}. A new
  * reference; NULL if out of memory. */

@@ -102,7 +102,7 @@ enum ica_status ica_listing_append_csv(struct ica_buffer *out, const json_t *row
     return status;
 }
 
-/* ---- The samples of a dataset, as the command line and the API list them ---- */
+/* ---- Dataset samples ---- */
 
 static int compare_paths(const void *a, const void *b)
 {

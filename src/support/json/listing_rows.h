@@ -22,7 +22,7 @@ void ica_listing_add(json_t **rows, json_t *row);
 enum ica_status ica_listing_append_csv(struct ica_buffer *out, const json_t *rows,
                                        const char *columns, struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- The samples of a dataset, as the command line and the API list them ---- */
+/* ---- Dataset samples ---- */
 
 #define ICA_DATASET_COLUMNS "path,split,label,original_label,status,duplicate_set,target"
 

@@ -80,9 +80,8 @@ size_t ica_column_size(struct ica_statement *row, int column);
 /* Copy a blob as a C string of at most `size` - 1 bytes; false if it is longer, empty or NULL. */
 bool ica_column_text(struct ica_statement *row, int column, char *text, size_t size);
 
-/* ---- Binder ---- */
-
-/* Binding the parameters of a statement one after the other, from ?1 on. Nothing is copied. */
+/* ---- Binder ----
+ * Binding the parameters of a statement one after the other, from ?1 on. Nothing is copied. */
 
 struct ica_binder {
     struct ica_statement *statement;

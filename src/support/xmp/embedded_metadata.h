@@ -10,16 +10,15 @@
 #include "base/error.h"
 #include "domain/image/image.h"
 
-/* ---- Extracts a photo's metadata from an XMP packet (xmp_facts.c) ---- */
+/* ---- XMP (xmp_facts.c) ---- */
 
 /* Fill in the date and other metadata missing from `info` and from the caller's `*notes`
  * (ica_notes_complete()). A packet that is damaged or larger than ICA_MAX_XMP_BYTES yields what
  * precedes the error, or nothing. */
 void ica_xmp_read(const uint8_t *packet, size_t size, struct ica_image_info *info, char **notes);
 
-/* ---- iptc.c ---- */
-
-/* IPTC-IIM, in which older programs keep keywords and captions inside JPEG, TIFF and PSD files. */
+/* ---- IPTC (iptc.c) ----
+ * IPTC-IIM, in which older programs keep keywords and captions inside JPEG, TIFF and PSD files. */
 
 /* Append the keywords, title, caption, creator and copyright of a photo's file to `packet` as XMP;
  * nothing if it has no IPTC. ICA_EUNAVAILABLE (it is stored in a way that is not read),

@@ -8,9 +8,8 @@
 #include "domain/description/description.h"
 #include "ports/collection_queries.h"
 
-/* ---- Sizes before an edit ---- */
-
-/* The sizes of a collection's groups before an edit. An edit moves images one way, so the groups
+/* ---- Sizes before an edit ----
+ * The sizes of a collection's groups before an edit. An edit moves images one way, so the groups
  * that still have their size afterwards are those that it has not touched. */
 
 /* Starts all zero. */
@@ -27,9 +26,8 @@ void ica_group_census_take(struct ica_group_census *census, struct ica_collectio
 
 void ica_group_census_clear(struct ica_group_census *census);
 
-/* ---- The survey ---- */
-
-/* The groups of one grouping as they are now, each with its text and whether that still fits. */
+/* ---- The survey ----
+ * The groups of one grouping as they are now, each with its text and whether that still fits. */
 
 struct ica_surveyed_group {
     int64_t id;

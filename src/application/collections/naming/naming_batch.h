@@ -6,9 +6,8 @@
 #include "application/collections/collections.h"
 #include "application/collections/naming/group_survey.h"
 
-/* ---- Sample run ---- */
-
-/* Describing some groups of a collection together, by a run over samples of their members. */
+/* ---- Sample run ----
+ * Describing some groups of a collection together, by a run over samples of their members. */
 
 struct ica_sample_run {
     struct ica_collections *collections;
@@ -17,9 +16,8 @@ struct ica_sample_run {
     const struct ica_monitor *monitor; /* may be NULL */
 };
 
-/* ---- Event titles ---- */
-
-/* Titles for the groups of a grouping by events. A sample of a group says what it shows, but its
+/* ---- Event titles ----
+ * Titles for the groups of a grouping by events. A sample of a group says what it shows, but its
  * dates take all its members, and knowing where home is takes the whole collection. */
 
 struct ica_event_titles;

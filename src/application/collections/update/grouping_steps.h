@@ -7,9 +7,8 @@
 #include "application/collections/collections.h"
 #include "application/collections/snapshot.h"
 
-/* ---- grouping_model.c ---- */
-
-/* The model whose embeddings a grouping uses: the one that its settings name, else the engine's. */
+/* ---- Choice of model (grouping_model.c) ----
+ * The model whose embeddings a grouping uses: the one that its settings name, else the engine's. */
 
 /* Open the same collections with that model as the engine's, to be closed, after embedding the
  * images of `id` that it lacks. A model that is not installed here is replaced by the engine's,
@@ -19,9 +18,8 @@ enum ica_status ica_grouping_model_open(struct ica_collections **out,
                                         int64_t grouping, const struct ica_monitor *monitor,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- grouping_growth.c ---- */
-
-/* Growth is incremental clustering: it adds new images to an existing grouping
+/* ---- Growth (grouping_growth.c) ----
+ * Growth is incremental clustering: it adds new images to an existing grouping
  * (domain/clustering/growth/growth.h). */
 
 /* Assign the images that the snapshot's grouping at that index lacks; nothing is written if there
@@ -38,9 +36,8 @@ enum ica_status ica_grouping_put(struct ica_collections *collections,
                                  const struct ica_grouping *grouping, int64_t next_group,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Groupings by label (grouping_labels.c) ---- */
-
-/* Maintains a grouping whose images were assigned to labels by zero-shot classification
+/* ---- Groupings by label (grouping_labels.c) ----
+ * Maintains a grouping whose images were assigned to labels by zero-shot classification
  * (domain/themes/label_assignment.h). A label is a theme and a name. Themes and
  * groups keep their names and ids; new ones are added when enough images match them. */
 
@@ -61,9 +58,8 @@ enum ica_status ica_grouping_review_labels(struct ica_collections *collections,
                                            size_t n_embedded, const struct ica_monitor *monitor,
                                            struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Groupings by event (event_growth.c) ---- */
-
-/* How a grouping by events follows its collection. One new photo can join two days into a trip, so
+/* ---- Groupings by event (event_growth.c) ----
+ * How a grouping by events follows its collection. One new photo can join two days into a trip, so
  * the events are found again whenever the dates change, and the old groups are carried over. */
 
 /* A hash of the embedded images' dates, positions and cameras; never 0. */
@@ -77,9 +73,8 @@ enum ica_status ica_events_keep_decided(const struct ica_decided_groups *decided
                                         const int64_t old_ids[], int32_t labels[], size_t n,
                                         size_t *n_labels, struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- category_examples.c ---- */
-
-/* A grouping by category is sorted again whenever its images or its examples change. The examples
+/* ---- Groupings by category (category_examples.c) ----
+ * A grouping by category is sorted again whenever its images or its examples change. The examples
  * are the images that users have moved to a category. */
 
 struct ica_category_examples {

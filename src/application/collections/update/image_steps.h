@@ -9,9 +9,8 @@
 #include "application/ingest/batch_embedder.h"
 #include "ports/image_folder.h"
 
-/* ---- Pending images (image_work.c) ---- */
-
-/* Finds the images of a collection that need processing: new, changed, or embedded only by another
+/* ---- Pending images (image_work.c) ----
+ * Finds the images of a collection that need processing: new, changed, or embedded only by another
  * model. */
 
 struct ica_image_task {
@@ -51,9 +50,8 @@ enum ica_status ica_image_work_find(struct ica_image_work *work,
 
 void ica_image_work_clear(struct ica_image_work *work);
 
-/* ---- Chunks (image_chunk.c) ---- */
-
-/* Adds images to a collection in chunks, each embedded together and stored in one transaction. */
+/* ---- Chunks (image_chunk.c) ----
+ * Adds images to a collection in chunks, each embedded together and stored in one transaction. */
 
 /* Images per chunk: half of ICA_BATCH_FILES, because their previews are held in memory. */
 #define ICA_IMAGE_CHUNK 64
@@ -86,7 +84,7 @@ enum ica_status ica_image_chunks_take(struct ica_image_intake *intake,
                                       const struct ica_image_task tasks[], size_t n,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Keeps the quality scores of a collection's images up to date (quality_update.c) ---- */
+/* ---- Quality scores (quality_update.c) ---- */
 
 /* The images that were stored without scores: by an older version, or because their thumbnail left
  * the blur in doubt. `*out` is to be released, and stays NULL if there are none. Fails like the
@@ -109,9 +107,8 @@ enum ica_status ica_quality_update_foreign(struct ica_collections *collections, 
                                            const struct ica_monitor *monitor,
                                            struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- The map (collection_map.c) ---- */
-
-/* The stored 2D layout of a collection's images (domain/map/map.h). New images are placed without
+/* ---- The map (collection_map.c) ----
+ * The stored 2D layout of a collection's images (domain/map/map.h). New images are placed without
  * moving the others. */
 
 /* Place the images that have no position yet. Fails with ICA_ECANCELLED, ICA_ENOMEM, or an error of

@@ -12,7 +12,7 @@
 #include "domain/vectors/cosine_distance.h"
 #include "domain/vectors/distance_matrix.h"
 
-/* ---- The distance between groups: the interface that each linkage implements ---- */
+/* ---- Linkage interface ---- */
 
 /* Maximum number of groups per search() call. */
 #define ICA_GROUP_METRIC_ROWS 8
@@ -45,9 +45,8 @@ struct ica_group_metric {
                             size_t n_others, struct ica_error *err);
 };
 
-/* ---- group_sums.c ---- */
-
-/* Average linkage and Ward's method from the sums of the groups' unit vectors. */
+/* ---- Linkage from sums (group_sums.c) ----
+ * Average linkage and Ward's method from the sums of the groups' unit vectors. */
 
 struct ica_group_sum;
 
@@ -75,9 +74,8 @@ enum ica_status ica_group_sums_init(struct ica_group_sums *self,
 /* Accepts an all-zero struct. */
 void ica_group_sums_clear(struct ica_group_sums *self);
 
-/* ---- The algorithm (nearest_chain.c) ---- */
-
-/* The nearest-neighbour chain algorithm: a dendrogram for any reducible linkage. */
+/* ---- The algorithm (nearest_chain.c) ----
+ * The nearest-neighbour chain algorithm: a dendrogram for any reducible linkage. */
 
 /* Fill `edges` with the n - 1 merges of the n >= 1 points of `metric`, which is consumed, lowest
  * distance first, each after those of its parts: `a` < `b` are the lowest points of the two groups.

@@ -13,7 +13,7 @@
 #include "domain/clustering/partition.h"
 #include "domain/features.h"
 
-/* ---- Cuts a dendrogram where the groups are best separated (clear_cut.c) ---- */
+/* ---- Best-separated cut (clear_cut.c) ---- */
 
 /* A partition of n images. Starts all zero. */
 struct ica_clear_cut {
@@ -36,7 +36,7 @@ enum ica_status ica_clear_cut_init(struct ica_clear_cut *cut, double *affinities
 /* Accepts an all-zero struct. */
 void ica_clear_cut_clear(struct ica_clear_cut *cut);
 
-/* ---- Assigns the remaining images to the groups found in a sample (group_assignment.c) ---- */
+/* ---- Assigning images outside the sample (group_assignment.c) ---- */
 
 /* The best group for an image. */
 struct ica_group_match {
@@ -54,9 +54,8 @@ enum ica_status ica_group_assignment(const struct ica_pair_model *model, const s
                                      struct ica_group_match *matches,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- placement.c ---- */
-
-/* The group and scores that the `auto` strategy gives each image, and their conversion to a
+/* ---- Placement (placement.c) ----
+ * The group and scores that the `auto` strategy gives each image, and their conversion to a
  * partition. */
 
 struct ica_place {

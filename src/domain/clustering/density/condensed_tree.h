@@ -40,7 +40,7 @@ enum ica_status ica_condensed_tree_init(struct ica_condensed_tree *tree,
 /* Accepts an all-zero struct. */
 void ica_condensed_tree_clear(struct ica_condensed_tree *tree);
 
-/* ---- Which clusters of a condensed tree make the flat clustering (cluster_selection.c) ---- */
+/* ---- Cluster selection (cluster_selection.c) ---- */
 
 enum ica_selection {
     ICA_SELECTION_UNSET,

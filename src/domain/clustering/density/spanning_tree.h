@@ -13,9 +13,8 @@
 #include "domain/vectors/distance.h"
 #include "domain/vectors/product_kernel.h"
 
-/* ---- core_distance.c ---- */
-
-/* HDBSCAN's core distances: the radius of each row's neighbourhood, small in dense regions. */
+/* ---- Core distances (core_distance.c) ----
+ * HDBSCAN's core distances: the radius of each row's neighbourhood, small in dense regions. */
 
 /* cores[i] = distance from row i to the `k`-th nearest of the others, 1 <= k < n. Reports the first
  * n of `total_steps` progress steps. Fails with ICA_ECANCELLED or ICA_ENOMEM. */
@@ -34,9 +33,8 @@ enum ica_status ica_spanning_tree(const struct ica_distance *distance, const dou
                                   struct ica_work work, size_t first_step, size_t total_steps,
                                   struct ica_edge *edges, struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- The tree of many rows (reach_tree.c) ---- */
-
-/* The minimum spanning tree of the mutual reachability graph of many rows, in which the weight of
+/* ---- The tree of many rows (reach_tree.c) ----
+ * The minimum spanning tree of the mutual reachability graph of many rows, in which the weight of
  * an edge is max(core of either end, distance), and the core distance of a row is that to its k-th
  * nearest neighbour (Campello, Moulavi, Sander 2013). */
 

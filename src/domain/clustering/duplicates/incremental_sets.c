@@ -16,9 +16,8 @@
 #include "domain/clustering/index_sort.h"
 #include "domain/clustering/neighbours/list_search.h"
 
-/* ---- Comparing new rows with all rows -------------------------------------------------------- */
-
-/* Rows are processed in batches. Their nearest neighbours are the candidates, and miniatures (small
+/* ---- Comparing new rows with all rows ----
+ * Rows are processed in batches. Their nearest neighbours are the candidates, and miniatures (small
  * thumbnails) confirm them. */
 
 #define BATCH      256

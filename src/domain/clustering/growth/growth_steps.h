@@ -15,9 +15,8 @@
 #include "domain/vectors/cosine_distance.h"
 #include "domain/vectors/distance_matrix.h"
 
-/* ---- Groups (growth_groups.c) ---- */
-
-/* The working groups of incremental clustering (growth), and which of them may merge. */
+/* ---- Groups (growth_groups.c) ----
+ * The working groups of incremental clustering (growth), and which of them may merge. */
 
 enum ica_growth_kind {
     ICA_GROWTH_RESTING, /* only known images that were in no cluster */
@@ -54,9 +53,8 @@ void ica_growth_groups_join(struct ica_growth_groups *groups, size_t a, size_t b
 /* Accepts an all-zero struct. */
 void ica_growth_groups_clear(struct ica_growth_groups *groups);
 
-/* ---- Sampling (growth_sample.c) ---- */
-
-/* Samples the known images that new ones are compared with. Open rows are those being placed;
+/* ---- Sampling (growth_sample.c) ----
+ * Samples the known images that new ones are compared with. Open rows are those being placed;
  * resting rows are known images in no cluster. */
 
 #define ICA_GROWTH_SAMPLE 1024 /* maximum number of clustered images */
@@ -77,9 +75,8 @@ size_t ica_growth_nearest_resting(const struct ica_cosine_distance *rows, const 
                                   size_t n_open, size_t *resting, size_t n_resting, size_t most,
                                   struct ica_parallel *parallel);
 
-/* ---- Linkage (growth_linkage.c) ---- */
-
-/* Constrained average linkage for incremental clustering: existing clusters and newly forming ones
+/* ---- Linkage (growth_linkage.c) ----
+ * Constrained average linkage for incremental clustering: existing clusters and newly forming ones
  * compete for images, subject to users' decisions. */
 
 /* Merge groups, best pair first, while any pair belongs together. `distances` are the negative
@@ -91,7 +88,7 @@ enum ica_status ica_growth_linkage(const struct ica_distance_matrix *distances, 
                                    struct ica_growth_groups *groups,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- The search for the groups that new images belong to (growth_rounds.c) ---- */
+/* ---- Assigning new images (growth_rounds.c) ---- */
 
 /* The inputs of the search, all borrowed. Rows are in canonical order. */
 struct ica_growth_scene {

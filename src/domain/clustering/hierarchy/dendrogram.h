@@ -14,9 +14,8 @@
 #include "domain/clustering/partition.h"
 #include "domain/vectors/cosine_distance.h"
 
-/* ---- dendrogram.c ---- */
-
-/* Builds a dendrogram over all images that has a given clustering as a cut. */
+/* ---- Dendrogram (dendrogram.c) ----
+ * Builds a dendrogram over all images that has a given clustering as a cut. */
 
 /* Fill `edges` with the n - 1 merges of all rows. The first `*n_within` of them give the groups of
  * `labels`, where rows with labels outside 0 to n_labels - 1 are alone. `own` is NULL or a tree
@@ -30,9 +29,8 @@ enum ica_status ica_dendrogram_build(const struct ica_means *rows, const int32_t
  * 0 in the order of the lowest rows. Returns how many groups there are. `groups` has room for n. */
 size_t ica_dendrogram_cut(const struct ica_edge *edges, size_t n_merges, size_t n, size_t *groups);
 
-/* ---- regrouping.c ---- */
-
-/* The groups of a strategy, made finer or coarser on request: another cut of the dendrogram. */
+/* ---- Regrouping (regrouping.c) ----
+ * The groups of a strategy, made finer or coarser on request: another cut of the dendrogram. */
 
 /* Cut the dendrogram of `partition` into `n_groups` (1 to n), counting each noise image as a group.
  * Singletons become noise. The partition keeps the dendrogram. Nothing changes if the cut equals
@@ -42,9 +40,8 @@ enum ica_status ica_regroup(struct ica_partition *partition, size_t n_groups,
                             const struct ica_cosine_distance *rows, struct ica_work work,
                             struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- hierarchy_building.c ---- */
-
-/* Builds the hierarchy (dendrogram and levels) that has a given clustering as a cut. */
+/* ---- Hierarchy (hierarchy_building.c) ----
+ * Builds the hierarchy (dendrogram and levels) that has a given clustering as a cut. */
 
 /* Fill the all-zero `*out` for `partition`, in which each row has a label: row i there is row
  * order[i] of `out`. ICA_ECANCELLED, ICA_ENOMEM; `*out` is empty then. */

@@ -10,9 +10,8 @@
 #include "domain/clustering/hierarchy/merge_tree.h"
 #include "domain/vectors/cosine_distance.h"
 
-/* ---- means.c ---- */
-
-/* Groups of images summarised by their size and mean unit vector, with Ward's cost of merging two.
+/* ---- Group means (means.c) ----
+ * Groups of images summarised by their size and mean unit vector, with Ward's cost of merging two.
  * A single image is such a group too. */
 
 struct ica_means {
@@ -41,9 +40,8 @@ void ica_means_add_direction(const struct ica_means *means, size_t i, double fac
 /* Accepts an all-zero struct. */
 void ica_means_clear(struct ica_means *means);
 
-/* ---- division.c ---- */
-
-/* Splits many points into blocks of similar ones, each small enough for a distance matrix. */
+/* ---- Blocks (division.c) ----
+ * Splits many points into blocks of similar ones, each small enough for a distance matrix. */
 
 /* Reorder the `n` >= 1 `points`, ascending indices into `means`, into blocks of at most `max_block`
  * >= 1, each ascending: block b is points[begins[b]] to points[begins[b + 1] - 1]. `begins` has

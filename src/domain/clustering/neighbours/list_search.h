@@ -13,9 +13,8 @@
 #include "domain/vectors/cosine_distance.h"
 #include "domain/vectors/product_kernel.h"
 
-/* ---- The basic step (list_search.c) ---- */
-
-/* The basic step of all neighbour searches: compare some rows with others and update their
+/* ---- The basic step (list_search.c) ----
+ * The basic step of all neighbour searches: compare some rows with others and update their
  * neighbour lists. Dot products in float32 (product_kernel.h) filter the pairs; only distances
  * computed in double decide. */
 
@@ -52,9 +51,8 @@ enum ica_status ica_cross_search(const struct ica_cosine_distance *rows,
                                  struct ica_neighbour_lists *out,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- neighbour_rounds.c ---- */
-
-/* One round of looking for nearer neighbours among the neighbours of neighbours. */
+/* ---- Refinement (neighbour_rounds.c) ----
+ * One round of looking for nearer neighbours among the neighbours of neighbours. */
 
 /* Improve the unsorted lists of `search`, whose `rows` and `others` are the same. `*changed` tells
  * whether a further round is worthwhile: whether more than one row in a thousand found something
