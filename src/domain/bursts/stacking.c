@@ -6,7 +6,7 @@
  * 2. Within a run, files of the same second are joined into shots.
  * 3. A shot joins a recent stack if it shows the scene of one of the stack's first shots, or of its
  *    last one. It has to share the view of the first ones, so a walk does not become one long
- * chain.
+ *    chain.
  * 4. A long stack with a steady beat is a time-lapse and is dropped; other long ones are cut. */
 #include "domain/bursts/stacking.h"
 
